@@ -71,7 +71,8 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
         var named = RunLink.ShowsRun(url) ? RunLink.Parse(url).Run : null;
         var shown = open.FirstOrDefault(run => run.Name == named);
         var text = KeptRunJson.Serialize([.. open.Select(run => new KeptRun(run.Name, GetRecipe(run), run.Current.Playback.LastEvent, run.Current.Playback.Speed))]);
-        await Module.InvokeVoidAsync("keep", text == _lastSavedJson ? null : text, navigation.Uri, shown is null ? "" : GetRecipe(shown).ToQueryString());
+        var recipe = named is null ? null : shown is null ? "" : GetRecipe(shown).ToQueryString();
+        await Module.InvokeVoidAsync("keep", text == _lastSavedJson ? null : text, navigation.Uri, recipe);
         _lastSavedJson = text;
     }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using DynamoKv.Tests.Browser.Lectures;
 using DynamoKv.Web.UI.Lectures;
 using static Microsoft.Playwright.Assertions;
@@ -21,6 +22,7 @@ public sealed class LectureSiteTests(StaticSiteFixture fixture) : BrowserTest
         await Expect(page.Locator(".lab svg.ring")).ToBeVisibleAsync();
         await page.GetByText(LectureText.Return).ClickAsync();
         await lecture.WaitForSlideAsync();
+        await Expect(page).ToHaveURLAsync(new Regex("/play#[?]of="));
         await page.ReloadAsync();
         await lecture.WaitForSlideAsync();
         Assert.Equal((0, "Asked"), await lecture.ReadPositionAsync());

@@ -45,6 +45,9 @@ internal sealed class StaticFileHost : IAsyncDisposable
     /// <summary>Whether the host drops every request, as if the network were down.</summary>
     public bool IsUnreachable { get; set; }
 
+    /// <summary>Whether the host loses the query when it redirects to a folder, as Amazon S3 does.</summary>
+    public bool DropsQueries { get; init; }
+
     public Task StartAsync() => _app.StartAsync();
 
     /// <summary>Adds or replaces a file without changing the folder, which other tests share.</summary>
@@ -59,6 +62,11 @@ internal sealed class StaticFileHost : IAsyncDisposable
         {
             context.Abort();
             return Task.CompletedTask;
+        }
+
+        if (DropsQueries)
+        {
+            context.Request.QueryString = QueryString.Empty;
         }
 
         var path = context.Request.Path.Value!;

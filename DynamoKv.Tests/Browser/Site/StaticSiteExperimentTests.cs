@@ -89,6 +89,35 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
         await ExpectNativeResultsAsync(watched.Page, Small);
     }
 
+    [Fact]
+    public async Task A_worker_of_another_build_computes_nothing()
+    {
+        await using var watched = await OpenGalleryAsync(fixture.Address);
+        await watched.Page.EvaluateAsync(CountWorkerResultsScript);
+        await watched.Page.EvaluateAsync("() => { Blazor.runtime.getConfig().resources.hash = 'previous'; }");
+
+        await OpenExperimentAsync(watched.Page, Small);
+
+        await ExpectNativeResultsAsync(watched.Page, Small);
+        Assert.Equal(0, await watched.Page.EvaluateAsync<int>("workerResults.finished"));
+    }
+
+    [Fact]
+    public async Task A_phone_computes_a_shared_experiment_in_one_worker()
+    {
+        await using var host = new StaticFileHost(fixture.Folder) { DropsQueries = true };
+        await host.StartAsync();
+        var link = "/" + ExperimentLink.Create(Small)!.Replace("?", "#?", StringComparison.Ordinal);
+        var phone = new BrowserNewContextOptions { IsMobile = true, HasTouch = true };
+
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture.Browser, host.Address, link, phone);
+
+        await ExpectNativeResultsAsync(watched.Page, Small);
+        Assert.Single(watched.Page.Workers);
+        Assert.Equal(host.Address + link, watched.Page.Url);
+        watched.AssertNoErrors();
+    }
+
     private static async Task OpenExperimentAsync(IPage page, string text) =>
         await page.EvaluateAsync("link => Blazor.navigateTo(link)", ExperimentLink.Create(text));
 

@@ -64,7 +64,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         await page.Keyboard.PressAsync("Space");
         await Expect(HomePageDriver.GetPlaybackButton(page, "Play")).ToBeVisibleAsync();
         var moment = await HomePageDriver.GetCurrentEventAsync(page);
-        await page.WaitForURLAsync(new Regex($"[?&]e={moment}&s=carts&did="));
+        await page.WaitForURLAsync(new Regex($"#[?](.*&)?e={moment}&s=carts&did="));
         var link = page.Url;
 
         await LoadAsync(page, () => page.ReloadAsync());
@@ -83,6 +83,36 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         await HomePageDriver.ExpectEventAsync(page, 40);
         watched.AssertNoErrors();
         other.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task Links_keep_their_content_on_a_host_that_drops_queries()
+    {
+        await using var host = new StaticFileHost(fixture.Folder) { DropsQueries = true };
+        await host.StartAsync();
+        var options = new BrowserNewContextOptions
+        {
+            Permissions = ["clipboard-read", "clipboard-write"],
+            ServiceWorkers = ServiceWorkerPolicy.Block,
+        };
+        await using var watched =
+            await MonitoredBrowserPage.OpenAsync(fixture.Browser, host.Address, "/lab/run-2#?e=30&s=carts", options);
+        var page = watched.Page;
+        await HomePageDriver.ExpectEventAsync(page, 30);
+
+        // A pasted link that differs only in its fragment does not load the page by itself.
+        await page.GotoAsync($"{host.Address}/lab/run-2#?e=40&s=stale-read-under-partition");
+        await HomePageDriver.ExpectEventAsync(page, 40);
+        var link = new Regex("/lab/run-2#[?]e=40&.*s=stale-read-under-partition$");
+        await Expect(page).ToHaveURLAsync(link);
+
+        await page.EvaluateAsync("() => Blazor.navigateTo('scenarios')");
+        await Expect(page.Locator("main h1")).ToHaveTextAsync("Scenarios");
+        await page.GoBackAsync();
+        await HomePageDriver.ExpectEventAsync(page, 40);
+        await page.EvaluateAsync("async () => (await import('./js/export.js')).copyLink('s=stale-read-under-partition')");
+        Assert.Matches(link, await page.EvaluateAsync<string>("() => navigator.clipboard.readText()"));
+        watched.AssertNoErrors();
     }
 
     [Fact]

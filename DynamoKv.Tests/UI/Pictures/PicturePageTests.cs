@@ -1,6 +1,7 @@
 // Tests picture-only mode and the Lab's buttons that lead to it.
 using AngleSharp.Html.Parser;
 using Bunit;
+using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Lab.Views;
@@ -60,17 +61,21 @@ public sealed class PicturePageTests : ComponentTestBase
     public void A_missing_run_is_explained() =>
         Assert.Contains("run-9", Open("lab/run-9?picture=embed").Find(".notice").TextContent, StringComparison.Ordinal);
 
-    [Fact]
-    public void Embed_code_escapes_text_and_does_not_depend_on_the_runs_name()
+    [Theory]
+    [InlineData(true, "?")]
+    [InlineData(false, "#?")]
+    public void Embed_code_escapes_text_and_does_not_depend_on_the_runs_name(bool hasServer, string separator)
     {
         const string Title = "\"><script>&";
         var moment = new LabUrl("run-4", "run-5", 12, [ViewKind.Flow], Selection.None) { Recipe = "s=demo" };
 
-        var code = EmbedCode.Create("https://kv.example/kv/", moment, Title);
+        var hosting = new HostingMode(AllowsRemoteClients: false) { HasServer = hasServer };
+        var code = EmbedCode.Create(hosting, "https://kv.example/kv/", moment, Title);
 
         var frame = Assert.Single(new HtmlParser().ParseDocument(code).Body!.Children);
         Assert.Equal(Title, frame.GetAttribute("title"));
-        Assert.Equal("https://kv.example/kv/lab/main?e=12&v=flow&picture=embed&s=demo", frame.GetAttribute("src"));
+        Assert.Equal(
+            $"https://kv.example/kv/lab/main{separator}e=12&v=flow&picture=embed&s=demo", frame.GetAttribute("src"));
     }
 
     [Theory]

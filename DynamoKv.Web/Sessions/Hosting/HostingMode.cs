@@ -12,4 +12,13 @@ public sealed record HostingMode(bool AllowsRemoteClients)
 
     /// <summary>True if the server opened a class at startup, which the teacher password takes over.</summary>
     public bool HasOwnClass { get; init; }
+
+    /// <summary>
+    /// Returns the form of an address that users share. The static site puts the query in the fragment, because some
+    /// hosts limit a query's length or drop it in a redirect. <c>fragment-query.js</c> reads such links on both hosts.
+    /// </summary>
+    public string FormatSharedLink(string address) =>
+        !HasServer && address.IndexOfAny(['?', '#']) is >= 0 and var index && address[index] == '?'
+            ? address.Insert(index, "#")
+            : address;
 }

@@ -3,10 +3,15 @@
 const recipeParameters = ['s', 'seed', 'did', 'file'];
 
 export function withRecipe(address, parameters) {
-  const url = new URL(address);
+  const url = new URL(address.replace('#?', '?'));
   const queryParts = url.search.slice(1).split('&').filter(part => part !== '' && !recipeParameters.includes(part.split('=')[0]));
   if (parameters !== '') queryParts.push(parameters);
   url.search = queryParts.join('&');
   url.hash = '';
   return url.href;
+}
+
+// On the static site, moves the query into the fragment, as HostingMode.FormatSharedLink does. fragment-query.js moves it back.
+export function toSharedLink(address) {
+  return 'staticSite' in document.documentElement.dataset ? new URL(address.replace(/^([^?#]*)\?/, '$1#?')).href : address;
 }

@@ -1,6 +1,6 @@
 // Exports a view's diagrams as SVG or PNG and its tables as CSV, and copies an image or a link to the clipboard.
 
-import { withRecipe } from './address.js';
+import { toSharedLink, withRecipe } from './address.js';
 
 const inlinedProperties = ['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'opacity', 'display', 'visibility',
   'font-family', 'font-size', 'font-weight', 'text-anchor', 'text-decoration', 'paint-order', 'vector-effect', 'stroke-linejoin', 'rx', 'text-rendering'];
@@ -180,7 +180,7 @@ export async function exportView(viewId, format, name) {
 // Without them, the link is the current URL.
 export async function copyLink(parameters) {
   try {
-    await navigator.clipboard.writeText(parameters === '' ? location.href : withRecipe(location.href, parameters));
+    await navigator.clipboard.writeText(toSharedLink(parameters === '' ? location.href : withRecipe(location.href, parameters)));
     return true;
   } catch {
     return false; // the browser denied clipboard access

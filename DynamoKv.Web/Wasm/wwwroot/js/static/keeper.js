@@ -1,6 +1,6 @@
 // Saves the tab's runs in session storage and keeps the URL in sync with the current run. Also handles offline use, file drops and downloads.
 
-import { withRecipe } from '../address.js';
+import { toSharedLink, withRecipe } from '../address.js';
 
 const storageKey = 'dynamokv-runs';
 
@@ -55,6 +55,7 @@ export function save(fileName, type, bytes) {
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }
 
+// The parameters are the recipe of the displayed run, or null if the page shows no run.
 export function keep(text, address, parameters) {
   if (text !== null) {
     try {
@@ -63,10 +64,16 @@ export function keep(text, address, parameters) {
       // Storage is full or blocked.
     }
   }
-  if (location.href.split('#')[0] !== withRecipe(address, parameters)) replaceUrl(address, parameters);
+  showSharedLink(address, parameters);
 }
 
-// Preserves history.state, which Blazor uses to track navigation.
-function replaceUrl(address, parameters) {
-  if (new URL(address).pathname === location.pathname) history.replaceState(history.state, '', withRecipe(address, parameters) + location.hash);
+// Users also share what the address bar shows. Blazor does not notice this change, and keeps its own address.
+function showSharedLink(address, parameters) {
+  const isOpeningPastedLink = history.state === null && location.hash.startsWith('#?'); // see fragment-query.js
+  if (isOpeningPastedLink || new URL(address).pathname !== location.pathname) return;
+
+  const anchor = location.hash.replace(/^#\?[^#]*/, '');
+  const link = toSharedLink((parameters === null ? address.split('#')[0] : withRecipe(address, parameters)) + anchor);
+  // Blazor uses history.state to track navigation.
+  if (link !== location.href) history.replaceState(history.state ?? {}, '', link);
 }
