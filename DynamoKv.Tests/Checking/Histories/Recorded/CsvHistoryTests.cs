@@ -50,6 +50,18 @@ public sealed class CsvHistoryTests
         Assert.Equal(expected, recorded.History.Rows[0].Outcome);
     }
 
+    [Theory]
+    [InlineData("start_ns,end_ns,outcome", "9223372036854775807,unknown")]
+    [InlineData("start_s,end_s,outcome", "18446744073709551615,")]
+    [InlineData("start,end", "9223372036854775807")]
+    public void The_largest_64_bit_integer_means_that_an_operation_never_ended(string columns, string cells)
+    {
+        var row = Assert.Single(Parse($"call,value,{columns}\nput,1,1000,{cells}").History.Rows);
+
+        Assert.Equal(HistoryOutcome.Info, row.Outcome);
+        Assert.Null(row.Returned);
+    }
+
     [Fact]
     public void Rejects_a_unit_option_that_contradicts_the_column_names() => Assert.Contains(
         "'start_us' is in us, but --unit is ms",

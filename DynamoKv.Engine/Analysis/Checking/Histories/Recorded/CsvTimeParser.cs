@@ -13,6 +13,10 @@ internal sealed partial class CsvTimeParser
     private const decimal MaxOffsetNanoseconds = 3e18m; // About 95 years.
     private const string NumberKind = "a number";
 
+    // A recorder whose times are integers cannot leave the end of a timed-out operation empty, so it writes these.
+    private const string MaxInt64 = "9223372036854775807";
+    private const string MaxUInt64 = "18446744073709551615";
+
     private readonly CsvTable _table;
     private readonly int _startColumn;
     private readonly int _endColumn;
@@ -34,10 +38,16 @@ internal sealed partial class CsvTimeParser
 
     public string Describe() => Unit is null ? $"Each time is {_kind}." : _unitReport;
 
-    /// <summary>Parses the times of the current row. The end is null if its cell is empty or a missing value.</summary>
+    /// <summary>Parses the times of the current row. The end is null if it is missing or stands for "never".</summary>
     public (decimal Start, decimal? End) Parse()
     {
         var start = Parse(_startColumn, _units[0]);
+        if (_table[_endColumn].Trim() is MaxInt64 or MaxUInt64)
+        {
+            _table.Remark("Operations in which the largest 64-bit integer was read as no end time", _table.Line);
+            return (start, null);
+        }
+
         return (start, CsvCell.IsMissing(_table[_endColumn]) ? null : Parse(_endColumn, _units[1]));
     }
 
@@ -66,8 +76,9 @@ internal sealed partial class CsvTimeParser
         var since = time - _origin.Value;
         return Math.Abs(since) < MaxOffsetNanoseconds ? since : throw _table.CreateError(
             cell,
-            $"This time is more than 95 years from the first time in the file. "
-            + $"Check that --unit ({unit.Symbol}) is correct.");
+            "This time is more than 95 years from the first time in the file."
+            + (kind == NumberKind ? $" Check that --unit ({unit.Symbol}) is correct." : "")
+            + (cell == _endColumn ? " If the operation never ended, leave its end empty." : ""));
     }
 
     // Spreadsheets save numbers of 12 or more digits with only six significant digits.
