@@ -114,7 +114,7 @@ public sealed class CheckCommandTests : IDisposable
 
         var error = await Assert.ThrowsAsync<SettingException>(() => RunCheckAsync([path]));
 
-        Assert.Matches("limit is 1,024 MiB.*Split the history by key", error.Message);
+        Assert.Matches("large.csv' is larger than the limit of 1,024 MiB. Split the history by key", error.Message);
     }
 
     [Theory]

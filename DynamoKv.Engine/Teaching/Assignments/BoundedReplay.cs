@@ -14,9 +14,11 @@ internal sealed class BoundedReplay(SimulationRun run, int maxEvents)
     private const long BaseBytes = 256 << 20;
     private const long BytesPerEvent = 4 << 10;
 
-    private readonly long _maxBytes = GC.GetAllocatedBytesForCurrentThread() + BaseBytes + (maxEvents * BytesPerEvent);
+    private readonly long _initialBytes = GC.GetAllocatedBytesForCurrentThread();
     private readonly long _maxSteps = run.Steps + maxEvents;
     private readonly long _maxEntries = run.Log.Count + maxEvents;
+
+    private long MemoryLimit => BaseBytes + (maxEvents * BytesPerEvent);
 
     /// <summary>Repeats a step until it returns false. Returns the limit that stopped it earlier, or null.</summary>
     public string? Repeat(Func<bool> step, CancellationToken cancellation)
@@ -30,9 +32,10 @@ internal sealed class BoundedReplay(SimulationRun run, int maxEvents)
                 return FormattableString.Invariant($"The run exceeds the limit of {maxEvents:N0} events.");
             }
 
-            if (GC.GetAllocatedBytesForCurrentThread() > _maxBytes)
+            if (GC.GetAllocatedBytesForCurrentThread() - _initialBytes > MemoryLimit)
             {
-                return "The run exceeds the memory limit. Its values or its ring are too large.";
+                return FormattableString.Invariant(
+                    $"The run exceeds the memory limit of {MemoryLimit >> 20:N0} MiB. Its values or its ring are too large.");
             }
         }
 

@@ -204,8 +204,7 @@ internal sealed class CheckCommand : OfflineCommand
         return file.Length <= RecordedHistory.MaxBytes
             ? File.ReadAllBytes(path)
             : throw new SettingException(
-                $"The file '{path}' is {file.Length >> 20:N0} MiB, but the "
-                + $"limit is {RecordedHistory.MaxBytes >> 20:N0} MiB. "
+                $"The file '{path}' is larger than the limit of {RecordedHistory.MaxBytes >> 20:N0} MiB. "
                 + "Split the history by key, keeping all operations on a key in the same file, and check each file.");
     }
 }

@@ -97,7 +97,8 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
             throw new NodeBusyException(
-                $"The request was rejected because too many requests are waiting to be forwarded to {node}. Send it directly to {node}.");
+                $"The request was rejected because too many requests are waiting to be forwarded to {node} "
+                + $"(the limit is {MaxConcurrentRequests} at a time). Send it directly to {node}.");
         }
     }
 

@@ -18,7 +18,8 @@ internal static class ExperimentLink
     {
         "" => throw new InvalidDataException("The link is incomplete. Copy the entire link and try again."),
         { Length: >= UrlTextCodec.MaxLength } =>
-            throw new InvalidDataException("The experiment in this link is too large. Ask for its file instead."),
+            throw new InvalidDataException(FormattableString.Invariant(
+                $"The experiment in this link reaches the limit of {UrlTextCodec.MaxLength:N0} characters. Ask for its file instead.")),
         var text => text,
     };
 }

@@ -23,7 +23,9 @@ internal sealed record PeerRequestFrame(string Subject, ReadOnlyMemory<byte> Bod
         writer.EndMessage(mark);
         return writer.Length <= NodeGrpcService.MaxFrameBytes
             ? WireFrame.Create(writer.Written)
-            : throw new HandshakeException($"The '{Subject}' request is too large ({Body.Length:N0} bytes). A request must fit in a single network frame.");
+            : throw new HandshakeException(
+                $"The '{Subject}' request is too large ({writer.Length:N0} bytes). "
+                + $"A request must fit in a single network frame of {NodeGrpcService.MaxFrameBytes:N0} bytes.");
     }
 
     public static PeerRequestFrame Decode(ReadOnlySpan<byte> frame)
