@@ -46,6 +46,19 @@ public sealed class ScenarioSourceTests : IDisposable
     public void An_argument_that_matches_no_bundled_file_is_unchanged(string argument) =>
         Assert.Equal(argument, ScenarioSource.Resolve(argument));
 
+    [Theory]
+    [InlineData("run figure-tree", "Did you mean 'figure-three'?")]
+    [InlineData("hunt a-node-crashes.yaml", "Did you mean 'a-node-crashes'?")]
+    [InlineData("experiment pbs-tabel-4", "Did you mean 'pbs-table-4'?")]
+    [InlineData("run nothing-like-it", "dynamokv scenarios")]
+    public async Task An_unknown_name_gets_a_suggestion(string command, string expected)
+    {
+        var error = await Assert.ThrowsAsync<SettingException>(
+            () => CliRunner.RunAsync(command.Split(' '), TextWriter.Null, TextWriter.Null));
+
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void An_existing_file_wins_over_a_bundled_one()
     {

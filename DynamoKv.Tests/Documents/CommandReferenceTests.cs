@@ -12,13 +12,16 @@ public sealed class CommandReferenceTests
     private const string Introduction = """
         # Commands
 
-        Add `--help` to any command to see this information in a terminal. The simulator, `node` and `cluster` also accept every [setting](settings.md).
+        Add `--help` to any command to see this information in a terminal. The simulator, `node` and `cluster` also accept every [setting](settings.md). In a path, a leading `~/` is your home folder, unless the working folder contains a folder named `~`.
 
         | Command | Purpose |
         |---|---|
         """;
 
     private readonly DynamoKvCommand _root = new();
+
+    // The command under which each option and each list of exit codes is described. Later commands link to it.
+    private readonly Dictionary<string, string> _commandsByText = [];
 
     private IEnumerable<Command> Commands => _root.Subcommands.SelectMany(one => one.Subcommands.Prepend(one));
 
@@ -29,7 +32,7 @@ public sealed class CommandReferenceTests
         [
             Introduction, FormatRow("[No command](#simulator)", "Start the simulator."),
             .. _root.Subcommands.Select(one => FormatRow($"[`{one.Name}`](#{one.Name})", ToMarkdown(one.Description!))),
-            "", "## Simulator", "", "`dynamokv [options]`", .. FormatTable(_root), .. Commands.SelectMany(FormatCommand),
+            "", "## Simulator", "", "`dynamokv [options]`", .. FormatTable(_root, "simulator"), .. Commands.SelectMany(FormatCommand),
         ]);
 
     [Fact]
@@ -64,8 +67,11 @@ public sealed class CommandReferenceTests
         return
         [
             .. heading, $"`dynamokv {string.Join(' ', GetSyntax(command).Prepend(name))}`", "",
-            ToMarkdown(command.Description!), .. FormatTable(command, group),
-            .. notes.Split("\n\n", StringSplitOptions.RemoveEmptyEntries).Select(FormatParagraph),
+            ToMarkdown(command.Description!), .. FormatTable(command, name, group),
+            .. notes.Split("\n\n", StringSplitOptions.RemoveEmptyEntries).Select(paragraph =>
+                paragraph.StartsWith("Exit codes:", StringComparison.Ordinal) && FindEarlier(paragraph, name) is { } link
+                    ? $"\nThe exit codes are the same as for {link}."
+                    : FormatParagraph(paragraph)),
         ];
     }
 
@@ -82,17 +88,27 @@ public sealed class CommandReferenceTests
         return command.Options.Count > 0 ? arguments.Append("[options]") : arguments;
     }
 
-    private static string[] FormatTable(Command command, Command? group = null)
+    private string[] FormatTable(Command command, string name, Command? group = null)
     {
+        var options = command.Options.Where(option => !option.Hidden)
+            .ExceptBy(group?.Options.Select(option => option.Name) ?? [], option => option.Name)
+            .ToLookup(option => FindEarlier(FormatOption(option), name));
+        var shared = options.Where(same => same.Key is not null)
+            .Select(same => $"{string.Join(", ", same.Select(option => $"`{option.Name}`"))} (see {same.Key})").ToList();
         string[] rows =
         [
             .. command.Arguments.Where(argument => !argument.Hidden).Select(argument => FormatSymbol(
                 argument, $"<{argument.Name}>", argument.Arity.MinimumNumberOfValues > 0 ? "required" : "none")),
-            .. command.Options.Where(option => !option.Hidden)
-                .ExceptBy(group?.Options.Select(option => option.Name) ?? [], option => option.Name).Select(FormatOption),
+            .. options[null].Select(FormatOption),
         ];
-        return rows is [] ? [] : ["", "| Argument or option | Description | Default |", "|---|---|---|", .. rows];
+        string[] table = rows is [] ? [] : ["", "| Argument or option | Description | Default |", "|---|---|---|", .. rows];
+        return shared is [] ? table : [.. table, "", $"Shared options: {string.Join("; ", shared)}."];
     }
+
+    /// <summary>Returns a link to the command that already has this text, or null if this command is the first.</summary>
+    private string? FindEarlier(string text, string command) => _commandsByText.TryAdd(text, command)
+        ? null
+        : $"[`{_commandsByText[text]}`](#{_commandsByText[text].Replace(' ', '-')})";
 
     private static string FormatOption(Option option) => option.Arity.MaximumNumberOfValues == 0
         ? FormatSymbol(option, option.Name, "off")

@@ -20,6 +20,9 @@ internal abstract class CliCommand : Command
     /// <summary>The name used in error messages, such as "admin status".</summary>
     protected virtual string FullName => Name;
 
+    /// <summary>True if the positional arguments are paths, in which a leading "~/" is the home folder.</summary>
+    protected virtual bool HasPathArguments => false;
+
     protected string HelpHint => SpellingSuggestions.FormatHelpHint(FullName);
 
     /// <summary>Returns true if everything after the argument is positional, even if it starts with '-'.</summary>
@@ -28,7 +31,8 @@ internal abstract class CliCommand : Command
     /// <summary>
     /// Rewrites arguments into an unambiguous form: options first, as --name=value, then "--" and the positional
     /// arguments. Otherwise, the parser would treat a misspelled option as a positional argument, and use the next
-    /// argument as the value of an empty "--name=".
+    /// argument as the value of an empty "--name=". Also expands "~/" in each option whose value is named "file",
+    /// "folder" or "path".
     /// </summary>
     /// <exception cref="SettingException">An option is unknown or has no value.</exception>
     public IEnumerable<string> Normalize(string[] arguments)
@@ -61,13 +65,15 @@ internal abstract class CliCommand : Command
                     ? next
                     : throw SpellingSuggestions.CreateMissingValueError(FullName, name);
 
+                value = option?.HelpName is "file" or "folder" or "path" ? HomePath.Expand(value) : value;
+
                 // A setting is passed as "Key=value", without dashes, so that it can never match an option.
                 var joined = $"{(option is null ? name[2..] : name)}={value}";
                 options.AddRange(option is not null && value.Length == 0 ? [name, value] : new[] { joined });
             }
         }
 
-        return [.. options, "--", .. positionals];
+        return [.. options, "--", .. positionals.Select(text => HasPathArguments ? HomePath.Expand(text) : text)];
     }
 
     /// <summary>Validates a parse result. Override this method to add rules that involve several options.</summary>

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using DynamoKv.Web.Cli.Help;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli;
@@ -55,13 +56,18 @@ internal static class CommandLine
 
     private static ParsedCommandLine ParseSubcommand(DynamoKvCommand root, string[] arguments)
     {
+        if (arguments is ["help", .. var topic])
+        {
+            return ParseHelpRequest(root, topic);
+        }
+
         var command = FindSubcommand(root, arguments[0]);
         var depth = 1;
         if (command.Subcommands.Count > 0)
         {
             if (arguments is [_] or [_, "help", ..] || IsHelpOption(arguments[1]))
             {
-                return Parse(root, command.Name, "--help");
+                return ParseHelpRequest(root, arguments.Skip(2).Prepend(command.Name));
             }
 
             command = FindSubcommand(command, arguments[depth++]);
@@ -70,7 +76,7 @@ internal static class CommandLine
         var (path, rest) = (arguments[..depth], arguments[depth..]);
         if (command is not CliCommand target)
         {
-            return Parse(root, path); // 'help' and 'version' ignore their arguments.
+            return Parse(root, path); // 'version' ignores its arguments.
         }
 
         return rest.TakeWhile(argument => !target.EndsOptions(argument)).Any(IsHelpOption)
@@ -78,25 +84,23 @@ internal static class CommandLine
             : target.Validate(root.Parse([.. path, .. target.Normalize(rest)], ParserSettings), rest);
     }
 
-    private static Command FindSubcommand(Command parent, string name)
+    // Ignores what follows the command's name, so that 'help' can be put in front of any command line.
+    private static ParsedCommandLine ParseHelpRequest(DynamoKvCommand root, IEnumerable<string> arguments)
     {
-        if (parent.Subcommands.FirstOrDefault(command => command.Name == name) is { } found)
+        Command command = root;
+        List<string> path = [];
+        foreach (var name in arguments.TakeWhile(argument => command.Subcommands.Count > 0 && !argument.StartsWith('-')))
         {
-            return found;
+            command = FindSubcommand(command, name);
+            path.Add(name);
         }
 
-        string[] names = [.. parent.Subcommands.Select(command => command.Name)];
-        var available = $"Available commands: {string.Join(", ", names)}.";
-        throw new SettingException(parent switch
-        {
-            not RootCommand => $"Unknown command '{parent.Name} {name}'. {SpellingSuggestions.FormatSuggestion(name, names, available)}",
-            _ when name.All(char.IsAsciiDigit) =>
-                $"Unknown command '{name}'. To start the simulator on that port, use '--port {name}'. "
-                + $"To start a real node, use 'node --id <name> --port {name}'.",
-            _ => $"Unknown command '{name}'. "
-                + SpellingSuggestions.FormatSuggestion(name, names, $"{available} Omit the command to start the simulator."),
-        });
+        return Parse(root, [.. path, "--help"]);
     }
+
+    private static Command FindSubcommand(Command parent, string name) =>
+        parent.Subcommands.FirstOrDefault(command => command.Name == name)
+        ?? throw new SettingException(CommandSuggestions.FormatUnknownCommand(parent, name));
 
     private static bool IsHelpOption(string argument) => argument is "--help" or "-h" or "-?";
 

@@ -10,10 +10,12 @@ using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Cli.Exercises;
 using DynamoKv.Web.Cli.Experiment;
 using DynamoKv.Web.Cli.Grade;
+using DynamoKv.Web.Cli.Help;
 using DynamoKv.Web.Cli.Hunt;
 using DynamoKv.Web.Cli.Merge;
 using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Cli.Run;
+using DynamoKv.Web.Cli.Scenarios;
 using DynamoKv.Web.Cli.Validate;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Sessions.Hosting;
@@ -23,17 +25,6 @@ namespace DynamoKv.Web.Cli;
 /// <summary>The root of the command tree. Without a subcommand, it starts the simulator.</summary>
 internal sealed class DynamoKvCommand : RootCommand
 {
-    private const int HelpWidth = 110;
-
-    private const string HelpNotes = """
-        Without a command, dynamokv starts the simulator. The options above apply to it.
-
-        Any setting can be specified on the command line (--DynamoKv:Quorum:N=2), as an environment variable
-        (DynamoKv__Quorum__N=2), or in appsettings.json.
-
-        For help on a command, add --help: for example, 'dynamokv node --help' or 'dynamokv cluster --help'.
-        """;
-
     public DynamoKvCommand()
         : base("DynamoKv: a Dynamo-style key-value store with a built-in simulator.")
     {
@@ -45,59 +36,53 @@ internal sealed class DynamoKvCommand : RootCommand
         Add(CliOptions.CreateString("--nodes", "count", "Number of simulated nodes, from 1 to 100. Default: 5."));
         Add(CliOptions.CreateString("--class", "address",
             "Serve a class at this computer's address, such as 192.168.1.20. Prints the link and the teacher password."));
-        Add(new HelpOption("--help", "-h", "-?") { Description = "Show help.", Action = new PrintAction(PrintHelp) });
+        Add(new HelpOption("--help", "-h", "-?") { Description = "Show help.", Action = new PrintAction(HelpPrinter.Print) });
         Add(new VersionOption { Description = "Show the version.", Action = new PrintAction(PrintVersion) });
 
-        Add(new StartNodeCommand());
-        Add(new StartClusterCommand());
-        Add(new PutCommand());
-        Add(new GetCommand());
-        Add(new DeleteCommand());
-        Add(new KeysCommand());
-        Add(new RunCommand());
-        Add(new CompareCommand());
-        Add(new HuntCommand());
-        Add(new CheckCommand());
-        Add(new MergeCommand());
-        Add(new BenchCommand());
-        Add(new ExperimentCommand());
-        Add(new ExercisesCommand());
-        Add(new ValidateCommand());
-        Add(new GradeCommand());
-        Add(new SecretsCommand());
-        Add(new AdminCommandGroup());
-        Add(AdminCommandGroup.CreateBackupCommand());
-        Add(AdminCommandGroup.CreateRestoreCommand());
-        Add(CompactCommand.Create());
-        Add(AdminCommandGroup.CreateHealthCommand());
-        Add(new Command("help", "Show this help.")
+        foreach (var command in Sections.SelectMany(section => section.Commands))
         {
-            Action = new PrintAction(result => Parse("--help").Invoke(result.InvocationConfiguration)),
-        });
-        Add(new Command("version", "Show the version and commit.")
-        {
-            Action = new PrintAction(result => result.InvocationConfiguration.Output.WriteLine(VersionAndCommit)),
-        });
+            Add(command);
+        }
+
         SetAction((result, _) => DynamoKvServer.ServeAsync([.. CommandContext.FromParseResult(result).Arguments]));
     }
+
+    /// <summary>Every command, in the order of the help.</summary>
+    public IReadOnlyList<HelpSection> Sections { get; } =
+    [
+        new("Data", [new PutCommand(), new GetCommand(), new DeleteCommand(), new KeysCommand()]),
+        new("Clusters",
+        [
+            new StartClusterCommand(), new StartNodeCommand(), new AdminCommandGroup(),
+            AdminCommandGroup.CreateHealthCommand(), AdminCommandGroup.CreateBackupCommand(),
+            AdminCommandGroup.CreateRestoreCommand(), CompactCommand.Create(), new SecretsCommand(),
+        ]),
+        new("Experiments",
+        [
+            new ScenariosCommand(), new RunCommand(), new ExperimentCommand(), new HuntCommand(), new CheckCommand(),
+            new CompareCommand(), new MergeCommand(), new BenchCommand(),
+        ]),
+        new("Teaching", [new ExercisesCommand(), new ValidateCommand(), new GradeCommand()]),
+        new("Other", [CreateHelpCommand(), CreateVersionCommand()]),
+    ];
 
     public static string VersionAndCommit => $"{Version}\ncommit {BuildInfo.Current.CommitText}";
 
     /// <summary>The output of --version, such as "DynamoKv 0.1.0".</summary>
     public static string Version => $"DynamoKv {BuildInfo.Current.Version}";
 
-    private static void PrintVersion(ParseResult result) => result.InvocationConfiguration.Output.WriteLine(Version);
-
-    private static void PrintHelp(ParseResult result)
+    // CommandLine rewrites 'help <command>' as '<command> --help', so this command needs no action.
+    private static Command CreateHelpCommand() => new("help", "Show the help of a command.")
     {
-        new HelpAction { MaxWidth = HelpWidth }.Invoke(result);
-        result.InvocationConfiguration.Output.WriteLine(result.CommandResult.Command switch
-        {
-            CliCommand command => command.HelpNotes,
-            AdminCommandGroup => AdminCommandGroup.HelpNotes,
-            _ => HelpNotes,
-        });
-    }
+        new Argument<string[]>("command") { Description = "A command, such as 'put' or 'admin status'." },
+    };
+
+    private static Command CreateVersionCommand() => new("version", "Show the version and commit.")
+    {
+        Action = new PrintAction(result => result.InvocationConfiguration.Output.WriteLine(VersionAndCommit)),
+    };
+
+    private static void PrintVersion(ParseResult result) => result.InvocationConfiguration.Output.WriteLine(Version);
 
     /// <summary>Prints text instead of running the command, even if required arguments are missing.</summary>
     private sealed class PrintAction(Action<ParseResult> print) : SynchronousCommandLineAction

@@ -27,8 +27,8 @@ internal static class InputFile
         }
     }
 
-    public static SettingException CreateMissingError(string path) =>
-        CreateError($"The file or folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice}".TrimEnd());
+    public static SettingException CreateMissingError(string path, string? advice = null) => CreateError(
+        $"The file or folder '{path}' does not exist. {PastedCharacter.In(path)?.Advice ?? advice}".TrimEnd());
 
     /// <summary>Creates an error whose lines cannot control the terminal, even if they quote the file.</summary>
     public static SettingException CreateError(params IEnumerable<string> lines) =>

@@ -7,6 +7,8 @@ internal abstract class OfflineCommand(string name, string description) : CliCom
 {
     protected const int MaxParallelism = 256;
 
+    protected override bool HasPathArguments => true;
+
     // Split --name=value into two arguments, because the results manifest redacts the home folder only in paths that
     // are separate arguments.
     public override ParsedCommandLine Validate(ParseResult result, string[] arguments) => base.Validate(

@@ -33,6 +33,20 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
         }) ?? argument;
     }
 
+    /// <summary>Returns the path that <see cref="Resolve"/> finds, which must exist.</summary>
+    /// <exception cref="SettingException">The argument is neither a path nor a bundled scenario.</exception>
+    public static string ResolveExisting(string argument) => Resolve(argument) is var path && System.IO.Path.Exists(path)
+        ? path
+        : throw InputFile.CreateMissingError(
+            argument, SuggestName(argument, "To list the bundled scenarios, run 'dynamokv scenarios'."));
+
+    /// <summary>Suggests the closest bundled scenario or other name, or else returns the fallback sentence.</summary>
+    public static string SuggestName(string argument, string fallback, params IEnumerable<string> otherNames) =>
+        SpellingSuggestions.FormatSuggestion(
+            System.IO.Path.GetFileNameWithoutExtension(argument),
+            new BuiltInScenarios(BuiltInScenarios.DefaultRoot).Ids.Concat(otherNames),
+            fallback);
+
     /// <summary>Lists the scenario files in a folder, sorted by name. Any other path is returned as it is.</summary>
     public static string[] ListFiles(string path) => Directory.Exists(path)
         ? [.. Directory.GetFiles(path).Where(HasScenarioExtension).Order(StringComparer.Ordinal)]

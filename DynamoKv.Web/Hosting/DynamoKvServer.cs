@@ -116,13 +116,13 @@ public static class DynamoKvServer
 
     /// <summary>Validates the settings and checks that the ports are free, without starting the server.</summary>
     /// <exception cref="SettingException">A setting is invalid or a port is in use.</exception>
-    internal static (ServerOptions Options, bool LogsJson) ValidateStartup(string[] arguments)
+    internal static (ServerOptions Options, bool LogsJson, bool HasCustomLogLevels) ValidateStartup(string[] arguments)
     {
         using var configuration = CreateBuilder(arguments).Configuration;
         var options = OptionsReader.Read(configuration);
         PortAvailability.EnsureAvailable(configuration, options.Node);
         HttpsCertificateValidator.Validate(configuration);
-        return (options, LogsJson(configuration));
+        return (options, LogsJson(configuration), ConsoleLogDefaults.HasCustomLevels(configuration));
     }
 
     private static bool LogsJson(ConfigurationManager configuration) =>
@@ -155,6 +155,7 @@ public static class DynamoKvServer
         SettingsFileReader.ValidateEncodings(builder.Configuration);
         SecretFiles.AddTo(builder.Configuration);
         CommandLine.AddToConfiguration(builder.Configuration, arguments);
+        HomePath.ExpandSettings(builder.Configuration);
         LogLevelValidator.Validate(builder.Configuration);
         return builder;
     }

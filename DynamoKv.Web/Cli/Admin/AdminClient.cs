@@ -25,6 +25,8 @@ internal sealed class AdminClient : IDisposable
 {
     public const string DefaultUrl = "http://127.0.0.1:8081";
 
+    public const string UrlEnvironmentVariable = "DYNAMOKV_URL";
+
     public const string TokenEnvironmentVariable = "DYNAMOKV_TOKEN";
 
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
@@ -59,19 +61,20 @@ internal sealed class AdminClient : IDisposable
     public TextWriter Notes { get; init; } = TextWriter.Null;
 
     /// <summary>Parses the value of --url, which lists servers separated by commas.</summary>
-    public static string[] ParseUrls(string? urls) =>
-        urls is null ? [DefaultUrl] : [.. urls.Split(',').Select(url => NormalizeUrl(url.Trim(), urls))];
+    /// <param name="source">The option or environment variable that an error message names.</param>
+    public static string[] ParseUrls(string? urls, string source = "--url") =>
+        urls is null ? [DefaultUrl] : [.. urls.Split(',').Select(url => NormalizeUrl(url.Trim(), urls, source))];
 
     /// <summary>Validates a server's URL, and returns its authority and base path.</summary>
-    /// <param name="optionValue">The whole value of --url, for the error message.</param>
-    private static string NormalizeUrl(string url, string optionValue)
+    /// <param name="optionValue">The whole list of URLs, for the error message.</param>
+    private static string NormalizeUrl(string url, string optionValue, string source)
     {
         if (!Uri.TryCreate(url, UriKind.Absolute, out var address)
             || address.Scheme is not ("http" or "https")
             || address.UserInfo.Length > 0)
         {
             throw new SettingException(
-                $"Invalid value '{RedactCredentials(optionValue)}' for --url. Expected a URL such as {DefaultUrl}.");
+                $"Invalid value '{RedactCredentials(optionValue)}' for {source}. Expected a URL such as {DefaultUrl}.");
         }
 
         // A path is the server's base path behind a reverse proxy, unless it is a route or page such as /cluster.

@@ -38,11 +38,12 @@ internal sealed class AdminCommand : CliCommand
     public static Option[] CreateCommonOptions() =>
     [
         CliOptions.CreateString("--url", "value",
-            $"URL of a server, or several URLs separated by commas. Default: {AdminClient.DefaultUrl}."),
-        CliOptions.CreateString("--token-file", "value",
+            "URL of a server, or several URLs separated by commas. "
+            + $"Default: the {AdminClient.UrlEnvironmentVariable} environment variable, or {AdminClient.DefaultUrl}."),
+        CliOptions.CreateString("--token-file", "file",
             "File that contains the access token. "
             + $"Default: read the access token from the {AdminClient.TokenEnvironmentVariable} environment variable."),
-        CliOptions.CreateString("--ca", "value",
+        CliOptions.CreateString("--ca", "file",
             "PEM file with the CA certificates to trust for HTTPS. Default: the system trust store."),
         CliOptions.CreateString("--timeout", "value", "Time to wait for a response, in seconds. Default: 30."),
         CliOptions.CreateFlag("--json", "Print JSON instead of a table."),
@@ -54,8 +55,8 @@ internal sealed class AdminCommand : CliCommand
         string[] arguments = [.. result.CommandResult.Tokens.Select(token => token.Value)];
         var options = result.CommandResult.Children.OfType<OptionResult>().Where(given => !given.Implicit).ToDictionary(
             given => given.Option.Name[2..], given => given.Tokens is [.., var last] ? last.Value : "true");
-        using var client = new AdminClient(
-            options.GetValueOrDefault("url"), ReadToken(options, context), AdminConnectionOptions.Parse(options))
+        var url = Options.Any(option => option.Name == "--url") ? ReadUrl(options, context) : null;
+        using var client = new AdminClient(url, ReadToken(options, context), AdminConnectionOptions.Parse(options))
         {
             Notes = context.Error,
         };
@@ -64,8 +65,9 @@ internal sealed class AdminCommand : CliCommand
             return await _handler(new AdminCommandContext(client, arguments, options, context.Output, context.Error)
             {
                 Streams = context.Streams,
+                SelectedUrl = url,
                 DefaultDataFolder = context.GetEnvironmentVariable("DynamoKv__Storage__Folder") is [_, ..] folder
-                    ? folder
+                    ? HomePath.Expand(folder)
                     : NodeSettings.GetDefaultDataFolder(),
             });
         }
@@ -97,6 +99,14 @@ internal sealed class AdminCommand : CliCommand
     // The value is omitted because it may be a secret, as in --token=abc.
     protected override SettingException CreateUnknownArgumentError(string argument, string name) =>
         new($"Unknown option '{name}'. {SuggestCorrection(name)}");
+
+    /// <summary>Returns the value of --url, or else that of the environment variable, or else null.</summary>
+    /// <exception cref="SettingException">The environment variable is needed, and is invalid.</exception>
+    public static string? ReadUrl(Dictionary<string, string> options, CommandContext context) =>
+        options.GetValueOrDefault("url")
+        ?? (context.GetEnvironmentVariable(AdminClient.UrlEnvironmentVariable) is [_, ..] urls
+            ? string.Join(',', AdminClient.ParseUrls(urls, AdminClient.UrlEnvironmentVariable))
+            : null);
 
     // The token cannot be passed as an argument, because other users of the machine can read a process's arguments.
     public static string? ReadToken(Dictionary<string, string> options, CommandContext context)

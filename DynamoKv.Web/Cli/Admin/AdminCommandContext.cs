@@ -17,6 +17,9 @@ internal sealed class AdminCommandContext(
 
     public StandardStreams Streams { get; init; } = StandardStreams.OfProcess;
 
+    /// <summary>The servers that the user selected with --url or the environment, or null if neither is set.</summary>
+    public string? SelectedUrl { get; init; }
+
     /// <summary>The data folder that a node would use in this environment without --data.</summary>
     public string DefaultDataFolder { get; init; } = "";
 

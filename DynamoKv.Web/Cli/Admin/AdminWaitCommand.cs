@@ -53,7 +53,7 @@ internal static class AdminWaitCommand
     // The server may be the node that is restarting, so its failures are retried, and each poll selects a server again.
     private static async Task<WaitOutcome> PollAsync(AdminCommandContext call)
     {
-        using var client = call.Client.WithUrl(call.GetOption("url") ?? AdminClient.DefaultUrl);
+        using var client = call.Client.WithUrl(call.SelectedUrl ?? AdminClient.DefaultUrl);
         try
         {
             var status = await GetFreshStatusAsync(client).WaitAsync(AdminClient.DefaultTimeout);

@@ -9,7 +9,7 @@ internal static class CompactCommand
     public static AdminCommand Create() => new(
         "compact", "Shrink a stopped node's database, and let it return free space automatically from then on.", RunAsync,
         CliOptions.CreateString("--id", "value", "Name of the stopped node. Required."),
-        CliOptions.CreateString("--data", "value", "Data folder of the stopped node. Default: the same as for 'node'."));
+        CliOptions.CreateString("--data", "folder", "Data folder of the stopped node. Default: the same as for 'node'."));
 
     private static async Task<int> RunAsync(AdminCommandContext call)
     {

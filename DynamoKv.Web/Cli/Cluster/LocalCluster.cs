@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
+using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.RealRuns.Processes;
 
 namespace DynamoKv.Web.Cli.Cluster;
@@ -19,11 +20,18 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
+    // Warnings and errors, plus the messages that report the end of a problem, such as a node that is reachable again.
+    private static readonly string[] QuietLogLevels =
+        ["--Logging:LogLevel:Default=Warning", $"--Logging:LogLevel:{LogCategories.ClusterHealth}=Information"];
+
     /// <summary>Runs until SIGINT or SIGTERM arrives, or until every node has exited. Returns the exit code.</summary>
     /// <exception cref="SettingException">A setting is invalid or a port is in use. No node is started.</exception>
     public async Task<int> RunAsync(TextWriter output)
     {
-        var (options, isJson, ports) = ValidateStartup();
+        var (options, isJson, hasCustomLogLevels, ports) = ValidateStartup();
+        var isNew = IsNew(options.Node!.DataFolder);
+        string[] logSettings =
+            [$"--DynamoKv:Node:IsClusterNew={isNew}", .. isJson || hasCustomLogLevels ? [] : QuietLogLevels];
         var log = new ClusterOutput(output, isJson);
         using var stop = new CancellationTokenSource();
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal => HandleStopSignal(signal, stop));
@@ -31,9 +39,12 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         var nodes = new List<ChildProcess>();
         try
         {
+            log.WriteMessage(options.Node.DataFolder is { } folder
+                ? $"{(isNew ? "Creating a new" : "Using the existing")} cluster in {Path.GetFullPath(folder)}"
+                : "Creating a new cluster in memory");
             for (var number = 1; number <= NodeCount; number++)
             {
-                nodes.Add(StartNode(number, options.Node!, ports, log));
+                nodes.Add(StartNode(number, options.Node, ports, logSettings, log));
                 log.WriteMessage($"Starting node-{number} at {GetNodeUrl(number)}");
             }
 
@@ -50,6 +61,12 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         }
     }
 
+    /// <summary>Returns true if no node has stored anything. One missing node among others has lost its data.</summary>
+    /// <param name="dataFolder">The folder of all nodes, or null if they keep their data in memory.</param>
+    public static bool IsNew(string? dataFolder) =>
+        !Directory.Exists(dataFolder) || !Directory.EnumerateDirectories(dataFolder, "node-*")
+            .Any(folder => Directory.EnumerateFileSystemEntries(folder).Any());
+
     private string GetNodeUrl(int number) => $"http://127.0.0.1:{FirstPort + number - 1}";
 
     private static void HandleStopSignal(PosixSignalContext signal, CancellationTokenSource stop)
@@ -59,13 +76,14 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
     }
 
     // Reports an invalid setting once, before any node starts, instead of once per node.
-    private (ServerOptions Options, bool LogsJson, ClusterPorts Ports) ValidateStartup()
+    private (ServerOptions Options, bool LogsJson, bool HasCustomLogLevels, ClusterPorts Ports) ValidateStartup()
     {
-        var (options, isJson) = DynamoKvServer.ValidateStartup([.. CommandLine.ParseArguments(BuildNodeArguments(1)).Arguments]);
+        var (options, isJson, hasCustomLogLevels) =
+            DynamoKvServer.ValidateStartup([.. CommandLine.ParseArguments(BuildNodeArguments(1)).Arguments]);
         var ports = new ClusterPorts(NodeCount, FirstPort, options.Node!.NodeEndpoint.Port);
         ports.EnsureAvailable();
         WritableFolder.PrepareDataFolder(options);
-        return (options, isJson, ports);
+        return (options, isJson, hasCustomLogLevels, ports);
     }
 
     private async Task AnnounceWhenReadyAsync(ClusterOutput log, bool needsToken, CancellationToken stop)
@@ -131,7 +149,8 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
         ];
     }
 
-    private ChildProcess StartNode(int number, NodeSettings shared, ClusterPorts ports, ClusterOutput log)
+    private ChildProcess StartNode(
+        int number, NodeSettings shared, ClusterPorts ports, string[] logSettings, ClusterOutput log)
     {
         // The last --node-port argument takes precedence, so this one overrides the port in the shared settings.
         var peerPort = $"--node-port={ports.GetPeerPort(number)}";
@@ -139,7 +158,7 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
             ? MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes, NodeCount)
             : shared.Memory;
         var start = ProgramStartInfo.Create(
-            [.. BuildNodeArguments(number, shared.Tokens, shared.Rack), peerPort, $"--memory={memory}"]);
+            [.. BuildNodeArguments(number, shared.Tokens, shared.Rack), peerPort, $"--memory={memory}", .. logSettings]);
         start.Environment.Remove(CommandLine.NodeIdVariable);
         start.Environment.Remove("PORT");
         return new ChildProcess(Process.Start(start)!, line => log.WriteNodeOutput($"node-{number}", line));

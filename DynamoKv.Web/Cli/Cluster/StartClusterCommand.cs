@@ -27,8 +27,12 @@ internal sealed class StartClusterCommand : ServerCommand
         .. CreateReplicationOptions(),
         CreateChaosOption()]);
 
-    public override string HelpNotes =>
-        $"Each node runs in its own process. The nodes stop when this command stops.\n\n{base.HelpNotes}";
+    public override string HelpNotes => $"""
+        Each node runs in its own process, and stops when this command stops. The nodes print only problems. To see
+        their whole log, add --Logging:LogLevel:Default=Information.
+
+        {base.HelpNotes}
+        """;
 
     public override ParsedCommandLine Validate(ParseResult result, string[] arguments) =>
         base.Validate(result, arguments) with { Arguments = CreateCluster(result).Settings };

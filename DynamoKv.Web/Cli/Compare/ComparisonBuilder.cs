@@ -117,7 +117,7 @@ internal sealed class ComparisonBuilder(string simulatedPath, string realFolder,
 
     private ScenarioSource[] ReadScenarios()
     {
-        var files = ScenarioSource.ListFiles(ScenarioSource.Resolve(simulatedPath));
+        var files = ScenarioSource.ListFiles(ScenarioSource.ResolveExisting(simulatedPath));
         return files.Length > 0 ? Array.ConvertAll(files, ScenarioSource.Load) : throw new SettingException(
             $"The folder '{simulatedPath}' contains neither results nor scenarios. "
             + "Specify a scenario file, or the --out folder of 'dynamokv run'.");

@@ -73,7 +73,10 @@ internal abstract class DataCommand : CliCommand
     protected override bool IsPositional(string argument) => argument == "-" || !argument.StartsWith('-');
 
     protected override string FormatArgumentCountError(ParseResult result) => "Wrong number of arguments. Expected "
-        + $"'{Name}{string.Concat(Arguments.Select(argument => $" <{argument.Name}>"))}'. {HelpHint}";
+        + $"'{Name}{string.Concat(Arguments.Select(argument => $" <{argument.Name}>"))}'. "
+        + (Arguments.Count > 0 && result.UnmatchedTokens.Count > 0
+            ? "Put quotes around a key or value that contains spaces, as in \"two words\"."
+            : HelpHint);
 
     // The value is omitted because it may be a secret, as in --token=abc.
     protected override SettingException CreateUnknownArgumentError(string argument, string name) => new(name switch

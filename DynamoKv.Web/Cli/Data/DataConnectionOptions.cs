@@ -40,7 +40,7 @@ internal sealed class DataConnectionOptions
             throw new SettingException("The access token contains invalid characters.");
         }
 
-        foreach (var url in AdminClient.ParseUrls(_values.GetValueOrDefault("url")))
+        foreach (var url in AdminClient.ParseUrls(AdminCommand.ReadUrl(_values, context)))
         {
             options.Nodes.Add(new Uri(url));
         }
@@ -64,7 +64,8 @@ internal sealed class DataConnectionOptions
             + $"{AdminClient.TokenEnvironmentVariable} environment variable.",
         DynamoKvError.Tls => " To trust a private CA, use --ca <file>.",
         DynamoKvError.Unreachable when !_values.ContainsKey("url") =>
-            " Select a server with --url. For the simulator, use --url http://localhost:8080.",
+            $" Select a server with --url or {AdminClient.UrlEnvironmentVariable}. "
+            + "For the simulator, use --url http://localhost:8080.",
         _ => "",
     };
 }

@@ -100,7 +100,8 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
     private static ScenarioSource ReadScenario(string name) => File.Exists(name)
         ? ScenarioSource.Load(name)
         : throw InputFile.CreateError($"'{name}' is not a published result, a bundled scenario or an existing file. "
-            + SpellingSuggestions.FormatHelpHint("experiment"));
+            + ScenarioSource.SuggestName(
+                name, SpellingSuggestions.FormatHelpHint("experiment"), ExperimentCommand.PublishedExperimentNames));
 
     private async Task<ExperimentReport> MeasureAsync(IExperiment experiment, CancellationToken cancellationToken)
     {

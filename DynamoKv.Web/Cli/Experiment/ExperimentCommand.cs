@@ -78,7 +78,7 @@ internal sealed class ExperimentCommand : OfflineCommand
           2   The result is unknown, or the experiment could not run.
         """;
 
-    private static IEnumerable<string> PublishedExperimentNames =>
+    public static IEnumerable<string> PublishedExperimentNames =>
         PublishedResults.Of(ExperimentSize.Quick).Select(experiment => experiment.Name);
 
     protected override Task<int> ExecuteAsync(

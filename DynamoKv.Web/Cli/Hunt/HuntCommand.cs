@@ -74,7 +74,7 @@ internal sealed class HuntCommand : OfflineCommand
     protected override async Task<int> ExecuteAsync(
         ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
-        var path = ScenarioSource.Resolve(result.GetRequiredValue(_scenarioArgument));
+        var path = ScenarioSource.ResolveExisting(result.GetRequiredValue(_scenarioArgument));
         var options = new HuntOptions
         {
             Runs = result.GetValue(_runsOption) ?? HuntOptions.DefaultRuns,

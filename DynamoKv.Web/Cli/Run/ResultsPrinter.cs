@@ -6,10 +6,8 @@ namespace DynamoKv.Web.Cli.Run;
 /// <param name="printsDetails">True to print every table in a terminal too. Redirected output always has them.</param>
 internal sealed class ResultsPrinter(CommandContext context, bool printsDetails)
 {
-    private const int DefaultWidth = 80;
-
     // Null if the output is redirected.
-    private readonly int? _width = context.Streams.IsTerminal() ? GetWidth(context.Streams) : null;
+    private readonly int? _width = context.Streams.GetOutputWidth();
 
     /// <summary>Prints unexpected verdicts (or all verdicts of a single run), then the tables.</summary>
     public async Task PrintResultsAsync(RunSweeps sweeps)
@@ -40,9 +38,6 @@ internal sealed class ResultsPrinter(CommandContext context, bool printsDetails)
             ? Fit("Nothing was saved. Add '--out results' to save a report with charts.")
             : $"Report: {Path.Combine(folder, ReportPage.FileName)}");
     }
-
-    private static int GetWidth(StandardStreams streams) =>
-        streams.GetTerminalWidth() is > 0 and var width ? width : DefaultWidth;
 
     private string Fit(string text) => _width is { } width ? TextWrapper.Wrap(text, width) : text;
 

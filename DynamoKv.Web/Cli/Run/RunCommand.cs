@@ -95,7 +95,7 @@ internal sealed class RunCommand : OfflineCommand
     }
 
     protected override string FormatArgumentCountError(ParseResult result) =>
-        $"The 'run' command requires a scenario file or folder. {HelpHint}";
+        $"The 'run' command requires a scenario file, a folder, or a name from 'dynamokv scenarios'. {HelpHint}";
 
     protected override Task<int> ExecuteAsync(
         ParseResult result, CommandContext context, CancellationToken cancellationToken)

@@ -162,7 +162,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
 
     private async Task<IReadOnlyList<ScenarioSource>?> ReadScenariosAsync()
     {
-        string[] files = [.. arguments.Scenarios.Select(ScenarioSource.Resolve).SelectMany(ScenarioSource.ListFiles)];
+        string[] files = [.. arguments.Scenarios.Select(ScenarioSource.ResolveExisting).SelectMany(ScenarioSource.ListFiles)];
         var scenarios = new List<ScenarioSource>();
         foreach (var path in files)
         {

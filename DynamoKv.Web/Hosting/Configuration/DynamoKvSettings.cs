@@ -114,6 +114,9 @@ internal sealed class NodeSection
     /// <summary>Stop when the parent process exits. The 'cluster' command sets it for its nodes.</summary>
     public bool StopsWithParent { get; init; }
 
+    /// <summary>Do not log the first replica rebuild. The 'cluster' command sets it if no node has data yet.</summary>
+    public bool IsClusterNew { get; init; }
+
     /// <summary>Allow fault injection by clients that have the 'chaos' scope.</summary>
     public bool EnableChaos { get; init; }
 

@@ -57,6 +57,9 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
     /// <summary>Whether the process exits when its standard input closes, as the 'cluster' command requires.</summary>
     public bool StopsWithParent { get; init; }
 
+    /// <summary>True if every member starts without data, so the first replica rebuild has nothing to restore.</summary>
+    public bool IsClusterNew { get; init; }
+
     public bool IsChaosEnabled { get; init; }
 
     /// <summary>The addresses of the other founders, and of the seeds that the node may contact.</summary>

@@ -70,6 +70,7 @@ internal static partial class NodeSettingsFactory
                 ? MemoryBudget.Parse(size)
                 : MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes),
             StopsWithParent = node.StopsWithParent,
+            IsClusterNew = node.IsClusterNew,
             IsChaosEnabled = node.EnableChaos,
             Security = new NodeSecurity(security.ClusterSecret, security.Insecure)
             {

@@ -24,7 +24,7 @@ internal static class SecretFiles
         try
         {
             // Skips dotfiles, which Kubernetes creates.
-            using var provider = new PhysicalFileProvider(Path.GetFullPath(folder));
+            using var provider = new PhysicalFileProvider(Path.GetFullPath(HomePath.Expand(folder)));
             var files = provider.GetDirectoryContents("").Where(file => !file.IsDirectory && !file.Name.StartsWith(IgnorePrefix, StringComparison.Ordinal)).ToList();
             if (files.Find(file => !IsSetting(file.Name)) is { } unknownFile)
             {

@@ -1,18 +1,21 @@
 using DynamoKv.Engine.Node.Handoff;
+using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 
 /// <summary>Logs when a peer outage, a replica rebuild, a clock problem or a blocked task starts and ends.</summary>
-internal sealed partial class ClusterHealthLogger(ILogger<ClusterHealthLogger> log, TimeProvider time)
+internal sealed partial class ClusterHealthLogger(
+    ILogger<ClusterHealthLogger> log, TimeProvider time, ServerOptions? options = null)
 {
     /// <summary>Shorter waits are not logged, so that a normal restart causes no warning.</summary>
     private static readonly TimeSpan MinLoggedWait = TimeSpan.FromSeconds(30);
 
     private readonly SortedDictionary<string, string> _loggedWaits = new(StringComparer.Ordinal);
     private readonly SortedSet<NodeId> _downPeers = [];
-    private bool _wasRebuilding, _hadCorruptRows, _hadOverdueHints;
+    private bool _wasRebuilding = options?.Node is { IsClusterNew: true }; // A new cluster has no keys to miss.
+    private bool _hadCorruptRows, _hadOverdueHints;
     private string? _loggedClockProblem;
 
     /// <summary>Returns the display name for a <see cref="PendingClusterTask.What"/> value.</summary>

@@ -9,6 +9,7 @@ namespace DynamoKv.Web.Hosting.Telemetry;
 internal static class ConsoleLogDefaults
 {
     private const string ConsoleSection = "Logging:Console";
+    private const string LevelSection = "Logging:LogLevel";
     private const string TimestampFormat = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
 
     // The framework uses these legacy settings instead of the formatter options unless a formatter name is configured.
@@ -31,6 +32,12 @@ internal static class ConsoleLogDefaults
             options.SingleLine |= console["FormatterOptions:SingleLine"] is null;
         });
     }
+
+    /// <summary>Returns true if the user has chosen a log level, rather than keeping those of appsettings.json.</summary>
+    public static bool HasCustomLevels(IConfigurationRoot configuration) =>
+        configuration[$"{LevelSection}:Default"] is not (null or nameof(LogLevel.Information))
+        || configuration.Providers.Any(
+            provider => provider is not FileConfigurationProvider && provider.GetChildKeys([], LevelSection).Any());
 
     private static void SetDefaultTimestamp(ConsoleFormatterOptions options, IConfiguration console, string format)
     {

@@ -13,6 +13,8 @@ namespace DynamoKv.Web.Hosting.Telemetry;
 /// </summary>
 internal static class LogCategories
 {
+    public const string ClusterHealth = "DynamoKv.Web.Hosting.Watching.WaitNotice";
+
     public static IServiceCollection AddStableLogCategories(this IServiceCollection services)
     {
         Pin<ApiErrorMiddleware>("DynamoKv.Web.Api.ApiErrors");
@@ -24,7 +26,7 @@ internal static class LogCategories
         Pin<NodeRunner>("DynamoKv.Web.Hosting.NodeRunner");
         Pin<OtlpExportFailureLogger>("DynamoKv.Web.Hosting.Watching.CollectorNotice");
         Pin<UnreachedMemberLogger>("DynamoKv.Web.Hosting.Watching.UnheardNotice");
-        Pin<ClusterHealthLogger>("DynamoKv.Web.Hosting.Watching.WaitNotice");
+        Pin<ClusterHealthLogger>(ClusterHealth);
         Pin<RunRegistry>("DynamoKv.Web.Sessions.RunRegistry");
         Pin<RunArchiveService>("DynamoKv.Web.Sessions.Stored.StoredRuns");
         return services;

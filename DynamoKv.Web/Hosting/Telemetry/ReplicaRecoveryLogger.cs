@@ -6,6 +6,8 @@ namespace DynamoKv.Web.Hosting.Telemetry;
 /// <summary>Logs every audit and replica rebuild, however short. The messages contain no keys.</summary>
 internal sealed partial class ReplicaRecoveryLogger(ILogger log, NodeSettings settings) : IReplicaRecoveryObserver
 {
+    private bool _isFirstRebuildOfNewCluster = settings.IsClusterNew;
+
     public void AuditChanged(bool isActive) => RolledBack(log, settings.Id.Value, isActive
         ? "was started from an old copy of its disk, or has rejoined with its old data. It withholds its data until it "
             + "has checked for deleted values"
@@ -13,9 +15,18 @@ internal sealed partial class ReplicaRecoveryLogger(ILogger log, NodeSettings se
             ? "skipped the check of its old data because of --deleted-keys-may-return. Deleted keys may return"
             : "has finished checking its data");
 
-    public void RebuildChanged(bool isActive) => Filled(log, settings.Id.Value, isActive
-        ? "has started"
-        : "is complete. The node has synchronized with all members that share its keys");
+    public void RebuildChanged(bool isActive)
+    {
+        if (_isFirstRebuildOfNewCluster)
+        {
+            _isFirstRebuildOfNewCluster = isActive;
+            return;
+        }
+
+        Filled(log, settings.Id.Value, isActive
+            ? "has started"
+            : "is complete. The node has synchronized with all members that share its keys");
+    }
 
     public void Exported(string path, int keys) => SetAside(log, settings.Id.Value, keys, path, settings.DataFolder);
 

@@ -16,6 +16,9 @@ public sealed class BuiltInScenarios(string root)
     /// <summary>All built-in scenarios, sorted by ID.</summary>
     public IReadOnlyList<ScenarioEntry> All => [.. _files.Value.Select(file => file.Entry.Value)];
 
+    /// <summary>The ID of every scenario. No file is parsed.</summary>
+    public IEnumerable<string> Ids => _files.Value.Select(file => file.Id);
+
     /// <summary>Returns one scenario without parsing the others, or null if no scenario has the ID.</summary>
     public ScenarioEntry? Find(string id) => Array.Find(_files.Value, file => file.Id == id).Entry?.Value;
 

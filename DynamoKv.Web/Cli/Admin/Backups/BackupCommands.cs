@@ -85,7 +85,7 @@ internal static class BackupCommands
 
         using var input = await BackupInput.OpenAsync(call, file);
         (var kind, file) = (input.Kind, input.Name);
-        if (kind is BackupKind.Empty or BackupKind.Other && (call.HasOption("id") || !call.HasOption("url")))
+        if (kind is BackupKind.Empty or BackupKind.Other && (call.HasOption("id") || call.SelectedUrl is null))
         {
             throw new SettingException(
                 $"The file {file} {(kind == BackupKind.Empty ? "is empty" : "is not a backup or an export")}. "
@@ -108,7 +108,7 @@ internal static class BackupCommands
 
         if (!isBackup)
         {
-            return call.GetOption("url") is null || call.HasOption("id")
+            return call.SelectedUrl is null || call.HasOption("id")
                 ? throw new SettingException(
                     $"{file} is a cluster export, not a node backup. Specify the cluster with --url, and omit --id.")
                 : await ClusterImport.RunAsync(call, input);
