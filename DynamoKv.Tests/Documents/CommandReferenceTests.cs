@@ -12,7 +12,9 @@ public sealed class CommandReferenceTests
     private const string Introduction = """
         # Commands
 
-        Add `--help` to any command to see this information in a terminal. The simulator, `node` and `cluster` also accept every [setting](settings.md). In a path, a leading `~/` is your home folder, unless the working folder contains a folder named `~`.
+        Add `--help` to any command to see this information in a terminal. The simulator, `node` and `cluster` also accept every [setting](settings.md).
+
+        In a path, a leading `~/` is your home folder, unless the working folder contains a folder named `~`.
 
         | Command | Purpose |
         |---|---|
