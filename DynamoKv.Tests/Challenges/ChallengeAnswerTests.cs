@@ -54,7 +54,8 @@ public sealed class ChallengeAnswerTests
 
         Assert.Null(ChallengeAnswer.Parse(answer.ToText(), out var problem));
         Assert.Contains("65,536", problem, StringComparison.Ordinal);
-        Assert.Null(ChallengeAnswer.FromLink(answer.ToLink(), out _));
+        Assert.Null(ChallengeAnswer.FromLink(answer.ToLink(), out problem));
+        Assert.Contains("65,536", problem, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -50,13 +50,22 @@ internal sealed record ChallengeAnswer
     /// <summary>Reads the result of <see cref="ToLink"/>. Returns null if there is a problem.</summary>
     public static ChallengeAnswer? FromLink(string link, out string? problem)
     {
-        if (Inflate(link) is { } text && Parse(text, out _) is { } answer)
+        var isLinkTooLong = link.Length > 2 * MaxLength;
+        var text = isLinkTooLong ? null : Inflate(link);
+        if (isLinkTooLong || Encoding.UTF8.GetByteCount(text ?? "") > MaxLength)
+        {
+            problem = FormattableString.Invariant(
+                $"The solution in this link is longer than the limit of {MaxLength:N0} bytes.");
+            return null;
+        }
+
+        if (text is not null && Parse(text, out _) is { } answer)
         {
             problem = null;
             return answer;
         }
 
-        problem = "The solution in this link is damaged or too long. Ask for the complete link.";
+        problem = "The solution in this link is damaged. Ask for the complete link.";
         return null;
     }
 
@@ -76,8 +85,7 @@ internal sealed record ChallengeAnswer
     {
         try
         {
-            return link.Length <= 2 * MaxLength && UrlTextCodec.Decode(link) is var text
-                && Encoding.UTF8.GetByteCount(text) <= MaxLength ? text : null;
+            return UrlTextCodec.Decode(link);
         }
         catch (InvalidDataException)
         {
