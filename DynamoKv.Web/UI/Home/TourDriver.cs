@@ -65,7 +65,7 @@ internal sealed class TourDriver(
         await WaitAsync(ReadingTime);
         await slowMotion.RunAsync(async () =>
         {
-            // A node would deliver its copies by itself, but its next attempt can be most of a minute of playback away.
+            // A node would deliver its copies automatically, but its next attempt can be most of a minute of playback away.
             await ApplyAsync(workspace.Permissions.CanSendCommands ? Head.CreateHandoffs() : []);
             return await WaitUntilAsync(() => Head.CreateHandoffs().IsEmpty, MaxRecoveryTime);
         });
