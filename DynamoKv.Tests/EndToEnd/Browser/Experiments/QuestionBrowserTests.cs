@@ -1,0 +1,166 @@
+using System.Text.RegularExpressions;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Browser.Lab;
+using DynamoKv.Tests.Hosting;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace DynamoKv.Tests.Browser.Experiments;
+
+/// <summary>Answers questions from the gallery without YAML, in a few clicks each.</summary>
+[Collection(LessonBrowserCollection.Name)]
+public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
+{
+    private const int MaxClicks = 8;
+    private const int MaxClicksFromTheLab = 10;
+
+    private static readonly LocatorAssertionsToContainTextOptions Patiently = new() { Timeout = 180_000 };
+
+    [Fact]
+    public Task W_1_can_lose_data_when_a_disk_dies() => AskAsync("A node crashes", async (page, user) =>
+    {
+        await user.ClickAsync(page.Locator(".fault-bar button"));
+        await user.ClickButtonAsync("The disk");
+        await user.CloseMenuAsync();
+        await Expect(user.GetValue("W = 1", "lost_writes")).ToHaveTextAsync("None seen");
+        await Expect(user.GetValue("W = 2", "lost_writes")).ToHaveTextAsync("Ruled out");
+        await user.ClickAsync(user.GetValue("W = 1", "lost_writes"));
+        await Expect(user.Details).ToContainTextAsync("W = 1 disk, and this experiment destroys 1 disk");
+        await user.ClickButtonAsync(HuntText.Title);
+
+        await Expect(page.Locator(".findings")).ToContainTextAsync("and then lost", Patiently);
+    });
+
+    [Fact]
+    public Task Quorums_of_up_to_three_survive_two_crashes_with_N_5() => AskAsync("Which quorums should I use?", async (_, user) =>
+    {
+        await user.ClickButtonAsync("Quorums: N 3 · strict");
+        await user.ClickButtonAsync("5");
+        await user.CloseMenuAsync();
+        await user.ClickButtonAsync(FaultLaneText.AddFault);
+        await user.ClickButtonAsync(FaultLaneText.AddCrash);
+
+        await Expect(user.GetValue("R = 3, W = 4", "failed_writes")).ToContainTextAsync(new Regex(@"^\s*(99|100)"), Patiently);
+        await Expect(user.GetValue("R = 3, W = 3", "failed_writes")).ToHaveTextAsync(new Regex(@"^\s*0(\.\d+)?%"));
+        await user.ExpectAnswerAsync("of writes fail.*of reads fail");
+    });
+
+    [Fact]
+    public Task A_rolling_restart_fails_writes_with_W_3() => AskAsync("A rolling restart", async (page, user) =>
+    {
+        await Expect(page.Locator(".fault-bar")).ToHaveCountAsync(1);
+        await Expect(user.Headline).ToContainTextAsync(new Regex(@"Up to \d\d% of writes fail"), Patiently);
+    });
+
+    [Fact]
+    public Task Losing_one_of_three_sites_loses_no_writes() => AskAsync("A data center is lost", async (page, user) =>
+    {
+        await user.ClickButtonAsync("Nodes: 6");
+        await user.ClickButtonAsync("Three sites");
+        await user.ClickButtonAsync("70 ms");
+        await user.CloseMenuAsync();
+
+        // A quorum needs a round trip to another site.
+        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"^\s*[1-4]\d\d ms"));
+        await Expect(user.GetValue(ResultText.AllRequests, "lost_writes")).ToHaveTextAsync("Ruled out");
+        await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
+    });
+
+    [Fact]
+    public Task A_hot_key_reaches_the_sibling_limit_after_a_pause() => AskAsync("A node crashes", async (page, user) =>
+    {
+        await user.ClickAsync(page.Locator(".fault-bar button"));
+        await user.ClickButtonAsync(FaultLaneText.PauseInstead);
+        await user.ClickButtonAsync("Keys: 20, uniform");
+        await user.ClickButtonAsync("1");
+        await user.CloseMenuAsync();
+        await Expect(user.GetValue("W = 2", "failed_writes")).ToContainTextAsync("after", Patiently);
+        await user.ClickAsync(user.GetValue("W = 2", "failed_writes"));
+
+        await Expect(user.Details).ToContainTextAsync("limit of 100 siblings");
+        await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
+    });
+
+    [Fact]
+    public Task Selected_rows_are_drawn_and_survive_a_reload() => AskAsync("Which quorums should I use?", async (page, user) =>
+    {
+        await user.ClickAsync(page.GetByLabel("Draw R = 3, W = 3"));
+        await Expect(page).ToHaveURLAsync(new Regex(@"rows=[\d-]+9$"));
+        await page.ReloadAsync();
+
+        await Expect(page.Locator(".period-values tbody th").Last).ToHaveTextAsync("R = 3, W = 3");
+    });
+
+    [Fact]
+    public async Task A_fault_from_the_Lab_is_varied_and_shared()
+    {
+        var run = fixture.Runs.Create(CartsScenario.Create(42, new Quorum(3, 2, 2)), seed: null);
+        await using var watched = await OpenAsync("/help");
+        var (page, user) = (watched.Page, new ExperimentPageDriver(watched.Page));
+        await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}");
+
+        await user.ClickAsync(page.Locator("[aria-controls=lab-faults]"));
+        await user.ClickAsync(HomePageDriver.GetButton(page.GetByRole(AriaRole.Group, new PageGetByRoleOptions { Name = LabControlText.PauseNode }), "D"));
+        await user.ClickAsync(page.Locator("[aria-controls=lab-more]"));
+        await user.ClickButtonAsync("Make this an experiment");
+        await Expect(page.Locator(".fault-bar", new PageLocatorOptions { HasText = "D pauses" })).ToBeVisibleAsync();
+        await user.ClickAsync(page.Locator("[aria-controls=compare-0]"));
+        await user.ClickButtonAsync(SetupText.R);
+        await Expect(user.GetValue("R = 3", "failed_reads")).ToBeVisibleAsync();
+        await user.ClickButtonAsync(ExperimentPageText.Share);
+        await user.ClickButtonAsync(ExperimentPageText.CopyLink);
+        await Expect(page.GetByText(ExperimentPageText.LinkCopied)).ToBeVisibleAsync();
+
+        var link = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
+        watched.AssertNoErrors();
+        await using var other = await RealServer.StartAsync();
+        await page.GotoAsync(other.Address + new Uri(link).PathAndQuery);
+        await Expect(page.Locator(".fault-bar", new PageLocatorOptions { HasText = "D pauses" })).ToBeVisibleAsync();
+        await Expect(page.Locator(".period-values").First.Locator("tbody th")).ToHaveTextAsync(["R = 1", "R = 2", "R = 3"]);
+        Assert.InRange(user.Clicks, 1, MaxClicksFromTheLab);
+    }
+
+    [Fact]
+    public async Task Every_bundled_question_is_readable_and_fits_the_window()
+    {
+        await using var watched = await OpenAsync("/help");
+        var page = watched.Page;
+        List<string> problems = [];
+        foreach (var path in ((string[])["questions", "paper"]).SelectMany(folder => Directory.GetFiles(Repository.GetPath($"scenarios/{folder}"))))
+        {
+            var name = Path.GetFileNameWithoutExtension(path);
+            await page.SetViewportSizeAsync(1280, 720);
+            await page.GotoAsync($"{fixture.Address}/experiments/{name}");
+            await Expect(page.Locator(".chart-picture").First).ToBeVisibleAsync();
+            problems.AddRange(await PictureGeometry.FindProblemsAsync(page, name));
+            if (path.Contains("questions", StringComparison.Ordinal) && await page.EvaluateAsync<bool>(
+                "() => ['html', '.experiment-results', '.experiment-fields'].map(one => document.querySelector(one)).some(box => box.scrollHeight > box.clientHeight)"))
+            {
+                problems.Add($"{name} scrolls.");
+            }
+
+            await page.SetViewportSizeAsync(375, 720);
+            problems.AddRange(await PictureGeometry.FindProblemsAsync(page, $"{name} on a phone"));
+            await LabPageDriver.AssertNoHorizontalOverflowAsync(page, name);
+        }
+
+        ProblemAssert.None(problems);
+        watched.AssertNoErrors();
+    }
+
+    private async Task AskAsync(string title, Func<IPage, ExperimentPageDriver, Task> answer)
+    {
+        await using var watched = await OpenAsync("/experiments");
+        var user = new ExperimentPageDriver(watched.Page);
+
+        await user.OpenQuestionAsync(title);
+        await Expect(watched.Page).ToHaveURLAsync(new Regex("/experiments/[a-z-]+$"));
+        await answer(watched.Page, user);
+
+        Assert.InRange(user.Clicks, 1, MaxClicks);
+        watched.AssertNoErrors();
+    }
+
+    private Task<MonitoredBrowserPage> OpenAsync(string path) => MonitoredBrowserPage.OpenAsync(
+        fixture, path, new BrowserNewContextOptions { Permissions = ["clipboard-read", "clipboard-write"] });
+}

@@ -1,0 +1,69 @@
+using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.UI.Lectures;
+
+namespace DynamoKv.Tests.Browser.Lectures;
+
+/// <summary>Measures every slide of every lesson in a window of 1280x720 pixels.</summary>
+[Collection(LessonBrowserCollection.Name)]
+public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
+{
+    private const string FindProblemsScript =
+        """
+        () => {
+          const problems = [];
+          const { scrollWidth, scrollHeight } = document.documentElement;
+          if (scrollWidth > 1280 || scrollHeight > 720) problems.push(`the page is ${scrollWidth}x${scrollHeight}`);
+          const [page, pages] = (document.querySelector('.slide-window').dataset.shown || '1/1').split('/').map(Number);
+          if (pages > 2) problems.push(`the text needs ${pages} slides`);
+          const frame = document.querySelector('.slide-pages').getBoundingClientRect();
+          let shown = 0;
+          for (const root of document.querySelectorAll('.slide-head, .slide-text, .lesson-caption, .figure-result')) {
+            const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+            while (texts.nextNode()) {
+              const [text, element, range] = [texts.currentNode.data.trim(), texts.currentNode.parentElement, new Range()];
+              if (text === '') continue;
+              const size = parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom;
+              if (size < 19.95) problems.push(`"${text}" is ${size.toFixed(1)} px`);
+              range.selectNode(texts.currentNode);
+              const box = (element.closest('.slide-pages') ?? root).getBoundingClientRect();
+              for (const line of [...range.getClientRects()].filter(line => line.right > box.left && line.left < box.right)) {
+                shown += element.closest('.slide-pages') ? 1 : 0;
+                if (line.left < box.left - 2 || line.right > box.right + 2 || line.bottom > box.bottom + 2) problems.push(`"${text}" is cut off`);
+              }
+            }
+          }
+          if (shown === 0 || frame.height === 0) problems.push(`slide ${page} of ${pages} is empty`);
+          return problems;
+        }
+        """;
+
+    public static TheoryData<string> LessonNames => [.. LessonFiles.Names];
+
+    [Theory]
+    [MemberData(nameof(LessonNames))]
+    public async Task Every_step_fits_on_at_most_two_slides_with_text_of_at_least_20_pixels(string name)
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/" + new LectureUrl(name).Format());
+        var (page, lecture, steps) = (watched.Page, new LectureDriver(watched.Page), LessonFiles.Load(name).Steps);
+        var problems = new List<string>();
+        await lecture.WaitForSlideAsync();
+        while (true)
+        {
+            await lecture.SkipAnimationAsync();
+            var (step, phase) = await lecture.ReadPositionAsync();
+            var slide = $"{steps[step].Id} ({phase})";
+            problems.AddRange(await PictureGeometry.FindProblemsAsync(page, slide));
+            problems.AddRange((await page.EvaluateAsync<string[]>(FindProblemsScript)).Select(problem => $"{slide}: {problem}"));
+            if (await lecture.IsAtEndAsync())
+            {
+                Assert.Equal(steps.Length - 1, step);
+                break;
+            }
+
+            await lecture.PressAsync("PageDown");
+        }
+
+        ProblemAssert.None(problems);
+        watched.AssertNoErrors();
+    }
+}

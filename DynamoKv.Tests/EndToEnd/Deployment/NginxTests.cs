@@ -1,0 +1,124 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Hosting;
+
+namespace DynamoKv.Tests.Deployment;
+
+/// <summary>Tests the server behind a real nginx, with the shipped example and with nginx's defaults.</summary>
+public sealed partial class NginxTests
+{
+    internal const string Token = "token-for-the-nginx-tests";
+
+    /// <summary>The settings that make the server require <see cref="Token"/>.</summary>
+    internal static readonly string[] TokenSettings =
+    [
+        $"--DynamoKv:Security:Tokens:0:Sha256={Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(Token)))}",
+        "--DynamoKv:Security:Tokens:0:Scopes=read,write,admin",
+    ];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_16_MB_batch_returns_every_result(bool usesExample)
+    {
+        var keys = Enumerable.Range(0, 8_000).Select(number => $"key-{number}").ToList();
+
+        // Puts without a value are rejected line by line, so the test does not wait for 8,000 simulated writes.
+        var results = await PostLinesAsync(usesExample, "data:batch", keys.Select(key =>
+            $"{{\"op\":\"put\",\"key\":\"{key}\"{(key == keys[^1] ? ",\"value\":\"last\"" : "")}"));
+
+        Assert.Equal(keys, results.Select(result => (string?)result["key"]));
+        Assert.Equal(200, (int)results[^1]["status"]!);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_16_MB_import_with_errors_is_read_to_the_end(bool usesExample)
+    {
+        var lines = Enumerable.Repeat("{\"key\":\"no-value\"", 7_999).Append("{\"key\":\"last\",\"value\":\"v\"");
+
+        var summary = (await PostLinesAsync(usesExample, "import", lines))[^1];
+
+        Assert.Equal((1, 7_999), ((int)summary["imported"]!, (int)summary["failed"]!));
+    }
+
+    [Fact]
+    public async Task Sign_in_works_with_the_default_Host_header()
+    {
+        await using var server = await RealServer.StartAsync(TokenSettings);
+        await using var proxy = await NginxProxy.StartPlainAsync(server.Address);
+        using var client = proxy.CreateClient();
+        client.DefaultRequestHeaders.Add("Sec-Fetch-Site", "same-origin");
+
+        Assert.Equal(303, (await SignInAsync(client, proxy, "/sign-in")).Status);
+    }
+
+    [Fact]
+    public async Task The_example_sets_a_secure_cookie_and_serves_every_asset_under_the_prefix()
+    {
+        await using var server = await RealServer.StartAsync([.. NginxProxy.ExampleSettings, .. TokenSettings]);
+        await using var proxy = await NginxProxy.StartExampleAsync(server.Address);
+        using var client = proxy.CreateClient();
+
+        var signIn = await SignInAsync(client, proxy, "/kv/sign-in");
+        var page = await client.GetStringAsync("/kv/", Cancellation);
+
+        Assert.Equal((303, "/kv/"), (signIn.Status, signIn.Headers["Location"]));
+        Assert.Contains("; path=/kv; secure;", signIn.Headers["Set-Cookie"], StringComparison.Ordinal);
+        Assert.Contains("<base href=\"/kv/\"", page, StringComparison.Ordinal);
+        Assert.NotEmpty(AssetRegex().Matches(page));
+        foreach (Match asset in AssetRegex().Matches(page))
+        {
+            var url = new Uri(new Uri(proxy.Origin + "/kv/"), asset.Groups[1].Value);
+            using var response = await client.GetAsync(url, Cancellation);
+            Assert.Equal((url, HttpStatusCode.OK), (url, response.StatusCode));
+        }
+    }
+
+    [Fact]
+    public async Task The_example_does_not_change_keys()
+    {
+        await using var server = await RealServer.StartAsync(NginxProxy.ExampleSettings);
+        await using var proxy = await NginxProxy.StartExampleAsync(server.Address);
+        using var client = proxy.CreateClient();
+        using var value = ServerFixture.CreateTextContent("milk", "text/plain");
+
+        using var response = await client.PutAsync("/kv/api/v1/data/a//b%2F%2541", value, Cancellation);
+
+        Assert.Equal("a//b/%41", (await BufferedResponse.ReadAsync(response))["key"].GetString());
+    }
+
+    private static async Task<BufferedResponse> SignInAsync(HttpClient client, NginxProxy proxy, string path)
+    {
+        using var form = new FormUrlEncodedContent([KeyValuePair.Create("token", Token)]);
+        client.DefaultRequestHeaders.Add("Origin", proxy.Origin);
+        using var response = await client.PostAsync(path, form, Cancellation);
+        return await BufferedResponse.ReadAsync(response);
+    }
+
+    /// <summary>Pads each unterminated JSON object to 2,000 bytes, closes it, and posts the lines.</summary>
+    private static async Task<JsonNode[]> PostLinesAsync(bool usesExample, string route, IEnumerable<string> objects)
+    {
+        await using var server = await RealServer.StartAsync(usesExample ? NginxProxy.ExampleSettings : []);
+        await using var proxy = await (usesExample
+            ? NginxProxy.StartExampleAsync(server.Address)
+            : NginxProxy.StartPlainAsync(server.Address));
+        using var client = proxy.CreateClient();
+        using var body = ServerFixture.CreateTextContent(
+            string.Concat(objects.Select(line => line.PadRight(1_999) + "}\n")), "application/x-ndjson");
+
+        using var response = await client.PostAsync($"{(usesExample ? "/kv" : "")}/api/v1/{route}", body, Cancellation);
+
+        var text = await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(Cancellation);
+        return [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonNode.Parse(line)!)];
+    }
+
+    [GeneratedRegex("(?:href|src)=\"([^\"]+[.](?:css|js|svg))\"")]
+    private static partial Regex AssetRegex();
+}

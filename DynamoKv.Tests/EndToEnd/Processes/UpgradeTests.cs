@@ -1,0 +1,212 @@
+using System.Collections.Concurrent;
+using System.Net.Http.Json;
+using System.Net.Sockets;
+using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Cli;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.RealRuns.Processes;
+
+namespace DynamoKv.Tests.Processes;
+
+/// <summary>
+/// Tests a rolling upgrade and its rollback while a client writes. Set DYNAMOKV_OLD_PROGRAM to the DynamoKv.Web.dll
+/// of an older build (docs/contributing/testing.md).
+/// </summary>
+[Collection(ProcessCollection.Name)]
+public sealed class UpgradeTests : IDisposable
+{
+    private readonly string _oldProgramPath = Environment.GetEnvironmentVariable("DYNAMOKV_OLD_PROGRAM") ?? "";
+    private readonly TemporaryFolder _folder = new();
+    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(15) };
+    private readonly ConcurrentBag<string> _acknowledgedKeys = [];
+    private readonly List<RealNode> _nodes = [];
+
+    public void Dispose()
+    {
+        foreach (var node in _nodes)
+        {
+            node.Dispose();
+        }
+
+        _http.Dispose();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public async Task Mixed_version_cluster_loses_no_writes_while_growing_from_one_node_to_three()
+    {
+        Requires.Signals();
+        Requires.OldProgram(_oldProgramPath);
+        CreateNodes();
+
+        // A node running the old version creates the cluster, and a node running the current version joins.
+        _nodes[0].AssemblyPath = _oldProgramPath;
+        await _nodes[0].StartAsync();
+        await WriteKeysAsync("alone", "?w=1");
+        await BackUpAsync(_nodes[0]);
+        await JoinNodeAsync(_nodes[1]);
+
+        // From this point on, a client writes continuously.
+        using var stop = new CancellationTokenSource();
+        var writing = WriteContinuouslyAsync(stop.Token);
+        await UpgradeAsync(_nodes[0]);
+
+        // Another node joins with the old version and is then upgraded.
+        _nodes[2].AssemblyPath = _oldProgramPath;
+        await JoinNodeAsync(_nodes[2]);
+        await UpgradeAsync(_nodes[2]);
+        await stop.CancelAsync();
+        await writing;
+
+        await AssertNoWriteIsLostAsync();
+    }
+
+    [Fact]
+    public async Task A_cluster_loses_no_writes_while_it_is_upgraded_and_rolled_back_in_place()
+    {
+        Requires.Signals();
+        Requires.OldProgram(_oldProgramPath);
+        CreateNodes();
+        _nodes.ForEach(node => node.AssemblyPath = _oldProgramPath);
+        await _nodes[0].StartAsync();
+        await WriteKeysAsync("alone", "?w=1");
+        await StartAndWaitForJoinAsync(_nodes[1]);
+        await StartAndWaitForJoinAsync(_nodes[2]);
+
+        using var stop = new CancellationTokenSource();
+        var writing = WriteContinuouslyAsync(stop.Token);
+        foreach (var (name, program) in new[] { ("new", RealNode.DefaultAssemblyPath), ("old", _oldProgramPath) })
+        {
+            foreach (var node in _nodes)
+            {
+                Assert.Equal(0, await node.TerminateAsync());
+                node.AssemblyPath = program;
+                await node.StartAsync();
+                await WriteKeysAsync($"{name}-{node.Id}", "");
+            }
+        }
+
+        await stop.CancelAsync();
+        await writing;
+
+        await AssertNoWriteIsLostAsync();
+        Assert.All(_nodes, node => Assert.DoesNotContain("old copy", node.RecentOutput, StringComparison.Ordinal));
+    }
+
+    private void CreateNodes()
+    {
+        var ports = FreePorts.FindConsecutive(6);
+        string[] addresses = [.. ports[..3].Select(port => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"))];
+        for (var index = 0; index < 3; index++)
+        {
+            string[] seeds = index == 0 ? [] : [$"--seeds={string.Join(',', addresses[..index])}"];
+            _nodes.Add(new RealNode($"node-{index + 1}", ports[index], [
+                $"--node-port={ports[3 + index].ToString(CultureInfo.InvariantCulture)}", $"--data={_folder.Path}", "--Logging:LogLevel:Default=Warning", .. seeds]));
+        }
+    }
+
+    private async Task AssertNoWriteIsLostAsync()
+    {
+        Assert.True(_acknowledgedKeys.Count > 40, $"Only {_acknowledgedKeys.Count} writes were acknowledged.");
+        foreach (var node in _nodes)
+        {
+            foreach (var key in _acknowledgedKeys)
+            {
+                // A put that failed during a restart may have been stored, and its retry is then a sibling (300).
+                await Eventually.AssertAsync(
+                    async () => (await SendAsync(node, HttpMethod.Get, $"/api/v1/data/{key}")).Status is 200 or 300,
+                    $"{node.Id} reads {key}");
+            }
+        }
+    }
+
+    private async Task BackUpAsync(RealNode old)
+    {
+        using var output = new StringWriter();
+        var code = await CliRunner.RunAsync(["backup", "--all", "--out", Path.Combine(_folder.Path, "backup"), "--url", old.ClientAddress.ToString()], output, output);
+        Assert.True(code == 0, output.ToString());
+    }
+
+    private async Task StartAndWaitForJoinAsync(RealNode newcomer)
+    {
+        await newcomer.StartAsync();
+        await Eventually.AssertAsync(
+            async () => (await SendAsync(_nodes[0], HttpMethod.Get, "/gossip/members"))["cluster_members"].EnumerateObject()
+                .Count(member => member.Value.GetProperty("phase").GetString() == "joined") == _nodes.Count(node => node.IsUp),
+            $"{newcomer.Id} has joined");
+    }
+
+    private async Task JoinNodeAsync(RealNode newcomer)
+    {
+        await StartAndWaitForJoinAsync(newcomer);
+        await WriteKeysAsync($"with-{newcomer.Id}", "");
+        await WriteBatchAsync(_nodes.First(node => node.AssemblyPath == RealNode.DefaultAssemblyPath), $"beside-{newcomer.Id}");
+    }
+
+    // Replicas running the old version ignore bulk puts, so in a two-node cluster every bulk put would miss its quorum.
+    private async Task WriteBatchAsync(RealNode node, string name)
+    {
+        string[] keys = [.. Enumerable.Range(0, 50).Select(number => $"{name}-{number}")];
+        var lines = string.Concat(keys.Select(key => $$"""{"op":"put","key":"{{key}}","value":"v"}""" + "\n"));
+        using var body = new StringContent(lines, Encoding.UTF8, "application/x-ndjson");
+        using var response = await _http.PostAsync(new Uri(node.ClientAddress, "/api/v1/data:batch"), body);
+
+        Assert.Equal(keys.Length, (await response.Content.ReadAsStringAsync()).AsSpan().Count("\"status\":200"));
+        Array.ForEach(keys, _acknowledgedKeys.Add);
+    }
+
+    private async Task UpgradeAsync(RealNode node)
+    {
+        Assert.Equal(0, await node.TerminateAsync());
+        node.AssemblyPath = RealNode.DefaultAssemblyPath;
+        await node.StartAsync();
+        await WriteKeysAsync($"upgraded-{node.Id}", "");
+    }
+
+    // Writes 20 keys, retrying each until it is acknowledged.
+    private async Task WriteKeysAsync(string name, string query)
+    {
+        for (var number = 0; number < 20; number++)
+        {
+            var (key, turn) = ($"{name}-{number}", number);
+            await Eventually.AssertAsync(() => TryPutAsync(key, query, turn++), $"{key} is acknowledged");
+        }
+    }
+
+    private async Task WriteContinuouslyAsync(CancellationToken stop)
+    {
+        using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        for (var number = 0; !stop.IsCancellationRequested; number++)
+        {
+            await TryPutAsync($"meanwhile-{number}", "", number);
+            await pace.WaitForNextTickAsync(CancellationToken.None);
+        }
+    }
+
+    private async Task<bool> TryPutAsync(string key, string query, int turn)
+    {
+        RealNode[] up = [.. _nodes.Where(node => node.IsUp)];
+        try
+        {
+            var isDone = (await SendAsync(up[turn % up.Length], HttpMethod.Put, $"/api/v1/data/{key}{query}", JsonContent.Create(new { value = key }))).Status == 200;
+            if (isDone)
+            {
+                _acknowledgedKeys.Add(key);
+            }
+
+            return isDone;
+        }
+        catch (Exception error) when (error is HttpRequestException or SocketException)
+        {
+            return false; // The node is shutting down.
+        }
+    }
+
+    private async Task<BufferedResponse> SendAsync(RealNode node, HttpMethod method, string path, HttpContent? content = null)
+    {
+        using var request = new HttpRequestMessage(method, new Uri(node.ClientAddress, path)) { Content = content };
+        using var response = await _http.SendAsync(request);
+        return await BufferedResponse.ReadAsync(response);
+    }
+}

@@ -1,0 +1,38 @@
+using System.Net.Http.Json;
+using System.Security.Cryptography;
+using System.Text.Json;
+using DynamoKv.Tests.Hosting;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Tests.Storage.Released;
+
+namespace DynamoKv.Tests.Released;
+
+/// <summary>Starts the simulator on archives written by released versions.</summary>
+public sealed class ReleasedArchiveTests
+{
+    public static TheoryData<string> Archives => ReleasedFiles.GetCommitsWithFile("archive.db");
+
+    [Theory]
+    [MemberData(nameof(Archives))]
+    public async Task Loads_an_archive_written_by_a_released_version(string commit)
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack(commit, "archive.db", folder.Path);
+        await using var server = await RealServer.StartAsync($"--DynamoKv:Simulation:DataFolder={folder.Path}");
+        using var client = new HttpClient { BaseAddress = new Uri($"{server.Address}/api/v1/") };
+        var cancellation = TestContext.Current.CancellationToken;
+        Task<JsonElement> GetAsync(string path) => client.GetFromJsonAsync<JsonElement>(path, cancellation);
+
+        var stored = Assert.Single((await GetAsync("runs")).GetProperty("stored").EnumerateArray());
+        var log = await client.GetByteArrayAsync("runs/stored-2/export/log", cancellation);
+        Assert.Equal("figure-three", stored.GetProperty("title").GetString());
+        Assert.Equal(stored.GetProperty("log_hash").GetString(), Convert.ToHexStringLower(SHA256.HashData(log)));
+        Assert.Equal(5, (await GetAsync("runs/stored-2/verdicts")).GetProperty("verdicts").GetArrayLength());
+
+        Assert.Equal("milk", (await GetAsync("data/cart")).GetProperty("value").GetString());
+        Assert.Equal("x", Assert.Single((await GetAsync("faults")).GetProperty("faults").EnumerateArray()).GetProperty("id").GetString());
+
+        Assert.Equal("done", (await GetAsync("experiments/1")).GetProperty("state").GetString());
+        Assert.NotEqual(0, (await GetAsync("experiments/1/result")).GetProperty("rows").GetArrayLength());
+    }
+}
