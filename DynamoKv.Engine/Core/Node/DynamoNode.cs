@@ -58,10 +58,10 @@ public sealed class DynamoNode : INodeRoles
         _scope = new NodeScope(self, options, rings, random, environment, this);
         _localReplica = new LocalReplica(_scope, store);
         _peerProber = new PeerProber(_scope);
-        _membership = new MembershipRole(_scope, _localReplica);
+        var hints = new HintManager(_scope, _localReplica);
+        _membership = new MembershipRole(_scope, _localReplica, hints.Policy);
         var trees = new MerkleForestManager(_scope, _localReplica, options.AntiEntropy ?? new AntiEntropyOptions());
         _rebuild = new ReplicaRebuild(_scope, store, trees, _membership);
-        var hints = new HintManager(_scope, _localReplica);
         var responses = new ResponseRouter(_scope);
         _handoff = new HintedHandoffRole(_scope, _localReplica, hints);
         _replicaRole = new ReplicaRole(_scope, _localReplica, hints, _handoff, _rebuild);

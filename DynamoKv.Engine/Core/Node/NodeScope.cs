@@ -38,9 +38,6 @@ internal sealed class NodeScope(
 
     public bool RebuildsReplicas { get; } = environment.Profile.Has(ProtocolFeatures.ReplicaRebuild);
 
-    /// <summary>True if an undelivered hint is kept until W replicas have confirmed it (docs/adr/0070).</summary>
-    public bool UsesSafeHints { get; } = environment.Profile.Has(ProtocolFeatures.SafeHints);
-
     /// <summary>True if the pending membership change removes this node.</summary>
     public bool IsLeaving => Placement is { Next: { } next } && Placement.HasMember(Self) && !next.HasMember(Self);
 
@@ -90,6 +87,8 @@ internal sealed class NodeScope(
 
     /// <summary>Returns true if a peer has been silent long enough to be presumed lost. Requires gossip.</summary>
     public bool IsPresumedLost(NodeId node) => Options.Gossip is not null && FailureDetector.IsPresumedLost(node);
+
+    public bool IsFormerMember(NodeId node) => Placement?.Former.Contains(node) == true;
 
     public void UpdatePlacement(Placement placement)
     {

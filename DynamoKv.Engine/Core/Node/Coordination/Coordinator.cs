@@ -38,7 +38,7 @@ internal sealed class Coordinator
         _responseRouter = responses;
         _localReplica = local;
         _hintManager = hints;
-        _replicaSelector = new ReplicaSelector(scope);
+        _replicaSelector = new ReplicaSelector(scope, hints.Policy);
         _readCoordinator = new ReadCoordinator(scope, local, hints, _replicaSelector, peers, responses, rebuild, OnReadQuorumReached);
         var versionFactory = new VersionFactory(scope, local, hints, _replicaSelector, responses);
         _writeCoordinator = new WriteCoordinator(scope, versionFactory, _replicaSelector, peers, responses);

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using DynamoKv.Engine.Node.Handoff;
 
 namespace DynamoKv.Engine.Node.Coordination;
 
@@ -6,9 +7,9 @@ namespace DynamoKv.Engine.Node.Coordination;
 /// <remarks>
 /// A strict quorum uses the primary replicas. A sloppy quorum replaces each unreachable primary replica with the next
 /// healthy node in the preference list. A <see cref="StandIn"/> pairs such a fallback node with the replica that it
-/// replaces. The fallback node stores writes as hints, which <see cref="Handoff.HintedHandoffRole"/> delivers later.
+/// replaces. The fallback node stores writes as hints, which <see cref="HintedHandoffRole"/> delivers later.
 /// </remarks>
-internal sealed class ReplicaSelector(NodeScope scope)
+internal sealed class ReplicaSelector(NodeScope scope, IHintPolicy hintPolicy)
 {
     private const int CacheSize = 1024; // The cache size must be a power of two.
 
@@ -22,7 +23,7 @@ internal sealed class ReplicaSelector(NodeScope scope)
         var (quorum, next) = GetQuorums(request.Options, scope.Placement!);
         return new CoordinatedOperation(request, entry, replicas, quorum, next, isSloppy, startedAt, scope.RingEpoch)
         {
-            CountsEachReplicaOnce = scope.UsesSafeHints,
+            CountsEachReplicaOnce = hintPolicy.CountsEachReplicaOnce,
         };
     }
 

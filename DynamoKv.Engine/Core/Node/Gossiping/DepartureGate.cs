@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Handoff;
+
 namespace DynamoKv.Engine.Node.Gossiping;
 
 /// <summary>Delays a membership change until each leaving member has handed off its hints (docs/adr/0070).</summary>
@@ -5,7 +7,7 @@ namespace DynamoKv.Engine.Node.Gossiping;
 /// A silent member may hold the only copies of writes, so only an operator can give it up. The member records do not
 /// show that decision. The node that received the command stores it, and is the one that completes the change.
 /// </remarks>
-internal sealed class DepartureGate(NodeScope scope, IReplicaStore store)
+internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintPolicy hintPolicy)
 {
     private const string StorageKey = "lost-members";
 
@@ -14,7 +16,7 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store)
     public ImmutableArray<NodeId> GetAwaitedMembers(MembershipView view)
     {
         var notReady = view.NotReady();
-        if (!scope.UsesSafeHints || !notReady.IsEmpty)
+        if (!notReady.IsEmpty)
         {
             return notReady;
         }
@@ -22,24 +24,31 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store)
         return
         [
             .. from member in view.Members
-               where member.Record.Phase == MemberPhase.Leaving && member.Pulse.ReadyFor != view.Digest
+               where hintPolicy.MustHandOffAllHints(member.Record) && member.Pulse.ReadyFor != view.Digest
                where !(scope.IsPresumedLost(member.Record.Id) && IsGivenUp(member.Record))
                select member.Record.Id,
         ];
     }
 
+    /// <inheritdoc cref="IHintPolicy.IsHandingOffAllHints"/>
+    public bool AwaitsThisNode => hintPolicy.IsHandingOffAllHints;
+
     /// <summary>Returns true if this node, which is leaving, has no hints left.</summary>
     public bool HasHandedOffHints() => store.HintTargets.All(stored => store.HintKeysFor(stored.Target, 1).Count == 0);
 
     /// <summary>Records that a change may complete without these members, for as long as they stay silent.</summary>
+    /// <returns>True if the change would otherwise wait for the hints of one of them.</returns>
     /// <exception cref="StoreFullException">The disk is full.</exception>
-    public void GiveUp(IReadOnlyCollection<MemberRecord> members)
+    public bool GiveUp(IEnumerable<MemberRecord> members)
     {
-        if (scope.UsesSafeHints && members.Count > 0)
+        var awaited = members.Where(hintPolicy.MustHandOffAllHints).ToList();
+        if (awaited.Count > 0)
         {
-            var all = members.UnionBy(ReadGivenUp(), record => record.Id).OrderBy(record => record.Id);
+            var all = awaited.UnionBy(ReadGivenUp(), record => record.Id).OrderBy(record => record.Id);
             store.WriteNote(StorageKey, MembershipFormat.Encode(all));
         }
+
+        return awaited.Count > 0;
     }
 
     // A node that has joined again has a later generation.

@@ -143,9 +143,7 @@ internal sealed class MembershipPlanner(
             return new CommandAnswer.Refused(lost.Number, problem);
         }
 
-        var known = view().Find(lost.Node)!.Value.Record;
-        var isLeaving = scope.UsesSafeHints && known.Phase == MemberPhase.Leaving;
-        departures.GiveUp(isLeaving ? [known] : []);
+        var isLeaving = departures.GiveUp([view().Find(lost.Node)!.Value.Record]);
         MemberRecord?[] records = [CreateLeaveRecord(lost.Node), replacement is null ? null : CreateJoinRecord(replacement)];
         foreach (var record in records.OfType<MemberRecord>())
         {
@@ -180,7 +178,7 @@ internal sealed class MembershipPlanner(
         var planned = ApplyStagedQuorum(
             view().With(isAmending ? _pendingChangeRules.GetAmendedRecords(records) : records),
             new Instant(Math.Max(scope.WallTime.Microseconds, (view().Numbers?.ChangedAt.Microseconds ?? 0) + 1)));
-        departures.GiveUp([.. _stagedRecords.Values.Where(IsRemovedAsLost)]);
+        departures.GiveUp(_stagedRecords.Values.Where(IsRemovedAsLost));
         ResetPlan(isCommitted: true);
         commit(planned);
         return new CommandAnswer.Done(number, $"{summary} Gossip will spread the change to all members, and key transfers will begin.");

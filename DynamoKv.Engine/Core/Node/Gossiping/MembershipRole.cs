@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.AntiEntropy;
 using DynamoKv.Engine.Node.FailureDetection;
+using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Node.Transfers;
 
@@ -37,13 +38,13 @@ internal sealed class MembershipRole
     private bool _hasUnsavedView;
     private bool _hasSharedRollback;
 
-    public MembershipRole(NodeScope scope, LocalReplica local)
+    public MembershipRole(NodeScope scope, LocalReplica local, IHintPolicy hintPolicy)
     {
         (_scope, _localReplica) = (scope, local);
         _options = scope.Options.Gossip ?? new GossipOptions();
         _peerSelector = new GossipPeerSelector(scope, _options);
         DiskRegistry = new DiskRegistryTracker(scope, local);
-        _departures = new DepartureGate(scope, local.Store);
+        _departures = new DepartureGate(scope, local.Store, hintPolicy);
         _planner = new MembershipPlanner(scope, local, _departures, () => View, MergeView);
     }
 
@@ -247,7 +248,7 @@ internal sealed class MembershipRole
     }
 
     // A member that stays does not report readiness until it has saved the membership to disk.
-    private bool IsReadyForChange() => _scope.UsesSafeHints && _scope.IsLeaving
+    private bool IsReadyForChange() => _departures.AwaitsThisNode
         ? _departures.HasHandedOffHints()
         : !_hasUnsavedView && _scope.Roles.HasReceivedAllRanges;
 

@@ -3,17 +3,21 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Stores hints for unavailable replicas, within size and age limits (Dynamo paper, section 4.6).</summary>
-/// <remarks>
-/// The plain protocol drops the oldest hint at a limit, even if it is the last copy of a write. With
-/// <see cref="ProtocolFeatures.SafeHints"/>, new hints are refused instead, and <see cref="HintRetirement"/> drops the
-/// old ones.
-/// </remarks>
+/// <remarks><see cref="Policy"/> decides what happens at a limit.</remarks>
 internal sealed class HintManager(NodeScope scope, LocalReplica local)
 {
     /// <summary>The time that a real node needs after a start to compare its clock with its peers' clocks.</summary>
     private static readonly TimeSpan ClockCheckTime = TimeSpan.FromSeconds(30);
 
-    private readonly HashSet<NodeId> _fullTargets = []; // Never enumerated.
+    public IHintPolicy Policy => field ??= scope.Environment.Profile.Has(ProtocolFeatures.SafeHints)
+        ? new SafeHintPolicy(scope, this)
+        : new PlainHintPolicy(scope, local.Store, this);
+
+    /// <summary>Idle unless the policy starts it.</summary>
+    public HintRetirement Retirement => field ??= new HintRetirement(scope, local, this);
+
+    public HandoffOptions Options => scope.Options.Handoff
+        ?? throw new InvalidOperationException($"Hinted handoff is disabled on node {scope.Self}.");
 
     public long OverflowCount { get; private set; }
 
@@ -37,7 +41,7 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
     {
         var known = local.Store.ReadHint(target, key);
         var hint = Merge(known, target, key, versions);
-        if (scope.UsesSafeHints && FindRefusalReason(known, hint) is { } reason)
+        if (Policy.FindRefusalReason(known, hint) is { } reason)
         {
             scope.Counters.HintsRefused++;
             scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, key, reason));
@@ -84,43 +88,18 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
 
     public bool IsExpired(Instant keptSince) => scope.WallTime - keptSince >= Options.MaxAge && CanTrustHintAges();
 
-    /// <summary>Returns true from a refusal at a target's limit until its hints use half of the limit.</summary>
-    public bool NeedsSpace(NodeId target)
+    public HintTarget GetTotals(NodeId target)
     {
-        if (!_fullTargets.Contains(target))
+        foreach (var stored in local.Store.HintTargets)
         {
-            return false;
-        }
-
-        var stored = GetTotals(target);
-        var isOverHalf = stored.Count > Options.MaxHints / 2 || stored.Bytes > Options.MaxBytes / 2;
-        if (!isOverHalf)
-        {
-            _fullTargets.Remove(target);
-        }
-
-        return isOverHalf;
-    }
-
-    /// <summary>Drops a target's expired hints in batches, without confirmation, as the plain protocol does.</summary>
-    public void DropExpired(NodeId target)
-    {
-        var (rows, bytes) = scope.ScanThrottle.RoutineLimits;
-        while (local.Store.HintsFor(target, 1) is [var oldest] && IsExpired(oldest.KeptSince))
-        {
-            if (rows <= 0 || bytes <= 0)
+            if (stored.Target == target)
             {
-                // Continue on a zero-delay timer so that queued inputs run first.
-                scope.Outbox.Schedule(TimeSpan.Zero, new NodeTimer.DropExpiredHints(target));
-                return;
+                return stored;
             }
-
-            (rows, bytes) = (rows - 1, bytes - oldest.Bytes);
-            Drop(oldest, HintLoss.Expired);
         }
-    }
 
-    private HandoffOptions Options => scope.Options.Handoff ?? throw new InvalidOperationException($"Hinted handoff is disabled on node {scope.Self}.");
+        return default;
+    }
 
     // A hint may be the only copy of an acknowledged write, so a wrong clock must not expire it.
     private bool CanTrustHintAges()
@@ -134,26 +113,6 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
     {
         var merged = known is null ? versions : local.Rules.Merge(known.Versions, versions);
         return new Hint(target, key, merged, known?.KeptSince ?? scope.WallTime);
-    }
-
-    private string? FindRefusalReason(Hint? known, Hint hint)
-    {
-        if (scope.IsLeaving)
-        {
-            return $"Node {scope.Self} is leaving the cluster, so it stores no new hints.";
-        }
-
-        var stored = GetTotals(hint.Target);
-        var addedBytes = hint.Bytes - (known?.Bytes ?? 0);
-        var hasTooManyHints = known is null && stored.Count >= Options.MaxHints;
-        var hasTooManyBytes = addedBytes > 0 && stored.Bytes + addedBytes > Options.MaxBytes;
-        if (!hasTooManyHints && !hasTooManyBytes)
-        {
-            return null;
-        }
-
-        _fullTargets.Add(hint.Target);
-        return $"Node {scope.Self} has reached its limit of hints for {hint.Target}.";
     }
 
     private bool TryWrite(OperationId? operation, Hint hint)
@@ -174,40 +133,9 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
             scope.Outbox.Trace(new TraceEvent.HintKept(operation, hint.Target, hint.Key, hint.Versions));
         }
 
-        if (!scope.UsesSafeHints)
-        {
-            EnforceLimits(hint.Target);
-        }
-
+        Policy.DropExcessHints(hint.Target);
         scope.Roles.OnHintStored(hint);
         return true;
-    }
-
-    private void EnforceLimits(NodeId target)
-    {
-        while (IsOverLimit(target) && local.Store.HintsFor(target, 1) is [var oldest])
-        {
-            Drop(oldest, HintLoss.Overflow);
-        }
-    }
-
-    private bool IsOverLimit(NodeId target)
-    {
-        var stored = GetTotals(target);
-        return stored.Count > Options.MaxHints || stored.Bytes > Options.MaxBytes;
-    }
-
-    private HintTarget GetTotals(NodeId target)
-    {
-        foreach (var stored in local.Store.HintTargets)
-        {
-            if (stored.Target == target)
-            {
-                return stored;
-            }
-        }
-
-        return default;
     }
 
     private void RecordDrop(NodeId target, Key key, HintLoss loss)

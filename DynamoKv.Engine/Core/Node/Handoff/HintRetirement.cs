@@ -11,6 +11,7 @@ internal sealed class HintRetirement(NodeScope scope, LocalReplica local, HintMa
 {
     private readonly SortedDictionary<NodeId, (HintRetirementPass Pass, long Timer)> _passesByTarget = [];
     private readonly Dictionary<NodeId, long> _overdueCountsByTarget = []; // Never enumerated.
+    private readonly HashSet<NodeId> _fullTargets = []; // Never enumerated.
     private long _lastTimerNumber;
 
     /// <summary>Returns the number of a target's expired hints that too few replicas have confirmed.</summary>
@@ -19,12 +20,15 @@ internal sealed class HintRetirement(NodeScope scope, LocalReplica local, HintMa
             ? Math.Min(stored.Count, count)
             : 0;
 
+    /// <summary>Makes the passes offer a target's unexpired hints too, until they use half of the limit.</summary>
+    public void RequestSpace(NodeId target) => _fullTargets.Add(target);
+
     /// <summary>Starts a pass over a target's hints, unless one is in progress.</summary>
     public void StartPass(NodeId target)
     {
         if (!_passesByTarget.ContainsKey(target))
         {
-            Advance(target, new HintRetirementPass(scope, local, hints, target));
+            Advance(target, new HintRetirementPass(scope, local, hints, target, NeedsSpace));
         }
     }
 
@@ -46,6 +50,23 @@ internal sealed class HintRetirement(NodeScope scope, LocalReplica local, HintMa
                 scope.Outbox.Schedule(TimeSpan.Zero, new NodeTimer.HintOffersDue(target, timer));
             }
         }
+    }
+
+    private bool NeedsSpace(NodeId target)
+    {
+        if (!_fullTargets.Contains(target))
+        {
+            return false;
+        }
+
+        var stored = hints.GetTotals(target);
+        var isOverHalf = stored.Count > hints.Options.MaxHints / 2 || stored.Bytes > hints.Options.MaxBytes / 2;
+        if (!isOverHalf)
+        {
+            _fullTargets.Remove(target);
+        }
+
+        return isOverHalf;
     }
 
     private void Advance(NodeId target, HintRetirementPass pass)

@@ -8,7 +8,8 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// A pass works through one page of hints at a time, and skips the hints that it must keep. An offer is an ordinary
 /// <see cref="Message.HintDelivery"/>, so a replica of any release can confirm it.
 /// </remarks>
-internal sealed class HintRetirementPass(NodeScope scope, LocalReplica local, HintManager hints, NodeId target)
+internal sealed class HintRetirementPass(
+    NodeScope scope, LocalReplica local, HintManager hints, NodeId target, Func<NodeId, bool> needsSpace)
 {
     private readonly SortedDictionary<Key, HintOffer> _page = new(Utf8KeyOrder.Instance);
 
@@ -28,9 +29,8 @@ internal sealed class HintRetirementPass(NodeScope scope, LocalReplica local, Hi
     {
         EndPage();
         var positions = local.Store.HintPositionsAfter(target, _cursor, scope.Options.Handoff!.Window);
-        var needsSpace = hints.NeedsSpace(target);
-        var due = positions.TakeWhile(hint => needsSpace || scope.IsLeaving || hints.IsExpired(hint.KeptSince))
-            .ToList();
+        var isFull = needsSpace(target);
+        var due = positions.TakeWhile(hint => isFull || scope.IsLeaving || hints.IsExpired(hint.KeptSince)).ToList();
         IsFinished = due.Count == 0;
         if (!IsFinished && !scope.TryAdmitBackgroundWork(BackgroundWorkKind.Handoff))
         {

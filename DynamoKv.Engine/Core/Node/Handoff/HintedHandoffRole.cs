@@ -19,15 +19,15 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// </list>
 /// <para>
 /// A hint is lost if the fallback node loses its disk, or drops it at an age or size limit.
-/// <see cref="AntiEntropy.AntiEntropyRole"/> then repairs the target from any replica that has the write. The plain
-/// protocol drops a hint even if no replica has it, but a real node follows <see cref="HintRetirement"/>.
+/// <see cref="AntiEntropy.AntiEntropyRole"/> then repairs the target from any replica that has the write.
+/// <see cref="PlainHintPolicy"/> drops a hint even if no replica has it, but a real node follows
+/// <see cref="SafeHintPolicy"/>.
 /// </para>
 /// </remarks>
 internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, HintManager hints)
 {
     private readonly InFlightHints _inFlight = new(scope);
     private readonly HintRedirector _redirector = new(scope, local, hints);
-    private readonly HintRetirement _retirement = new(scope, local, hints);
     private readonly ResurrectionGuard _resurrectionGuard = new(scope, local);
     private bool _isDeliveryScheduled;
 
@@ -65,7 +65,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         _isDeliveryScheduled = false;
         foreach (var summary in local.Store.HintTargets)
         {
-            DropOldHints(summary.Target);
+            hints.Policy.DropOldHints(summary.Target);
             _inFlight.ForgetLost(summary.Target, allowsTransit: true); // Unacknowledged hints can be sent again.
             Deliver(summary.Target);
         }
@@ -126,13 +126,14 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // Step 3, on the target. Merging is idempotent, so a hint that arrives twice or late does no harm.
     private void ReceiveHint(Message.HintDelivery delivery, NodeId sender)
     {
-        if (IsDeparting)
+        if (!hints.Policy.AcceptsDeliveries)
         {
             scope.Outbox.Send(sender, new Message.HintRefused(delivery.Key));
             return;
         }
 
-        var isFromMember = !IsFormerMember(sender);
+        // The cluster may have removed tombstones since a member left, so its hints could resurrect deleted keys.
+        var isFromMember = !scope.IsFormerMember(sender);
         var isStored = isFromMember
             ? local.Merge(operation: null, delivery.Key, delivery.Versions, StoreReason.HandedOff)
             : _resurrectionGuard.TryAccept(delivery.Key, delivery.Versions, StoreReason.HandedOff);
@@ -145,7 +146,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private void HandleAcknowledgement(Message.HintAcknowledged message, NodeId target)
     {
         _inFlight.FindWindow(target)?.Remove(message.Key);
-        _retirement.RecordResponse(target, message.Key, message.Digest);
+        hints.Retirement.RecordResponse(target, message.Key, message.Digest);
         if (local.Store.ReadHint(target, message.Key) is { } hint && hint.Versions.Digest == message.Digest)
         {
             hints.Remove(hint);
@@ -179,10 +180,10 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
                 Deliver(resume.Target);
                 break;
             case NodeTimer.DropExpiredHints expiry:
-                hints.DropExpired(expiry.Target);
+                hints.Policy.DropOldHints(expiry.Target);
                 break;
             case NodeTimer.HintOffersDue due:
-                _retirement.Handle(due);
+                hints.Retirement.Handle(due);
                 break;
             default:
                 throw scope.CreateUnsupportedInputException(timer);
@@ -222,7 +223,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             summary.Target, summary.Count, summary.Bytes, summary.Oldest, scope.IsReachable(summary.Target),
             _inFlight.FindWindow(summary.Target)?.Count ?? 0)
         {
-            Overdue = _retirement.CountOverdue(summary),
+            Overdue = hints.Retirement.CountOverdue(summary),
         });
         return new([.. targets], hints.OverflowCount, hints.ExpiredCount);
     }
@@ -231,19 +232,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private void HandleRefusal(Message.HintRefused message, NodeId sender)
     {
         _inFlight.ForgetLost(sender);
-        _retirement.RecordResponse(sender, message.Key, storedDigest: null);
-    }
-
-    private void DropOldHints(NodeId target)
-    {
-        if (scope.UsesSafeHints)
-        {
-            _retirement.StartPass(target);
-        }
-        else
-        {
-            hints.DropExpired(target);
-        }
+        hints.Retirement.RecordResponse(sender, message.Key, storedDigest: null);
     }
 
     // Returns null if the window is full, or if the hint is damaged or already on its way.
@@ -283,12 +272,6 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             _redirector.Redirect(target);
         }
     }
-
-    // This node may have transferred its rows already, so a hint would be stranded here. The sender redirects it later.
-    private bool IsDeparting => scope.UsesSafeHints && (scope.IsLeaving || IsFormerMember(scope.Self));
-
-    // The cluster may have removed tombstones since a member left, so its hints could resurrect deleted keys.
-    private bool IsFormerMember(NodeId node) => scope.Placement?.Former.Contains(node) == true;
 
     // After a disk rollback, a node withholds the keys that it has not audited yet (docs/adr/0068).
     // Skipping the withheld hints can be expensive, so a node that waits for its audit refills only an empty window.

@@ -14,7 +14,7 @@ internal sealed class FormerMemberFilter(
     /// <summary>Filters the messages from an index of the outbox onward.</summary>
     public void Apply(int start)
     {
-        if (!scope.AuditsRejoins || scope.Placement?.Former.Contains(scope.Self) != true)
+        if (!scope.AuditsRejoins || !scope.IsFormerMember(scope.Self))
         {
             return;
         }

@@ -37,10 +37,9 @@ internal sealed class VersionFactory(
             return created;
         }
 
-        // An entry node needs no copy of its own, so a hint limit must not fail a write that the replicas can store.
         var isEntryNodeFallback =
             scope.Options.Coordinator == CoordinatorChoice.EntryNode && !operation.Replicas.IsOwner(scope.Self);
-        if (scope.UsesSafeHints && isEntryNodeFallback)
+        if (isEntryNodeFallback && !hints.Policy.RequiresEntryNodeHint)
         {
             local.DotGenerator.RecordUnstoredWrite(request.Key, version.Dot);
             return version with { IsHintRefused = true };

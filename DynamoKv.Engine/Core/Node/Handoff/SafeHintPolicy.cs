@@ -1,0 +1,45 @@
+namespace DynamoKv.Engine.Node.Handoff;
+
+/// <summary>Keeps an undelivered hint until W replicas have it, and refuses new hints at the limits.</summary>
+/// <remarks>Real nodes use these rules (docs/adr/0070).</remarks>
+internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHintPolicy
+{
+    public bool CountsEachReplicaOnce => true;
+
+    // An entry node needs no copy of its own, so a hint limit must not fail a write that the replicas can store.
+    public bool RequiresEntryNodeHint => false;
+
+    // A departing node may have transferred its rows, so a hint would be stranded. The sender redirects it later.
+    public bool AcceptsDeliveries => !scope.IsLeaving && !scope.IsFormerMember(scope.Self);
+
+    public bool IsHandingOffAllHints => scope.IsLeaving;
+
+    public bool MustHandOffAllHints(MemberRecord member) => member.Phase == MemberPhase.Leaving;
+
+    public string? FindRefusalReason(Hint? known, Hint hint)
+    {
+        if (scope.IsLeaving)
+        {
+            return $"Node {scope.Self} is leaving the cluster, so it stores no new hints.";
+        }
+
+        var stored = hints.GetTotals(hint.Target);
+        var addedBytes = hint.Bytes - (known?.Bytes ?? 0);
+        var hasTooManyHints = known is null && stored.Count >= hints.Options.MaxHints;
+        var hasTooManyBytes = addedBytes > 0 && stored.Bytes + addedBytes > hints.Options.MaxBytes;
+        if (!hasTooManyHints && !hasTooManyBytes)
+        {
+            return null;
+        }
+
+        hints.Retirement.RequestSpace(hint.Target);
+        return $"Node {scope.Self} has reached its limit of hints for {hint.Target}.";
+    }
+
+    public void DropExcessHints(NodeId target)
+    {
+        // The refusals enforce the limits, and the next retirement pass frees space.
+    }
+
+    public void DropOldHints(NodeId target) => hints.Retirement.StartPass(target);
+}
