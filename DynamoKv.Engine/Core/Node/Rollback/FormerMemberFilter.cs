@@ -22,19 +22,21 @@ internal sealed class FormerMemberFilter(
         for (var index = scope.Outbox.MessageSpan.Length - 1; index >= start; index--)
         {
             var (_, message) = scope.Outbox.MessageSpan[index];
-            if (MayResurrect(message))
+            if (MayResurrect(MessageClass.Of(message)))
             {
                 scope.Outbox.RemoveMessageAt(index);
             }
         }
     }
 
-    private bool MayResurrect(Message message) => message switch
+    private bool MayResurrect(MessageClass content) => content switch
     {
-        Message.ReplicaPut put => put.Versions.Siblings.Any(MayHaveBeenReaped),
-        Message.ReadRepair repair => repair.Versions.Siblings.Any(
+        MessageClass.Write write => write.Versions.Siblings.Any(MayHaveBeenReaped),
+        MessageClass.Repair repair => repair.Versions.Siblings.Any(
             version => MayHaveBeenReaped(version) && IsStored(repair.Key, version)),
-        _ => false,
+        MessageClass.OperationRows => false, // Only a replica sends bulk puts, so a removed node sends none.
+        MessageClass.Probe or MessageClass.Control or MessageClass.StoredHint or MessageClass.Background => false,
+        _ => throw new InvalidOperationException($"A former member has no rule for the message class {content}."),
     };
 
     private bool MayHaveBeenReaped(Sibling version) =>

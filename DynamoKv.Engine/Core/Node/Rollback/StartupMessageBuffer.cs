@@ -27,7 +27,7 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
         for (var index = start; index < scope.Outbox.MessageSpan.Length; index++)
         {
             var (peer, message) = scope.Outbox.MessageSpan[index];
-            if (MustWaitForGossip(peer) && !IsProbe(message))
+            if (MustWaitForGossip(peer) && MessageClass.Of(message) is not MessageClass.Probe)
             {
                 scope.Outbox.RemoveMessageAt(index--);
                 Hold(peer, message, isIncoming: false);
@@ -85,8 +85,6 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
 
     private bool MustWaitForGossip(NodeId peer) =>
         (IsEnabled && !peers.HasGossiped(peer)) || rejoins.MayBeUnaware(peer);
-
-    private static bool IsProbe(Message message) => message is Message.OfMembership or Message.Ping or Message.Pong;
 
     private void Hold(NodeId peer, Message message, bool isIncoming)
     {

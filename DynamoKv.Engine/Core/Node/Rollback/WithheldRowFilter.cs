@@ -9,22 +9,20 @@ internal static class WithheldRowFilter
         for (var index = outbox.MessageSpan.Length - 1; recovery.IsAuditing && index >= start; index--)
         {
             var (_, message) = outbox.MessageSpan[index];
-            if (!MaySend(recovery, message))
+            if (!MaySend(recovery, MessageClass.Of(message)))
             {
                 outbox.RemoveMessageAt(index);
             }
         }
     }
 
-    private static bool MaySend(RecoveryState recovery, Message message) => message switch
+    private static bool MaySend(RecoveryState recovery, MessageClass content) => content switch
     {
-        Message.OfMembership or Message.Ping or Message.Pong => true,
-        Message.ForwardedRequest or Message.ForwardedResponse or Message.ReplicaGet => true,
-        Message.ReplicaGetRefused or Message.ReplicaPutRefused or Message.ExchangeRefused => true,
-        Message.ReplicaPutAcknowledged or Message.BulkPutAnswered => true,
-        Message.ReadRepairAcknowledged or Message.HintAcknowledged => true,
-        Message.HintDelivery hint => !recovery.IsWithheld(hint.Key),
-        Message.OfOperation => recovery.Phase != RecoveryPhase.Draining, // Later operations use no withheld row.
-        _ => false,
+        MessageClass.Probe or MessageClass.Control => true,
+        MessageClass.StoredHint hint => !recovery.IsWithheld(hint.Key),
+        MessageClass.Write or MessageClass.Repair or MessageClass.OperationRows =>
+            recovery.Phase != RecoveryPhase.Draining, // Later operations use no withheld row.
+        MessageClass.Background => false,
+        _ => throw new InvalidOperationException($"An audit has no rule for the message class {content}."),
     };
 }
