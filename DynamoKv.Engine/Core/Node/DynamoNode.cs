@@ -71,7 +71,7 @@ public sealed class DynamoNode : INodeRoles
         _transfers = new TransferRole(_scope, _localReplica, _rebuild);
         _tombstoneReaping = new TombstoneReapingRole(_scope, _localReplica, DiskRegistry.Horizon);
         PeerGossip = new PeerGossipTracker(_scope);
-        _rejoins = new RejoinTracker(_scope, _membership);
+        _rejoins = new RejoinTracker(_scope, _localReplica, _membership, AuditOldData);
         _formerMemberFilter = new FormerMemberFilter(_scope, _localReplica, hints, DiskRegistry.Horizon);
         _startupBuffer = new StartupMessageBuffer(_scope, PeerGossip, _rejoins);
         _rollbackAudit = new RollbackAudit(_scope, _localReplica, hints, DiskRegistry.Horizon, _coordinator);
@@ -236,9 +236,16 @@ public sealed class DynamoNode : INodeRoles
 
     private void HandleGossip(Message.OfMembership gossip, NodeId sender)
     {
-        var isAccepted = _membership.TryHandle(gossip, sender);
-        if (isAccepted)
+        if (!_membership.Accepts(gossip))
         {
+            return;
+        }
+
+        // A stored view would hide this node's rejoin after a restart, so the audit must be on disk first.
+        DiskRegistry.Horizon.Merge(gossip.Horizon);
+        if (_rejoins.TryStartAuditIfRejoined(gossip.View))
+        {
+            _membership.Handle(gossip, sender);
             PeerGossip.Record(gossip, sender);
             _rejoins.Record(gossip, sender);
             _startupBuffer.Release(sender, _replicaRole);
@@ -343,8 +350,6 @@ public sealed class DynamoNode : INodeRoles
         _scope.Counters.Rollbacks += _scope.Recovery.IsAuditing ? 0 : 1;
         AuditOldData();
     }
-
-    void INodeRoles.OnRejoined() => AuditOldData();
 
     void INodeRoles.OnRollbackAudited() => _transfers.RestartCleanup();
 

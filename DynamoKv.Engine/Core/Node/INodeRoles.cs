@@ -21,10 +21,6 @@ internal interface INodeRoles
     /// <exception cref="StoreFullException">The disk is full.</exception>
     void OnRolledBack();
 
-    /// <summary>Reports that the node was removed and added again, so its data may have been deleted since.</summary>
-    /// <exception cref="StoreFullException">The disk is full.</exception>
-    void OnRejoined();
-
     /// <summary>Reports that the node no longer withholds its rows.</summary>
     void OnRollbackAudited();
 }

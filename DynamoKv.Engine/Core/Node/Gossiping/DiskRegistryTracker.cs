@@ -60,28 +60,19 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         Horizon.OnStarted(previousIncarnation);
     }
 
-    /// <summary>Merges a peer's registry. Returns false if the node must ignore the message.</summary>
-    /// <param name="view">This node's view before the message.</param>
-    public bool TryMerge(Message.OfMembership gossip, NodeId sender, MembershipView view)
+    public bool IsFromOtherCluster(Message.OfMembership gossip) =>
+        Current is not null && gossip.DiskRegistry?.IsFromOtherCluster(Current.ClusterId) == true;
+
+    /// <summary>Merges the registry of a peer in the same cluster.</summary>
+    public void Merge(Message.OfMembership gossip, NodeId sender)
     {
         if (Current is null)
         {
-            return true;
+            return;
         }
 
         // An older release sends no registry, so the sender's disk is unknown.
         var peer = gossip.DiskRegistry ?? DiskRegistry.Empty with { Disks = [DiskRegistry.Empty.Find(sender)] };
-        if (peer.IsFromOtherCluster(Current.ClusterId))
-        {
-            return false;
-        }
-
-        Horizon.Merge(gossip.Horizon);
-        if (HasRejoinedWithOldData(view, gossip.View) && !TryStartRejoinAudit())
-        {
-            return false; // A stored view would hide the rejoin after a restart. The next gossip message repeats it.
-        }
-
         var isBehind = peer.Find(scope.Self).Revision > Current.Find(scope.Self).Revision;
         var isConfirmed = _isConfirmed || scope.Placement?.Current.Members.All(
             member => member.Id == scope.Self || member.Id == sender || HasHeardFrom(member.Id)) == true;
@@ -89,7 +80,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         var hasChanged = _reportedChangeCount != ChangeCount || isBehind || isConfirmed != _isConfirmed;
         if (!TrySave(hasChanged ? AddOwnChange(merged, isBehind, isConfirmed) : merged, isBehind && !_isNewDisk))
         {
-            return true;
+            return;
         }
 
         (_reportedChangeCount, _isConfirmed) = (ChangeCount, isConfirmed);
@@ -97,8 +88,6 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         {
             _reportedDigests[sender] = gossip.View.Digest;
         }
-
-        return true;
     }
 
     public void CountGossipRound() => _roundCount = Math.Min(_roundCount + 1, RoundsBeforeStandaloneIdentity);
@@ -122,33 +111,6 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         if (isAgreed && members[0] == scope.Self && TrySave(Current with { ClusterId = CreateId("cluster") }))
         {
             members[1..].ForEach(peer => scope.Outbox.Send(peer, new Message.Gossip(view) { DiskRegistry = Current, Horizon = Horizon.Current }));
-        }
-    }
-
-    // A disk without a revision has never been in contact with the cluster, so it is empty or holds a restored backup.
-    private bool HasRejoinedWithOldData(MembershipView known, MembershipView reported) =>
-        scope.AuditsRejoins
-        && reported.Find(scope.Self)?.Record is { Phase: not MemberPhase.Removed } record
-        && record.Generation > known.Find(scope.Self)?.Record.Generation
-        && Current!.Find(scope.Self).Revision > 0
-        && (local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0);
-
-    // The message that reports the rejoin also carries a horizon that covers everything reaped without this node.
-    private bool TryStartRejoinAudit()
-    {
-        if (!Horizon.IsSaved)
-        {
-            return false;
-        }
-
-        try
-        {
-            scope.Roles.OnRejoined();
-            return true;
-        }
-        catch (StoreFullException)
-        {
-            return false;
         }
     }
 

@@ -75,21 +75,14 @@ internal sealed class MembershipRole
         _scope.Outbox.Send(peer, WithDiskRegistry(new Message.Gossip(View)));
     }
 
+    /// <summary>Returns false if gossip is disabled, or if a message is from another cluster.</summary>
+    public bool Accepts(Message.OfMembership message) =>
+        _scope.Options.Gossip is not null && !DiskRegistry.IsFromOtherCluster(message);
+
     /// <summary>Merges a peer's view. If the peer started the round, it gets the merged view in return.</summary>
-    /// <returns>False if the message is ignored, for example because it is from another cluster.</returns>
-    public bool TryHandle(Message.OfMembership message, NodeId sender)
+    public void Handle(Message.OfMembership message, NodeId sender)
     {
-        if (_scope.Options.Gossip is null)
-        {
-            return false;
-        }
-
-        var isMerged = TryMerge(message, sender);
-        if (!isMerged)
-        {
-            return false;
-        }
-
+        Merge(message, sender);
         FailureDetector.RecordDirectContact(sender);
         if (message is Message.Gossip)
         {
@@ -101,23 +94,17 @@ internal sealed class MembershipRole
         }
 
         AnnounceRollbackOnce();
-        return true;
     }
 
-    private bool TryMerge(Message.OfMembership message, NodeId sender)
+    private void Merge(Message.OfMembership message, NodeId sender)
     {
         var hadIdentity = HasClusterIdentity;
-        var isAccepted = DiskRegistry.TryMerge(message, sender, View);
-        if (isAccepted)
-        {
-            _scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
-            SupersedeEarlierIncarnation(message.View);
-            var (own, theirs) = AgreeOnFounders(message, hadIdentity);
-            SetView(own.Merge(theirs));
-            DiskRegistry.CreateIdentityIfAgreed(View);
-        }
-
-        return isAccepted;
+        DiskRegistry.Merge(message, sender);
+        _scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
+        SupersedeEarlierIncarnation(message.View);
+        var (own, theirs) = AgreeOnFounders(message, hadIdentity);
+        SetView(own.Merge(theirs));
+        DiskRegistry.CreateIdentityIfAgreed(View);
     }
 
     private void MergeView(MembershipView other) => SetView(View.Merge(other));

@@ -1,19 +1,47 @@
 using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Rollback;
 
-/// <summary>Keeps a node from using the old data of a peer that is rejoining the cluster (docs/adr/0068).</summary>
+/// <summary>Keeps the old data of a rejoining member, this node or a peer, out of use (docs/adr/0068).</summary>
 /// <remarks>
 /// The cluster reaps tombstones without a removed member. That member starts an audit when it learns that it has
 /// rejoined, but its peers can know sooner. A join completes only after the member has learned of it.
 /// </remarks>
-internal sealed class RejoinTracker(NodeScope scope, MembershipRole membership)
+/// <param name="startAudit">Starts the <see cref="RollbackAudit"/>, and throws if the disk is full.</param>
+internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, MembershipRole membership, Action startAudit)
 {
     // The generation that each peer has reported for itself. Never enumerated.
     private readonly Dictionary<NodeId, int> _reportedGenerations = [];
 
     /// <summary>False while no peer can be in the middle of a rejoin.</summary>
     public bool IsActive => scope.AuditsRejoins && scope.Placement?.Next is not null;
+
+    /// <summary>Starts an audit if a peer's view shows that this node has rejoined with old data.</summary>
+    /// <returns>False if the disk is too full to record the audit. The next gossip message repeats the view.</returns>
+    public bool TryStartAuditIfRejoined(MembershipView reported)
+    {
+        if (!HasRejoinedWithOldData(reported))
+        {
+            return true;
+        }
+
+        // The message that reports the rejoin also carries a horizon that covers everything reaped without this node.
+        if (!membership.DiskRegistry.Horizon.IsSaved)
+        {
+            return false;
+        }
+
+        try
+        {
+            startAudit();
+            return true;
+        }
+        catch (StoreFullException)
+        {
+            return false;
+        }
+    }
 
     public void Record(Message.OfMembership gossip, NodeId sender)
     {
@@ -34,6 +62,14 @@ internal sealed class RejoinTracker(NodeScope scope, MembershipRole membership)
     public bool MayHoldUnauditedHint(Message.OfHandoff message, NodeId sender) =>
         message is not (Message.HintAcknowledged or Message.HintRefused)
         && (MayBeUnaware(sender) || FindChangingRecord(sender) is { Phase: MemberPhase.Joining, Generation: > 0 });
+
+    // A disk without a revision has never been in contact with the cluster, so it is empty or holds a restored backup.
+    private bool HasRejoinedWithOldData(MembershipView reported) =>
+        scope.AuditsRejoins
+        && reported.Find(scope.Self)?.Record is { Phase: not MemberPhase.Removed } record
+        && record.Generation > membership.View.Find(scope.Self)?.Record.Generation
+        && membership.DiskRegistry.Current?.Find(scope.Self).Revision > 0
+        && (local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0);
 
     private MemberRecord? FindChangingRecord(NodeId peer) =>
         IsActive && membership.View.Find(peer)?.Record is { Phase: MemberPhase.Joining or MemberPhase.Leaving } record
