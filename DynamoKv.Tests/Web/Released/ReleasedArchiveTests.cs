@@ -1,13 +1,17 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
+using DynamoKv.Engine.Archive;
+using DynamoKv.Engine.Archive.Experiments;
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.Storage.Released;
+using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Tests.Released;
 
-/// <summary>Starts the simulator on archives written by released versions.</summary>
+/// <summary>Opens archives written by released versions.</summary>
 public sealed class ReleasedArchiveTests
 {
     public static TheoryData<string> Archives => ReleasedFiles.GetCommitsWithFile("archive.db");
@@ -34,5 +38,21 @@ public sealed class ReleasedArchiveTests
 
         Assert.Equal("done", (await GetAsync("experiments/1")).GetProperty("state").GetString());
         Assert.NotEqual(0, (await GetAsync("experiments/1/result")).GetProperty("rows").GetArrayLength());
+    }
+
+    [Fact]
+    public void Reads_the_kinds_of_loss_written_by_a_released_version()
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack("12287399", "archive.db", folder.Path);
+        using var archive = ArchiveDatabase.Open(folder.Path);
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
+
+        var cell = Assert.Single(scheduler.GetResults(scheduler.Find(2)!)!.Cells);
+
+        var impact = cell.Report.Impact!.Impact!;
+        Assert.Equal(new LossKinds(Puts: 25, Deletes: 1, SetAdditions: 0), impact.LossKinds);
+        Assert.Equal(1, impact.MostSiblings);
+        Assert.All(cell.Runs, one => Assert.Contains(one.Run.Impact!.PlannedPeriods!, part => part.Id.Fault == "f"));
     }
 }
