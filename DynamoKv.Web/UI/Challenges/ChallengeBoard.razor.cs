@@ -13,7 +13,6 @@ using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Challenges;
 
@@ -41,7 +40,7 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
     [Parameter] public RenderFragment? Notice { get; set; }
     [Parameter] public RenderFragment? Footer { get; set; }
     [CascadingParameter] public KeyboardMap Keys { get; set; } = KeyboardMap.Default;
-    [CascadingParameter] public MainLayout? Layout { get; set; }
+    [CascadingParameter] public PageShell? Shell { get; set; }
 
     [Inject] private IServiceProvider Services { get; set; } = null!;
     [Inject] private AuthorizedRunRegistry Registry { get; set; } = null!;
@@ -120,7 +119,7 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
         {
             _session.Begin();
             StateHasChanged();
-            await _workspace.StartAsync(() => Keys, Layout);
+            await _workspace.StartAsync(() => Keys, Shell);
             return;
         }
 

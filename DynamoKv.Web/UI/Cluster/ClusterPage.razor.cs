@@ -1,7 +1,6 @@
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Lab.Workspace;
-using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Cluster;
 
@@ -22,7 +21,7 @@ public sealed partial class ClusterPage : IAsyncDisposable
 
     [CascadingParameter] public KeyboardMap Keys { get; set; } = KeyboardMap.Default;
 
-    [CascadingParameter] public MainLayout? Layout { get; set; }
+    [CascadingParameter] public PageShell? Shell { get; set; }
 
     private RunWorkspace Workspace { get; set; } = null!;
 
@@ -41,7 +40,7 @@ public sealed partial class ClusterPage : IAsyncDisposable
 
     protected override void OnParametersSet()
     {
-        var path = NavItem.GetCurrentPath(Navigation).Trim('/').ToLowerInvariant();
+        var path = Navigation.GetCurrentPath().Trim('/').ToLowerInvariant();
         _path = path is OverviewPath or MembershipPath or RepairsPath ? path : _path;
         if (!Workspace.Run.IsOpen || !Workspace.Url.HasLeftPage)
         {
@@ -58,7 +57,7 @@ public sealed partial class ClusterPage : IAsyncDisposable
             Workspace.Url.Sync(); // A reload then shows the same run.
         }
 
-        return firstRender ? Workspace.StartAsync(() => Keys, Layout) : Task.CompletedTask;
+        return firstRender ? Workspace.StartAsync(() => Keys, Shell) : Task.CompletedTask;
     }
 
     /// <summary>On a shared simulator, an address without a run opens the visitor's own, not the main run.</summary>

@@ -7,7 +7,6 @@ using DynamoKv.Web.UI.Lab.Views.Ring;
 using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
 using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
 using DynamoKv.Web.UI.Lab.Workspace;
-using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Home;
 
@@ -25,7 +24,7 @@ public sealed partial class HomePage : IAsyncDisposable
     [SupplyParameterFromQuery(Name = "run")] public string? RunName { get; set; }
     [SupplyParameterFromQuery(Name = "e")] public string? EventQuery { get; set; }
     [CascadingParameter] public KeyboardMap Keys { get; set; } = KeyboardMap.Default;
-    [CascadingParameter] public MainLayout? Layout { get; set; }
+    [CascadingParameter] public PageShell? Shell { get; set; }
 
     internal RunWorkspace Workspace { get; private set; } = null!;
     private DisplayedRun Run => Workspace.Run;
@@ -94,7 +93,7 @@ public sealed partial class HomePage : IAsyncDisposable
 
         if (firstRender)
         {
-            await Workspace.StartAsync(() => Keys, Layout);
+            await Workspace.StartAsync(() => Keys, Shell);
         }
     }
 

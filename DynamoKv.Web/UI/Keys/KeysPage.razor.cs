@@ -1,7 +1,6 @@
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Lab.Workspace;
-using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Keys;
 
@@ -52,7 +51,7 @@ public sealed partial class KeysPage
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
-        var segments = NavItem.GetCurrentPath(Navigation)[1..].Split('/', 2);
+        var segments = Navigation.GetCurrentPath()[1..].Split('/', 2);
         if (!segments[0].Equals("keys", StringComparison.OrdinalIgnoreCase))
         {
             _needsRunInUrl = false;

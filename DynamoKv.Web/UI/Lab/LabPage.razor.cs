@@ -14,7 +14,6 @@ using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Views.Ring;
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Shared.Interop;
-using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Lab;
 
@@ -52,7 +51,7 @@ public sealed partial class LabPage : IAsyncDisposable
     [SupplyParameterFromQuery(Name = "k")] public string? KeyQuery { get; set; }
     [SupplyParameterFromQuery(Name = "demo")] public string? DemoQuery { get; set; }
     [CascadingParameter] public KeyboardMap Keys { get; set; } = KeyboardMap.Default;
-    [CascadingParameter] public MainLayout? Layout { get; set; }
+    [CascadingParameter] public PageShell? Shell { get; set; }
 
     internal RunWorkspace Workspace { get; private set; } = null!;
     private IClusterSession Session => Workspace.Run.Session;
@@ -174,7 +173,7 @@ public sealed partial class LabPage : IAsyncDisposable
     {
         if (firstRender)
         {
-            await Workspace.StartAsync(() => Keys, Layout);
+            await Workspace.StartAsync(() => Keys, Shell);
             await Workspace.Tasks.TryRunAsync(ReturnToClassAsync);
         }
 

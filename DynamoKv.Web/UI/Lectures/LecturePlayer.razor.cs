@@ -97,7 +97,7 @@ public sealed partial class LecturePlayer
         await base.OnAfterRenderAsync(firstRender);
         if (firstRender)
         {
-            await _player.Workspace.StartAsync(() => Keys, layout: null);
+            await _player.Workspace.StartAsync(() => Keys, shell: null);
             await _keyScript.EnsureStartedAsync(Browser, () => [_keyScript.CreateCallbackTarget(this)]);
         }
         else if (IsOpen && _player.Opener.IsRunClosed && _broadcast is not { HasControl: false })

@@ -1,5 +1,3 @@
-using DynamoKv.Web.UI.Shared.Layout;
-
 namespace DynamoKv.Web.UI.Lectures;
 
 /// <summary>The address of a lecture: <c>/lessons/lecture/play?of=outline&amp;from=file&amp;at=step&amp;phase=phase</c>.</summary>
@@ -15,7 +13,7 @@ public sealed record LectureUrl(string Outline, int Step = 0, SlidePhase Phase =
 
     /// <summary>Returns true if the browser shows a lecture. A static host adds a slash to the path.</summary>
     public static bool IsCurrent(NavigationManager navigation) =>
-        NavItem.GetCurrentPath(navigation).TrimEnd('/').Equals(Path, StringComparison.OrdinalIgnoreCase);
+        navigation.GetCurrentPath().TrimEnd('/').Equals(Path, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Formats the address, omitting the parameters that have their default values.</summary>
     public string Format()

@@ -5,7 +5,6 @@ using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Lectures;
-using DynamoKv.Web.UI.Shared.Layout;
 
 namespace DynamoKv.Web.UI.Lessons;
 
@@ -39,7 +38,7 @@ public sealed partial class LessonPage : IAsyncDisposable
     [SupplyParameterFromQuery(Name = "sel")] public string? SelectionQuery { get; set; }
     [SupplyParameterFromQuery(Name = "k")] public string? KeyQuery { get; set; }
     [CascadingParameter] public KeyboardMap Keys { get; set; } = KeyboardMap.Default;
-    [CascadingParameter] public MainLayout? Layout { get; set; }
+    [CascadingParameter] public PageShell? Shell { get; set; }
 
     private RunWorkspace Workspace => _player.Workspace;
     private DisplayedRun Run => _player.Run;
@@ -97,7 +96,7 @@ public sealed partial class LessonPage : IAsyncDisposable
     {
         if (firstRender)
         {
-            await Workspace.StartAsync(() => Keys, Layout);
+            await Workspace.StartAsync(() => Keys, Shell);
         }
 
         await _player.Scroller.FlushAsync();

@@ -75,7 +75,7 @@ public sealed partial class PicturePage : IAsyncDisposable
     }
 
     protected override Task OnAfterRenderAsync(bool firstRender) =>
-        firstRender ? Workspace.StartAsync(() => Keys, layout: null) : Task.CompletedTask;
+        firstRender ? Workspace.StartAsync(() => Keys, shell: null) : Task.CompletedTask;
 
     private RunLink ReadLink() => RunLink.Parse(Navigation.ToBaseRelativePath(Navigation.Uri));
 

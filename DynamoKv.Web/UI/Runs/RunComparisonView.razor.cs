@@ -42,7 +42,7 @@ public sealed partial class RunComparisonView : IDisposable
 
     private string FirstRunName => First ?? RunBar.MainName;
 
-    // ClassGate checks only the names in the address.
+    // PageGate checks only the names in the address.
     private string SecondRunName =>
         Second ?? Registry.All.Last(run => Access.GetRunDenialReason(run.Name) is null).Name;
 

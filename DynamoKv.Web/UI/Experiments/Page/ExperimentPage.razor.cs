@@ -7,7 +7,6 @@ using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Experiments.Page.Results;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
 using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Shared.Layout;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Experiments.Page;
@@ -50,7 +49,7 @@ public sealed partial class ExperimentPage : IDisposable
     public string? LinkedRows { get; set; }
 
     [CascadingParameter]
-    public MainLayout? Layout { get; set; }
+    public PageShell? Shell { get; set; }
 
     [Inject]
     private IServiceProvider Services { get; set; } = null!;
@@ -125,7 +124,7 @@ public sealed partial class ExperimentPage : IDisposable
         : $"experiments/{Uri.EscapeDataString(name ?? NewName)}{(text is null ? "" : $"?file={Uri.EscapeDataString(text)}")}";
 
     private bool IsCurrentPath(string path) =>
-        string.Equals(NavItem.GetCurrentPath(Navigation).Trim('/'), path, StringComparison.OrdinalIgnoreCase);
+        string.Equals(Navigation.GetCurrentPath().Trim('/'), path, StringComparison.OrdinalIgnoreCase);
 
     private void Load()
     {

@@ -1,6 +1,5 @@
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Shared.Interop;
-using DynamoKv.Web.UI.Shared.Layout;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Lab.Shortcuts;
@@ -10,7 +9,7 @@ internal sealed class KeyboardShortcuts(DisplayedRun run, BrowserScript script, 
 {
     private readonly Dictionary<ShortcutAction, Func<string, Task>> _handlers = [];
     private Func<KeyboardMap> _getKeyboardMap = () => KeyboardMap.Default;
-    private MainLayout? _layout;
+    private PageShell? _shell;
 
     /// <summary>Raised when the user presses Escape, even if no run is open.</summary>
     public event Action? EscapePressed;
@@ -26,10 +25,10 @@ internal sealed class KeyboardShortcuts(DisplayedRun run, BrowserScript script, 
     public void Bind(ShortcutAction shortcut, Action handler) => Bind(shortcut, _ => handler());
 
     /// <param name="keys">Returns the user's key assignments, which can change while the page is open.</param>
-    /// <param name="layout">The layout that owns the help dialog.</param>
-    public Task ListenAsync(Func<KeyboardMap> keys, MainLayout? layout)
+    /// <param name="shell">Opens and closes the help dialog. Null if the page has no such dialog.</param>
+    public Task ListenAsync(Func<KeyboardMap> keys, PageShell? shell)
     {
-        (_getKeyboardMap, _layout) = (keys, layout);
+        (_getKeyboardMap, _shell) = (keys, shell);
         return script.EnsureStartedAsync(
             browser, () => [script.CreateCallbackTarget(this), keys().Shortcuts.SelectMany(line => line.Keys).ToArray()]);
     }
@@ -41,10 +40,10 @@ internal sealed class KeyboardShortcuts(DisplayedRun run, BrowserScript script, 
         switch (_getKeyboardMap().FindAction(key))
         {
             case ShortcutAction.Help:
-                _layout?.ShowHelp();
+                _shell?.ShowHelp();
                 break;
             case ShortcutAction.Escape:
-                _layout?.HideHelp();
+                _shell?.HideHelp();
                 EscapePressed?.Invoke();
                 break;
             case { } shortcut when run.IsOpen:

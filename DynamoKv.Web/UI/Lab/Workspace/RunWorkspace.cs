@@ -42,7 +42,7 @@ internal sealed class RunWorkspace : IAsyncDisposable
         Run.Replaced += () =>
         {
             // The dashboard lets time pass, which would disturb the scripted run of a lesson or a challenge.
-            if (Run.IsOpen && NavItem.GetCurrentPath(navigation).Split('/')[1] is "" or "lab")
+            if (Run.IsOpen && navigation.GetCurrentPath().Split('/')[1] is "" or "lab")
             {
                 runs.RememberShown(Run.Session);
             }
@@ -87,10 +87,10 @@ internal sealed class RunWorkspace : IAsyncDisposable
     }
 
     /// <summary>Starts the frame loop and the keyboard listener. Call once, after the first render.</summary>
-    public Task StartAsync(Func<KeyboardMap> keys, MainLayout? layout)
+    public Task StartAsync(Func<KeyboardMap> keys, PageShell? shell)
     {
         _frameLoopTask = FrameLoop.RunAsync(Tasks.PageClosedToken);
-        return Keyboard.ListenAsync(keys, layout);
+        return Keyboard.ListenAsync(keys, shell);
     }
 
     /// <summary>Waits for the frame loop and pending tasks first, because both still use the run.</summary>

@@ -18,10 +18,13 @@ public sealed partial class MainLayout : IAsyncDisposable
     private const string OwnerStorageKey = "dynamokv-visitor";
 
     private readonly BrowserScript _helpShortcutScript = new("./js/settings.js", "hearHelp");
+    private readonly PageShell _shell;
     private MudThemeProvider _theme = null!;
     private HelpDialog? _help;
     private bool _isSystemDark;
     private bool _isReady;
+
+    public MainLayout() => _shell = new PageShell(ShowHelp, HideHelp);
 
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;

@@ -46,10 +46,6 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
     private static NavItem[] OverflowItems =>
         [new("/settings", NavText.Settings) { IsInOverflowMenu = true }, new("/help", NavText.Help) { IsInOverflowMenu = true }];
 
-    /// <summary>Returns the browser's current path, starting with a slash.</summary>
-    public static string GetCurrentPath(NavigationManager navigation) =>
-        "/" + navigation.ToBaseRelativePath(navigation.Uri).Split('?', '#')[0];
-
     /// <summary>Returns the link for a visitor. On a shared server, the Lab opens the visitor's own run.</summary>
     public string GetLink(SessionMode mode, bool isMultiUser) =>
         Path == LabPath && isMultiUser && mode == SessionMode.Simulation ? $"lab/{HomeRunSelector.OwnRunAlias}" : Link;
