@@ -12,6 +12,7 @@ using DynamoKv.Web.UI.Lab.Requests;
 using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Lab.Views;
 using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Lab.Views.Ring.Actions;
 using DynamoKv.Web.UI.Lab.Workspace;
 using DynamoKv.Web.UI.Shared.Interop;
 
@@ -34,7 +35,7 @@ public sealed partial class LabPage : IAsyncDisposable
     private ClassPresenter _presenter = null!;
     private DemoPlayer _demos = null!;
     private RequestPanel? _requestPanel;
-    private SendThroughNode _nodeRequests = null!;
+    private NodeMenuTools _nodeMenuTools = null!;
     private string? _startedDemo;
 
     [Parameter] public string Run { get; set; } = string.Empty;
@@ -75,7 +76,7 @@ public sealed partial class LabPage : IAsyncDisposable
     {
         Key = Selection.Key ?? DefaultKey,
         Operation = Selection.Operation ?? (State.IsPlaying ? null : _subject.Operation),
-        Trees = Workspace.Run.GetTreesForLink?.Invoke(),
+        Trees = Workspace.Run.GetTreesForLink(),
     };
 
     /// <summary>A real cluster has no scenario to hunt in, and opening a failure would leave a class.</summary>
@@ -127,7 +128,8 @@ public sealed partial class LabPage : IAsyncDisposable
             run, playback, _views, tasks, Subjects, Registry, Runs, NavigateToClassRun);
         _presenter = new(run, _views, () => Class is null ? null : Memberships.FindTaughtClass(Classrooms));
         _demos = new DemoPlayer(Workspace, _views, Scenarios) { PrepareClass = _presenter.PrepareDemo };
-        _nodeRequests = (node, isPut) => _requestPanel?.SendThroughAsync(node, isPut) ?? Task.CompletedTask;
+        _nodeMenuTools = Workspace.CreateNodeMenuTools(
+            (node, isPut) => _requestPanel?.SendThroughAsync(node, isPut) ?? Task.CompletedTask);
 
         run.Refreshed += _demos.Update;
         run.Replaced += _checker.Reset;

@@ -33,7 +33,7 @@ public sealed class LinkedViewTests : LabTestBase
         Open("/lab/main?v=merkle&k=unused");
         var run = Workspace.Run;
         var first = run.Session.Ring.PreferenceListOf(run.Selection.Key!.Value, 3)[0];
-        Assert.Null(run.GetTreesForLink!());
+        Assert.Null(run.GetTreesForLink());
 
         Page.Interact(_ =>
         {

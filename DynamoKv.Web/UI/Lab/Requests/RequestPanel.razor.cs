@@ -8,9 +8,6 @@ namespace DynamoKv.Web.UI.Lab.Requests;
 /// <summary>Sends a request at the playback position. On failure, shows the reason and returns null.</summary>
 public delegate Task<ClientResponse?> SubmitRequest(NodeId? via, ClientRequest request);
 
-/// <summary>Sends a get or a put for the displayed key through a node, and shows the response.</summary>
-internal delegate Task SendThroughNode(NodeId node, bool isPut);
-
 /// <summary>Sends get, put and delete requests. Remembers each key's latest context, like a client library.</summary>
 public sealed partial class RequestPanel
 {

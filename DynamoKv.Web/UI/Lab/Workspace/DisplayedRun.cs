@@ -35,8 +35,7 @@ internal sealed class DisplayedRun(BrowserUrlSync urlSync, TimeProvider time) : 
 
     public Selection Selection { get; set; } = Selection.None;
 
-    /// <summary>Returns the Merkle view's replicas, or null if a new page would choose the same ones.</summary>
-    public Func<ReplicaPair?>? GetTreesForLink { get; set; }
+    public LinkedTrees LinkedTrees { get; } = new();
 
     /// <summary>Follows the requests for the shown key, for all views of the page.</summary>
     public KeyRequestTracker RequestTracker { get; } = new();
@@ -58,6 +57,9 @@ internal sealed class DisplayedRun(BrowserUrlSync urlSync, TimeProvider time) : 
         ? NodeHealthSummary.Describe(
             Session, State.Snapshot, id, NodeStatuses.FirstOrDefault(status => status.Self == id), State.Now)
         : null;
+
+    /// <summary>Returns the Merkle view's replicas, or null if a new page would choose the same ones.</summary>
+    public ReplicaPair? GetTreesForLink() => LinkedTrees.FindPair?.Invoke(State);
 
     /// <summary>Displays a run, paused at <paramref name="eventNumber"/> or, if that is null, playing.</summary>
     public void Show(IClusterSession? session, long? eventNumber)

@@ -5,6 +5,7 @@ using DynamoKv.Web.UI.Lab.Membership;
 using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lab.Requests;
 using DynamoKv.Web.UI.Lab.Shortcuts;
+using DynamoKv.Web.UI.Lab.Views.Ring.Actions;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Layout;
 using Microsoft.JSInterop;
@@ -65,6 +66,12 @@ internal sealed class RunWorkspace : IAsyncDisposable
 
     public static RunWorkspace Create(IServiceProvider services, RunPageCallbacks page) =>
         ActivatorUtilities.CreateInstance<RunWorkspace>(services, page);
+
+    public NodeMenuTools CreateNodeMenuTools(SendThroughNode send) => new(
+        send,
+        CanGet: () => Run.Session.Restrictions.ReadsDisabledReason is null,
+        CanPut: () => Permissions.WritesDisabledReason is null,
+        CanApplyActions: () => Permissions.CanApplyActions);
 
     /// <summary>Binds the shortcuts for playback, node faults and form fields.</summary>
     /// <param name="focusField">Moves the focus to the form field with the given ID.</param>

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Projections.Merkle;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Lab.Player;
 using DynamoKv.Web.UI.Lessons;
 using DynamoKv.Web.UI.Shared.Interop;
 
@@ -35,7 +35,7 @@ public sealed partial class MerkleTreesView : IDisposable
     public LessonActionGate? Gate { get; set; }
 
     [CascadingParameter]
-    private RunWorkspace? Workspace { get; set; }
+    private LinkedTrees? LinkedTrees { get; set; }
 
     private bool CanRepairOnStage => Gate is null ? Context.HasTools : Gate.GetDenialReason(ActKind.Repair) is null;
 
@@ -62,13 +62,13 @@ public sealed partial class MerkleTreesView : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        Workspace?.Run.GetTreesForLink -= GetTreesForLink;
+        LinkedTrees?.FindPair -= GetTreesForLink;
         _lifetime.Cancel();
         _lifetime.Dispose();
     }
 
     /// <inheritdoc/>
-    protected override void OnInitialized() => Workspace?.Run.GetTreesForLink += GetTreesForLink;
+    protected override void OnInitialized() => LinkedTrees?.FindPair += GetTreesForLink;
 
     /// <inheritdoc/>
     protected override async Task OnParametersSetAsync()
@@ -200,10 +200,10 @@ public sealed partial class MerkleTreesView : IDisposable
                 : null,
         };
 
-    private ReplicaPair? GetTreesForLink()
+    private ReplicaPair? GetTreesForLink(ViewerState pageState)
     {
         // The link opens at the page's cursor, which can be ahead of this view's last render.
-        var finder = new ReplicaPairFinder(Context with { State = Workspace!.Run.State });
+        var finder = new ReplicaPairFinder(Context with { State = pageState });
         return _pair == (finder.SelectedPair ?? finder.FindDefault()) ? null : _pair;
     }
 
