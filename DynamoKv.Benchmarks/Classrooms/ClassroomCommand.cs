@@ -5,7 +5,7 @@ using DynamoKv.Web.Sessions.Contracts;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Runs;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 

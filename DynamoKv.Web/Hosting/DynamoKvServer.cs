@@ -13,8 +13,8 @@ using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Connections;
 
 namespace DynamoKv.Web.Hosting;

@@ -1,9 +1,10 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Homework;
-using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Scenarios;
-using DynamoKv.Web.UI.Settings;
+using DynamoKv.Web.UI.Course.Homework;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Experiments.Scenarios;
+using DynamoKv.Web.UI.Shared.Preferences;
 using DynamoKv.Web.UI.Shared.Texts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

@@ -6,7 +6,7 @@ using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Components.WebAssembly.Hosting;
 using Microsoft.JSInterop;

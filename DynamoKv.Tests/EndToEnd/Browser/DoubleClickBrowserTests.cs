@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Hosting;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Editing;
 using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser;

@@ -1,6 +1,6 @@
 // Tests that every editor keeps unsaved text when the page loses its server session.
 using System.Text.RegularExpressions;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Editing;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Editing;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,6 +1,6 @@
 // Tests how a real browser handles oversized pasted text and keys that are not valid in a URL path.
 using System.Text.RegularExpressions;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Scenarios;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Experiments.Bundled;
-using DynamoKv.Web.UI.Lab.Demos;
+using DynamoKv.Web.UI.Player.Demos;
 
 namespace DynamoKv.Tests.Documents;
 

@@ -5,8 +5,8 @@ using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Tracing;
 using DynamoKv.Web.Sessions.Queries;
-using DynamoKv.Web.UI.Lab.Views.Flow;
-using DynamoKv.Web.UI.Lab.Views.Plots;
+using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Plots;
 using static DynamoKv.Tests.Live.LiveClusterHarness;
 
 namespace DynamoKv.Tests.Live;

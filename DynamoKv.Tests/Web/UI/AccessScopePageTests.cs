@@ -5,9 +5,9 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Experiments.Scenarios;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Scenarios;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,6 @@
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Experiments;
 using DynamoKv.Web.UI.Experiments.Gallery;
 using Microsoft.Extensions.DependencyInjection;
 

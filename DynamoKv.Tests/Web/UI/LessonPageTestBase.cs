@@ -1,6 +1,6 @@
 using Bunit;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

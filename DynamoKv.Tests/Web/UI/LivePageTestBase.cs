@@ -4,7 +4,7 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

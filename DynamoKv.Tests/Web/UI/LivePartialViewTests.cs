@@ -4,9 +4,9 @@ using DynamoKv.Engine.Projections.States;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Lab.Views.State;
+using DynamoKv.Web.UI.Layout;
 using DynamoKv.Web.UI.Shared;
+using DynamoKv.Web.UI.Views.State;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,6 @@
 // Tests which page each URL is routed to.
 using Bunit;
-using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

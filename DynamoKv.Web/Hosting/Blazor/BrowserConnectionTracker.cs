@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Shared;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 
 namespace DynamoKv.Web.Hosting.Blazor;

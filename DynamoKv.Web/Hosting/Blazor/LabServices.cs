@@ -1,7 +1,7 @@
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.SignalR;
 

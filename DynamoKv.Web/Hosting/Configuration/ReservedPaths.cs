@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using System.Reflection;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Web.Hosting.Configuration;

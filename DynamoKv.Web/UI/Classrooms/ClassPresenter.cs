@@ -1,6 +1,7 @@
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Classrooms;
 

@@ -2,10 +2,8 @@
 using System.Runtime.CompilerServices;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Demos;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Player.Demos;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Classrooms;
 

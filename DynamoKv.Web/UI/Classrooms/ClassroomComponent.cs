@@ -1,10 +1,9 @@
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Captions;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Player.Captions;
+using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Shared.Interop;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Classrooms;
 

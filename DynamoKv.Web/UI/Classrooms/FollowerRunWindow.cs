@@ -1,6 +1,5 @@
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Classrooms;
 

@@ -1,5 +1,6 @@
 using DynamoKv.Web.Sessions.Monitoring;
-using DynamoKv.Web.UI.Lab.Views.Topology;
+using DynamoKv.Web.UI.Player.Health;
+using DynamoKv.Web.UI.Views.Topology;
 
 namespace DynamoKv.Web.UI.Cluster;
 

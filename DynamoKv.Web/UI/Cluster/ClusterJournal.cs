@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Player.Health;
+
 namespace DynamoKv.Web.UI.Cluster;
 
 /// <summary>Collects the outages and the events that matter to an operator. Reads each log entry once.</summary>

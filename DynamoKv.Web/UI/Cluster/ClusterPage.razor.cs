@@ -1,6 +1,7 @@
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Lab.Shortcuts;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Shared.Shortcuts;
 
 namespace DynamoKv.Web.UI.Cluster;
 

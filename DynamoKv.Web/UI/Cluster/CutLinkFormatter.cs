@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Player.Health;
+
 namespace DynamoKv.Web.UI.Cluster;
 
 /// <summary>Describes cut links by their sides, such as "A and B cannot reach C, D and E".</summary>

@@ -1,4 +1,5 @@
 using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.UI.Player.Health;
 
 namespace DynamoKv.Web.UI.Cluster;
 

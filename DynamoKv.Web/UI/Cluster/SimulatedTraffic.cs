@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Web.Sessions.Monitoring;
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Playback;
 
 namespace DynamoKv.Web.UI.Cluster;
 

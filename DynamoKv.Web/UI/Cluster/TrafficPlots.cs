@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.UI.Player.Health;
 
 namespace DynamoKv.Web.UI.Cluster;
 

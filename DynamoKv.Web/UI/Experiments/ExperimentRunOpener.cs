@@ -7,7 +7,7 @@ using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Experiments;
 

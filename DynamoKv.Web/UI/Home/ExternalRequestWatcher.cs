@@ -1,5 +1,5 @@
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Web.UI.Home;
 

@@ -1,12 +1,13 @@
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Shortcuts;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
-using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Playback;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Shared.Shortcuts;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Ring.Clients;
 
 namespace DynamoKv.Web.UI.Home;
 

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Player.Workspace;
 
 namespace DynamoKv.Web.UI.Home;
 

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Workspace;
 
 namespace DynamoKv.Web.UI.Home;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Playback;
+using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Web.UI.Home;
 

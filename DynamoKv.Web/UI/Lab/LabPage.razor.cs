@@ -3,18 +3,18 @@ using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Classes;
 using DynamoKv.Web.UI.Lab.Controls;
 using DynamoKv.Web.UI.Lab.Demos;
-using DynamoKv.Web.UI.Lab.Faults;
-using DynamoKv.Web.UI.Lab.Navigation;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Requests;
-using DynamoKv.Web.UI.Lab.Shortcuts;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Ring.Actions;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Faults;
+using DynamoKv.Web.UI.Player.Navigation;
+using DynamoKv.Web.UI.Player.Requests;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Shared.Interop;
+using DynamoKv.Web.UI.Shared.Shortcuts;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring.Actions;
 
 namespace DynamoKv.Web.UI.Lab;
 

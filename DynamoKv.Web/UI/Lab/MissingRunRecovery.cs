@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Web.UI.Lab;
 

@@ -1,7 +1,8 @@
-using DynamoKv.Web.UI.Lab.Shortcuts;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Shared.Interop;
+using DynamoKv.Web.UI.Shared.Shortcuts;
+using DynamoKv.Web.UI.Views;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Lab;

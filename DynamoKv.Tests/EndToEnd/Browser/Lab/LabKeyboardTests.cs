@@ -1,6 +1,7 @@
 // Tests that every Lab feature can be used with the keyboard alone.
 using System.Text.RegularExpressions;
-using DynamoKv.Web.UI.Lab.Navigation;
+using DynamoKv.Web.UI.Player.Navigation;
+using DynamoKv.Web.UI.Views.Log;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,7 +1,7 @@
 // Tests that a link to an event shows the same state in any browser, and that a stale link shows an explanation.
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

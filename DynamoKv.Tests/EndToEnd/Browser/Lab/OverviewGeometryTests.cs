@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser.Lab;

@@ -1,6 +1,8 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.UI.Lectures;
-using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Course.Lectures;
+using DynamoKv.Web.UI.Course.Links;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

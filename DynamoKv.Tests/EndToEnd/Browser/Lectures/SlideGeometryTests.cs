@@ -1,5 +1,5 @@
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Tests.Browser.Lectures;
 

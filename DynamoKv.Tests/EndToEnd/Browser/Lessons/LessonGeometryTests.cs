@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
 using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser.Lessons;

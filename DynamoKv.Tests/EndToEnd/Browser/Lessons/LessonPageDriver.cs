@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
 
 namespace DynamoKv.Tests.Browser.Lessons;
 

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.UI.Homework;
+using DynamoKv.Web.UI.Course.Homework;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

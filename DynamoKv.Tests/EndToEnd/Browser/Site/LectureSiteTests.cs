@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Browser.Lectures;
-using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Course.Links;
 using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser.Site;

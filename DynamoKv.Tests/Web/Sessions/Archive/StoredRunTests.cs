@@ -8,7 +8,7 @@ using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI.Runs;
+using DynamoKv.Web.UI.Experiments.Runs;
 
 namespace DynamoKv.Tests.Sessions.Archive;
 

@@ -1,7 +1,7 @@
 // Tests the scenario library, which contains built-in and user-saved scenarios.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Scenarios;
 
 namespace DynamoKv.Tests.Sessions.Library;
 

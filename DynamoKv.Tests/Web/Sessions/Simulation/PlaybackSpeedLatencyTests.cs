@@ -1,6 +1,6 @@
 // Tests how playback speed affects the time that clients wait for a response.
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Tests.Sessions.Simulation;
 

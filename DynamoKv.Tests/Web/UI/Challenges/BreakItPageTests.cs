@@ -3,8 +3,8 @@ using Bunit;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Challenges;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Course.Challenges;
+using DynamoKv.Web.UI.Views;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

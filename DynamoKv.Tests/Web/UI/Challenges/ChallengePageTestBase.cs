@@ -1,8 +1,8 @@
 using Bunit;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Challenges;
-using DynamoKv.Web.UI.Hunting;
+using DynamoKv.Web.UI.Course.Challenges;
+using DynamoKv.Web.UI.Experiments.Hunting;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Challenges;

@@ -2,8 +2,8 @@
 using Bunit;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Challenges;
-using DynamoKv.Web.UI.Hunting;
+using DynamoKv.Web.UI.Course.Challenges;
+using DynamoKv.Web.UI.Experiments.Hunting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Challenges;

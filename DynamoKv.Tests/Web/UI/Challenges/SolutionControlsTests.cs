@@ -8,11 +8,11 @@ using DynamoKv.Tests.Challenges;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Lab.Views;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI.Challenges;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Challenges;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.UI.Challenges;

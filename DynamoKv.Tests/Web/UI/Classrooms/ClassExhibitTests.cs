@@ -5,12 +5,14 @@ using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Classrooms.Model;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Demos;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lessons.Figures;
+using DynamoKv.Web.UI.Course.Classes;
+using DynamoKv.Web.UI.Course.Lessons.Figures;
+using DynamoKv.Web.UI.Experiments.Page;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Player.Demos;
+using DynamoKv.Web.UI.Views;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

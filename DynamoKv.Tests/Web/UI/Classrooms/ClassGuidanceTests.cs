@@ -4,6 +4,7 @@ using Bunit;
 using DynamoKv.Tests.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Classes;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -5,9 +5,9 @@ using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Course.Classes;
+using DynamoKv.Web.UI.Views;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Classrooms;

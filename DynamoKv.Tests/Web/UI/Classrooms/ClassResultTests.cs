@@ -6,10 +6,10 @@ using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Classes;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Classrooms;

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Bunit;
 using DynamoKv.Tests.UI.Classrooms.Model;
-using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,10 +4,11 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Course.Classes;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Views;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

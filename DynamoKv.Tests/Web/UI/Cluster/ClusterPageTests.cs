@@ -2,7 +2,7 @@
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.UI.Cluster;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,7 @@
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Cluster;
+using DynamoKv.Web.UI.Player.Health;
 
 namespace DynamoKv.Tests.UI.Cluster;
 

@@ -3,8 +3,9 @@ using Bunit;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Cluster;
-using DynamoKv.Web.UI.Keys;
+using DynamoKv.Web.UI.Cluster.Keys;
 using DynamoKv.Web.UI.Lab;
+using DynamoKv.Web.UI.Player.Health;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -2,7 +2,7 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Web.UI.Cluster;
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Playback;
 using static DynamoKv.Tests.Scenarios.Running.WorkloadRuns;
 
 namespace DynamoKv.Tests.UI.Cluster;

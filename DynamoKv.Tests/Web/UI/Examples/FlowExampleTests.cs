@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Lab.Views.Flow;
+using DynamoKv.Web.UI.Views.Flow;
 
 namespace DynamoKv.Tests.UI.Examples;
 

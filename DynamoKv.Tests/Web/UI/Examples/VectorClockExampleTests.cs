@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Lab.Views.Versions;
+using DynamoKv.Web.UI.Views.Versions;
 
 namespace DynamoKv.Tests.UI.Examples;
 

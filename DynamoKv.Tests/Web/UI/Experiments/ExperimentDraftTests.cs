@@ -1,9 +1,9 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Experiments;
+using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
-using DynamoKv.Web.UI.Scenarios;
 
 namespace DynamoKv.Tests.UI.Experiments;
 

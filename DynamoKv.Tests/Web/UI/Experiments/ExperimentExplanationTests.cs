@@ -2,8 +2,8 @@ using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
-using DynamoKv.Web.UI.Scenarios;
 
 namespace DynamoKv.Tests.UI.Experiments;
 

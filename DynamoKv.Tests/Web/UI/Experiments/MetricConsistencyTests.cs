@@ -8,10 +8,10 @@ using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Tests.UI.Lab.Views;
 using DynamoKv.Web.Sessions.Comparisons;
 using DynamoKv.Web.UI.Experiments.Page.Results;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Plots;
+using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Shared.Charts;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Plots;
 using static DynamoKv.Tests.Scenarios.Running.WorkloadRuns;
 
 namespace DynamoKv.Tests.UI.Experiments;

@@ -1,9 +1,9 @@
 using Bunit;
 using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
-using DynamoKv.Web.UI.Scenarios;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 

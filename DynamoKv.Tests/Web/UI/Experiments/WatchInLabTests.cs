@@ -7,12 +7,12 @@ using DynamoKv.Tests.Experiments.Impact;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Experiments;
 using DynamoKv.Web.UI.Experiments.Page.Impact;
 using DynamoKv.Web.UI.Experiments.Page.Results;
 using DynamoKv.Web.UI.Lab;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Views;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,8 +1,8 @@
 // Tests the start page and the Lab's tools for a live cluster.
 using Bunit;
 using DynamoKv.Tests.Live;
+using DynamoKv.Web.UI.Cluster.Keys;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Keys;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

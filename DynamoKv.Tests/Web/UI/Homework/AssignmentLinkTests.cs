@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Homework;
+using DynamoKv.Web.UI.Course.Homework;
 
 namespace DynamoKv.Tests.UI.Homework;
 

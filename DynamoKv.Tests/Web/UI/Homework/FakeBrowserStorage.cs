@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Settings;
+using DynamoKv.Web.UI.Shared.Preferences;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Tests.UI.Homework;

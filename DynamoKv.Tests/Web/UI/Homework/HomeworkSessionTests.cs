@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Tests.Assignments;
-using DynamoKv.Web.UI.Homework;
+using DynamoKv.Web.UI.Course.Homework;
 
 namespace DynamoKv.Tests.UI.Homework;
 

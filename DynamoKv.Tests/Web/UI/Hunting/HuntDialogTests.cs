@@ -7,10 +7,11 @@ using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Hunting;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Experiments.Hunting;
+using DynamoKv.Web.UI.Experiments.Scenarios;
 using DynamoKv.Web.UI.Lab;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

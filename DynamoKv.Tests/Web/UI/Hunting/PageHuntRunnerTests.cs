@@ -4,8 +4,8 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI.Hunting;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Experiments.Hunting;
+using DynamoKv.Web.UI.Shared;
 
 namespace DynamoKv.Tests.UI.Hunting;
 

@@ -1,8 +1,8 @@
 // Tests editing a key of a simulated cluster, and the replicas beside the editor.
 using Bunit;
 using DynamoKv.Web.Sessions.Access;
-using DynamoKv.Web.UI.Cluster;
-using DynamoKv.Web.UI.Keys;
+using DynamoKv.Web.UI.Cluster.Keys;
+using DynamoKv.Web.UI.Player.Health;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Key = DynamoKv.Engine.Primitives.Key;

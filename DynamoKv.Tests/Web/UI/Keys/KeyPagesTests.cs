@@ -1,7 +1,7 @@
 // Tests the list, the addresses and the history of the Keys page.
 using Bunit;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Keys;
+using DynamoKv.Web.UI.Cluster.Keys;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Key = DynamoKv.Engine.Primitives.Key;

@@ -1,5 +1,5 @@
 // Compares a key's timeline with a simple scan of the whole event log.
-using DynamoKv.Web.UI.Keys;
+using DynamoKv.Web.UI.Cluster.Keys;
 
 namespace DynamoKv.Tests.UI.Keys;
 

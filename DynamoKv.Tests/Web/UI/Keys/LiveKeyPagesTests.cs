@@ -1,7 +1,6 @@
 // Tests the key pages against a live cluster.
 using Bunit;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Keys;
+using DynamoKv.Web.UI.Cluster.Keys;
 
 namespace DynamoKv.Tests.UI.Keys;
 

@@ -1,8 +1,8 @@
 // Tests that the key editor changes only what the user changed.
 using DynamoKv.Client.Mergeable;
-using DynamoKv.Web.UI.Keys.Editing;
-using DynamoKv.Web.UI.Lab.Requests;
+using DynamoKv.Web.UI.Cluster.Keys.Editing;
 using DynamoKv.Web.UI.Shared.Values;
+using DynamoKv.Web.UI.Views.Responses;
 
 namespace DynamoKv.Tests.UI.Keys;
 

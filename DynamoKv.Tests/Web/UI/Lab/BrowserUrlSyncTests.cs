@@ -1,5 +1,5 @@
 // Tests that a delayed URL update does not undo a more recent navigation by the user.
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Runs;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.UI.Lab;

@@ -1,7 +1,7 @@
 // Tests how captions are chosen and held on screen long enough to be read.
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Lab.Captions;
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Captions;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab;
 

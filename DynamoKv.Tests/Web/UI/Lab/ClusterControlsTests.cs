@@ -2,6 +2,7 @@ using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Lab.Controls;
+using DynamoKv.Web.UI.Player.Playback;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Lab;

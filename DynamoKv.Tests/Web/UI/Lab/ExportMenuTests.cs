@@ -1,7 +1,7 @@
 // Tests the Lab's export menu.
 using Bunit;
 using DynamoKv.Web.UI.Lab;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab;
 

@@ -1,7 +1,7 @@
 using Bunit;
-using DynamoKv.Web.UI;
 using DynamoKv.Web.UI.Lab;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Player.Workspace;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,9 +1,9 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
+using DynamoKv.Web.UI.Player.Playback;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring.Clients;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab;

@@ -1,9 +1,9 @@
 // Tests the panels that describe a run: captions, event list, scenario text and status bar.
 using Bunit;
-using DynamoKv.Web.UI.Lab;
-using DynamoKv.Web.UI.Lab.Captions;
-using DynamoKv.Web.UI.Lab.Views.Log;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Lab.Controls;
+using DynamoKv.Web.UI.Player.Captions;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views.Log;
 
 namespace DynamoKv.Tests.UI.Lab;
 

@@ -2,7 +2,8 @@ using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Lab.Shortcuts;
+using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Shared.Shortcuts;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Tests.UI.Lab;

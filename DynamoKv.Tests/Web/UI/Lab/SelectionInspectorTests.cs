@@ -2,8 +2,8 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Lab.Controls;
+using DynamoKv.Web.UI.Views;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab;

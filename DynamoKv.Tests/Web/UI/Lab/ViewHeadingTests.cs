@@ -1,6 +1,6 @@
 using Bunit;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab;
 

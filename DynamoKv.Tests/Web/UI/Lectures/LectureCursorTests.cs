@@ -1,4 +1,5 @@
-using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Course.Lectures;
 
 namespace DynamoKv.Tests.UI.Lectures;
 

@@ -1,7 +1,9 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Lectures;
+using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Course.Lectures;
+using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Tests.UI.Lectures;
 

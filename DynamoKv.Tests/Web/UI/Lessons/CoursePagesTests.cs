@@ -4,10 +4,10 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Lessons.Thumbnails;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Course.Lessons.Thumbnails;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;
 

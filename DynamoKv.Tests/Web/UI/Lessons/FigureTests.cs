@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Lessons.Figures;
+using DynamoKv.Web.UI.Course.Lessons.Figures;
 
 namespace DynamoKv.Tests.UI.Lessons;
 

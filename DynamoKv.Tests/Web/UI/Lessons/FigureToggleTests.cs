@@ -1,7 +1,7 @@
 using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Lessons.Figures;
+using DynamoKv.Web.UI.Course.Lessons.Figures;
 
 namespace DynamoKv.Tests.UI.Lessons;
 

@@ -1,9 +1,9 @@
 // Tests the lesson list, the lesson page and the lesson editor.
 using Bunit;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Lessons;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -61,7 +61,7 @@ public sealed class LessonPagesTests : LessonPageTestBase
         Assert.Equal("✓ " + TextTemplate.Format(LessonText.EditValid, steps), page.Find(".result").TextContent.Trim());
         Assert.Empty(page.FindAll(".problems"));
 
-        var editor = page.FindComponent<DynamoKv.Web.UI.Scenarios.TextEditor>().Instance;
+        var editor = page.FindComponent<DynamoKv.Web.UI.Experiments.Editing.TextEditor>().Instance;
         page.InvokeAsync(() => editor.TextTyped.InvokeAsync("dynamokv_lesson: 1\nid: torn\nnumbre: 3\n"));
 
         page.WaitForAssertion(() => Assert.StartsWith("! Errors found: ", page.Find(".result").TextContent.Trim(), StringComparison.Ordinal));
@@ -84,7 +84,7 @@ public sealed class LessonPagesTests : LessonPageTestBase
     {
         var navigation = BunitContext.Services.GetRequiredService<NavigationManager>();
         navigation.NavigateTo("/lessons/two-calls");
-        var page = BunitContext.Render<DynamoKv.Web.UI.Lessons.LessonPage>(lesson => lesson.Add(one => one.Id, "two-calls"));
+        var page = BunitContext.Render<DynamoKv.Web.UI.Course.Lessons.LessonPage>(lesson => lesson.Add(one => one.Id, "two-calls"));
         page.WaitForElement(".lesson-pane");
         page.WaitForState(() => CurrentUrl.Contains("?run=", StringComparison.Ordinal));
         var run = Assert.Single(Harness.Runs.All, run => run.Name != "main");

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lessons;

@@ -1,7 +1,7 @@
 // Tests the markup of lesson text, including the recognition of node names.
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Shared;
 
 namespace DynamoKv.Tests.UI.Lessons;

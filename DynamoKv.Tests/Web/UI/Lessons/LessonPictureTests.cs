@@ -4,7 +4,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Lessons;

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
 
 namespace DynamoKv.Tests.UI.Lessons;
 

@@ -2,8 +2,8 @@
 using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -2,9 +2,9 @@
 using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Views;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Lessons;

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lessons;
 

@@ -1,8 +1,8 @@
 using Bunit;
 using DynamoKv.Engine.Practice;
 using DynamoKv.Tests.Practice;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Practice;
+using DynamoKv.Web.UI.Course.Practice;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

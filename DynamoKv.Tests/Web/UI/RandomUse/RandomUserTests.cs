@@ -4,7 +4,7 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Links;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Course.Lessons;
 
 namespace DynamoKv.Tests.UI.RandomUse;
 

@@ -4,8 +4,8 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Comparisons;
 using DynamoKv.Web.Sessions.Simulation;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Runs;
+using DynamoKv.Web.UI.Experiments.Runs;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

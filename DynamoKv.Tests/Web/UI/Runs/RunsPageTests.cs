@@ -7,7 +7,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Runs;
+using DynamoKv.Web.UI.Experiments.Runs;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,7 @@
 // Tests the assertion descriptions and the templates that the scenario form offers.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Editing;
 
 namespace DynamoKv.Tests.UI.Scenarios;
 

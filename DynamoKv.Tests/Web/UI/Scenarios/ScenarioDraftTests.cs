@@ -1,7 +1,8 @@
 // Tests that a scenario draft keeps its text and its form in sync.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Experiments.Scenarios;
 
 namespace DynamoKv.Tests.UI.Scenarios;
 

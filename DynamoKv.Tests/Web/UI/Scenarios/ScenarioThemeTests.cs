@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Scenarios;
+using DynamoKv.Web.UI.Experiments.Scenarios;
 
 namespace DynamoKv.Tests.UI.Scenarios;
 

@@ -2,8 +2,9 @@
 using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Lab.Shortcuts;
 using DynamoKv.Web.UI.Settings;
+using DynamoKv.Web.UI.Shared.Preferences;
+using DynamoKv.Web.UI.Shared.Shortcuts;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,6 @@
 // Tests the user settings that are saved in browser storage.
-using DynamoKv.Web.UI.Lab.Shortcuts;
-using DynamoKv.Web.UI.Settings;
+using DynamoKv.Web.UI.Shared.Preferences;
+using DynamoKv.Web.UI.Shared.Shortcuts;
 
 namespace DynamoKv.Tests.UI.Settings;
 

@@ -1,5 +1,5 @@
-using DynamoKv.Web.UI.Lab.Views.Merkle;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Views.Merkle;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 

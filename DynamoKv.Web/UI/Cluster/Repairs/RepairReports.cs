@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Exchanges;
-using DynamoKv.Web.UI.Lab.Views.Merkle;
+using DynamoKv.Web.UI.Player.Health;
+using DynamoKv.Web.UI.Views.Merkle;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 

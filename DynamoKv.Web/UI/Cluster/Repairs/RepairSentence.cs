@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Player.Health;
+
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 
 /// <summary>Summarizes the waiting hints and the last comparisons at the top of the Repairs tab.</summary>

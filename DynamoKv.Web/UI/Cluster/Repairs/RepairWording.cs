@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Player.Health;
+
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 
 /// <summary>Phrases that the cards of the Repairs tab share.</summary>

@@ -4,9 +4,9 @@ using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Links;
+using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page.Results;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
-using DynamoKv.Web.UI.Scenarios;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Experiments.Page;

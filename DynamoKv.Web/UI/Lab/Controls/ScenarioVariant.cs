@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Web.UI.Player.Playback;
 
 namespace DynamoKv.Web.UI.Lab.Controls;
 

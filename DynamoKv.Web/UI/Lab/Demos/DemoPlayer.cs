@@ -1,7 +1,9 @@
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Hunting;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Workspace;
+using DynamoKv.Web.UI.Experiments.Hunting;
+using DynamoKv.Web.UI.Player.Demos;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Lab.Demos;
 

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Web.UI.Experiments.Runs;
 
 namespace DynamoKv.Web.UI.Lab.Experimenting;
 

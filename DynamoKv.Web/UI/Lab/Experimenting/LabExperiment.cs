@@ -3,6 +3,7 @@ using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.Sessions.Simulation;
+using DynamoKv.Web.UI.Experiments.Runs;
 
 namespace DynamoKv.Web.UI.Lab.Experimenting;
 

@@ -1,8 +1,8 @@
 // Tests the Membership tab's claims about a plan against what the cluster does after the commit.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Cluster.Members;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Player.Membership;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Cluster.Members;
 

@@ -1,7 +1,7 @@
 // Tests the controls of the Membership tab on a simulated cluster.
 using Bunit;
 using DynamoKv.Web.UI.Cluster;
-using DynamoKv.Web.UI.Cluster.Members;
+using DynamoKv.Web.UI.Player.Membership;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,6 @@
 using Bunit;
 using DynamoKv.Web.UI.Cluster;
+using DynamoKv.Web.UI.Player.Health;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Key = DynamoKv.Engine.Primitives.Key;

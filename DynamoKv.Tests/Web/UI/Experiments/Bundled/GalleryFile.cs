@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Published;
-using DynamoKv.Web.UI.Experiments.Gallery;
+using DynamoKv.Web.UI.Experiments;
 
 namespace DynamoKv.Tests.UI.Experiments.Bundled;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Reports;
-using DynamoKv.Web.UI.Experiments.Gallery;
+using DynamoKv.Web.UI.Experiments;
 
 namespace DynamoKv.Tests.UI.Experiments.Bundled;
 

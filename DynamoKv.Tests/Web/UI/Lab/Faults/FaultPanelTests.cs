@@ -1,6 +1,7 @@
 // Tests the fault panel and the node list, including the reasons shown for disabled actions.
 using Bunit;
-using DynamoKv.Web.UI.Lab.Faults;
+using DynamoKv.Web.UI.Player.Faults;
+using DynamoKv.Web.UI.Views.Nodes;
 
 namespace DynamoKv.Tests.UI.Lab.Faults;
 

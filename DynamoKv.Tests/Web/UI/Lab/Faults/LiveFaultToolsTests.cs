@@ -2,7 +2,7 @@
 using Bunit;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Sessions.Access;
-using DynamoKv.Web.UI;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,11 +4,10 @@ using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Faults;
-using DynamoKv.Web.UI.Lab.Requests;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Flow;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Player.Faults;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Nodes;
 using Microsoft.AspNetCore.Components;
 using Key = DynamoKv.Engine.Primitives.Key;
 

@@ -1,5 +1,5 @@
 // Tests the name suggested for a new node.
-using DynamoKv.Web.UI.Lab.Membership;
+using DynamoKv.Web.UI.Player.Membership;
 
 namespace DynamoKv.Tests.UI.Lab.Membership;
 

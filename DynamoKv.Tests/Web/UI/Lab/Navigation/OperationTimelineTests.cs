@@ -3,7 +3,8 @@ using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Navigation;
+using DynamoKv.Web.UI.Player.Navigation;
+using DynamoKv.Web.UI.Views.Log;
 
 namespace DynamoKv.Tests.UI.Lab.Navigation;
 

@@ -1,5 +1,5 @@
 // Tests how nearby timeline markers are merged into groups.
-using DynamoKv.Web.UI.Lab.Navigation;
+using DynamoKv.Web.UI.Player.Navigation;
 
 namespace DynamoKv.Tests.UI.Lab.Navigation;
 

@@ -1,7 +1,7 @@
 // Tests the captions shown to a user who opens a run during an idle period.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab.Player;
 

@@ -1,7 +1,7 @@
 // Tests the playback bar and the keyboard help dialog.
 using Bunit;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Shortcuts;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Player.Playback;
 
 namespace DynamoKv.Tests.UI.Lab.Player;
 

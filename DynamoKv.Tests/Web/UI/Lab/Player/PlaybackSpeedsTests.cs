@@ -1,5 +1,5 @@
 // Tests the available playback speeds and their labels.
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Tests.UI.Lab.Player;
 

@@ -1,5 +1,5 @@
 // Tests that a page's render rate adapts to its rendering cost.
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Tests.UI.Lab.Player;
 

@@ -1,6 +1,6 @@
 // Tests a user's view of a run: playing, pausing, stepping, seeking and replaying.
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Player;
+using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Tests.UI.Lab.Player;
 

@@ -1,8 +1,9 @@
 // Tests how hints are shown in the hint panel and on the ring.
 using Bunit;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Repair;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Cluster.Repairs;
+using DynamoKv.Web.UI.Player.Commands;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab.Repair;
 

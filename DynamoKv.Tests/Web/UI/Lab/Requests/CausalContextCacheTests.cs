@@ -1,5 +1,5 @@
 // Tests the causal contexts that the request form remembers per key, as a client library would.
-using DynamoKv.Web.UI.Lab.Requests;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab.Requests;
 

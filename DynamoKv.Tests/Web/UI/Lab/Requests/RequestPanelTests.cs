@@ -2,8 +2,9 @@
 using Bunit;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.Projections;
-using DynamoKv.Web.UI.Lab.Requests;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Player.Requests;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Responses;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.UI.Lab.Requests;

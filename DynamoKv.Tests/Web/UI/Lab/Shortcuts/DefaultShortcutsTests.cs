@@ -1,8 +1,8 @@
 // Tests that the help dialog and the browser's key listener match the shortcut table.
 using Bunit;
 using DynamoKv.Web.UI.Home;
-using DynamoKv.Web.UI.Lab.Shortcuts;
-using DynamoKv.Web.UI.Settings;
+using DynamoKv.Web.UI.Shared.Preferences;
+using DynamoKv.Web.UI.Shared.Shortcuts;
 
 namespace DynamoKv.Tests.UI.Lab.Shortcuts;
 

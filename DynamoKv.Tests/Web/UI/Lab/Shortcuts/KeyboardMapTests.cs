@@ -1,5 +1,5 @@
 // Tests remapping keyboard shortcuts. Each shortcut is one character, and no key has two actions.
-using DynamoKv.Web.UI.Lab.Shortcuts;
+using DynamoKv.Web.UI.Shared.Shortcuts;
 
 namespace DynamoKv.Tests.UI.Lab.Shortcuts;
 

@@ -3,9 +3,9 @@ using Bunit;
 using CsCheck;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Navigation;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Player.Navigation;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views;

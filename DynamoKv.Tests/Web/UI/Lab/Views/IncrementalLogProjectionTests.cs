@@ -1,7 +1,7 @@
 // Tests that seeking computes the same state in any order and reads only part of the log.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

@@ -7,8 +7,8 @@ using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Sessions.Archive;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views.Plots;
+using DynamoKv.Web.UI.Player.Playback;
+using DynamoKv.Web.UI.Views.Plots;
 using static DynamoKv.Tests.Scenarios.Running.WorkloadRuns;
 
 namespace DynamoKv.Tests.UI.Lab.Views;

@@ -1,5 +1,5 @@
 // Tests the URL format that encodes a run, branch, event, views and selection.
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

@@ -1,9 +1,9 @@
 // Tests the Lab views on a live cluster.
 using Bunit;
 using DynamoKv.Tests.Live;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Lab.Views.Flow;
-using DynamoKv.Web.UI.Lab.Views.Plots;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Plots;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

@@ -1,10 +1,10 @@
 // Tests the Lab's log view.
 using Bunit;
 using DynamoKv.Engine.Projections.Entries;
-using DynamoKv.Web.UI.Lab;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Flow;
-using DynamoKv.Web.UI.Lab.Views.Log;
+using DynamoKv.Web.UI.Lab.Controls;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Log;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 
@@ -167,8 +167,8 @@ public sealed class LogViewTests : ViewTestBase
         run.Controls.Apply(new CrashAction(new NodeId("D"), CrashLoss.Memory));
         run.Controls.AdvanceTo(Instant.After(TimeSpan.FromSeconds(200)), TestContext.Current.CancellationToken);
         var losses = run.ReadLog(1, int.MaxValue).Count(entry => entry.What is WorldEvent.MessageDropped);
-        Assert.True(losses > Web.UI.Lab.Player.LogCursor.MaxCaptions, $"Only {losses} messages were lost.");
-        using var viewer = new Web.UI.Lab.Player.RunViewer(run, Harness.Time, run.LastEvent);
+        Assert.True(losses > Web.UI.Views.LogCursor.MaxCaptions, $"Only {losses} messages were lost.");
+        using var viewer = new Web.UI.Player.Runs.RunViewer(run, Harness.Time, run.LastEvent);
 
         var view = Render(new ViewContext(run, viewer.State, Selection.None, Host));
 

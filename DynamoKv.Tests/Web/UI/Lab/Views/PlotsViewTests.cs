@@ -2,9 +2,9 @@
 using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Scenarios.Reports;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Plots;
 using DynamoKv.Web.UI.Shared.Charts;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Plots;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

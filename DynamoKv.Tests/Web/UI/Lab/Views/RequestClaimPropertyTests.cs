@@ -3,9 +3,9 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Registers;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Flow.Request;
-using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Flow.Request;
+using DynamoKv.Web.UI.Views.Ring.Clients;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views;

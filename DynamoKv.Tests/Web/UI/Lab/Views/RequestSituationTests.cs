@@ -1,8 +1,8 @@
 using Bunit;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Views.Flow;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring.Clients;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

@@ -3,10 +3,9 @@ using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Projections.Graphs;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Merkle;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Merkle;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views;

@@ -1,9 +1,9 @@
 // Tests the view that shows a node's state.
 using Bunit;
 using DynamoKv.Engine.Projections.States;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.State;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.State;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

@@ -1,5 +1,5 @@
 using Bunit;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.UI.Lab.Views;

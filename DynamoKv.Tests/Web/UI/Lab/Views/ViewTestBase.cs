@@ -1,9 +1,9 @@
 using Bunit;
 using DynamoKv.Engine.Projections.Graphs;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Versions;
+using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Shared.Drawings;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Versions;
 
 namespace DynamoKv.Tests.UI.Lab.Views;
 

@@ -1,6 +1,6 @@
 // Tests the app shell: the loading screen, reconnect dialog, main layout and not-found page.
 using Bunit;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Layout;
 
 namespace DynamoKv.Tests.UI.Shared.Layout;
 

@@ -1,8 +1,7 @@
 // Tests that the navigation bar links to existing pages and marks the current one.
 using System.Reflection;
 using Bunit;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,8 +1,7 @@
 // Tests how pages present signing in and signing out.
 using Bunit;
 using DynamoKv.Web.Sessions.Access;
-using DynamoKv.Web.UI;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,6 @@
 // Tests that text and graphics have enough contrast in both the light and the dark theme.
 using System.Text.RegularExpressions;
-using DynamoKv.Web.UI.Shared.Layout;
+using DynamoKv.Web.UI.Shared;
 using MudBlazor;
 using MudBlazor.Utilities;
 

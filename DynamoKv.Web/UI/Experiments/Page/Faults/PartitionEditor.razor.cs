@@ -4,8 +4,7 @@ using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Faults;
 

@@ -2,9 +2,8 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
-using DynamoKv.Web.UI.Experiments.Gallery;
+using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
-using DynamoKv.Web.UI.Scenarios;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
 

@@ -1,6 +1,6 @@
 // Compares the happens-before relation with a slow but simple reference implementation.
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Flow;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Flow;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Flow;
 

@@ -1,7 +1,7 @@
 // Tests that the data for the space-time diagram agrees with the cluster snapshot.
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Lab.Views.Flow;
+using DynamoKv.Web.UI.Views.Flow;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Flow;
 

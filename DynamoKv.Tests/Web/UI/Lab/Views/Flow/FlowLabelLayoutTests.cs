@@ -1,7 +1,7 @@
 // Tests that labels in the space-time diagram never overlap at any zoom level.
 using CsCheck;
-using DynamoKv.Web.UI.Lab.Views.Flow;
-using DynamoKv.Web.UI.Lab.Views.Flow.Geometry;
+using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Flow.Geometry;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Flow;
 

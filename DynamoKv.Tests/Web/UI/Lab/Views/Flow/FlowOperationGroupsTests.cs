@@ -1,6 +1,6 @@
 // Tests how similar operations in a real cluster are grouped in the diagram.
 using DynamoKv.Tests.Live;
-using DynamoKv.Web.UI.Lab.Views.Flow;
+using DynamoKv.Web.UI.Views.Flow;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Flow;
 

@@ -1,6 +1,6 @@
 using Bunit;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Flow;
 

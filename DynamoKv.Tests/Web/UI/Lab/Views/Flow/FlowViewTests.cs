@@ -2,9 +2,9 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using Bunit;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Flow;
-using DynamoKv.Web.UI.Lab.Views.Flow.Geometry;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Flow.Geometry;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Flow;
 

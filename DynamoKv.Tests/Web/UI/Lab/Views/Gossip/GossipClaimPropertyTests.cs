@@ -1,6 +1,6 @@
 using CsCheck;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Lab.Views.Gossip;
+using DynamoKv.Web.UI.Views.Gossip;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Gossip;
 

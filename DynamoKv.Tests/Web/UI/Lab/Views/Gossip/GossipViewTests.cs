@@ -1,9 +1,9 @@
 using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Live;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Gossip;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Gossip;
 using static DynamoKv.Tests.Live.LiveClusterHarness;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Gossip;

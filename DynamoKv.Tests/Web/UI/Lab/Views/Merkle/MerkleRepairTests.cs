@@ -1,8 +1,8 @@
 using Bunit;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Merkle;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Merkle;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Merkle;

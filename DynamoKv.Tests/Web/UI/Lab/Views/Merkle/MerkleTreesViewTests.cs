@@ -3,10 +3,9 @@ using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Merkle;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Merkle;
 using Microsoft.AspNetCore.Components;
 using Key = DynamoKv.Engine.Primitives.Key;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Lab.Views.Merkle;
+using DynamoKv.Web.UI.Views.Merkle;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Merkle;
 

@@ -5,9 +5,9 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

@@ -1,7 +1,7 @@
 // Tests the ring's hover text and its ownership preview for a different token count.
 using Bunit;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

@@ -1,5 +1,5 @@
 // Tests the message animation frames that are sent to the browser.
-using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Ring.Animation;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

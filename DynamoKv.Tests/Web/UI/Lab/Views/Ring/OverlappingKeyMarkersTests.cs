@@ -1,6 +1,6 @@
 // Tests keys whose markers overlap on the ring.
 using Bunit;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 using CsCheck;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Simulation.Runtime;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Ring.Painting;
 using DynamoKv.Web.UI.Shared.Drawings;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring.Painting;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

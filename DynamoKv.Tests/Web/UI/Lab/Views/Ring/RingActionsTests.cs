@@ -1,9 +1,8 @@
 // Tests the actions that the user starts on the ring picture.
 using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lessons;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

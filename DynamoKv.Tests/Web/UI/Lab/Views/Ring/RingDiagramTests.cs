@@ -1,6 +1,6 @@
 // Tests the ring diagram and its table view.
 using Bunit;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

@@ -1,5 +1,5 @@
 // Tests the coordinates of elements on the ring.
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

@@ -1,8 +1,8 @@
 // Tests the ring layout: preference list walks, ownership shares, pending ring changes and very large rings.
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Lab.Views.Ring;
 using DynamoKv.Web.UI.Shared;
+using DynamoKv.Web.UI.Views.Ring;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

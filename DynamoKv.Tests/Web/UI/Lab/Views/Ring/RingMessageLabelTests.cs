@@ -1,5 +1,5 @@
 // Tests the labels shown on in-flight messages.
-using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Ring.Animation;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

@@ -2,11 +2,11 @@
 using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Requests;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Ring.Animation;
-using DynamoKv.Web.UI.Lab.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Ring.Clients;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

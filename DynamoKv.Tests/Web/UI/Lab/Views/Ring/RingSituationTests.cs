@@ -1,9 +1,9 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Ring.Painting;
 using DynamoKv.Web.UI.Shared.Drawings;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring.Painting;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

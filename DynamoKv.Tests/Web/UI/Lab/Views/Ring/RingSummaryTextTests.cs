@@ -1,7 +1,7 @@
 // Tests the caption above the ring.
 using DynamoKv.Engine.Projections;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.State;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.State;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

@@ -3,9 +3,9 @@ using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
 using DynamoKv.Web.UI.Shared;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

@@ -2,8 +2,8 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Lab.Requests;
-using DynamoKv.Web.UI.Lab.Views.Ring;
+using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Ring;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;

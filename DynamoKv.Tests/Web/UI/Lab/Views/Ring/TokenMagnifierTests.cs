@@ -1,7 +1,7 @@
 using Bunit;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Ring.Painting;
 using DynamoKv.Web.UI.Shared.Drawings;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring.Painting;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Ring;
 

@@ -2,11 +2,11 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Live;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Topology;
+using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Shared;
 using DynamoKv.Web.UI.Shared.Board;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Topology;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Topology;
 

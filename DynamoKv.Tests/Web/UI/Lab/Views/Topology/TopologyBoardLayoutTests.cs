@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Lab.Views.Topology;
+using DynamoKv.Web.UI.Views.Topology;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Topology;
 

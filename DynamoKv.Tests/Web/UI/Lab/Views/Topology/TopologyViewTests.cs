@@ -4,9 +4,9 @@ using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Topology;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Topology;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Topology;
 

@@ -4,9 +4,9 @@ using Bunit;
 using CsCheck;
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Lab.Player;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Versions;
+using DynamoKv.Web.UI.Player.Runs;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Versions;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Versions;

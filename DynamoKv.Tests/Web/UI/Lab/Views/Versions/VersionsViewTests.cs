@@ -5,10 +5,10 @@ using Bunit;
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Tests.Projections.Graphs;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.UI.Lab.Views;
-using DynamoKv.Web.UI.Lab.Views.Ring;
-using DynamoKv.Web.UI.Lab.Views.Versions;
 using DynamoKv.Web.UI.Shared.Drawings;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Versions;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab.Views.Versions;

@@ -1,0 +1,33 @@
+using DynamoKv.Engine.Lessons.Questions;
+using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Views;
+
+namespace DynamoKv.Web.UI.Classrooms;
+
+/// <summary>What a lecture shows beside its run. The lecturer's page, the projector and the phones share it.</summary>
+/// <param name="Page">The zero-based page of the text. A page beyond the end selects the last page.</param>
+/// <param name="Stage">The options with which the step's views are drawn.</param>
+public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, StageOptions Stage)
+{
+    /// <summary>The question that a quiz step generated from the run, or null for another step.</summary>
+    public AskedQuestion? GeneratedQuestion { get; init; }
+
+    /// <summary>True if the lecturer completed the step's task, so the reference solution was not played.</summary>
+    public bool IsSolvedByHand { get; init; }
+
+    /// <summary>The sentence under the picture, or null if there is none.</summary>
+    public string? Caption { get; init; }
+
+    public LessonStep Step => Source.Step;
+
+    /// <summary>The step's question and options, or null if the step asks nothing.</summary>
+    public LessonStep.Bet? Question => GeneratedQuestion is { } generated
+        ? new LessonStep.Bet { Id = Step.Id, Text = Step.Text, Question = generated.Text, Options = generated.Options }
+        : Step as LessonStep.Bet;
+
+    /// <summary>Returns the class's vote on the step's question, or null if the class has not been asked.</summary>
+    public ClassPrediction? FindVote(ClassState? classState) => Question is { } question
+        ? classState?.FindPrediction(ClassSubjectCatalog.CreatePrediction(Source.Lesson, question))
+        : null;
+}

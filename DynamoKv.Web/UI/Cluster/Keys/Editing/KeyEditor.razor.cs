@@ -1,0 +1,146 @@
+using DynamoKv.Web.UI.Shared.Values;
+using DynamoKv.Web.UI.Views.Responses;
+
+namespace DynamoKv.Web.UI.Cluster.Keys.Editing;
+
+/// <summary>
+/// Edits one key. The form follows the cluster until the user enters it. A write's context is always that of the
+/// versions on screen, so it never supersedes a version that the user has not seen.
+/// </summary>
+public sealed partial class KeyEditor
+{
+    private SiblingSet _shown = SiblingSet.Empty;
+    private ValueDraft _draft = new(null);
+    private string? _result;
+    private bool _isMergeable;
+    private bool _isPinned;
+    private bool _isBusy;
+    private bool _isWritten; // Disables Save until the next edit, because a write can end within a double click.
+
+    [Parameter, EditorRequired]
+    public IClusterSession Session { get; set; } = null!;
+
+    [Parameter, EditorRequired]
+    public KeyReplicas Replicas { get; set; } = null!;
+
+    /// <summary>The reason that the user may not write, or null if writes are allowed.</summary>
+    [Parameter]
+    public string? DisabledReason { get; set; }
+
+    /// <summary>Reads the key after a write. On a slow connection, <see cref="Replicas"/> arrives later.</summary>
+    [Parameter, EditorRequired]
+    public Func<Task<KeyReplicas?>> ReadAfterWrite { get; set; } = null!;
+
+    private Key Key => Replicas.Key;
+
+    private CausalContext Context => new(_shown.Context, null);
+
+    private string? SaveDisabledReason => _isMergeable ? KeyText.MergeableValue : DisabledReason;
+
+    private string? DeleteDisabledReason =>
+        DisabledReason ?? (_shown.HasLiveValue || Replicas.IsCorrupt ? null : KeyText.NoValue);
+
+    private bool IsReadOnly => _isBusy || SaveDisabledReason is not null;
+
+    private bool CanSave => !IsReadOnly && !_isWritten;
+
+    private string Summary => _shown switch
+    {
+        { IsEmpty: true } => Replicas.IsCorrupt ? KeyText.CorruptValue : KeyText.NoValue,
+        { HasLiveValue: false } => KeyText.DeletedValue,
+        { Siblings: [var only] } => Describe(only),
+        _ => TextTemplate.Format(KeyText.ChooseSibling, _shown.Count),
+    };
+
+    private string SaveEffect => _shown switch
+    {
+        _ when Session.Options.VersionMode == VersionMode.LastWriteWins => KeyText.SaveLastWriteWins,
+        { HasLiveValue: false } => KeyText.SaveCreates,
+        { Count: 1 } => KeyText.SaveReplaces,
+        _ => TextTemplate.Format(KeyText.SaveResolves, _shown.Count),
+    };
+
+    /// <inheritdoc/>
+    protected override void OnParametersSet()
+    {
+        if (!_isPinned && !_shown.Equals(Replicas.Versions))
+        {
+            (_isWritten, _result) = (false, null); // The result was about an earlier version.
+            Show(Replicas);
+        }
+    }
+
+    private void Show(KeyReplicas replicas)
+    {
+        (_shown, _isPinned) = (replicas.Versions, false);
+        _draft = new ValueDraft(ValueAttributes.FindLatest(_shown.Siblings));
+        _isMergeable = _shown.Siblings.Any(JsonValueText.IsMergeable);
+    }
+
+    private string Describe(Sibling version) => TextTemplate.Format(
+        KeyText.VersionSummary, ValuePreview.Describe(version), DurationText.Coarse(Session.Now - version.WrittenAt));
+
+    private string DescribeSibling(Sibling version) => version switch
+    {
+        { IsTombstone: true } => KeyText.DeletedSibling,
+        { ExpiresAt: { } end } when end > Session.Now =>
+            TextTemplate.Format(KeyText.ExpiringSibling, Describe(version), ExpirationText.Format(end, Session.Now)),
+        _ => Describe(version),
+    };
+
+    private void MarkEdited() => (_isPinned, _isWritten, _result) = (true, false, null);
+
+    private void Choose(Sibling version)
+    {
+        _draft = ReferenceEquals(version, _draft.Source) ? _draft : new ValueDraft(version);
+        MarkEdited();
+    }
+
+    private void ReplaceWithText()
+    {
+        _draft.ReplaceWithText();
+        MarkEdited();
+    }
+
+    private async Task SaveAsync()
+    {
+        if (CanSave && _draft.TryCreateContent(Session.Now, out var content, out _result))
+        {
+            var put = new ClientRequest.Put(default, Key, RequestOptions.None, content, Context, OnlyIfAbsent: false);
+            await WriteAsync(put, KeyText.Saved);
+        }
+    }
+
+    private async Task DeleteAsync()
+    {
+        if (!_isBusy && DeleteDisabledReason is null)
+        {
+            var context = _shown.IsEmpty ? null : Context; // A corrupt row has no versions.
+            await WriteAsync(new ClientRequest.Delete(default, Key, RequestOptions.None, context), KeyText.Deleted);
+        }
+    }
+
+    private async Task WriteAsync(ClientRequest request, string successMessage)
+    {
+        (_isBusy, _isPinned, _isWritten) = (true, true, false);
+        try
+        {
+            // The write continues if the user leaves the page. The request's timeout bounds the wait.
+            var response = await Session.SubmitAsync(null, request, CancellationToken.None);
+            _isWritten = response is ClientResponse.Stored;
+            _result = _isWritten ? successMessage : ClientResponseFormatter.FormatSummary(Key, response);
+            if (_isWritten)
+            {
+                Show(await ReadAfterWrite() ?? Replicas);
+            }
+        }
+        catch (Exception exception) when (UserFacingErrors.IsExpected(exception))
+        {
+            _result = exception.Message;
+        }
+        finally
+        {
+            _isBusy = false;
+        }
+    }
+}

@@ -1,0 +1,32 @@
+using DynamoKv.Web.UI.Classrooms;
+
+namespace DynamoKv.Web.UI.Course.Links;
+
+/// <summary>The address of a lecture: <c>/lessons/lecture/play?of=outline&amp;from=file&amp;at=step&amp;phase=phase</c>.</summary>
+/// <param name="Step">The zero-based index of the step in the lecture. The address counts from 1.</param>
+public sealed record LectureUrl(string Outline, int Step = 0, SlidePhase Phase = SlidePhase.Introduced)
+{
+    /// <summary>The value of the <c>from</c> parameter for a lesson that is not in the library.</summary>
+    public const string FileSource = "file";
+
+    private const string Path = "/lessons/lecture/play";
+
+    public bool IsFromFile { get; init; }
+
+    /// <summary>Returns true if the browser shows a lecture. A static host adds a slash to the path.</summary>
+    public static bool IsCurrent(NavigationManager navigation) =>
+        navigation.GetCurrentPath().TrimEnd('/').Equals(Path, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Formats the address, omitting the parameters that have their default values.</summary>
+    public string Format()
+    {
+        // Commas and colons are valid in a query, and lecturers edit the outline by hand.
+        var outline = Uri.EscapeDataString(Outline)
+            .Replace("%2C", ",", StringComparison.Ordinal)
+            .Replace("%3A", ":", StringComparison.Ordinal);
+        var source = IsFromFile ? $"&from={FileSource}" : null;
+        var step = Step > 0 ? TextTemplate.Format("&at={0}", Step + 1) : null;
+        var phase = Phase > SlidePhase.Introduced ? $"&phase={Phase.ToString().ToLowerInvariant()}" : null;
+        return $"{Path[1..]}?of={outline}{source}{step}{phase}";
+    }
+}

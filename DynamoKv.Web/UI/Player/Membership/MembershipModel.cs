@@ -1,0 +1,100 @@
+using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.UI.Player.Health;
+
+namespace DynamoKv.Web.UI.Player.Membership;
+
+/// <summary>What the Membership tab shows about a simulated or real cluster, as of the latest update.</summary>
+internal sealed class MembershipModel
+{
+    private readonly LastResult<RingCatalogue> _catalog = new();
+    private readonly LastResult<RingComparison> _comparison = new();
+    private ClusterSnapshot _cluster = null!;
+
+    public bool IsLive { get; private set; }
+
+    /// <summary>The statuses of the nodes that respond.</summary>
+    public IReadOnlyList<NodeSnapshot> Statuses { get; private set; } = [];
+
+    public IEnumerable<NodeSnapshot> RespondingMembers => Statuses.Where(status => status.IsMember);
+
+    /// <summary>The member on which the user wants to stage the next plan.</summary>
+    public NodeId? PreferredPlanner { get; set; }
+
+    /// <summary>The member that stores the plan, or that will store the next one. Null if none responds.</summary>
+    public NodeSnapshot? Planner => RespondingMembers.FirstOrDefault(status => status.Membership.Plan is not null)
+        ?? RespondingMembers.FirstOrDefault(status => status.Self == PreferredPlanner)
+        ?? RespondingMembers.FirstOrDefault();
+
+    public MembershipPlan? Plan => Planner?.Membership.Plan;
+
+    /// <summary>The newest membership that a member reports, which gossip will bring to the others.</summary>
+    public MembershipSnapshot? Newest { get; private set; }
+
+    public Placement Placement { get; private set; } = null!;
+
+    /// <summary>True if a change is planned or in progress.</summary>
+    public bool HasChange => Plan is not null || Placement.Next is not null;
+
+    /// <summary>The current ring, and the ring after both the change in progress and the plan.</summary>
+    public RingComparison Rings { get; private set; } = null!;
+
+    /// <summary>The overview's nodes and the planned ones. Nodes that join or leave come first.</summary>
+    public IReadOnlyList<MemberTableRow> Rows { get; private set; } = [];
+
+    /// <summary>The reason that the cluster cannot take a membership change, or null if it can.</summary>
+    public string? UnavailableReason => Planner switch
+    {
+        null => MembershipText.MembersNone,
+        { Membership.Members.IsEmpty: true } => MembershipText.MembersFixed,
+        _ => null,
+    };
+
+    public int DefaultTokenCount => RingMember.EvenTokens(
+        Records.Where(record => record.Phase == MemberPhase.Joined).Select(record => record.Tokens));
+
+    public string SuggestedName =>
+        NodeNameGenerator.GetNextName([.. Rows.Select(row => row.Id), .. Records.Select(record => record.Id)]);
+
+    private IEnumerable<MemberRecord> Records => Newest?.Members.Select(member => member.Record) ?? [];
+
+    /// <summary>The planned nodes that the cluster does not know yet.</summary>
+    private IEnumerable<NodeId> Newcomers => Plan?.Joining.Except(_cluster.Nodes.Keys) ?? [];
+
+    public void Update(IReadOnlyCluster session, ClusterSnapshot cluster)
+    {
+        _cluster = cluster;
+        IsLive = session.Mode == SessionMode.Live;
+        PreferredPlanner ??= session.Self;
+        Statuses = [.. StopSafety.GetStatuses(session, cluster).Values.OfType<NodeSnapshot>()];
+        Newest = RespondingMembers.Select(status => status.Membership).MaxBy(membership => membership.Epoch);
+        Placement = session.PlacementAt(cluster.EventNumber);
+
+        var after = FindStagedRing() ?? Placement.Next ?? Placement.Current;
+        Rings = _comparison.Get((Placement.Current, after), () => new RingComparison(Placement.Current, after));
+
+        var known = DashboardNode.List(session, cluster).Select(node => CreateRow(node.View.Id, node.RowState));
+        Rows = [.. known.Concat(Newcomers.Select(node => CreateRow(node, null))).OrderBy(row => !row.IsChanging)];
+    }
+
+    public NodeStyle GetStyle(NodeId node) => _cluster.Nodes.TryGetValue(node, out var view)
+        ? NodeStyle.ForNode(view)
+        : new NodeStyle(_cluster.Nodes.Count + Newcomers.TakeWhile(other => other != node).Count());
+
+    /// <summary>Returns true if a real member is considered down. A simulated one can simply be restarted.</summary>
+    public bool MayBeLost(NodeId node) => IsLive && Planner is { } planner
+        && planner.Membership.Present.Any(member => member.Record.Id == node && member.Status == PeerStatus.Down);
+
+    private HashRing? FindStagedRing()
+    {
+        var options = Placement.Current.Options;
+        var catalog = _catalog.Get(options, () => RingCatalogue.With(options));
+        return Newest is null ? null : (Newest with { Plan = Plan }).StagedRing(catalog);
+    }
+
+    private MemberTableRow CreateRow(NodeId node, MemberHealth? health) => new(
+        node,
+        health,
+        Records.FirstOrDefault(record => record.Id == node),
+        Plan?.Staged.FirstOrDefault(record => record.Id == node));
+}

@@ -1,0 +1,103 @@
+using DynamoKv.Web.UI.Player.Health;
+
+namespace DynamoKv.Web.UI.Player.Membership;
+
+/// <summary>Describes a planned or committed membership change in words.</summary>
+internal static class MembershipSentences
+{
+    public static (HealthLevel Level, string Text) DescribeCluster(MembershipModel model)
+    {
+        if (model.UnavailableReason is { } reason)
+        {
+            return (model.Planner is null ? HealthLevel.Failure : HealthLevel.Neutral, reason);
+        }
+
+        if (model.HasChange)
+        {
+            return (HealthLevel.Warning, string.Join(' ', DescribeProgress(model).Concat(DescribePlan(model))));
+        }
+
+        var isHealthy = model.Rows.All(row => row.State.Level is HealthLevel.Good or HealthLevel.Neutral);
+        var members = CountedNoun.Format(model.Placement.Current.Members.Length, "member");
+        return (isHealthy ? HealthLevel.Good : HealthLevel.Neutral, TextTemplate.Format(MemberTabText.Stable, members));
+    }
+
+    public static string DescribeRings(RingComparison rings)
+    {
+        var share = FormatShare(rings.ChangedShare);
+        return rings switch
+        {
+            { Takers: [] } => MemberTabText.OwnersStay,
+            { Takers: [var taker] } => TextTemplate.Format(MemberTabText.Takes, taker, share),
+            { Givers: [var giver] } => TextTemplate.Format(MemberTabText.GivesUp, giver, share),
+            _ => TextTemplate.Format(MemberTabText.OwnersChange, share),
+        };
+    }
+
+    /// <summary>Formats a fraction as a percentage. Only an empty share reads "0%".</summary>
+    public static string FormatShare(double share) => share switch
+    {
+        > 0 and < 0.001 => "<0.1%",
+        < 0.1 => TextTemplate.Format("{0:0.#%}", share),
+        _ => TextTemplate.Format("{0:0%}", share),
+    };
+
+    /// <summary>Formats a share as "21% → 17%", or as one number if both read the same.</summary>
+    public static string FormatShares(double before, double after) =>
+        string.Join(" → ", new[] { before, after }.Select(FormatShare).Distinct());
+
+    private static IEnumerable<string> DescribeProgress(MembershipModel model)
+    {
+        if (model.Placement is not { Next: { } next } placement)
+        {
+            yield break;
+        }
+
+        var quorum = placement.NextQuorum == placement.Quorum ? null : placement.NextQuorum;
+        var changes = ListChanges(Subtract(next, placement.Current), Subtract(placement.Current, next), quorum);
+        yield return TextTemplate.Format(MemberTabText.InProgress, TextTemplate.FormatList(changes));
+        if (model.Newest is { WaitingFor.IsEmpty: false } membership)
+        {
+            yield return TextTemplate.Format(MemberTabText.WaitingFor, NodeNameList.Format(membership.WaitingFor));
+        }
+    }
+
+    private static IEnumerable<string> DescribePlan(MembershipModel model)
+    {
+        if (model.Plan is not { } plan)
+        {
+            yield break;
+        }
+
+        var changes = ListChanges(plan.Joining, plan.Leaving, plan.Quorum);
+        yield return TextTemplate.Format(MemberTabText.Planned, TextTemplate.FormatList(changes));
+        if (model.Placement.Next is null)
+        {
+            yield return MemberTabText.NothingMoves;
+        }
+    }
+
+    private static IEnumerable<string> ListChanges(
+        ImmutableArray<NodeId> joining, ImmutableArray<NodeId> leaving, Quorum? quorum)
+    {
+        if (!joining.IsEmpty)
+        {
+            var template = joining.Length == 1 ? MemberTabText.OneJoins : MemberTabText.SeveralJoin;
+            yield return TextTemplate.Format(template, NodeNameList.Format(joining));
+        }
+
+        if (!leaving.IsEmpty)
+        {
+            var template = leaving.Length == 1 ? MemberTabText.OneLeaves : MemberTabText.SeveralLeave;
+            yield return TextTemplate.Format(template, NodeNameList.Format(leaving));
+        }
+
+        if (quorum is not null)
+        {
+            yield return TextTemplate.Format(MemberTabText.QuorumChanges, quorum.N, quorum.R, quorum.W);
+        }
+    }
+
+    private static ImmutableArray<NodeId> Subtract(HashRing ring, HashRing other) =>
+        [.. ring.Members.Select(member => member.Id).Where(node => !other.HasMember(node))];
+}

@@ -1,0 +1,63 @@
+using DynamoKv.Web.UI.Views.Ring;
+
+namespace DynamoKv.Web.UI.Views.Merkle;
+
+/// <summary>
+/// The label below a difference between two Merkle trees. Shows the key and each replica's values, or, if several keys
+/// differ, their count and the first keys.
+/// </summary>
+/// <param name="Key">The key that the label selects.</param>
+internal sealed record MerkleLeafLabel(Key Key, string Title, ImmutableArray<(NodeId? Node, string Text)> Lines)
+{
+    /// <summary>Values that agree over this width may look the same once the label truncates them.</summary>
+    private const double ComparedWidth = 130;
+
+    /// <summary>Returns null if the snapshot has no row in the range that is known to differ.</summary>
+    public static MerkleLeafLabel? Create(ClusterSnapshot snapshot, ReplicaPair pair, RingRange range, VersionMode mode)
+    {
+        if (!snapshot.Nodes.TryGetValue(pair.Left, out var left)
+            || !snapshot.Nodes.TryGetValue(pair.Right, out var right))
+        {
+            return null;
+        }
+
+        static bool IsKnown(NodeView node, Key key) => node.IsWhole || node.Rows.ContainsKey(key);
+        Key[] keys = [.. left.Rows.Keys.Union(right.Rows.Keys).Where(key =>
+            left.Rows.GetValueOrDefault(key)?.Digest != right.Rows.GetValueOrDefault(key)?.Digest
+            && IsKnown(left, key) && IsKnown(right, key) && range.Contains(RingPosition.OfKey(key)))];
+        return keys switch
+        {
+            [] => null,
+            [var key] => new(key, TextTemplate.FormatKey(key), Contrast(left, right, key, snapshot.Now, mode)),
+            _ => new(
+                keys[0], MerkleLabels.FormatKeyCount(keys.Length),
+                [(null, TextTemplate.FormatKey(keys[0])),
+                    (null, keys.Length == 2 ? TextTemplate.FormatKey(keys[1]) : "…")]),
+        };
+    }
+
+    /// <summary>Describes both rows. If their values read the same, also says how their versions are related.</summary>
+    private static ImmutableArray<(NodeId?, string)> Contrast(
+        NodeView left, NodeView right, Key key, Instant now, VersionMode mode)
+    {
+        var (mine, theirs) = (left.Rows.GetValueOrDefault(key), right.Rows.GetValueOrDefault(key));
+        var looksSame = PictureFont.Small.Fit(Describe(mine, now), ComparedWidth)
+            == PictureFont.Small.Fit(Describe(theirs, now), ComparedWidth);
+        var merged = looksSame && mine is not null && theirs is not null
+            ? VersionRules.For(mode).Merge(mine, theirs)
+            : null;
+        return [CreateLine(left.Id, mine, theirs), CreateLine(right.Id, theirs, mine)];
+
+        (NodeId?, string) CreateLine(NodeId node, SiblingSet? row, SiblingSet? other) => (node, TextTemplate.Format(
+            merged is null ? MerkleText.ReplicaValue
+            : merged.Digest == row?.Digest ? MerkleText.ReplicaNewer
+            : merged.Digest == other?.Digest ? MerkleText.ReplicaOlder
+            : node == left.Id ? MerkleText.ReplicaValue
+            : MerkleText.ReplicaConcurrent,
+            node, Describe(row, now)));
+    }
+
+    private static string Describe(SiblingSet? row, Instant now) => row is null ? MerkleText.ReplicaMissing
+        : row.Count > 2 ? TextTemplate.Format(RingText.ValueLabelVersions, row.Count)
+        : TextTemplate.FormatList(row.Siblings.Select(version => StoredValueLabel.FromVersion(version, now).Text));
+}

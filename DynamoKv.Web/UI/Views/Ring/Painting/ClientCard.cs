@@ -1,0 +1,64 @@
+using DynamoKv.Web.UI.Views.Ring.Clients;
+
+namespace DynamoKv.Web.UI.Views.Ring.Painting;
+
+/// <summary>Draws a client with its latest request and the response. A detailed card adds the contexts.</summary>
+internal static class ClientCard
+{
+    private const double Padding = 8;
+    private const double RowHeight = 23;
+    private const double WarningHeight = 20;
+
+    public static RingInset Create(ClientMark client, double width, bool isDetailed, bool hasContexts)
+    {
+        var room = width - (2 * Padding);
+        string[] notes = !hasContexts || !isDetailed ? [] :
+        [
+            .. new[] { client.SentContext ?? "", TextTemplate.Format(RingText.CardHolds, client.Context) }
+                .SelectMany(note => PictureFont.Small.Wrap(note, room)),
+        ];
+        RequestValue[] values = client.Value is { } value ? [value] : [.. client.ReturnedValues];
+        RequestValue[][] rows = isDetailed && values.Length is 2 or 3 ? [.. values.Chunk(1)] : [values];
+        var height = 30 + (rows.Length * RowHeight) + (notes.Length * PictureFont.LineHeight)
+            + (client.IsStale ? WarningHeight : 0);
+        return new RingInset(new Extent(width, height), default, (drawing, box) =>
+            Paint(drawing, box, client, rows, notes))
+        {
+            PointsAt = client.IsLatest ? client.Entry : null,
+        };
+    }
+
+    private static void Paint(Drawing drawing, Bounds box, ClientMark client, RequestValue[][] rows, string[] notes)
+    {
+        var card = drawing.Group(client.IsLatest ? "client-card is-latest" : "client-card", client.Description);
+        card.Rect(box, client.IsStale ? "hollow ink-bad" : "soft", 8);
+        var (at, right) = (box.At(Padding, 15), box.Right - Padding);
+        var name = PictureFont.Bold.Fit(ClientDisplayName.Format(client.Name), box.Width / 2);
+        var room = right - card.Text(at, name, PictureFont.Bold, "client-name") - 4;
+        var outcome = client.IsStale ? "" : PictureFont.SmallBold.Choose(
+            room, client.Outcome, client.HasFailed ? RingText.CardFailed : client.OutcomeSymbol, client.OutcomeSymbol);
+        card.Text(at with { X = right - PictureFont.SmallBold.Measure(outcome) }, outcome, PictureFont.SmallBold,
+            "client-response " + client.OutcomeInk);
+        var verb = !client.ReturnedValues.IsEmpty ? FlowText.Got : client.IsStale ? client.Response : client.Verb;
+        var left = card.Text(at.Offset(0, RowHeight), verb, PictureFont.Small, "ink-quiet") + 5;
+        foreach (var row in rows)
+        {
+            at = at.Offset(0, RowHeight);
+            card.Values(at with { X = left }, right - left,
+                [.. row.Select(value => value.ToLabel("client-value", client.IsStale))]);
+        }
+
+        if (client.IsStale)
+        {
+            at = at.Offset(0, WarningHeight);
+            var warning = PictureFont.SmallBold.Choose(box.Right - at.X, client.Outcome, FlowText.StaleRead);
+            card.Text(at, warning, PictureFont.SmallBold, "client-response ink-bad");
+        }
+
+        foreach (var (index, note) in notes.Index())
+        {
+            card.Text(at.Offset(0, 19 + (index * PictureFont.LineHeight)), note, PictureFont.Small,
+                "client-context ink-quiet");
+        }
+    }
+}

@@ -1,0 +1,18 @@
+namespace DynamoKv.Web.UI.Views.Ring.Painting;
+
+/// <summary>A box beside the ring, such as a client's card or the quorum.</summary>
+/// <param name="Corner">The preferred corner of the picture, from (0, 0) at the top left to (1, 1).</param>
+internal sealed record RingInset(Extent Size, Point Corner, Action<Drawing, Bounds> Paint)
+{
+    /// <summary>The node that an arrow from this box points at, if any.</summary>
+    public NodeId? PointsAt { get; init; }
+
+    public bool IsMagnifier { get; init; }
+
+    public bool IsLegend { get; init; }
+
+    /// <summary>True to keep the box out of the corners around the ring, so that a list stays in order.</summary>
+    public bool IsListed { get; init; }
+
+    public Bounds Box { get; init; }
+}

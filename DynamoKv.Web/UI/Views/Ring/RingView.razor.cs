@@ -1,0 +1,110 @@
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.UI.Views.Nodes;
+using DynamoKv.Web.UI.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Ring.Clients;
+
+namespace DynamoKv.Web.UI.Views.Ring;
+
+/// <summary>The Lab's ring view: a diagram with animated messages, or the equivalent table.</summary>
+public sealed partial class RingView : IAnimatedView
+{
+    private readonly IncrementalLogProjection<TransferLinks> _transfers = new(() => TransferLinks.None, (links, entries) => links.Apply(entries));
+    private readonly LastResult<string?> _summary = new();
+    private readonly RingTokenPreview _tokenPreview = new();
+    private RingPicture? _picture;
+    private RingLayout? _scene;
+    private (object Nodes, object Faults, object Placement, object? Next, object? PreviewRing, Key? Key,
+        int ExpiredCopies, bool IsKeyHidden,
+        RingRequests Requests, bool HasRing, StageSubject? Named) _sceneCacheKey;
+    private bool _isBackgroundShown;
+    private int? _selectedTokens;
+
+    [Parameter, EditorRequired]
+    public ViewContext Context { get; set; } = null!;
+
+    /// <summary>Restricts the available actions. Null allows all actions.</summary>
+    [CascadingParameter]
+    public LessonActionGate? Gate { get; set; }
+
+    /// <summary>True if the next ring is staged but not yet committed.</summary>
+    private bool IsStaged => Context.StagedRing is not null && Context.Session.PlacementAt(Context.Cursor).Next is null;
+
+    /// <summary>The current key placement, including the next ring if a change is in progress or staged.</summary>
+    private Placement Placement
+    {
+        get
+        {
+            var placement = Context.Session.PlacementAt(Context.Cursor);
+            return IsStaged ? placement with { Next = Context.StagedRing } : placement;
+        }
+    }
+
+    private RingLayout Scene
+    {
+        get
+        {
+            var (placement, preview) = ((object)Context.Session.PlacementAt(Context.Cursor), (object?)_tokenPreview.GetPreviewRing(Placement.Current));
+            var requests = ShownRequests;
+            var hasRing = Context.Stage?.ShowsTokens ?? true;
+            var expired = Context.Key is { } key ? StoredValueLabels.CountExpired(Context.Snapshot, key) : 0;
+            var cacheKey = (Context.Snapshot.Nodes, Context.Snapshot.Faults, placement, (object?)Context.StagedRing,
+                preview, Context.Key, expired,
+                Context.Selection.IsKeyHiddenForPrediction, requests, hasRing, Context.Stage?.Subject);
+            if (_scene is null || _sceneCacheKey != cacheKey)
+            {
+                _sceneCacheKey = cacheKey;
+                _scene = _tokenPreview.BuildLayout(Placement, Context.Snapshot, Context.Key,
+                    Context.Session.Options.Quorum.N, Context.Session.Options.VersionMode) with
+                {
+                    Transfers = [.. _transfers.GetStateAt(Context.Session, Context.Cursor).Links],
+                    Requests = requests,
+                };
+                _scene = IsStaged ? _scene with { Moves = KeyMoves.None } : _scene;
+                _scene = Context.Stage?.Subject is { } named
+                    ? _scene.Highlight(named, Context.Snapshot).WithoutDepartedNodes(named)
+                    : _scene;
+                _scene = hasRing ? _scene : _scene.WithoutRing();
+                if (Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey })
+                {
+                    _scene = _scene.HideReplicasOf(hiddenKey);
+                }
+            }
+
+            return _scene;
+        }
+    }
+
+    private RingRequests ShownRequests =>
+        Context.Requests.ArrivalEvent <= Context.Stage?.RequestsHiddenThrough ? RingRequests.None : Context.Requests;
+
+    private MessageFocus Subject =>
+        new(Context.Key, Context.Stage is not null, Context.Stage?.ShowsBackground ?? _isBackgroundShown);
+
+    /// <inheritdoc/>
+    public ValueTask PushFrameAsync(IRunPlaybackView viewer) =>
+        Context.IsTableView || _picture is null ? ValueTask.CompletedTask : _picture.PushFrameAsync(viewer);
+
+    /// <inheritdoc/>
+    protected override void OnParametersSet()
+    {
+        if (_selectedTokens != Context.Selection.PreviewTokens)
+        {
+            _selectedTokens = Context.Selection.PreviewTokens;
+            _tokenPreview.SetTokensPerNode(_selectedTokens);
+        }
+    }
+
+    private void SelectPreview(int? tokens)
+    {
+        _tokenPreview.SetTokensPerNode(tokens);
+        Context.Host.Select(Context.Selection with { PreviewTokens = tokens });
+    }
+
+    private bool IsAllowed(ScenarioAction action) =>
+        Context.HasTools && NodeToolbarActions.GetRestriction(action, Context) is null
+            && Gate?.GetDenialReason(action) is null;
+
+    private void SelectNode(NodeId node) => Context.Host.Select(Context.Selection with { Node = node });
+
+    private void SelectKey(Key key) => Context.Host.Select(Context.Selection with { Key = key });
+}
