@@ -40,7 +40,9 @@ internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage 
         if (size > MaxFileBytes || text.Length > SavedScenarioStore.MaxTextLength)
         {
             snackbar.Add(
-                size > MaxFileBytes ? TextTemplate.Format(EditorText.ImportTooLarge, size, MaxFileBytes) : TextTemplate.Format(EditorText.ImportTooLong, text.Length, SavedScenarioStore.MaxTextLength),
+                size > MaxFileBytes
+                    ? TextTemplate.Format(ControlText.ImportTooLarge, size, MaxFileBytes)
+                    : TextTemplate.Format(EditorText.ImportTooLong, text.Length, SavedScenarioStore.MaxTextLength),
                 Severity.Warning);
             return;
         }

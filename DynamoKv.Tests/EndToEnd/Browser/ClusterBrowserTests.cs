@@ -14,12 +14,12 @@ public sealed class ClusterBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenPrivateRunAsync();
         var members = HomePageDriver.GetPanel(watched.Page, "Members");
-        var plan = HomePageDriver.GetPanel(watched.Page, MemberTabText.PlanTitle);
+        var plan = HomePageDriver.GetPanel(watched.Page, MembershipText.PlanTitle);
 
-        await HomePageDriver.GetButton(members, MemberTabText.AddNode).ClickAsync();
+        await HomePageDriver.GetButton(members, MembershipText.AddNode).ClickAsync();
         await HomePageDriver.GetButton(members, "Plan join").ClickAsync();
         await Expect(plan).ToContainTextAsync("F joins");
-        await HomePageDriver.GetButton(plan, MemberTabText.CommitPlan).ClickAsync();
+        await HomePageDriver.GetButton(plan, MembershipText.CommitPlan).ClickAsync();
 
         await Expect(watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Node F: up") }).First).ToBeVisibleAsync();
         await Expect(watched.Page.Locator(".transfers li").First).ToContainTextAsync(new Regex(@"→ F[\s\S]*keys/s"));
@@ -30,7 +30,7 @@ public sealed class ClusterBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task Background_message_display_can_be_toggled_with_the_keyboard()
     {
         await using var watched = await OpenPrivateRunAsync();
-        var box = watched.Page.GetByRole(AriaRole.Checkbox, new PageGetByRoleOptions { Name = MembershipText.LegendBackground });
+        var box = watched.Page.GetByRole(AriaRole.Checkbox, new PageGetByRoleOptions { Name = RingText.LegendBackground });
 
         await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabViews);
         await Expect(box).Not.ToBeCheckedAsync();

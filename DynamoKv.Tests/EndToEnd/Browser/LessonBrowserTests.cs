@@ -63,7 +63,7 @@ public sealed class LessonBrowserTests(BrowserFixture fixture) : BrowserTest
         var position = await page.Locator(".lesson").GetAttributeAsync("data-position");
         var run = new Uri(page.Url).Query.Split('=', '&')[1];
 
-        await (await driver.OpenMenuAsync(LessonText.ToLessons)).ClickAsync();
+        await (await driver.OpenMenuAsync(ClassAccessText.ToLessons)).ClickAsync();
         await Expect(page.Locator(".lesson")).ToHaveCountAsync(0);
         fixture.Runs.Close(run);
         await page.GotoAsync($"{fixture.Address}/lessons/{FirstLesson.Id}");

@@ -47,11 +47,11 @@ public sealed class LongTextBrowserTests(BrowserFixture fixture) : BrowserTest
         var (value, note) = (page.Locator("#key-value"), page.Locator("#paste-note"));
 
         await PasteAsync(page, value, new string('x', 200_000));
-        await Expect(note).ToContainTextAsync(TextTemplate.Format(ShellText.PasteTooLong, "200,000", "32,000"));
+        await Expect(note).ToContainTextAsync(TextTemplate.Format(ControlText.PasteTooLong, "200,000", "32,000"));
         await Expect(value).ToHaveValueAsync("");
 
         await PasteAsync(page, page.GetByLabel(KeyText.Prefix), "milk\nbread\n");
-        await Expect(note).ToContainTextAsync(ShellText.PasteLines);
+        await Expect(note).ToContainTextAsync(ControlText.PasteLines);
         await PasteAsync(page, value, new string('€', 32_000)); // The longest text, at three bytes per character.
         await page.Locator("#key-save").ClickAsync();
         await Expect(page.Locator(VersionsSelector)).ToContainTextAsync(new string('€', 5_000));

@@ -28,8 +28,8 @@ public sealed class RoutesTests : ComponentTestBase
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
         var page = BunitContext.Render<Routes>();
 
-        page.WaitForAssertion(() => Assert.Equal([ShellText.Refresh], page.FindAll(".page-acts button").Select(button => button.TextContent.Trim())));
-        Assert.Single(page.FindAll("button"), button => button.TextContent.Trim() == ShellText.Refresh);
+        page.WaitForAssertion(() => Assert.Equal([ControlText.Refresh], page.FindAll(".page-acts button").Select(button => button.TextContent.Trim())));
+        Assert.Single(page.FindAll("button"), button => button.TextContent.Trim() == ControlText.Refresh);
     }
 
     [Fact]

@@ -77,15 +77,15 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
         switch (entry.What)
         {
             case WorldEvent.NodeCrashed crashed:
-                BeginOutage(new(crashed.Node, DashboardText.StateDown, entry.At));
+                BeginOutage(new(crashed.Node, HealthText.StateDown, entry.At));
                 var hasLostDisk = crashed is { Loss: CrashLoss.Disk, IsRollback: false };
                 Add(entry, hasLostDisk ? DashboardText.EventLostDisk : DashboardText.EventCrashed, crashed.Node);
                 break;
             case WorldEvent.NodePaused paused:
-                BeginOutage(new(paused.Node, DashboardText.StatePaused, entry.At));
+                BeginOutage(new(paused.Node, HealthText.StatePaused, entry.At));
                 Add(entry, DashboardText.EventPaused, paused.Node);
                 break;
-            case WorldEvent.MemberSilent silent when BeginOutage(new(silent.Node, DashboardText.StateSilent, entry.At)):
+            case WorldEvent.MemberSilent silent when BeginOutage(new(silent.Node, HealthText.StateSilent, entry.At)):
                 Add(entry, DashboardText.EventSilent, silent.Node);
                 break;
             case WorldEvent.NodeRestarted restarted when EndOutage(restarted.Node, entry.At):

@@ -12,7 +12,7 @@ public static class NodeConditionFormatter
         _ => RunPageText.ConditionUnknown,
     };
 
-    public static string GetLabel(NodeView node) => IsStarting(node) ? RingText.Starting : IsAwaitingFirstStatus(node) ? RingText.Polling : GetLabel(node.Condition);
+    public static string GetLabel(NodeView node) => IsStarting(node) ? ControlText.Starting : IsAwaitingFirstStatus(node) ? ControlText.Polling : GetLabel(node.Condition);
 
     public static string GetIcon(NodeView node) => IsStarting(node) ? "○" : IsAwaitingFirstStatus(node) ? "…" : GetIcon(node.Condition);
 

@@ -22,26 +22,26 @@ public sealed record LessonActionGate(IReadOnlyCollection<ActKind> AllowedAction
 
     /// <summary>Returns the reason that an action kind is not allowed, or null if it is allowed.</summary>
     public string? GetDenialReason(ActKind kind) => AllowedActions.Contains(kind) ? null
-        : AllowedActions.Count == 0 ? LessonText.ReadOnlyStep
-        : TextTemplate.Format(LessonText.NotInThisStep, TextTemplate.FormatList(AllowedActions.Select(GetDisplayName)));
+        : AllowedActions.Count == 0 ? ActionGateText.ReadOnlyStep
+        : TextTemplate.Format(ActionGateText.NotInThisStep, TextTemplate.FormatList(AllowedActions.Select(GetDisplayName)));
 
     /// <summary>Returns the reason that a scenario action is not allowed, or null if it is allowed.</summary>
     public string? GetDenialReason(ScenarioAction action) => ActKinds.Of(action) is var kinds && kinds.Any(AllowedActions.Contains) ? null : GetDenialReason(kinds[0]);
 
     public static string GetDisplayName(ActKind kind) => kind switch
     {
-        ActKind.Get => LessonText.ActionGet,
-        ActKind.Put => LessonText.ActionPut,
-        ActKind.Delete => LessonText.ActionDelete,
-        ActKind.Crash => LessonText.ActionCrash,
-        ActKind.Restart => LessonText.ActionRestart,
-        ActKind.Pause => LessonText.ActionPause,
-        ActKind.Partition => LessonText.ActionPartition,
-        ActKind.Slow => LessonText.ActionSlow,
-        ActKind.Messages => LessonText.ActionMessages,
-        ActKind.Hints => LessonText.ActionHints,
-        ActKind.Repair => LessonText.ActionRepair,
-        ActKind.Members => LessonText.ActionMembers,
+        ActKind.Get => ActionGateText.ActionGet,
+        ActKind.Put => ActionGateText.ActionPut,
+        ActKind.Delete => ActionGateText.ActionDelete,
+        ActKind.Crash => ActionGateText.ActionCrash,
+        ActKind.Restart => ActionGateText.ActionRestart,
+        ActKind.Pause => ActionGateText.ActionPause,
+        ActKind.Partition => ActionGateText.ActionPartition,
+        ActKind.Slow => ActionGateText.ActionSlow,
+        ActKind.Messages => ActionGateText.ActionMessages,
+        ActKind.Hints => ActionGateText.ActionHints,
+        ActKind.Repair => ActionGateText.ActionRepair,
+        ActKind.Members => ActionGateText.ActionMembers,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown action kind."),
     };
 }

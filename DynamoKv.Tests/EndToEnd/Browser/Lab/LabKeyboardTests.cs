@@ -154,7 +154,7 @@ public sealed class LabKeyboardTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".verdict-sentence")).ToHaveCountAsync(0);
 
         await keys.PressAsync("x");
-        await Expect(page.Locator(".mud-snackbar").GetByText(LabText.NoMessage).First).ToBeVisibleAsync();
+        await Expect(page.Locator(".mud-snackbar").GetByText(FaultText.NoMessage).First).ToBeVisibleAsync();
         await keys.PressAsync("Home");
         await keys.PressAsync("f");
         await Expect(page).ToHaveURLAsync(new Regex("b=run-[0-9]+"));

@@ -41,7 +41,7 @@ internal sealed partial class SimulatedStudent(IPage page, Lesson lesson)
             });
         }
 
-        await (await _driver.OpenMenuAsync(LessonText.ToLessons)).ClickAsync();
+        await (await _driver.OpenMenuAsync(ClassAccessText.ToLessons)).ClickAsync();
     }
 
     private async Task PredictAsync(LessonStep.Bet prediction)

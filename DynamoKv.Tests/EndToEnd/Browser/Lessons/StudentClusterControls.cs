@@ -71,7 +71,7 @@ internal sealed class StudentClusterControls(LessonPageDriver driver)
     {
         await driver.GetDropDown(MembershipText.CompareSource).SelectOptionAsync(source.Value);
         await driver.GetDropDown(MembershipText.CompareTarget).SelectOptionAsync(target.Value);
-        await driver.ActAsync(driver.GetButton(isDryRun ? MembershipText.Preview : MembershipText.Repair));
+        await driver.ActAsync(driver.GetButton(isDryRun ? MerkleText.Preview : MerkleText.Repair));
     }
 
     private ILocator GetField(string label) => driver.Tools.GetByLabel(label, new LocatorGetByLabelOptions { Exact = true });

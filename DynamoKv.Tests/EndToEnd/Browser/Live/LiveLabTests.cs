@@ -151,9 +151,9 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await Expect(ring.GetByText(RingText.ChangeStaged)).ToBeVisibleAsync();
         await Expect(ring.Locator(".band-next")).Not.ToHaveCountAsync(0);
         await Expect(ring.Locator(".change-shares")).ToContainTextAsync("node-4: 0.0%");
-        var plan = HomePageDriver.GetPanel(planning.Page, MemberTabText.PlanTitle);
-        await Expect(HomePageDriver.GetButton(plan, MemberTabText.CommitPlan)).ToBeInViewportAsync();
-        await HomePageDriver.GetButton(plan, MemberTabText.Discard).ClickAsync();
+        var plan = HomePageDriver.GetPanel(planning.Page, MembershipText.PlanTitle);
+        await Expect(HomePageDriver.GetButton(plan, MembershipText.CommitPlan)).ToBeInViewportAsync();
+        await HomePageDriver.GetButton(plan, MembershipText.Discard).ClickAsync();
         await Expect(ring.GetByText(RingText.ChangeNone)).ToBeVisibleAsync();
         await Expect(ring.Locator(".band-next")).ToHaveCountAsync(0);
         planning.AssertNoErrors();

@@ -169,7 +169,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         var card = page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" });
         await Expect(card).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete my-scenario" }).ClickAsync();
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = LibraryText.DeleteYes, Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = ControlText.DeleteYes, Exact = true }).ClickAsync();
         await Expect(card).ToHaveCountAsync(0);
         Assert.Null(await page.EvaluateAsync<string?>(ReadSavedScenarioScript));
         watched.AssertNoErrors();

@@ -100,8 +100,8 @@ internal sealed class StageControls(IRenderedComponent<IComponent> page)
         {
             NodeCommand.StageJoin => MembershipText.PlanJoin,
             NodeCommand.CommitPlan => MembershipText.Commit,
-            NodeCommand.Compare or NodeCommand.ExchangeWith { IsDryRun: true } => MembershipText.Preview,
-            NodeCommand.ExchangeWith => MembershipText.Repair,
+            NodeCommand.Compare or NodeCommand.ExchangeWith { IsDryRun: true } => MerkleText.Preview,
+            NodeCommand.ExchangeWith => MerkleText.Repair,
             NodeCommand.DeliverHints => MembershipText.HintsDeliver,
             _ => throw new NotSupportedException($"No control sends this command: {command}"),
         });

@@ -129,13 +129,13 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     {
         var page = Open("/lessons");
         page.WaitForElement(".lesson-card");
-        await ClickAsync(page, LibraryText.Delete);
+        await ClickAsync(page, ControlText.Delete);
         if (startsClass && Classrooms.Start() is { } classroom && isTeacher)
         {
             Teach(classroom);
         }
 
-        await ClickAsync(page, LibraryText.DeleteYes);
+        await ClickAsync(page, ControlText.DeleteYes);
 
         Assert.Equal(isDeleted, _library.Find(LessonId) is null);
     }

@@ -13,7 +13,7 @@ public sealed class PredictionInputTests
     {
         var prediction = PredictionText.Parse(new string('q', question), "* yes\n" + new string('a', answer));
 
-        Assert.Equal(part is null ? null : $"{part}: {TextTemplate.Format(ShellText.TooLong, length, limit)}", PredictionText.ValidateLengths(prediction));
+        Assert.Equal(part is null ? null : $"{part}: {TextTemplate.Format(ControlText.TooLong, length, limit)}", PredictionText.ValidateLengths(prediction));
     }
 
     [Theory]

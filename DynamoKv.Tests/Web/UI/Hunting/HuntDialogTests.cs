@@ -105,7 +105,7 @@ public sealed class HuntDialogTests : ComponentTestBase
         await HuntInEditorAsync(PageHuntScenarios.Failing);
         Assert.Equal(HuntText.Queued, _page.WaitForElement(".hunt [role=status]").TextContent);
 
-        await ClickAsync(RunsText.Cancel);
+        await ClickAsync(ControlText.Cancel);
 
         Assert.Equal(HuntText.StoppedEarly, _page.WaitForElement(".hunt [role=alert]").TextContent);
     }

@@ -78,7 +78,7 @@ public sealed class RecordingPagesTests : ComponentTestBase
     {
         var page = Navigate($"/lab/{Open(Overloaded).Name}");
 
-        Assert.Contains(RecordingText.Mode, page.Find(".where-mode").TextContent, StringComparison.Ordinal);
+        Assert.Contains(RunPageText.RecordingMode, page.Find(".where-mode").TextContent, StringComparison.Ordinal);
         Assert.Contains(Overload, page.Find(".recording-notice").TextContent, StringComparison.Ordinal);
         var fork = page.OpenMenu("lab-more").Single(button => button.TextContent == "Fork here (F)");
         Assert.True(fork.HasAttribute("disabled"));

@@ -91,7 +91,7 @@ public sealed class ScenarioPagesTests : ComponentTestBase
         Assert.Equal(($"/lab/{run.Name}", "my-scenario"), (CurrentPath, run.Title));
 
         page.Find("[aria-label='Delete my-scenario']").Click();
-        page.FindAll(".sure button").Single(button => button.TextContent.Trim() == LibraryText.DeleteYes).Click();
+        page.FindAll(".sure button").Single(button => button.TextContent.Trim() == ControlText.DeleteYes).Click();
         Assert.DoesNotContain("my-scenario", GetScenarioNames(page));
     }
 

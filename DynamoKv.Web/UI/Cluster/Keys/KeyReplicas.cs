@@ -64,7 +64,7 @@ public sealed class KeyReplicas
 
         IEnumerable<KeyCopy> ListCopies(NodeId node, NodeKeyState? stored)
         {
-            var member = health.GetValueOrDefault(node) ?? new(HealthLevel.Warning, DashboardText.StateUnknown);
+            var member = health.GetValueOrDefault(node) ?? new(HealthLevel.Warning, HealthText.StateUnknown);
             if (Classify(stored, newest, primaries.Contains(node)) is { } state)
             {
                 yield return new(node, member, state, stored?.Versions.AsOf(now) ?? SiblingSet.Empty);

@@ -69,7 +69,7 @@ internal static class RepairSentence
         var inSync = reports.Pairs.Count(report => report.WasInSync);
         if (inSync == 0)
         {
-            return (HealthLevel.Neutral, reports.IsEnabled ? RepairText.NoneCompared : MembershipText.CompareOff);
+            return (HealthLevel.Neutral, reports.IsEnabled ? RepairText.NoneCompared : MerkleText.CompareOff);
         }
 
         var text = TextTemplate.Format(RepairText.SomeCompared, inSync, CountedNoun.Format(total, "pair"));

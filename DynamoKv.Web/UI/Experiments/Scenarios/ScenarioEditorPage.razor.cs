@@ -215,7 +215,7 @@ public sealed partial class ScenarioEditorPage
         }
         catch (TextEncodingException exception)
         {
-            ShowImportError(TextTemplate.Format(EditorText.ImportFailed, exception.Message));
+            ShowImportError(TextTemplate.Format(ControlText.ImportFailed, exception.Message));
         }
     }
 

@@ -42,7 +42,7 @@ public static class SelectionInspector
     private static IEnumerable<(string Name, string Value)> DescribeEvent(LogEntry entry) =>
     [
         (LabText.Details, TextTemplate.Format("{0} {1}", LogEventFormatter.FormatName(entry.What), LogEventFormatter.FormatDetail(entry.What))),
-        (LabText.Node, LogEventFormatter.FormatLocation(entry) ?? PlaybackText.LogSystem),
+        (LabText.Node, LogEventFormatter.FormatLocation(entry) ?? LogText.LogSystem),
         (LabText.Time, TextTemplate.FormatTime(entry.At)),
         (LabText.Cause, entry.Cause == 0 ? "–" : TextTemplate.Format("{0}", entry.Cause)),
     ];

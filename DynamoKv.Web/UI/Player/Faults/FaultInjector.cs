@@ -54,7 +54,7 @@ internal sealed class FaultInjector(
         FaultText.ChooseFirst);
 
     public void ApplyToSelectedMessage(Func<long, ScenarioAction> create) =>
-        ApplyToSelection(run.Selection.Message is { } number ? create(number) : null, LabText.NoMessage);
+        ApplyToSelection(run.Selection.Message is { } number ? create(number) : null, FaultText.NoMessage);
 
     private void ApplyToSelection(ScenarioAction? action, string noSelectionMessage)
     {

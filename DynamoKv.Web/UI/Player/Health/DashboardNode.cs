@@ -25,7 +25,7 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
 
     /// <summary>The state in a table of nodes, which also mentions the warnings of a node that is up.</summary>
     public MemberHealth RowState => HasWarnings && Health.Level == HealthLevel.Good
-        ? Health with { Words = TextTemplate.Format(DashboardText.WithWarnings, Health.Words) }
+        ? Health with { Words = TextTemplate.Format(HealthText.WithWarnings, Health.Words) }
         : Health;
 
     public long HintsForIt { get; init; }
@@ -78,8 +78,8 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
     private static string? FindChange(Placement placement, NodeId node) =>
         (placement.Current.HasMember(node), placement.Next?.HasMember(node)) switch
         {
-            (false, true) => DashboardText.StateJoining,
-            (true, false) => DashboardText.StateLeaving,
+            (false, true) => HealthText.StateJoining,
+            (true, false) => HealthText.StateLeaving,
             _ => null,
         };
 }

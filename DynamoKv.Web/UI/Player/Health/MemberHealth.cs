@@ -10,24 +10,24 @@ internal sealed record MemberHealth(HealthLevel Level, string Words)
 
     public static MemberHealth Of(NodeView node, StopBlocker? blocker, bool isMember) => node.Condition switch
     {
-        _ when !isMember => new(HealthLevel.Neutral, DashboardText.StateNotMember),
-        NodeCondition.Unknown => new(HealthLevel.Warning, DashboardText.StateUnknown),
-        _ when node.IsSilent => new(HealthLevel.Failure, DashboardText.StateSilent),
-        NodeCondition.Down => new(HealthLevel.Failure, DashboardText.StateDown),
-        NodeCondition.Paused => new(HealthLevel.Failure, DashboardText.StatePaused),
+        _ when !isMember => new(HealthLevel.Neutral, HealthText.StateNotMember),
+        NodeCondition.Unknown => new(HealthLevel.Warning, HealthText.StateUnknown),
+        _ when node.IsSilent => new(HealthLevel.Failure, HealthText.StateSilent),
+        NodeCondition.Down => new(HealthLevel.Failure, HealthText.StateDown),
+        NodeCondition.Paused => new(HealthLevel.Failure, HealthText.StatePaused),
         _ => Of(blocker?.Kind),
     };
 
     private static MemberHealth Of(StopBlockerKind? kind) => kind switch
     {
-        null => new(HealthLevel.Good, DashboardText.StateUp),
-        StopBlockerKind.NotResponding => new(HealthLevel.Failure, DashboardText.StateSilent),
-        StopBlockerKind.NotOperational => new(HealthLevel.Failure, DashboardText.StateNotOperational),
-        StopBlockerKind.Disconnected => new(HealthLevel.Warning, DashboardText.StateDisconnected),
-        StopBlockerKind.Auditing => new(HealthLevel.Warning, DashboardText.StateAuditing),
-        StopBlockerKind.Rebuilding => new(HealthLevel.Warning, DashboardText.StateRebuilding),
-        StopBlockerKind.CatchingUp => new(HealthLevel.Warning, DashboardText.StateCatchingUp),
-        StopBlockerKind.Transferring => new(HealthLevel.Warning, DashboardText.StateTransferring),
-        _ => new(HealthLevel.Warning, DashboardText.StateUnverified),
+        null => new(HealthLevel.Good, HealthText.StateUp),
+        StopBlockerKind.NotResponding => new(HealthLevel.Failure, HealthText.StateSilent),
+        StopBlockerKind.NotOperational => new(HealthLevel.Failure, HealthText.StateNotOperational),
+        StopBlockerKind.Disconnected => new(HealthLevel.Warning, HealthText.StateDisconnected),
+        StopBlockerKind.Auditing => new(HealthLevel.Warning, HealthText.StateAuditing),
+        StopBlockerKind.Rebuilding => new(HealthLevel.Warning, HealthText.StateRebuilding),
+        StopBlockerKind.CatchingUp => new(HealthLevel.Warning, HealthText.StateCatchingUp),
+        StopBlockerKind.Transferring => new(HealthLevel.Warning, HealthText.StateTransferring),
+        _ => new(HealthLevel.Warning, HealthText.StateUnverified),
     };
 }

@@ -9,8 +9,8 @@ internal static class NodeNameList
     {
         { Length: < 2 } few => string.Concat(few),
         { Length: <= MaxNames } all =>
-            TextTemplate.Format(DashboardText.And, TextTemplate.FormatList(all[..^1]), all[^1]),
+            TextTemplate.Format(HealthText.And, TextTemplate.FormatList(all[..^1]), all[^1]),
         var many => TextTemplate.Format(
-            DashboardText.AndOthers, TextTemplate.FormatList(many[..(MaxNames - 1)]), many.Length - MaxNames + 1),
+            HealthText.AndOthers, TextTemplate.FormatList(many[..(MaxNames - 1)]), many.Length - MaxNames + 1),
     };
 }

@@ -14,7 +14,7 @@ internal sealed record MemberTableRow(NodeId Id, MemberHealth? Health, MemberRec
 
     /// <summary>The overview's state, unless the node is outside the cluster and waits for its join.</summary>
     public MemberHealth State => Health is null || (IsOutside && Staged?.Phase == MemberPhase.Joining)
-        ? new(HealthLevel.Warning, MemberTabText.WillJoin)
+        ? new(HealthLevel.Warning, MembershipText.WillJoin)
         : Health;
 
     public bool WillLeave => Staged?.Phase == MemberPhase.Leaving;

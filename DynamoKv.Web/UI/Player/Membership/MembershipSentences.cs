@@ -19,7 +19,7 @@ internal static class MembershipSentences
 
         var isHealthy = model.Rows.All(row => row.State.Level is HealthLevel.Good or HealthLevel.Neutral);
         var members = CountedNoun.Format(model.Placement.Current.Members.Length, "member");
-        return (isHealthy ? HealthLevel.Good : HealthLevel.Neutral, TextTemplate.Format(MemberTabText.Stable, members));
+        return (isHealthy ? HealthLevel.Good : HealthLevel.Neutral, TextTemplate.Format(MembershipText.Stable, members));
     }
 
     public static string DescribeRings(RingComparison rings)
@@ -27,10 +27,10 @@ internal static class MembershipSentences
         var share = FormatShare(rings.ChangedShare);
         return rings switch
         {
-            { Takers: [] } => MemberTabText.OwnersStay,
-            { Takers: [var taker] } => TextTemplate.Format(MemberTabText.Takes, taker, share),
-            { Givers: [var giver] } => TextTemplate.Format(MemberTabText.GivesUp, giver, share),
-            _ => TextTemplate.Format(MemberTabText.OwnersChange, share),
+            { Takers: [] } => MembershipText.OwnersStay,
+            { Takers: [var taker] } => TextTemplate.Format(MembershipText.Takes, taker, share),
+            { Givers: [var giver] } => TextTemplate.Format(MembershipText.GivesUp, giver, share),
+            _ => TextTemplate.Format(MembershipText.OwnersChange, share),
         };
     }
 
@@ -55,10 +55,10 @@ internal static class MembershipSentences
 
         var quorum = placement.NextQuorum == placement.Quorum ? null : placement.NextQuorum;
         var changes = ListChanges(Subtract(next, placement.Current), Subtract(placement.Current, next), quorum);
-        yield return TextTemplate.Format(MemberTabText.InProgress, TextTemplate.FormatList(changes));
+        yield return TextTemplate.Format(MembershipText.InProgress, TextTemplate.FormatList(changes));
         if (model.Newest is { WaitingFor.IsEmpty: false } membership)
         {
-            yield return TextTemplate.Format(MemberTabText.WaitingFor, NodeNameList.Format(membership.WaitingFor));
+            yield return TextTemplate.Format(MembershipText.WaitingFor, NodeNameList.Format(membership.WaitingFor));
         }
     }
 
@@ -70,10 +70,10 @@ internal static class MembershipSentences
         }
 
         var changes = ListChanges(plan.Joining, plan.Leaving, plan.Quorum);
-        yield return TextTemplate.Format(MemberTabText.Planned, TextTemplate.FormatList(changes));
+        yield return TextTemplate.Format(MembershipText.Planned, TextTemplate.FormatList(changes));
         if (model.Placement.Next is null)
         {
-            yield return MemberTabText.NothingMoves;
+            yield return MembershipText.NothingMoves;
         }
     }
 
@@ -82,19 +82,19 @@ internal static class MembershipSentences
     {
         if (!joining.IsEmpty)
         {
-            var template = joining.Length == 1 ? MemberTabText.OneJoins : MemberTabText.SeveralJoin;
+            var template = joining.Length == 1 ? MembershipText.OneJoins : MembershipText.SeveralJoin;
             yield return TextTemplate.Format(template, NodeNameList.Format(joining));
         }
 
         if (!leaving.IsEmpty)
         {
-            var template = leaving.Length == 1 ? MemberTabText.OneLeaves : MemberTabText.SeveralLeave;
+            var template = leaving.Length == 1 ? MembershipText.OneLeaves : MembershipText.SeveralLeave;
             yield return TextTemplate.Format(template, NodeNameList.Format(leaving));
         }
 
         if (quorum is not null)
         {
-            yield return TextTemplate.Format(MemberTabText.QuorumChanges, quorum.N, quorum.R, quorum.W);
+            yield return TextTemplate.Format(MembershipText.QuorumChanges, quorum.N, quorum.R, quorum.W);
         }
     }
 

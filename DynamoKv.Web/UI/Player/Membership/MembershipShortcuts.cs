@@ -20,7 +20,7 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
             NodeNameGenerator.GetNextName([.. snapshot.Nodes.Keys.Union(members.Select(member => member.Id))]));
         var tokens = RingMember.EvenTokens(
             members.Where(member => member.Phase == MemberPhase.Joined).Select(member => member.Tokens));
-        return (new NodeCommand.StageJoin(default, node, "", tokens, null), TextTemplate.Format(LabControlText.Joining, node));
+        return (new NodeCommand.StageJoin(default, node, "", tokens, null), TextTemplate.Format(MembershipText.Joining, node));
     });
 
     public void RemoveNode() => Change((planner, snapshot) =>
@@ -28,12 +28,12 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
         var node = planner.Membership.Present
             .MaxBy(member => (member.Record.Phase != MemberPhase.Leaving, NodeStyle.ForNode(snapshot, member.Record.Id)
                 .Index))!.Record.Id;
-        return (new NodeCommand.StageLeave(default, node), TextTemplate.Format(LabControlText.Leaving, node));
+        return (new NodeCommand.StageLeave(default, node), TextTemplate.Format(MembershipText.Leaving, node));
     });
 
     public void SetQuorum(Quorum quorum) => Change((_, _) =>
         (new NodeCommand.StageQuorum(default, quorum),
-            TextTemplate.Format(LabControlText.QuorumChanging, quorum.N, quorum.R, quorum.W)));
+            TextTemplate.Format(MembershipText.QuorumChanging, quorum.N, quorum.R, quorum.W)));
 
     private void Change(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan)
     {
@@ -57,7 +57,7 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
             .Select(node => session.GetNodeStatus(node.Id)).FirstOrDefault(status => status is { IsMember: true });
         if (planner is not { Membership.Plan: null })
         {
-            tasks.ShowWarning(planner is null ? LabControlText.NoMember : LabControlText.PlanExists);
+            tasks.ShowWarning(planner is null ? MembershipText.NoMember : MembershipText.PlanExists);
             return;
         }
 
@@ -67,7 +67,7 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
         var response = await SendAsync(stage);
         if (response is CommandAnswer.PlanShown { Plan.ChangeCount: > 1 })
         {
-            tasks.ShowWarning(LabControlText.PlanExists);
+            tasks.ShowWarning(MembershipText.PlanExists);
             return;
         }
 

@@ -28,12 +28,12 @@ internal sealed class RingComparisonPainter(MembershipModel model, Extent size)
     {
         var now = new Point(WidthPerRing / 2, size.Height / 2);
         var unchanged = new RingComparison(model.Rings.Before, model.Rings.Before);
-        PaintRing(_drawing.Group("ring-now"), now, unchanged, MemberTabText.Now);
+        PaintRing(_drawing.Group("ring-now"), now, unchanged, MembershipText.Now);
         if (model.HasChange)
         {
             var middle = new Point(size.Width / 2, now.Y);
             _drawing.Arrow(middle.Offset(-ArrowSpace / 3, 0), middle.Offset(ArrowSpace / 3, 0), "");
-            var title = model.Plan is null ? MemberTabText.AfterChange : MemberTabText.AfterPlan;
+            var title = model.Plan is null ? MembershipText.AfterChange : MembershipText.AfterPlan;
             PaintRing(_drawing.Group("ring-after"), new Point(size.Width - now.X, now.Y), model.Rings, title);
         }
 
@@ -47,7 +47,7 @@ internal sealed class RingComparisonPainter(MembershipModel model, Extent size)
         foreach (var owned in rings.Arcs.GroupBy(arc => arc.NewOwner))
         {
             var label = TextTemplate.Format(
-                MemberTabText.Owns, owned.Key, MembershipSentences.FormatShare(shares[owned.Key]));
+                MembershipText.Owns, owned.Key, MembershipSentences.FormatShare(shares[owned.Key]));
             var owner = drawing.Group(model.GetStyle(owned.Key).HueClass, label);
             foreach (var arcs in owned.GroupBy(arc => arc.IsChanged))
             {

@@ -18,13 +18,13 @@ internal sealed class EventNavigator(
         var violations = TimelineMarker.GetFailedVerdicts(checker.Verdicts).SelectMany(verdict => verdict.Lines).ToHashSet();
         if (AnomalyFinder.FindNext(run.Session, run.State.Cursor, violations) is not { } number)
         {
-            tasks.ShowInfo(LabText.NoAnomaly);
+            tasks.ShowInfo(TimelineText.NoAnomaly);
             return;
         }
 
         if (number == run.State.Cursor)
         {
-            tasks.ShowInfo(LabText.OnlyAnomaly);
+            tasks.ShowInfo(TimelineText.OnlyAnomaly);
         }
 
         playback.Seek(number);
@@ -37,7 +37,7 @@ internal sealed class EventNavigator(
         var failed = TimelineMarker.GetFailedVerdicts(checker.Verdicts).Where(verdict => !verdict.Lines.IsEmpty).ToArray();
         if (failed.Length == 0)
         {
-            tasks.ShowInfo(LabText.NoFailedAssertion);
+            tasks.ShowInfo(TimelineText.NoFailedAssertion);
         }
 
         ShowCounterexample(failed.ElementAtOrDefault(Array.IndexOf(failed, views.CounterexampleVerdict) + 1));
@@ -74,7 +74,7 @@ internal sealed class EventNavigator(
     {
         if (run.Selection.Operation is not { } operation)
         {
-            tasks.ShowInfo(LabText.NoOperation);
+            tasks.ShowInfo(TimelineText.NoOperation);
             return;
         }
 
@@ -87,7 +87,7 @@ internal sealed class EventNavigator(
         }
         else
         {
-            tasks.ShowInfo(TextTemplate.Format(LabText.NoMoreSteps, operation));
+            tasks.ShowInfo(TextTemplate.Format(TimelineText.NoMoreSteps, operation));
         }
     }
 

@@ -40,5 +40,5 @@ internal sealed class LiveOutageFinder(IClusterLog log)
     }
 
     private void Open(NodeId node, long eventNumber) => _open.TryAdd(
-        node, new TimelineMarker(eventNumber, eventNumber, TextTemplate.Format(LabText.MemberSilent, node), false));
+        node, new TimelineMarker(eventNumber, eventNumber, TextTemplate.Format(TimelineText.MemberSilent, node), false));
 }

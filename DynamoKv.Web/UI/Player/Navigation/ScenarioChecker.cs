@@ -84,7 +84,7 @@ internal sealed class ScenarioChecker(
         }
         catch (OperationCanceledException) when (!tasks.PageClosedToken.IsCancellationRequested)
         {
-            tasks.ShowInfo(LabText.Canceled);
+            tasks.ShowInfo(TimelineText.Canceled);
         }
         finally
         {
@@ -104,7 +104,7 @@ internal sealed class ScenarioChecker(
 
     private async Task CheckAsync(IRunVerdicts source, Action? onChecked, CancellationToken cancellation)
     {
-        var progress = new Progress<double>(fraction => ShowProgress(LabText.Checking, fraction));
+        var progress = new Progress<double>(fraction => ShowProgress(TimelineText.Checking, fraction));
         var checkedAt = run.Viewer.End;
         var verdicts = source.Verdicts.IsEmpty ? await source.CheckAssertionsAsync(progress, cancellation) : source.Verdicts;
         if (run.Session == source)
@@ -134,7 +134,7 @@ internal sealed class ScenarioChecker(
                 return; // The run was closed.
             }
 
-            ShowProgress(LabText.RunningToEnd, session.Now.SinceStart / end.SinceStart);
+            ShowProgress(TimelineText.RunningToEnd, session.Now.SinceStart / end.SinceStart);
             await Task.Delay(1, cancellation);
         }
     }

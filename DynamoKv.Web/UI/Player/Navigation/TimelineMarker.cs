@@ -20,7 +20,7 @@ public sealed record TimelineMarker(long FirstEvent, long LastEvent, string Text
             IsOngoing = window.IsOpen,
         }),
         .. GetFailedVerdicts(verdicts).SelectMany(verdict =>
-            verdict.Lines.Select(line => new TimelineMarker(line, line, TextTemplate.Format(LabText.Violation, verdict.Id, verdict.Sentence), true))),
+            verdict.Lines.Select(line => new TimelineMarker(line, line, TextTemplate.Format(TimelineText.Violation, verdict.Id, verdict.Sentence), true))),
     ];
 
     public static IEnumerable<AssertionVerdict> GetFailedVerdicts(IEnumerable<AssertionVerdict> verdicts) =>

@@ -21,7 +21,7 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers,
         {
             var open = Markers.RemoveAll(mark => mark.HasEndedAt(Cursor));
             var text = open.IsEmpty
-                ? TextTemplate.Format(LabText.MarkerEnded, Markers[0].Text)
+                ? TextTemplate.Format(TimelineText.MarkerEnded, Markers[0].Text)
                 : (open.LastOrDefault(mark => mark.FirstEvent <= Cursor) ?? open[0]).Text;
             var others = (open.IsEmpty ? Markers : open).Length - 1;
             return TextTemplate.Format(others == 0 ? "{0}{1}" : "{0}{1} +{2}", HasViolation ? "! " : "", text, others);
@@ -29,16 +29,16 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers,
     }
 
     public string Description => Markers.Length == 1
-        ? TextTemplate.Format(LabText.MarkerLabel, HasViolation ? Markers[0].Text : ButtonText, FirstEvent)
+        ? TextTemplate.Format(TimelineText.MarkerLabel, HasViolation ? Markers[0].Text : ButtonText, FirstEvent)
         : TextTemplate.Format(
-            LabText.MarkerGroupLabel, Markers.Length, FirstEvent, Markers[^1].FirstEvent, MarkerSummary, ButtonText);
+            TimelineText.MarkerGroupLabel, Markers.Length, FirstEvent, Markers[^1].FirstEvent, MarkerSummary, ButtonText);
 
     private string MarkerSummary
     {
         get
         {
             var texts = Markers.Select(mark => mark.Text).Distinct().ToArray();
-            var more = texts.Length > MaxDescribedMarkers ? [TextTemplate.Format(LabText.MarkerGroupMore, texts.Length - MaxDescribedMarkers)] : Array.Empty<string>();
+            var more = texts.Length > MaxDescribedMarkers ? [TextTemplate.Format(TimelineText.MarkerGroupMore, texts.Length - MaxDescribedMarkers)] : Array.Empty<string>();
             return string.Join("; ", [.. texts.Take(MaxDescribedMarkers), .. more]);
         }
     }

@@ -6,8 +6,8 @@ internal static class ClientDisplayName
     public static string Format(string name) => name switch
     {
         ['c', _, ..] when name.Skip(1).All(char.IsAsciiDigit) =>
-            TextTemplate.Format(RingText.ClientNumbered, name[1..]),
-        [_] => TextTemplate.Format(RingText.ClientNumbered, name),
+            TextTemplate.Format(ControlText.ClientNumbered, name[1..]),
+        [_] => TextTemplate.Format(ControlText.ClientNumbered, name),
         [var first, ..] => char.ToUpperInvariant(first) + name[1..],
         _ => name,
     };

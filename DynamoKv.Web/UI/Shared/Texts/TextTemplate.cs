@@ -12,7 +12,7 @@ public static class TextTemplate
 
     /// <summary>Returns an error message if the text exceeds the maximum length; otherwise, null.</summary>
     public static string? ValidateLength(string text, int maxLength) =>
-        text.Length <= maxLength ? null : Format(ShellText.TooLong, text.Length, maxLength);
+        text.Length <= maxLength ? null : Format(ControlText.TooLong, text.Length, maxLength);
 
     /// <summary>Separates simulated times, which count from zero, from live times, which count from 1970.</summary>
     private static readonly TimeSpan MaxSimulatedTime = TimeSpan.FromDays(365);

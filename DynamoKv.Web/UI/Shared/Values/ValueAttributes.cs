@@ -37,12 +37,12 @@ internal sealed record ValueAttributes(string ContentType, Instant? ExpiresAt, s
     {
         if (TextMediaTypes.IsJson(ContentType) && JsonValueText.FindErrorLine(text) is { } line)
         {
-            return TextTemplate.Format(RequestText.InvalidJson, line);
+            return TextTemplate.Format(ValueText.InvalidJson, line);
         }
 
         var fitsCharset = !Mentions("charset=") || Mentions("utf-8") || Mentions("utf8")
             || (Ascii.IsValid(text) && !Mentions("utf-16") && !Mentions("utf-32"));
-        return fitsCharset ? null : RequestText.OtherCharset;
+        return fitsCharset ? null : ValueText.OtherCharset;
 
         bool Mentions(string part) => ContentType.Contains(part, StringComparison.OrdinalIgnoreCase);
     }

@@ -28,9 +28,9 @@ internal static class ValuePreview
     {
         var size = version.Value.Length switch
         {
-            1 => RequestText.OneByte,
-            < 10 * BytesPerKibibyte and var bytes => TextTemplate.Format(RequestText.Bytes, bytes),
-            var bytes => TextTemplate.Format(RequestText.Kibibytes, (double)bytes / BytesPerKibibyte),
+            1 => ValueText.OneByte,
+            < 10 * BytesPerKibibyte and var bytes => TextTemplate.Format(ValueText.Bytes, bytes),
+            var bytes => TextTemplate.Format(ValueText.Kibibytes, (double)bytes / BytesPerKibibyte),
         };
         return version.ContentType.Length == 0 ? size : $"{version.ContentType}, {size}";
     }

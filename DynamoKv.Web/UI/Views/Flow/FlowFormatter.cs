@@ -14,8 +14,8 @@ public static class FlowFormatter
         MessageStyle.Response => RunPageText.LegendResponse,
         MessageStyle.ReadRepair => RunPageText.LegendRepair,
         MessageStyle.Ping => RunPageText.LegendPing,
-        MessageStyle.Handoff => MembershipText.LegendHandoff,
-        MessageStyle.Transfer => MembershipText.LegendRange,
+        MessageStyle.Handoff => FlowText.LegendHandoff,
+        MessageStyle.Transfer => FlowText.LegendRange,
         _ => FlowText.Background,
     };
 

@@ -32,9 +32,9 @@ public static class RingMemberStatuses
     /// <summary>Returns the display text for a status, or null for a regular member.</summary>
     public static string? Format(RingMemberStatus status) => status switch
     {
-        RingMemberStatus.Joining => MembershipText.Joining,
-        RingMemberStatus.Leaving => MembershipText.Leaving,
-        RingMemberStatus.Outside => MembershipText.NotInRing,
+        RingMemberStatus.Joining => MemberStatusText.Joining,
+        RingMemberStatus.Leaving => MemberStatusText.Leaving,
+        RingMemberStatus.Outside => MemberStatusText.NotInRing,
         _ => null,
     };
 }

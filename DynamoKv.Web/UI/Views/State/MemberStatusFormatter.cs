@@ -9,16 +9,16 @@ public static class MemberStatusFormatter
     {
         var status = member.Status switch
         {
-            PeerStatus.Up => MembershipText.PeerUp,
-            PeerStatus.Suspect => MembershipText.PeerSuspect,
-            PeerStatus.Down => MembershipText.PeerDown,
-            _ => MembershipText.PeerUnknown,
+            PeerStatus.Up => MemberStatusText.PeerUp,
+            PeerStatus.Suspect => MemberStatusText.PeerSuspect,
+            PeerStatus.Down => MemberStatusText.PeerDown,
+            _ => MemberStatusText.PeerUnknown,
         };
         return member.Record.Phase switch
         {
-            MemberPhase.Joining => status + ", " + MembershipText.Joining,
-            MemberPhase.Leaving => status + ", " + MembershipText.Leaving,
-            MemberPhase.Removed => MembershipText.HasLeft,
+            MemberPhase.Joining => status + ", " + MemberStatusText.Joining,
+            MemberPhase.Leaving => status + ", " + MemberStatusText.Leaving,
+            MemberPhase.Removed => MemberStatusText.HasLeft,
             _ => status,
         };
     }

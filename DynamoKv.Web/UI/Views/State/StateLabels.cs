@@ -5,10 +5,10 @@ internal static class StateLabels
 {
     public static string FormatStatus(PeerStatus status) => status switch
     {
-        PeerStatus.Up => MembershipText.PeerUp,
-        PeerStatus.Suspect => MembershipText.PeerSuspect,
-        PeerStatus.Down => MembershipText.PeerDown,
-        _ => MembershipText.PeerUnknown,
+        PeerStatus.Up => MemberStatusText.PeerUp,
+        PeerStatus.Suspect => MemberStatusText.PeerSuspect,
+        PeerStatus.Down => MemberStatusText.PeerDown,
+        _ => MemberStatusText.PeerUnknown,
     };
 
     /// <summary>Formats the time between two instants, such as "250 ms", "73.3 s" or "12 min".</summary>

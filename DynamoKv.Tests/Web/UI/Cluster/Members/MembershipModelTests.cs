@@ -65,7 +65,7 @@ public sealed class MembershipModelTests : IDisposable
         Start();
         Send(new NodeCommand.StageQuorum(default, new Quorum(4, 2, 3)));
 
-        Assert.Equal(MemberTabText.OwnersStay, MembershipSentences.DescribeRings(_model.Rings));
+        Assert.Equal(MembershipText.OwnersStay, MembershipSentences.DescribeRings(_model.Rings));
         Assert.Matches("^Planned: .*N = 4, R = 2 and W = 3", MembershipSentences.DescribeCluster(_model).Text);
     }
 

@@ -118,7 +118,7 @@ public sealed class NodeToolbarTests : ViewTestBase
 
         foreach (var name in (string[])["Crash", "Pause", NodeToolText.Isolate, "Cut", "Slow, +100 ms", "Put"])
         {
-            Assert.Equal(TextTemplate.Format(LessonText.NotInThisStep, $"{LessonText.ActionRestart}, {LessonText.ActionGet}"), GetDisabledReason(tools, name));
+            Assert.Equal(TextTemplate.Format(ActionGateText.NotInThisStep, $"{ActionGateText.ActionRestart}, {ActionGateText.ActionGet}"), GetDisabledReason(tools, name));
         }
 
         Assert.Equal(TextTemplate.Format(FaultText.IsUp, C), GetDisabledReason(tools, "Restart"));

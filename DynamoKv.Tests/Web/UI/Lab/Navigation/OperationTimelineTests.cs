@@ -49,7 +49,7 @@ public sealed class OperationTimelineTests : ViewTestBase
                         .Add(it => it.AllRuns, Harness.Runs.All)
                         .Add(it => it.GetRunUrl, name => $"/lab/main?b={name}"));
         Assert.Equal($"/lab/main?b={fork.Name}", lanes.Find("a").GetAttribute("href"));
-        Assert.Contains(TextTemplate.Format(LabText.ForkDiverges, branch.LastSharedEvent), lanes.Markup, StringComparison.Ordinal);
+        Assert.Contains(TextTemplate.Format(TimelineText.ForkDiverges, branch.LastSharedEvent), lanes.Markup, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -52,7 +52,7 @@ public sealed class LabShortcutTests : ComponentTestBase
     {
         var page = Open("/lab/main?e=30");
         await PressKeysAsync(page, "Shift+ArrowRight");
-        Assert.Contains(LabText.NoOperation, NoticeText, StringComparison.Ordinal);
+        Assert.Contains(TimelineText.NoOperation, NoticeText, StringComparison.Ordinal);
         Assert.Equal(30, GetCursor(page));
     }
 
@@ -107,7 +107,7 @@ public sealed class LabShortcutTests : ComponentTestBase
     {
         var page = Open("/lab/main?e=30");
         await PressKeysAsync(page, "v");
-        page.WaitForAssertion(() => Assert.Contains(LabText.NoFailedAssertion, NoticeText, StringComparison.Ordinal));
+        page.WaitForAssertion(() => Assert.Contains(TimelineText.NoFailedAssertion, NoticeText, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public sealed class RingLayoutTests : ComponentTestBase
         Assert.Empty(diagram.FindAll(".node-role.ink-bad"));
         Assert.All(diagram.FindAll(".node"), node => Assert.Contains(": starting,", node.GetAttribute("aria-label"), StringComparison.Ordinal));
         // In a real cluster, members do not necessarily start at the same time.
-        Assert.Equal(RingText.Polling, NodeConditionFormatter.GetLabel(NodeView.Unheard(new NodeId("A")) with { IsTraced = false }));
+        Assert.Equal(ControlText.Polling, NodeConditionFormatter.GetLabel(NodeView.Unheard(new NodeId("A")) with { IsTraced = false }));
     }
 
     [Fact]
