@@ -1,3 +1,4 @@
+using DynamoKv.Web.UI.Player.Commands;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Views.Merkle;
 
@@ -7,7 +8,8 @@ namespace DynamoKv.Web.UI.Cluster.Repairs;
 /// <param name="render">Renders all cards, because one card selects the pair and another shows it.</param>
 internal sealed class RepairControls(RunWorkspace workspace, RepairReports reports, Action render)
 {
-    private bool _isToggling;
+    private readonly PauseToggle _pause =
+        new(new NodeCommand.PauseAntiEntropy(default), new NodeCommand.ResumeAntiEntropy(default));
 
     public PairInspection? Selection { get; private set; }
 
@@ -53,22 +55,6 @@ internal sealed class RepairControls(RunWorkspace workspace, RepairReports repor
     }
 
     /// <summary>Resumes the paused nodes. If there are none, pauses every node that responds.</summary>
-    public async Task TogglePauseAsync()
-    {
-        if (_isToggling)
-        {
-            return;
-        }
-
-        _isToggling = true;
-        var resumes = reports.PausedNodes.Count > 0;
-        var nodes = resumes ? reports.PausedNodes : [.. reports.States.Keys];
-        foreach (var node in nodes)
-        {
-            await workspace.Commands.SendAsync(
-                node, resumes ? new NodeCommand.ResumeAntiEntropy(default) : new NodeCommand.PauseAntiEntropy(default));
-        }
-
-        _isToggling = false;
-    }
+    public Task TogglePauseAsync() =>
+        _pause.ToggleAsync(reports.States.Keys, reports.PausedNodes, workspace.Commands.SendAsync);
 }
