@@ -22,9 +22,7 @@ public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, Stage
     public LessonStep Step => Source.Step;
 
     /// <summary>The step's question and options, or null if the step asks nothing.</summary>
-    public LessonStep.Bet? Question => GeneratedQuestion is { } generated
-        ? new LessonStep.Bet { Id = Step.Id, Text = Step.Text, Question = generated.Text, Options = generated.Options }
-        : Step as LessonStep.Bet;
+    public LessonStep.Bet? Question => GeneratedQuestion?.ToPrediction(Step) ?? Step as LessonStep.Bet;
 
     /// <summary>Returns the class's vote on the step's question, or null if the class has not been asked.</summary>
     public ClassPrediction? FindVote(ClassState? classState) => Question is { } question
