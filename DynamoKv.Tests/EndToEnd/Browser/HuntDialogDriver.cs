@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using DynamoKv.Tests.UI.Hunting;
+using DynamoKv.Tests.UI.Experiments.Hunting;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,7 +1,7 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Tests.UI.Lab.Views;
+using DynamoKv.Tests.UI.Views;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Layout;

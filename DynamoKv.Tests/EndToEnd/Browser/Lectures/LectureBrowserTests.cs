@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Tests.UI.Lectures;
+using DynamoKv.Tests.UI.Course.Lectures;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Links;

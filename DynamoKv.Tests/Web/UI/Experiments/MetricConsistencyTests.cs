@@ -5,7 +5,7 @@ using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Tests.UI.Lab.Views;
+using DynamoKv.Tests.UI.Views;
 using DynamoKv.Web.Sessions.Comparisons;
 using DynamoKv.Web.UI.Experiments.Page.Results;
 using DynamoKv.Web.UI.Player.Runs;

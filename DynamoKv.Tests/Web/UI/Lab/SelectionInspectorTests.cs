@@ -1,7 +1,7 @@
 // Tests the inspector panel, which shows the selected item and highlights its changes.
 using Bunit;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Tests.UI.Lab.Views;
+using DynamoKv.Tests.UI.Views;
 using DynamoKv.Web.UI.Lab.Controls;
 using DynamoKv.Web.UI.Views;
 using Key = DynamoKv.Engine.Primitives.Key;

@@ -7,6 +7,7 @@ using DynamoKv.Tests.Hosting;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Tests.UI.Course.Classes;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms.Model;

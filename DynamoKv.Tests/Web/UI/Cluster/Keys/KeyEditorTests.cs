@@ -1,0 +1,127 @@
+// Tests editing a key of a simulated cluster, and the replicas beside the editor.
+using Bunit;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.UI.Cluster.Keys;
+using DynamoKv.Web.UI.Player.Health;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+using Key = DynamoKv.Engine.Primitives.Key;
+
+namespace DynamoKv.Tests.UI.Cluster.Keys;
+
+public sealed class KeyEditorTests : ComponentTestBase
+{
+    private static readonly Key Note = Key.Of("note");
+    private static readonly WriteContent ExpiringJson =
+        new("""{"a":"<b>"}"""u8.ToArray(), "application/json") { TimeToLive = TimeSpan.FromHours(1) };
+
+    private ImmutableArray<Sibling> Stored =>
+        Harness.Main.Current.Head.Nodes[Harness.Main.Ring.PreferenceListOf(Note, 1)[0]].Rows[Note].Siblings;
+
+    [Fact]
+    public void Saving_resolves_siblings_with_the_type_and_expiration_of_the_selected_one()
+    {
+        WriteSibling(ExpiringJson);
+        var expiresAt = Stored[0].ExpiresAt!.Value;
+        WriteSibling(WriteContent.Text("later"));
+        WriteSibling(WriteContent.Text("expired") with { TimeToLive = TimeSpan.FromMilliseconds(1) });
+        var page = Open(Harness.Main);
+        Assert.Equal(3, page.FindAll(".sibling-choices button").Count);
+        Assert.Empty(page.FindAll("b"));
+
+        page.Interact(it => it.Find(".sibling-choices [aria-pressed=false]:not([disabled])").Click());
+        page.Interact(it => it.Find("#key-value").Input("[2]"));
+        Submit(page, "#key-save", KeyText.Saved);
+
+        var saved = Assert.Single(Stored);
+        Assert.Equal(("[2]", "application/json"), (saved.ValueAsText(), saved.ContentType));
+        Assert.InRange((saved.ExpiresAt!.Value - expiresAt).TotalSeconds, 0, 1);
+    }
+
+    [Fact]
+    public void A_write_during_an_edit_becomes_a_sibling_and_survives_a_double_click()
+    {
+        var page = Open(Harness.Main);
+        page.Interact(it => it.Find("#key-value").Input("mine"));
+        WriteSibling(WriteContent.Text("theirs"));
+        page.WaitForElement(".changed-note");
+
+        Submit(page, "#key-save", KeyText.Saved);
+        Submit(page, "#key-save", KeyText.Saved);
+
+        Assert.Equal(["mine", "theirs"], Stored.Select(version => version.ValueAsText()).Order());
+    }
+
+    [Fact]
+    public void An_untouched_editor_follows_the_key_and_deletes_it_after_a_confirmation()
+    {
+        var page = Open(Harness.Main);
+        WriteSibling(WriteContent.Text("milk"));
+        page.WaitForAssertion(() => Assert.Equal("milk", page.Find("#key-value").GetAttribute("value")));
+
+        page.Interact(it => it.Find("[aria-label='Delete note']").Click());
+        Submit(page, ".sure button", KeyText.Deleted);
+
+        Assert.True(Assert.Single(Stored).IsTombstone);
+    }
+
+    [Fact]
+    public void A_reader_sees_the_value_but_cannot_change_it()
+    {
+        WriteSibling(ExpiringJson);
+        Visitor.Scopes = AccessScope.Read;
+        var page = Open(Harness.Main);
+
+        Assert.Equal("{\n  \"a\": \"<b>\"\n}", page.Find("#key-value").GetAttribute("value"));
+        Assert.Equal(2, page.FindAll(".value-actions button[disabled][title*='required scope: write']").Count);
+    }
+
+    [Fact]
+    public void A_shared_counter_cannot_be_overwritten()
+    {
+        WriteSibling(new WriteContent("""{"type":"pn-counter/1"}"""u8.ToArray(), "application/json"));
+
+        Assert.Equal(KeyText.MergeableValue, Open(Harness.Main).Find("#key-save[disabled]").GetAttribute("title"));
+    }
+
+    [Fact]
+    public void A_crashed_replica_is_stale_and_has_the_state_that_the_overview_shows()
+    {
+        var cluster = StartCluster(5);
+        var replicas = cluster.ReplicasOf(Note.Text);
+        cluster.Put(Note.Text, "old", replicas[0]);
+        cluster.Crash(replicas[2]);
+        cluster.Put(Note.Text, "new", replicas[0]);
+        var overview = DashboardNode.List(cluster.Session, cluster.Session.Current.Head)
+            .Single(node => node.View.Id.Value == replicas[2]);
+
+        var page = Open(cluster.Session);
+
+        Assert.Equal(
+            ["✓ Current", "✓ Current", "▲ Stale", $"Hint for {replicas[2]}"],
+            page.FindAll(".copy-state").Select(state => state.TextContent.Trim()));
+        Assert.Equal("old", Assert.Single(page.FindAll(".replicas .is-stale")).TextContent);
+        Assert.Equal(
+            $"Node is {overview.Health.Words}", page.Find($"[data-node={replicas[2]}] .node-health").TextContent);
+    }
+
+    private IRenderedComponent<KeysPage> Open(IRunInfo run)
+    {
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(KeyLinks.GetUrl(run, Note));
+        return BunitContext.Render<KeysPage>();
+    }
+
+    private void WriteSibling(WriteContent content)
+    {
+        var context = new CausalContext(VectorClock.Empty, null);
+        _ = Harness.SubmitAsync(new ClientRequest.Put(default, Note, RequestOptions.None, content, context, false));
+        AdvanceTicks(10);
+    }
+
+    private void Submit(IRenderedComponent<KeysPage> page, string button, string result)
+    {
+        page.Interact(it => it.Find(button).Click());
+        AdvanceTicks(10);
+        page.WaitForAssertion(() => Assert.Equal(result, page.Find(".write-result").TextContent));
+    }
+}

@@ -1,0 +1,46 @@
+// Tests the key pages against a live cluster.
+using Bunit;
+using DynamoKv.Web.UI.Layout;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Cluster.Keys;
+
+public sealed class LiveKeyPagesTests : LivePageTestBase
+{
+    [Fact]
+    public void The_key_list_includes_keys_from_all_members()
+    {
+        var page = Open("/keys");
+
+        page.WaitForAssertion(() => Assert.Equal("tea", page.Find("tbody th a").TextContent));
+        Assert.Contains(KeyText.ListComplete, page.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_key_page_requires_the_cluster_name_before_a_put()
+    {
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/keys/tea");
+        var page = BunitContext.Render<Routes>();
+
+        page.WaitForAssertion(
+            () =>
+                Assert.Equal(
+                    2,
+                    page.FindAll("section[aria-labelledby=replicas-title] tbody tr")
+                        .Count(row => row.TextContent.Contains("green", StringComparison.Ordinal))));
+        Assert.True(page.Find("#key-save").HasAttribute("disabled"));
+        await TypeClusterNameAsync(page);
+        page.WaitForAssertion(() => Assert.False(page.Find("#key-save").HasAttribute("disabled")));
+    }
+
+    [Fact]
+    public void The_navigation_bar_omits_simulator_pages_on_a_live_cluster()
+    {
+        var places = BunitContext.Render<NavMenu>().FindAll("a").Select(link => link.TextContent.Trim()).ToArray();
+        Assert.Equal(["Live", "Lab"], places[..2]);
+        Assert.Contains("Cluster", places);
+        Assert.DoesNotContain("Start", places);
+        Assert.DoesNotContain("Experiments", places);
+    }
+}

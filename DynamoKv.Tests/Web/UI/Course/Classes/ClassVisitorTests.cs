@@ -1,0 +1,66 @@
+using Bunit;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.UI.Classrooms;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Course.Classes;
+
+/// <summary>Tests what the pages allow on a server that runs with --class.</summary>
+public sealed class ClassVisitorTests : ClassroomPageTestBase
+{
+    private const string Password = "sixteen characters";
+
+    private AuthorizedRunRegistry Registry => BunitContext.Services.GetRequiredService<AuthorizedRunRegistry>();
+
+    public override async ValueTask InitializeAsync()
+    {
+        await base.InitializeAsync();
+        BunitContext.Services.AddScoped<IVisitorAccessor, ClassVisitor>()
+            .AddSingleton(new HostingMode(AllowsRemoteClients: true) { HasOwnClass = true })
+            .AddSingleton(new TeacherPassword(Password));
+        Classrooms.Start();
+    }
+
+    [Fact]
+    public void A_student_can_only_read_the_shared_runs()
+    {
+        var run = Harness.Runs.Create(null);
+
+        var delete = Open("/runs").WaitForElement($"[data-run={run.Name}] [aria-label^=Delete]");
+
+        Assert.True(delete.HasAttribute("disabled"));
+        Assert.Contains("teacher", delete.GetAttribute("title"), StringComparison.Ordinal);
+        Assert.Throws<ScopeMissingException>(() => Registry.Close(run.Name));
+        Assert.Throws<ScopeMissingException>(() => Registry.Open(archiveId: 1));
+        Assert.Throws<ScopeMissingException>(() => Registry.DeleteStored(archiveId: 1));
+        Assert.Throws<ScopeMissingException>(() => Registry.Main.Controls!.Pause());
+    }
+
+    [Theory]
+    [InlineData("/", ".tour")]
+    [InlineData("/lessons/n-r-w", ".lesson-pane")]
+    [InlineData("/challenges/stale-read", ".lesson-timeline")]
+    public void A_student_controls_the_run_that_a_page_creates(string address, string content)
+    {
+        Open(address).WaitForElement(content);
+
+        Assert.NotEqual("main", Registry.All[^1].Name);
+        Assert.Equal(SessionRestrictions.None, Registry.All[^1].Restrictions);
+    }
+
+    [Fact]
+    public async Task The_teacher_password_gives_control_of_the_shared_runs()
+    {
+        var run = Harness.Runs.Create(null);
+        var page = Open("/class");
+        page.WaitForElement("input[type=password]");
+
+        await page.InteractAsync(it => it.Find("input[type=password]").Change(Password));
+        await page.InteractAsync(it => it.Find("[aria-labelledby=start-title] form").Submit());
+        page.WaitForElement(".room-code");
+        Registry.Close(run.Name);
+
+        Assert.Null(Harness.Runs.Find(run.Name));
+    }
+}

@@ -1,0 +1,236 @@
+using Bunit;
+using DynamoKv.Engine.Lessons;
+using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.UI.Course.Classes;
+using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Classes;
+using DynamoKv.Web.UI.Course.Lectures;
+using DynamoKv.Web.UI.Course.Links;
+using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Views;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.JSInterop;
+
+namespace DynamoKv.Tests.UI.Course.Lectures;
+
+/// <summary>Tests a lecture's page, its run and its votes.</summary>
+public sealed class LecturePageTests : ClassroomPageTestBase
+{
+    private const string TwoQuestions = "n-r-w:still-misses,two-calls:copies";
+
+    [Fact]
+    public void An_invalid_address_is_explained_as_text()
+    {
+        var page = Open(new LectureUrl("<b>gossip</b>").Format());
+
+        Assert.Contains("“<b>gossip</b>”", page.WaitForElement("[role=alert]").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_question_hides_its_answer_until_the_last_press()
+    {
+        var page = Present("n-r-w:still-misses");
+        Assert.Empty(page.FindAll(".slide-question"));
+
+        Press(page, "nn");
+        Assert.Equal((2, 0), (page.FindAll(".slide-question li").Count, page.FindAll(".slide-question .is-right").Count));
+
+        Press(page, "n");
+        Assert.Contains("she can still get", page.Find(".slide-question .is-right").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_task_plays_its_solution()
+    {
+        var lesson = LessonFiles.Load("n-r-w");
+        using var solved = LessonPlayer.At(lesson, lesson.Steps.Select(step => step.Id).ToList().IndexOf("stale") + 1);
+        var page = Present("n-r-w:stale");
+
+        Press(page, "n");
+
+        Assert.True(GetContext(page).State.IsPlaying);
+        Assert.Equal(solved.Head, GetContext(page).State.Head);
+        Assert.NotEmpty(page.FindAll(".slide-pages .way li"));
+    }
+
+    [Fact]
+    public async Task The_lecturer_can_act_in_a_scripted_step_and_the_next_step_is_unaffected()
+    {
+        var (page, node) = (Present("n-r-w:watch..miss"), new NodeId("B"));
+
+        await page.InvokeAsync(() => GetContext(page).Host.ApplyFaultActionAsync(new CrashAction(node, CrashLoss.Memory)));
+        Assert.Null(GetContext(page).Session.GetNodeStatus(node));
+
+        Press(page, "n");
+        Assert.NotNull(GetContext(page).Session.GetNodeStatus(node));
+    }
+
+    [Fact]
+    public async Task Escape_keeps_the_key_that_the_step_describes()
+    {
+        var page = Present("n-r-w:miss");
+        var keyboard = BunitContext.JSInterop.Invocations.SelectMany(call => call.Arguments)
+            .OfType<DotNetObjectReference<KeyboardShortcuts>>().Single().Value;
+
+        await page.InvokeAsync(() => keyboard.OnKeyAsync("Escape"));
+
+        Assert.Equal("price:milk", GetContext(page).Selection.Key?.Text);
+    }
+
+    [Fact]
+    public void A_lecture_holds_one_run_and_saves_no_progress()
+    {
+        var before = Harness.Runs.All.Count;
+        var page = Present(TwoQuestions);
+
+        Press(page, "nnnnnbbbbb");
+
+        Assert.Equal(before + 1, Harness.Runs.All.Count);
+        Assert.DoesNotContain(BunitContext.JSInterop.Invocations, call =>
+            call.Arguments.OfType<string>().Any(text => text.StartsWith("dynamokv-lesson-", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void A_link_restores_the_step_and_its_phase()
+    {
+        var page = Present(TwoQuestions);
+        Press(page, "nnnnn");
+
+        Assert.EndsWith(
+            new LectureUrl(TwoQuestions, 1, SlidePhase.Asked).Format(),
+            BunitContext.Services.GetRequiredService<NavigationManager>().Uri, StringComparison.Ordinal);
+        Assert.Equal("Asked", BunitContext.Render<LecturePage>().WaitForElement(".lecture[data-step='2']").GetAttribute("data-phase"));
+    }
+
+    [Theory]
+    [InlineData("nb")] // The lecturer closes the vote by mistake.
+    [InlineData("bn")]
+    [InlineData("nbbnbn")]
+    public void Going_back_continues_the_same_vote(string keys)
+    {
+        var (page, classroom) = PresentToClass(TwoQuestions);
+        Press(page, "n");
+        classroom.Apply(state => state.RecordAnswer(MemberId, 1));
+
+        Press(page, keys);
+
+        var vote = Assert.Single(classroom.State.Predictions);
+        Assert.Equal((PredictionState.Open, 1), (vote.State, vote.GetAnswer(MemberId)));
+    }
+
+    [Fact]
+    public void A_vote_does_not_reopen_after_the_class_has_seen_the_outcome()
+    {
+        var (page, classroom) = PresentToClass(TwoQuestions);
+
+        Press(page, "nnnbb");
+
+        Assert.Equal(ClassroomError.NoOpenPrediction, classroom.Apply(state => state.RecordAnswer(MemberId, 1)));
+    }
+
+    [Fact]
+    public void Returning_to_an_earlier_lesson_keeps_the_votes_on_both_questions()
+    {
+        var (page, classroom) = PresentToClass(TwoQuestions);
+        Press(page, "n");
+        classroom.Apply(state => state.RecordAnswer(MemberId, 1));
+        Press(page, "nnnnn");
+        classroom.Apply(state => state.RecordAnswer(MemberId, 0));
+
+        Press(page, "bb");
+        Assert.Equal("1 of 1", page.Find(".is-right .slide-count").TextContent);
+        Press(page, "bbbbnnnnnn");
+
+        Assert.Equal(
+            [(PredictionState.Revealed, 1), (PredictionState.Open, 0)],
+            classroom.State.Predictions.Select(vote => (vote.State, vote.GetAnswer(MemberId)!.Value)));
+        Assert.Equal(2, classroom.State.CurrentPrediction!.Number);
+    }
+
+    [Fact]
+    public void A_continued_vote_on_an_earlier_question_survives_a_restart()
+    {
+        var (page, classroom) = PresentToClass(TwoQuestions);
+        Press(page, "n");
+        GoTo(page, 1);
+        Press(page, "n");
+        GoTo(page, 0);
+        Press(page, "n");
+
+        var empty = new ClassState(classroom.Code, classroom.State.Limits);
+        var records = ClassRecords.GetChanges(empty, classroom.State).ToDictionary(pair => pair.Key, pair => pair.Value!);
+
+        var current = ClassRecords.Read(empty, records).CurrentPrediction!;
+        Assert.Equal((1, PredictionState.Open), (current.Number, current.State));
+    }
+
+    [Fact]
+    public void The_projector_shows_the_slide_without_the_answer_to_a_generated_question()
+    {
+        var (page, classroom) = PresentToClass("versions-that-disagree:which-stays");
+        Press(page, "n");
+
+        var projector = BunitContext.Render<ProjectorPage>(with => with.Add(it => it.Code, classroom.Code.Text));
+
+        Assert.Equal(page.Find(".slide-text").TextContent, projector.Find(".slide-text").TextContent);
+        Assert.True(projector.FindComponent<ViewPane>().Instance.Context.IsHiddenUntilAnswered);
+    }
+
+    [Fact]
+    public void Another_page_of_the_teacher_takes_the_slide_away_until_the_next_press()
+    {
+        var (page, classroom) = PresentToClass("n-r-w:watch..miss");
+        var screen = BunitContext.Services.GetRequiredService<ClassScreenCache>().GetOrCreate(classroom);
+
+        classroom.TakeControl(this);
+        Assert.Null(screen.GetSlide(classroom));
+
+        Press(page, "n");
+        Assert.Equal("miss", screen.GetSlide(classroom)?.Step.Id);
+    }
+
+    [Fact]
+    public void A_student_cannot_open_a_lecture_during_a_class()
+    {
+        SetUpBrowserIdentity(null, "id-1", StartClassWithPrediction());
+
+        var page = Open(new LectureUrl("n-r-w").Format());
+
+        Assert.Equal(ClassAccessText.ClassIsOpen, page.WaitForElement("[role=alert]").TextContent);
+    }
+
+    private IRenderedComponent<Routes> Present(string outline)
+    {
+        var page = Open(new LectureUrl(outline).Format());
+        page.WaitForElement(".lecture");
+        return page;
+    }
+
+    private (IRenderedComponent<Routes> Page, Classroom Classroom) PresentToClass(string outline)
+    {
+        var classroom = Classrooms.Start()!;
+        classroom.Apply(state => state.Join(MemberId, StudentName));
+        SetUpBrowserIdentity(classroom.TeacherKey, null, classroom);
+        return (Present(outline), classroom);
+    }
+
+    /// <summary>Presses Next for each "n", and Back for each "b".</summary>
+    private static void Press(IRenderedComponent<Routes> page, string keys)
+    {
+        foreach (var hint in keys.Select(key => key == 'n' ? LectureText.NextHint : LectureText.BackHint))
+        {
+            page.Interact(rendered => rendered.Find($"button[title='{hint}']").Click());
+        }
+    }
+
+    private static void GoTo(IRenderedComponent<Routes> page, int step)
+    {
+        page.Interact(rendered => rendered.Find("[aria-controls=lecture-steps]").Click());
+        page.Interact(rendered => rendered.FindAll("#lecture-steps button")[step].Click());
+    }
+
+    private static ViewContext GetContext(IRenderedComponent<Routes> page) => page.FindComponent<ViewPane>().Instance.Context;
+}

@@ -1,0 +1,128 @@
+// Tests the lesson list, the lesson page and the lesson editor.
+using Bunit;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Layout;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Course.Lessons;
+
+public sealed class LessonPagesTests : LessonPageTestBase
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("dynamokv-lessons-");
+
+    private string CurrentUrl => BunitContext.Services.GetRequiredService<NavigationManager>().Uri;
+
+    [Fact]
+    public void A_lesson_opens_its_own_run_and_shows_the_first_step()
+    {
+        var page = Open("/lessons/two-calls", ".lesson-pane");
+
+        var run = Assert.Single(Harness.Runs.All, run => run.Name != "main");
+        Assert.Equal("two-calls", run.Title);
+        Assert.Contains($"/lessons/two-calls?run={run.Name}", CurrentUrl, StringComparison.Ordinal);
+        var title = Tests.Lessons.LessonFiles.Load("two-calls").Steps[0].Title;
+        Assert.Contains(title, page.Find($"#{LessonPane.StepTitleId}").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_lesson_list_shows_errors_for_invalid_lessons()
+    {
+        Directory.CreateDirectory(Path.Combine(_folder.FullName, "lessons"));
+        File.WriteAllText(Path.Combine(_folder.FullName, "lessons", "two-calls.yaml"), Tests.Lessons.LessonFiles.ReadText("two-calls"));
+        File.WriteAllText(Path.Combine(_folder.FullName, "lessons", "torn.yaml"), "dynamokv_lesson: 1\nid: torn\nnumbre: 3\n");
+        BunitContext.Services.AddSingleton(new LessonLibrary(_folder.FullName, new BuiltInScenarios(BuiltInScenarios.DefaultRoot)));
+
+        var page = Open("/lessons", "article");
+
+        Assert.Equal(2, page.FindAll("article").Count);
+        var torn = page.FindAll("article")[1].TextContent;
+        Assert.Contains("torn.yaml", torn, StringComparison.Ordinal);
+        Assert.Contains("line 1", torn, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_fast_track_duration_is_the_total_for_the_starred_lessons()
+    {
+        var page = Open("/lessons", "article");
+
+        var starred = page.FindAll("article").Where(card => card.QuerySelector(".is-fast") is not null).ToArray();
+        var minutes = starred.Sum(card => int.Parse(card.QuerySelector(".tag")!.TextContent.Split(' ')[0], System.Globalization.CultureInfo.InvariantCulture));
+        Assert.Contains(TextTemplate.Format(LessonText.FastTrackHint, starred.Length, minutes), page.Find(".fast").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_lesson_editor_shows_validation_errors_next_to_the_text()
+    {
+        var page = Open("/lessons/edit", ".result");
+        var steps = Tests.Lessons.LessonFiles.Load("two-calls").Steps.Length;
+        Assert.Equal("✓ " + TextTemplate.Format(LessonText.EditValid, steps), page.Find(".result").TextContent.Trim());
+        Assert.Empty(page.FindAll(".problems"));
+
+        var editor = page.FindComponent<DynamoKv.Web.UI.Experiments.Editing.TextEditor>().Instance;
+        page.InvokeAsync(() => editor.TextTyped.InvokeAsync("dynamokv_lesson: 1\nid: torn\nnumbre: 3\n"));
+
+        page.WaitForAssertion(() => Assert.StartsWith("! Errors found: ", page.Find(".result").TextContent.Trim(), StringComparison.Ordinal));
+        Assert.NotNull(page.Find(".result + .editor"));
+        Assert.NotEmpty(page.FindAll(".problems li"));
+    }
+
+    [Fact]
+    public void An_unknown_lesson_shows_a_notice_with_a_link_to_the_lesson_list()
+    {
+        var page = Open("/lessons/nowhere", ".notice");
+
+        Assert.Contains(TextTemplate.Format(LessonText.NotFoundDetail, "nowhere"), page.Find(".notice").TextContent, StringComparison.Ordinal);
+        Assert.Equal("lessons", page.Find(".notice a").GetAttribute("href"));
+    }
+
+    // A slow browser keeps rendering a page briefly after the URL has changed.
+    [Fact]
+    public void A_late_render_does_not_navigate_back_to_the_lesson()
+    {
+        var navigation = BunitContext.Services.GetRequiredService<NavigationManager>();
+        navigation.NavigateTo("/lessons/two-calls");
+        var page = BunitContext.Render<DynamoKv.Web.UI.Course.Lessons.LessonPage>(lesson => lesson.Add(one => one.Id, "two-calls"));
+        page.WaitForElement(".lesson-pane");
+        page.WaitForState(() => CurrentUrl.Contains("?run=", StringComparison.Ordinal));
+        var run = Assert.Single(Harness.Runs.All, run => run.Name != "main");
+
+        navigation.NavigateTo("/lessons");
+        page.Render();
+
+        Assert.EndsWith("/lessons", CurrentUrl, StringComparison.Ordinal);
+        Assert.Equal(run, Assert.Single(Harness.Runs.All, run => run.Name != "main")); // No additional run was opened.
+    }
+
+    [Fact]
+    public async Task A_saved_lesson_can_be_started_or_taught_from_the_editor()
+    {
+        var library = new LessonLibrary(BuiltInScenarios.DefaultRoot, new BuiltInScenarios(BuiltInScenarios.DefaultRoot), Path.Combine(_folder.FullName, "own"));
+        BunitContext.Services.AddSingleton(library);
+        var page = Open("/lessons/edit", ".result");
+
+        Click(page, "Save");
+        // The editor starts with a built-in lesson, whose ID is already taken.
+        Assert.Contains("already", page.Find(".state-note").TextContent, StringComparison.Ordinal);
+        var text = Tests.Lessons.LessonFiles.ReadText("two-calls").Replace("id: two-calls", "id: my-own", StringComparison.Ordinal);
+        await page.InvokeAsync(() => page.FindComponent<TextEditor>().Instance.TextTyped.InvokeAsync(text));
+        Click(page, "Save");
+
+        Assert.Equal(text, library.Find("my-own")!.Text);
+        Assert.Equal(["lessons/my-own", "class?about=lesson:my-own"], page.FindAll("p[role=status] a").Select(link => link.GetAttribute("href")));
+    }
+
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _folder.Delete(recursive: true);
+    }
+
+    // The run keeps playing, so a render must not occur between finding the button and clicking it.
+    private static void Click(IRenderedComponent<Routes> page, string name) => page.Interact(it => FindButton(it, name).Click());
+
+    private static AngleSharp.Dom.IElement FindButton(IRenderedComponent<Routes> page, string name) =>
+        page.FindAll("button").Single(button => button.TextContent.Trim() == name);
+}

@@ -1,0 +1,119 @@
+// Tests saving a changed lesson from the editor.
+using Bunit;
+using DynamoKv.Engine.Lessons;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Layout;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Course.Lessons;
+
+public sealed class LessonSavingTests : LessonPageTestBase
+{
+    private const string SavedId = "my-first";
+    private const string BuiltInId = "built-in";
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("dynamokv-saving-");
+    private LessonLibrary _library = null!;
+
+    public override async ValueTask InitializeAsync()
+    {
+        await base.InitializeAsync();
+        var builtIn = Path.Combine(_folder.CreateSubdirectory("lessons").FullName, BuiltInId + ".yaml");
+        await File.WriteAllTextAsync(builtIn, CreateText(BuiltInId, "Original"));
+        _library = CreateLibrary();
+        _library.Save(CreateText(SavedId, "Original"), replacedId: null);
+        BunitContext.Services.AddSingleton(_library);
+    }
+
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _folder.Delete(recursive: true);
+    }
+
+    [Theory]
+    [InlineData(SavedId)]
+    [InlineData(BuiltInId)]
+    public async Task A_changed_lesson_is_saved_under_its_own_name_and_students_get_it(string id)
+    {
+        var editor = Open($"/lessons/edit?from={id}", ".result");
+
+        await SaveAsync(editor, CreateText(id, "First change"));
+        await SaveAsync(editor, CreateText(id, "Second change"));
+
+        Assert.Equal("Second change", Assert.Single(CreateLibrary().All, entry => entry.Id == id).Lesson!.Title);
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo($"/lessons/{id}");
+        var lesson = editor.WaitForElement(".lesson .lesson-pane").TextContent;
+        Assert.Contains("Second change", lesson, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_new_lesson_can_be_saved_again_after_a_reload()
+    {
+        var browser = BunitContext.JSInterop.SetupModule("./js/settings.js");
+        browser.Mode = JSRuntimeMode.Loose;
+        browser.Setup<string?>("readKept", "dynamokv-own-lesson").SetResult(CreateText(SavedId, "Original"));
+        var editor = Open("/lessons/edit", ".result");
+        editor.WaitForState(() => editor.Markup.Contains(LessonText.EditReset, StringComparison.Ordinal));
+
+        await SaveAsync(editor, CreateText(SavedId, "Changed"));
+
+        Assert.Equal("Changed", GetTitle(SavedId));
+    }
+
+    [Theory]
+    [InlineData(BuiltInId, SavedId)]
+    [InlineData(SavedId, BuiltInId)]
+    public async Task Another_lesson_is_replaced_only_after_a_confirmation(string opened, string other)
+    {
+        var editor = Open($"/lessons/edit?from={opened}", ".result");
+
+        await SaveAsync(editor, CreateText(other, "Changed"));
+        Assert.Equal("Original", GetTitle(other));
+
+        await ClickAsync(editor, LessonText.SaveReplace);
+        Assert.Equal("Changed", GetTitle(other));
+    }
+
+    [Fact]
+    public async Task A_version_that_was_saved_elsewhere_is_not_overwritten_silently()
+    {
+        var editor = Open($"/lessons/edit?from={SavedId}", ".result");
+        _library.Save(CreateText(SavedId, "Saved elsewhere"), SavedId);
+
+        await SaveAsync(editor, CreateText(SavedId, "Changed"));
+
+        Assert.Equal("Saved elsewhere", GetTitle(SavedId));
+        Assert.Contains("Saved elsewhere", editor.Find(".state-note").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Deleting_a_changed_built_in_lesson_restores_the_original()
+    {
+        _library.Save(CreateText(BuiltInId, "Changed"), BuiltInId);
+
+        _library.Delete(BuiltInId);
+
+        Assert.Equal("Original", GetTitle(BuiltInId));
+    }
+
+    private string GetTitle(string id) => _library.Find(id)!.Lesson!.Title;
+
+    private LessonLibrary CreateLibrary() =>
+        new(_folder.FullName, new BuiltInScenarios(_folder.FullName), Path.Combine(_folder.FullName, "saved"));
+
+    private static string CreateText(string id, string title) => SmallestLesson.Text
+        .Replace($"id: {SavedId}", $"id: {id}", StringComparison.Ordinal)
+        .Replace("Where does the bread go?", title, StringComparison.Ordinal);
+
+    private static async Task SaveAsync(IRenderedComponent<Routes> editor, string text)
+    {
+        await editor.InvokeAsync(() => editor.FindComponent<TextEditor>().Instance.TextTyped.InvokeAsync(text));
+        await ClickAsync(editor, EditorText.Save);
+    }
+
+    private static Task ClickAsync(IRenderedComponent<Routes> page, string name) => page.InvokeAsync(() =>
+        page.FindAll("button").Single(button => button.TextContent.Trim() == name).ClickAsync(new()));
+}

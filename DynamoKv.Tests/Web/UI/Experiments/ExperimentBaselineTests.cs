@@ -1,0 +1,47 @@
+using Bunit;
+using DynamoKv.Engine.Archive;
+using DynamoKv.Engine.Archive.Experiments;
+using DynamoKv.Web.Sessions.Experiments;
+using DynamoKv.Web.UI.Experiments.Page;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Experiments;
+
+/// <summary>Tests that the experiment page shows baselines, for both computed and saved results.</summary>
+[Slow]
+public sealed class ExperimentBaselineTests : ExperimentTestBase
+{
+    private const string Crash = """
+        dynamokv: 1
+        name: crash
+        until: 3s
+        settle: 1s
+        cluster: { nodes: 3, quorum: { n: 3, r: 1, w: 3, sloppy: false } }
+        workload: { clients: auto, rate: { open: 20/s } }
+        faults: [{ id: crash, at: 1s, for: 1s, crash: { node: C } }]
+        repeat: 2
+        """;
+
+    [Fact]
+    public void A_marked_cell_shows_its_value_without_the_fault() => AssertShowsBaseline(RenderExperiment(Crash));
+
+    [Fact]
+    public async Task A_saved_experiment_shows_it_too()
+    {
+        using var archive = ArchiveDatabase.InMemory();
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
+        BunitContext.Services.AddSingleton(scheduler);
+        var id = scheduler.Enqueue("crash", ExperimentKind.Scenario, Crash);
+        await scheduler.RunAsync(scheduler.TakeNext()!, 1, TestContext.Current.CancellationToken);
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo($"experiments/saved/{id}");
+
+        var page = BunitContext.Render<ExperimentPage>(with => with.Add(one => one.Id, id));
+
+        page.WaitForState(() => page.FindAll("[data-running]").Count == 0, Eventually.Timeout);
+        AssertShowsBaseline(page);
+    }
+
+    private static void AssertShowsBaseline(IRenderedComponent<ExperimentPage> page) =>
+        Assert.Contains("0% without the fault", page.Find(".impact-table").TextContent, StringComparison.Ordinal);
+}

@@ -1,0 +1,24 @@
+// Tests the Membership tab on a real cluster.
+using Bunit;
+using DynamoKv.Tests.Live;
+
+namespace DynamoKv.Tests.UI.Player.Membership;
+
+public sealed class LiveMembershipTabTests : LivePageTestBase
+{
+    [Slow]
+    [Fact]
+    public async Task Only_an_unreachable_member_can_be_removed_as_lost_and_only_after_unlocking()
+    {
+        var page = await OpenAsync("/cluster/membership");
+        await page.InteractAsync(it => it.Find("[data-node=n3] button").Click());
+        Assert.True(page.WaitForElement(".member-actions button").HasAttribute("disabled"));
+        Assert.Empty(page.FindAll("form.loss"));
+
+        Harness.Network.Isolate(LiveClusterHarness.N3);
+        Assert.True(page.WaitForElement("form.loss button", Eventually.Timeout).HasAttribute("disabled"));
+
+        await TypeClusterNameAsync(page);
+        page.WaitForAssertion(() => Assert.False(page.Find("form.loss button").HasAttribute("disabled")));
+    }
+}

@@ -1,0 +1,130 @@
+// Tests the Membership tab's claims about a plan against what the cluster does after the commit.
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.UI.Player.Membership;
+using DynamoKv.Web.UI.Views.Ring;
+
+namespace DynamoKv.Tests.UI.Player.Membership;
+
+public sealed class MembershipModelTests : IDisposable
+{
+    private const int SampleCount = 1 << 15;
+
+    private static readonly NodeId A = new("A");
+    private static readonly NodeId F = new("F");
+
+    private readonly SessionTestHarness _harness = new();
+    private readonly MembershipModel _model = new();
+    private IClusterSession _session = null!;
+
+    public void Dispose() => _harness.Dispose();
+
+    [Slow]
+    [Theory]
+    [InlineData(1, 8, true, false, "^F takes ")]
+    [InlineData(1, 8, false, true, "^C gives up ")]
+    [InlineData(1, 150, true, false, "^F takes ")]
+    [InlineData(1, 150, false, true, "^C gives up ")]
+    [InlineData(1, 400, true, true, " gets a new owner")]
+    [InlineData(2, 8, true, false, "^F takes ")]
+    [InlineData(3, 8, true, true, " gets a new owner")]
+    public void The_preview_shows_the_ring_that_the_commit_produces(
+        int strategy, int tokens, bool joins, bool leaves, string claim)
+    {
+        Start((PartitionStrategy)strategy, tokens);
+        if (joins)
+        {
+            _session.Controls!.Apply(new StartNodeAction(F));
+            Send(new NodeCommand.StageJoin(default, F, "", tokens, null));
+        }
+
+        if (leaves)
+        {
+            Send(new NodeCommand.StageLeave(default, new NodeId("C")));
+        }
+
+        var (before, preview) = (_session.Ring, _model.Rings);
+        Send(new NodeCommand.CommitPlan(default) { PlanId = _model.Plan!.Id });
+        Assert.Equal(preview.Arcs, _model.Rings.Arcs);
+        Advance(30);
+
+        var after = _session.Ring;
+        Assert.False(_model.HasChange);
+        Assert.Equal<Token>(after.Tokens, preview.After.Tokens);
+        Assert.Equal(SampleChangedShare(before, after), preview.ChangedShare, 0.003);
+        Assert.Matches(claim, MembershipSentences.DescribeRings(preview));
+        Assert.InRange(preview.Arcs.Count, 2, RingBands.SegmentCount);
+        Assert.Equal(RingPosition.Count, preview.Arcs.Sum(arc => arc.Range.Length));
+        Assert.All(preview.Arcs, arc => Assert.Equal(
+            (GetOwner(before, arc.Range.End), GetOwner(after, arc.Range.End)), (arc.OldOwner, arc.NewOwner)));
+    }
+
+    [Fact]
+    public void A_quorum_change_keeps_every_owner()
+    {
+        Start();
+        Send(new NodeCommand.StageQuorum(default, new Quorum(4, 2, 3)));
+
+        Assert.Equal(MembershipText.OwnersStay, MembershipSentences.DescribeRings(_model.Rings));
+        Assert.Matches("^Planned: .*N = 4, R = 2 and W = 3", MembershipSentences.DescribeCluster(_model).Text);
+    }
+
+    [Fact]
+    public void A_stuck_join_names_the_awaited_node_and_can_be_canceled()
+    {
+        Start();
+        _session.Controls!.Apply(new StartNodeAction(F));
+        Send(new NodeCommand.StageJoin(default, F, "", 8, null));
+        _session.Controls.Apply(new CrashAction(F, CrashLoss.Memory));
+        Send(new NodeCommand.CommitPlan(default));
+        Advance(10);
+        Assert.True(_model.Rows.Single(row => row.Id == F).CanLeave);
+
+        Send(new NodeCommand.StageLeave(default, F));
+        Assert.Equal(
+            "In progress: F joins. The change is waiting for F. Planned: F leaves.",
+            MembershipSentences.DescribeCluster(_model).Text);
+        Assert.Equal(0, _model.Rings.ChangedShare);
+
+        Send(new NodeCommand.CommitPlan(default));
+        Assert.False(_model.Rows.Single(row => row.Id == F).CanLeave);
+    }
+
+    [Fact]
+    public void Membership_changes_are_unavailable_without_gossip()
+    {
+        Start(hasGossip: false);
+
+        Assert.Equal(MembershipText.MembersFixed, _model.UnavailableReason);
+    }
+
+    private static NodeId GetOwner(HashRing ring, RingPosition position) => ring.PreferenceList(position, 1)[0];
+
+    private static double SampleChangedShare(HashRing before, HashRing after) => Enumerable.Range(0, SampleCount)
+        .Select(sample => new RingPosition((uint)(sample * RingPosition.Count / SampleCount)))
+        .Average(position => GetOwner(before, position) == GetOwner(after, position) ? 0 : 1);
+
+    private void Start(
+        PartitionStrategy strategy = PartitionStrategy.RandomTokens, int tokens = 8, bool hasGossip = true)
+    {
+        var demo = DemoFile.Create(DemoScenario.DefaultSeed, Quorum.Default);
+        var node = hasGossip ? demo.Cluster.Node : demo.Cluster.Node with { Gossip = null };
+        var cluster = demo.Cluster with { Tokens = tokens, Ring = new RingOptions(strategy), Node = node };
+        _session = _harness.Runs.Create(
+            demo with { Cluster = cluster, Background = null, ManualActions = [] }, seed: null);
+        Advance(3);
+    }
+
+    private void Send(NodeCommand command)
+    {
+        _ = _session.SendCommandAsync(A, command, TestContext.Current.CancellationToken);
+        Advance(0.1);
+    }
+
+    private void Advance(double seconds)
+    {
+        var until = _session.Now + TimeSpan.FromSeconds(seconds);
+        _session.Controls!.AdvanceTo(until, TestContext.Current.CancellationToken);
+        _model.Update(_session, _session.Current.Head);
+    }
+}

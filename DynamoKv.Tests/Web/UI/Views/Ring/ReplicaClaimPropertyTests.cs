@@ -1,0 +1,171 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using CsCheck;
+using DynamoKv.Engine.Projections;
+using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Web.UI.Shared.Drawings;
+using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Ring.Painting;
+using Key = DynamoKv.Engine.Primitives.Key;
+
+namespace DynamoKv.Tests.UI.Views.Ring;
+
+/// <summary>Compares what the painted ring and its headings say about nodes with the simulator's own state.</summary>
+public sealed partial class ReplicaClaimPropertyTests
+{
+    private static readonly Key Cart = Key.Of("cart");
+    private static readonly Extent[] Sizes = [new(600, 516), new(400, 380)];
+
+    private static readonly Gen<Step> Steps = Gen.Select(
+        Gen.Int[0, 13], Gen.Int[0, 5], Gen.Int[1, 30], Gen.Int[0, 3],
+        (kind, node, mask, wait) => new Step(kind, node, mask, Milliseconds: 40 << (2 * wait)));
+
+    [Fact]
+    public void The_ring_describes_each_node_as_the_simulator_has_it() =>
+        Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 14]).Sample(Play, iter: 40, threads: 1);
+
+    private static void Play(ulong seed, Step[] steps)
+    {
+        // Commits take no time, so that the disks hold what the log has reported.
+        var scenario = DemoScenario.Create(seed) with { Workload = null, Timeline = [], Disk = new DiskOptions() };
+        using var run = new SimulationRun(scenario, new MemoryStoreFactory());
+        var (snapshot, members) = (ClusterSnapshot.Before(run.Nodes), run.Nodes.ToHashSet());
+        run.RunUntil(run.Now + TimeSpan.FromMilliseconds(100));
+        foreach (var (index, step) in steps.Index())
+        {
+            if (CreateAction(run, step, index) is var action && run.Validate(action) is null)
+            {
+                run.Apply(action);
+            }
+
+            run.RunUntil(run.Now + TimeSpan.FromMilliseconds(step.Milliseconds));
+            snapshot = snapshot.Apply([.. run.Log.Skip((int)snapshot.EventNumber)]);
+            var placement = run.PlacementAt(snapshot.EventNumber);
+            members.UnionWith(run.Nodes.Where(placement.HasMember));
+            NodeId[] departed = [.. members.Where(node => !placement.HasMember(node))];
+            var scene = RingLayout.Create(placement, snapshot, Cart, 3);
+            var frame = new RingPacker(scene, new RingInsets(scene, placement.Current, Selection.None))
+                .Pack(Sizes[seed % 2]);
+            var picture = new RingPainter(scene, placement.Current, frame, Selection.None).Paint();
+            string[] headings = [RingSummaryText.Format(scene)!, RingSummaryText.FormatBrief(scene)!];
+            Assert.True(frame.HasCards);
+            foreach (var card in Find(picture, "node"))
+            {
+                CheckCopy(run, card, headings[1], placement.Current);
+                CheckRole(run, card, headings, placement.Current, departed);
+            }
+
+            CheckNetwork(run, picture, headings, [.. run.Nodes.Except(departed).Order()]);
+        }
+    }
+
+    private static ScenarioAction CreateAction(SimulationRun run, Step step, int index)
+    {
+        var (nodes, name) = (run.Nodes, $"step-{index}");
+        var (node, other) = (nodes[step.Node % nodes.Length], nodes[step.Mask % nodes.Length]);
+        var side = nodes.RemoveAll(one => (step.Mask >> nodes.IndexOf(one)) % 2 == 0);
+        var down = nodes.Where(one => !run.IsUp(one)).DefaultIfEmpty(node).First();
+        var context = step.Mask % 2 == 0 ? null : new CausalContext(
+            run.ReadRow(node, Cart).Siblings.Aggregate(VectorClock.Empty, (all, one) => all.Merge(one.Clock)), null);
+        return step.Kind switch
+        {
+            0 => new PartitionAction(name, [side, nodes.RemoveRange(side)]),
+            1 => new PartitionAction(name, [[node], [other]]),
+            2 => new CutAction(name, node, [other]),
+            3 => new HealAction(run.ActiveFaults.FirstOrDefault(name)),
+            4 or 5 => new CrashAction(node, step.Mask % 4 == 0 ? CrashLoss.Disk : CrashLoss.Memory),
+            6 => new RestartAction(down),
+            7 => new LeaveAction(node),
+            8 => new JoinAction(new NodeId("F"), 8),
+            _ => new RequestAction(node, new ClientRequest.Put(
+                run.NextOperation(node), Cart, RequestOptions.None, WriteContent.Text($"v{index}"), context, false)),
+        };
+    }
+
+    private static void CheckCopy(SimulationRun run, Drawing card, string heading, HashRing ring)
+    {
+        var node = card.Target!.Value.Node!.Value;
+        var all = run.Nodes.SelectMany(one => run.Hints(one).Select(hint => hint.Versions)
+            .Append(run.ReadRow(one, Cart))).SelectMany(versions => versions.Siblings).ToArray();
+        var current = all.Where(version => !all.Any(other => other.Past.Covers(version.Dot)))
+            .Select(version => version.Dot).ToHashSet();
+        var own = run.ReadRow(node, Cart).Siblings;
+        var held = own.Count(version => current.Contains(version.Dot));
+        var (isStale, lacksSibling) = (!own.IsEmpty && held == 0, held > 0 && held < current.Count);
+        var notes = Read(card, "node-note");
+        Check(isStale == notes.Contains("stale"), "stale on the card", node, notes);
+        Check(lacksSibling == notes.Any(note => note is "missing a sibling" or "partial"), "sibling", node, notes);
+        if (run.IsUp(node) && ring.PreferenceListOf(Cart, 3).Contains(node))
+        {
+            Check(isStale == Says(heading, node, "stale value"), "stale in the heading", node, heading);
+            Check(lacksSibling == Says(heading, node, "missing a sibling"), "sibling in the heading", node, heading);
+        }
+    }
+
+    private static void CheckRole(SimulationRun run, Drawing card, string[] headings, HashRing ring, NodeId[] departed)
+    {
+        var node = card.Target!.Value.Node!.Value;
+        var role = Read(card, "node-role").SingleOrDefault("");
+        var isDown = !run.IsUp(node) && !departed.Contains(node);
+        Check(isDown == role.EndsWith("down", StringComparison.Ordinal), "down on the card", node, role);
+        Check(isDown == Find(card, "is-dashed").Any(), "dashed", node, role);
+        Check(departed.Contains(node) == role.EndsWith("departed", StringComparison.Ordinal), "departed", node, role);
+        Check(headings.All(heading => isDown == Says(heading, node, " down")), "down in the heading", node, headings);
+
+        // A narrow card may have room for only the state of a node that is down or leaving.
+        var rank = ring.PreferenceListOf(Cart, 3).IndexOf(node) + 1;
+        var shown = RankRegex().Match(role).Groups[1].Value;
+        Check(shown == (rank == 0 ? "" : $"{rank}") || role is "down" or "leaving", "role", node, role);
+    }
+
+    private static void CheckNetwork(SimulationRun run, Drawing picture, string[] headings, NodeId[] nodes)
+    {
+        var world = GetWorld(run);
+        var sides = Find(picture, "side-badge").ToDictionary(
+            badge => new NodeId(GetLabel(badge)[..1]), badge => badge.Children[^1].Content);
+        var links = Find(picture, "is-one-way").Concat(Find(picture, "is-two-way")).Select(GetLabel).ToHashSet();
+        foreach (var (from, to) in nodes.SelectMany(one => nodes.Where(other => other != one), (a, b) => (a, b)))
+        {
+            var isShownCut = sides.GetValueOrDefault(from) != sides.GetValueOrDefault(to)
+                || links.Contains($"{from} → {to}") || links.Contains($"{from} ↔ {to}")
+                || links.Contains($"{to} ↔ {from}");
+            Check(isShownCut == world.Network.IsCut(world.Nodes[from], world.Nodes[to]), "link", from, $"to {to}");
+        }
+
+        var groups = nodes.Where(sides.ContainsKey).GroupBy(node => sides[node]).ToArray();
+        var sentence = $"Sides: {string.Join(" | ", groups.Select(group => string.Join(", ", group)))}.";
+        Assert.All(headings, heading =>
+            Assert.Equal(groups.Length > 0, heading.Contains(sentence, StringComparison.Ordinal)));
+
+        // The cards are on a circle, so a line can separate only two arcs of neighbors.
+        var borders = nodes.Where((node, index) =>
+            sides.GetValueOrDefault(node) != sides.GetValueOrDefault(nodes[(index + 1) % nodes.Length])).Count();
+        Check(Find(picture, "wall").Count() == (borders == 2 ? 1 : 0), "wall", nodes[0], sentence);
+    }
+
+    private static void Check(bool isTrue, string claim, NodeId node, params string[] shown) =>
+        Assert.True(isTrue, $"Wrong claim ({claim}) about {node}: {string.Join(" / ", shown)}");
+
+    private static bool Says(string heading, NodeId node, string predicate) => heading.Split(". ").Any(sentence =>
+        sentence.Contains(predicate, StringComparison.Ordinal) && sentence.Split(' ', ',').Contains(node.Value));
+
+    private static string GetLabel(Drawing shape) => shape.Children[0].Content!;
+
+    private static string[] Read(Drawing shape, string cssClass) =>
+        [.. Find(shape, cssClass).Select(text => text.Content!)];
+
+    private static IEnumerable<Drawing> Find(Drawing shape, string cssClass) =>
+        shape.Attributes.Any(one => one.Name == "class" && one.Value!.Split(' ').Contains(cssClass))
+            ? [shape]
+            : shape.Children.SelectMany(child => Find(child, cssClass));
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_world")]
+    private static extern ref SimulationWorld GetWorld(SimulationRun run);
+
+    [GeneratedRegex(@"^(?:replica |#)(\d)")]
+    private static partial Regex RankRegex();
+
+    /// <summary>An action, its random operands, and the time until the ring is examined.</summary>
+    private sealed record Step(int Kind, int Node, int Mask, int Milliseconds);
+}
