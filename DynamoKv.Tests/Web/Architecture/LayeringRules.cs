@@ -9,6 +9,11 @@ namespace DynamoKv.Tests.Architecture;
 /// </summary>
 internal static class LayeringRules
 {
+    private const string PageGroup = "DynamoKv.Web/UI";
+
+    /// <summary>The Razor compiler puts the code that renders a generic component under this prefix.</summary>
+    private const string RazorHelperPrefix = "__Blazor.";
+
     private static readonly string[] EngineGroups =
     [
         "DynamoKv.Engine/Core", "DynamoKv.Engine/Analysis", "DynamoKv.Engine/Simulator", "DynamoKv.Engine/Teaching",
@@ -65,27 +70,61 @@ internal static class LayeringRules
             Layers = [["Web.Sessions"]],
             ExcludedFolders = ["Engine.Hosting"], // Sessions also run in the browser.
         },
-        new("DynamoKv.Web/UI", [.. EngineGroups, "DynamoKv.Web/Sessions"])
+        new(PageGroup, [.. EngineGroups, "DynamoKv.Web/Sessions"])
         {
             Layers =
             [
-                ["Web.UI.Classrooms.Model", "Web.UI.Shared.Interop", "Web.UI.Shared.Texts"],
-                ["Web.UI.Shared.Board"], ["Web.UI"],
+                ["Web.UI.Shared.Interop", "Web.UI.Shared.Texts"], ["Web.UI.Shared.Board"], ["Web.UI.Shared"],
+                ["Web.UI.Views"],
+                ["Web.UI.Player.Runs", "Web.UI.Player.Health", "Web.UI.Player.Demos"],
+                ["Web.UI.Player.Captions", "Web.UI.Player.Faults", "Web.UI.Player.Requests"],
+                ["Web.UI.Player.Commands", "Web.UI.Player.Playback"], ["Web.UI.Player.Workspace"],
+                ["Web.UI.Player.Membership", "Web.UI.Player.Navigation"],
             ],
             ExcludedFolders = ["Engine.Hosting"], // Pages must not depend on whether the cluster is real or simulated.
+        },
+        new(PageGroup, [.. EngineGroups, "DynamoKv.Web/Sessions"])
+        {
+            Layers = [["Web.UI.Classrooms.Model"]], // A class outlives its pages, so its state uses no component.
+            ExcludedFolders = ["Engine.Hosting"],
+        },
+        new(PageGroup, [.. EngineGroups, "DynamoKv.Web/Sessions", PageGroup])
+        {
+            // Keep the subfolders of a feature in adjacent layers. Otherwise, two features could use each other.
+            Layers =
+            [
+                ["Web.UI.Classrooms", "Web.UI.Cluster", "Web.UI.Help", "Web.UI.Home", "Web.UI.Settings"],
+                ["Web.UI.Experiments", "Web.UI.Experiments.Editing"], ["Web.UI.Experiments.Hunting"],
+                ["Web.UI.Experiments.Page"], ["Web.UI.Experiments.Runs"],
+                ["Web.UI.Experiments.Gallery", "Web.UI.Experiments.Scenarios"],
+                ["Web.UI.Course.Links", "Web.UI.Course.Practice"], ["Web.UI.Course.Lessons"],
+                ["Web.UI.Course.Challenges", "Web.UI.Course.Lectures"],
+                ["Web.UI.Course.Classes", "Web.UI.Course.Homework"],
+                ["Web.UI.Lab"],
+                ["Web.UI.Layout"],
+            ],
+            ExcludedFolders = ["Engine.Hosting"],
         },
         new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions"])
         {
             Layers = [["Web.Live"], ["Web.Api"]],
         },
-        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions", "DynamoKv.Web/UI", "DynamoKv.Web"])
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions", PageGroup, "DynamoKv.Web"])
         {
             Layers = [["Web.Hosting"], ["Web.RealRuns"]],
         },
-        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions", "DynamoKv.Web/UI", "DynamoKv.Web"])
+        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions", PageGroup, "DynamoKv.Web"])
         {
             Layers = [["Web.Cli"]], // CLI commands start the server, which reads its settings from the command line.
         },
+    ];
+
+    /// <summary>The top-level folders of the pages. A folder may use only the folders before it.</summary>
+    public static IReadOnlyList<string> PageFolders { get; } =
+    [
+        .. Groups.Where(layerGroup => layerGroup.Name == PageGroup)
+            .SelectMany(layerGroup => layerGroup.Layers).SelectMany(layer => layer)
+            .Select(folder => folder.Split('.')[2]).Distinct(),
     ];
 
     /// <summary>The external libraries that only the listed folders may use.</summary>
@@ -131,6 +170,7 @@ internal static class LayeringRules
     /// <summary>Returns the engine and web namespaces that belong to no layer group.</summary>
     public static IReadOnlyList<string> FindUnassignedNamespaces(ArchUnitNET.Domain.Architecture architecture, string root) =>
         [.. architecture.Types
+            .Where(type => type.Name != "_Imports") // The Razor compiler makes an empty class of each _Imports.razor.
             .Where(type => FindFolder(type, root) is null)
             .Select(GetNamespace)
             .Where(name => ContainsNamespace(root + ".Engine", name) || ContainsNamespace(root + ".Web", name))
@@ -162,7 +202,8 @@ internal static class LayeringRules
     private static bool IsMethodTypeParameter(IType type) => type.FullName.Contains("::", StringComparison.Ordinal);
 
     // Type parameters have no namespace.
-    private static string GetNamespace(IType type) => type.Namespace?.FullName ?? "";
+    private static string GetNamespace(IType type) =>
+        (type.Namespace?.FullName ?? "").Replace(RazorHelperPrefix, "", StringComparison.Ordinal);
 
     private static string? FindFolder(IType type, string root) => FolderCache.GetOrAdd((GetNamespace(type), root), FindFolder);
 

@@ -16,7 +16,8 @@ public sealed class LayeringRulesTests
     private static readonly Lazy<ArchUnitNET.Domain.Architecture> FixtureArchitecture =
         new(
             () =>
-                new ArchLoader().LoadNamespacesWithinAssembly(typeof(LayeringRulesTests).Assembly, FixtureRoot)
+                new ArchLoader()
+                    .LoadNamespacesWithinAssembly(typeof(LayeringRulesTests).Assembly, FixtureRoot, $"__Blazor.{FixtureRoot}")
                     .Build());
 
     [Slow]
@@ -47,9 +48,12 @@ public sealed class LayeringRulesTests
     [InlineData("Engine.Simulation.SimulatorThatUsesALesson", "Engine.Lessons.LessonThatIsRight")]
     [InlineData("Engine.Projections.ProjectionInsideANode", "Engine.Node.NodeThatIsRight")]
     [InlineData("Engine.Node.NodeThatReadsLogs", "Engine.Projections.ProjectionInsideANode")]
-    [InlineData("Web.Sessions.SessionThatKnowsAPanel", "Web.UI.Panels.PanelThatIsRight")]
-    [InlineData("Web.Api.EndpointThatKnowsAPanel", "Web.UI.Panels.PanelThatIsRight")]
-    [InlineData("Web.UI.Panels.PanelThatKnowsTheServer", "Web.Api.EndpointThatIsRight")]
+    [InlineData("Web.Sessions.SessionThatKnowsAPanel", "Web.UI.Lab.PanelThatIsRight")]
+    [InlineData("Web.Api.EndpointThatKnowsAPanel", "Web.UI.Lab.PanelThatIsRight")]
+    [InlineData("Web.UI.Lab.PanelThatKnowsTheServer", "Web.Api.EndpointThatIsRight")]
+    [InlineData("Web.UI.Views.ViewWithACard", "Web.UI.Lab.CardThatIsRight")]
+    [InlineData("Web.UI.Views.ViewWithANestedCard", "Web.UI.Lab.CardThatIsRight")]
+    [InlineData("Web.UI.Views.ViewWithATemplate", "Web.UI.Lab.CardThatIsRight")]
     [InlineData("Engine.Node.NodeThatServesPages", "Microsoft.AspNetCore.Http.IResult")]
     public void Detects_a_forbidden_dependency(string source, string target)
     {
@@ -60,6 +64,22 @@ public sealed class LayeringRulesTests
             violation =>
                 violation.StartsWith($"{FixtureRoot}.{source} ", StringComparison.Ordinal)
                     && violation.Contains(target, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Detects_a_generic_component_of_a_higher_layer() => Assert.Contains(
+        LayeringRules.FindViolations(FixtureArchitecture.Value, FixtureRoot),
+        violation => violation.Contains("Views.ViewWithAGenericList", StringComparison.Ordinal)
+            && violation.Contains("Lab.ListThatIsRight", StringComparison.Ordinal));
+
+    [Fact]
+    public void Detects_a_cycle_between_features_at_its_upward_edge()
+    {
+        var violation = Assert.Single(
+            LayeringRules.FindViolations(FixtureArchitecture.Value, FixtureRoot),
+            violation => violation.Contains("InACycle", StringComparison.Ordinal));
+
+        Assert.EndsWith("Web.UI.Experiments may not use Web.UI.Lab", violation, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,5 +1,5 @@
 // Layering test fixtures: a valid endpoint, and an endpoint that depends on a UI panel.
-using DynamoKv.Tests.Architecture.Wrong.Web.UI.Panels;
+using DynamoKv.Tests.Architecture.Wrong.Web.UI.Lab;
 
 namespace DynamoKv.Tests.Architecture.Wrong.Web.Api;
 
