@@ -1,5 +1,3 @@
-using System.Reflection;
-
 namespace DynamoKv.Web.Sessions.Hosting;
 
 /// <summary>The server's version and the commit it was built from.</summary>
@@ -8,8 +6,7 @@ public sealed record BuildInfo(string Version, string? Commit)
 {
     public const string Unknown = "unknown";
 
-    public static BuildInfo Current { get; } =
-        Parse(typeof(BuildInfo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion);
+    public static BuildInfo Current { get; } = Parse(ReadEmbeddedVersion());
 
     public string CommitText => Commit ?? Unknown;
 
@@ -27,5 +24,11 @@ public sealed record BuildInfo(string Version, string? Commit)
         var plus = informational.IndexOf('+', StringComparison.Ordinal);
         return plus < 0 ? new BuildInfo(informational, null)
             : new BuildInfo(informational[..plus], informational[(plus + 1)..].Split('.')[^1] is { Length: > 0 } commit ? commit : null);
+    }
+
+    private static string ReadEmbeddedVersion()
+    {
+        using var reader = new StreamReader(typeof(BuildInfo).Assembly.GetManifestResourceStream("version.txt")!);
+        return reader.ReadToEnd().Trim();
     }
 }
