@@ -2,8 +2,8 @@
 using System.Text.Json;
 using DynamoKv.Engine.Checking.Histories.Recorded;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.Cli.Check;
 using DynamoKv.Web.Cli;
+using DynamoKv.Web.Cli.Check;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli;
