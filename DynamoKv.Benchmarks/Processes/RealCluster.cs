@@ -49,9 +49,6 @@ public sealed class RealCluster : IDisposable
         }
     }
 
-    /// <summary>Deletes the data of a node. The node's process must have exited.</summary>
-    public void WipeData(RealNode node) => Directory.Delete(Path.Combine(DataFolder, node.Id), recursive: true);
-
     /// <inheritdoc/>
     public void Dispose()
     {

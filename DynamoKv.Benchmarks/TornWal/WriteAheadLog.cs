@@ -34,14 +34,6 @@ public sealed class WriteAheadLog(byte[] bytes)
     /// <summary>Returns a copy of the log truncated to the specified length.</summary>
     public byte[] Truncate(int length) => bytes[..Math.Clamp(length, 0, bytes.Length)];
 
-    /// <summary>Returns a copy of the log with one bit flipped.</summary>
-    public byte[] FlipBit(int offset, int bit)
-    {
-        var changed = (byte[])bytes.Clone();
-        changed[offset] ^= (byte)(1 << bit);
-        return changed;
-    }
-
     private bool IsCommitFrame(int frame) =>
         BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(GetFrameEndOffset(frame) - _frameBytes + 4)) != 0;
 }

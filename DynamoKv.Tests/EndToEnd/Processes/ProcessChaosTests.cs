@@ -56,7 +56,7 @@ public sealed class ProcessChaosTests(SharedClusterFixture shared, ITestOutputHe
         var (markerKey, _) = await shared.PutOnAllReplicasAsync(node, "wiped-witness", "before");
         var before = await GetIncarnationAsync(node);
         await node.KillAsync();
-        shared.Cluster.WipeData(node);
+        Directory.Delete(Path.Combine(shared.Cluster.DataFolder, node.Id), recursive: true);
         await load.WaitForRequestsAsync(100);
         await node.StartAsync();
         await load.WaitForRequestsAsync(100);

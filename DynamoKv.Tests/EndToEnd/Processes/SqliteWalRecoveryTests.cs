@@ -37,7 +37,8 @@ public sealed class SqliteWalRecoveryTests : IDisposable
 
         foreach (var offset in GetBitFlipOffsets())
         {
-            var flipped = _log.FlipBit(offset, _random.NextInt32(8));
+            var flipped = _log.Bytes.ToArray();
+            flipped[offset] ^= (byte)(1 << _random.NextInt32(8));
             AssertRecovers(flipped, _log.CountCommitsBefore(offset), $"flipped at {offset}");
             recoveries++;
         }
