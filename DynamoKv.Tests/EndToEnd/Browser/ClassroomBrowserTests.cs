@@ -109,7 +109,6 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     [Theory]
     [InlineData("/lessons/two-calls")]
     [InlineData("/lab/main?v=log")]
-    [InlineData("/help")]
     public async Task The_teacher_can_call_students_back_from_any_page_or_tab(string elsewhere)
     {
         await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");

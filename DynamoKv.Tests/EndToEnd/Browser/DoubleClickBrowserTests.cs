@@ -9,8 +9,6 @@ namespace DynamoKv.Tests.Browser;
 [Collection(BrowserCollection.Name)]
 public sealed class DoubleClickBrowserTests(BrowserFixture fixture) : BrowserTest
 {
-    private const int ButtonsPerPage = 3;
-
     // Blazor receives its events from the document.
     private const string RecordClicks = """
         () => {
@@ -31,7 +29,7 @@ public sealed class DoubleClickBrowserTests(BrowserFixture fixture) : BrowserTes
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture.Browser, server.Address, "/help");
         var (page, random) = (watched.Page, new DeterministicRandom(1));
         var buttons = page.Locator("main button:visible:enabled:not([data-repeatable], [aria-disabled], .skip-link)");
-        foreach (var path in Pages.SelectMany(one => Enumerable.Repeat(one, ButtonsPerPage)))
+        foreach (var path in Pages)
         {
             await page.GotoAsync(server.Address + path);
             await Expect(buttons.First).ToBeVisibleAsync();

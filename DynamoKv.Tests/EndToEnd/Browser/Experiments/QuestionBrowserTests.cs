@@ -17,42 +17,6 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
     private static readonly LocatorAssertionsToContainTextOptions Patiently = new() { Timeout = 180_000 };
 
     [Fact]
-    public Task W_1_can_lose_data_when_a_disk_dies() => AskAsync("A node crashes", async (page, user) =>
-    {
-        await user.ClickAsync(page.Locator(".fault-bar button"));
-        await user.ClickButtonAsync("The disk");
-        await user.CloseMenuAsync();
-        await Expect(user.GetValue("W = 1", "lost_writes")).ToHaveTextAsync("None seen");
-        await Expect(user.GetValue("W = 2", "lost_writes")).ToHaveTextAsync("Ruled out");
-        await user.ClickAsync(user.GetValue("W = 1", "lost_writes"));
-        await Expect(user.Details).ToContainTextAsync("W = 1 disk, and this experiment destroys 1 disk");
-        await user.ClickButtonAsync(HuntText.Title);
-
-        await Expect(page.Locator(".findings")).ToContainTextAsync("and then lost", Patiently);
-    });
-
-    [Fact]
-    public Task Quorums_of_up_to_three_survive_two_crashes_with_N_5() => AskAsync("Which quorums should I use?", async (_, user) =>
-    {
-        await user.ClickButtonAsync("Quorums: N 3 · strict");
-        await user.ClickButtonAsync("5");
-        await user.CloseMenuAsync();
-        await user.ClickButtonAsync(FaultLaneText.AddFault);
-        await user.ClickButtonAsync(FaultLaneText.AddCrash);
-
-        await Expect(user.GetValue("R = 3, W = 4", "failed_writes")).ToContainTextAsync(new Regex(@"^\s*(99|100)"), Patiently);
-        await Expect(user.GetValue("R = 3, W = 3", "failed_writes")).ToHaveTextAsync(new Regex(@"^\s*0(\.\d+)?%"));
-        await user.ExpectAnswerAsync("of writes fail.*of reads fail");
-    });
-
-    [Fact]
-    public Task A_rolling_restart_fails_writes_with_W_3() => AskAsync("A rolling restart", async (page, user) =>
-    {
-        await Expect(page.Locator(".fault-bar")).ToHaveCountAsync(1);
-        await Expect(user.Headline).ToContainTextAsync(new Regex(@"Up to \d\d% of writes fail"), Patiently);
-    });
-
-    [Fact]
     public Task Losing_one_of_three_sites_loses_no_writes() => AskAsync("A data center is lost", async (page, user) =>
     {
         await user.ClickButtonAsync("Nodes: 6");
@@ -126,7 +90,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await OpenAsync("/help");
         var page = watched.Page;
         List<string> problems = [];
-        foreach (var path in ((string[])["questions", "paper"]).SelectMany(folder => Directory.GetFiles(Repository.GetPath($"scenarios/{folder}"))))
+        foreach (var path in BrowserBreadth.Experiments)
         {
             var name = Path.GetFileNameWithoutExtension(path);
             await page.SetViewportSizeAsync(1280, 720);

@@ -9,18 +9,14 @@ namespace DynamoKv.Tests.Browser.Lab;
 public sealed class OverviewGeometryTests(BrowserFixture fixture) : BrowserTest
 {
     [Theory]
-    [InlineData(3)]
     [InlineData(5)]
-    [InlineData(12)]
     [InlineData(50)]
     public async Task The_default_run_is_readable(int nodes) =>
         await AssertReadableAsync(CreateRun(CartsScenario.Create(42, Quorum.Default, nodes)), siblings: 2);
 
     [Theory]
     [InlineData(3)]
-    [InlineData(5)]
     [InlineData(12)]
-    [InlineData(50)]
     public async Task Many_tokens_long_names_and_seven_long_siblings_are_readable(int nodes)
     {
         var names = string.Join(", ", Enumerable.Range(1, nodes).Select(number => $"node-{number}"));

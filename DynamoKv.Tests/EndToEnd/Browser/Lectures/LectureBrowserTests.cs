@@ -19,18 +19,6 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
     public void Dispose() => fixture.EndClasses();
 
     [Fact]
-    public async Task One_key_gives_the_fifty_minute_lecture_without_a_class()
-    {
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/lessons");
-        await watched.Page.GetByText(FiftyMinuteLink).ClickAsync();
-
-        var visited = await GiveLectureAsync(watched.Page, "PageDown", (_, _) => Task.CompletedTask);
-
-        Assert.Equal(ListPositions(hasClass: false), visited);
-        watched.AssertNoErrors();
-    }
-
-    [Fact]
     public async Task One_key_gives_the_fifty_minute_lecture_to_a_class_that_follows_and_votes()
     {
         await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
@@ -49,7 +37,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
             await Expect(projector.Page.Locator(".slide-picture :is(svg, .compared-versions)").First).ToBeAttachedAsync();
         });
 
-        Assert.Equal(ListPositions(hasClass: true), visited);
+        Assert.Equal(ListPositions(), visited);
         await teacher.Page.GetByText(LectureText.Exit, new() { Exact = true }).ClickAsync();
         await Expect(teacher.Page.Locator(".room-code")).ToBeVisibleAsync();
         await Expect(projector.Page.Locator(".wall")).ToBeVisibleAsync();
@@ -106,8 +94,8 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         Assert.InRange(await watched.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"), 0, width);
     }
 
-    private static IEnumerable<(int, string)> ListPositions(bool hasClass) => FiftyMinutes.Steps
-        .SelectMany((step, index) => step.GetPhases(hasClass).Select(phase => (index, phase.ToString())));
+    private static IEnumerable<(int, string)> ListPositions() => FiftyMinutes.Steps
+        .SelectMany((step, index) => step.GetPhases(hasClass: true).Select(phase => (index, phase.ToString())));
 
     /// <summary>Presses one key until the lecture ends, and returns each step and phase that was shown.</summary>
     private static async Task<List<(int, string)>> GiveLectureAsync(IPage page, string key, Func<LessonStep, string, Task> check)

@@ -3,7 +3,7 @@ using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Tests.Browser.Lectures;
 
-/// <summary>Measures every slide of every lesson in a window of 1280x720 pixels.</summary>
+/// <summary>Measures every slide of a lesson in a window of 1280x720 pixels.</summary>
 [Collection(LessonBrowserCollection.Name)]
 public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
 {
@@ -37,7 +37,8 @@ public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
-    public static TheoryData<string> LessonNames => [.. LessonFiles.Names];
+    public static TheoryData<string> LessonNames =>
+        [.. BrowserBreadth.SelectLessons("n-r-w", "merkle-trees", "always-writeable")];
 
     [Theory]
     [MemberData(nameof(LessonNames))]

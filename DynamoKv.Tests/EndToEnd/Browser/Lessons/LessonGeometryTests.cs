@@ -21,7 +21,8 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
-    public static TheoryData<string> LessonNames => [.. LessonFiles.Names];
+    public static TheoryData<string> LessonNames =>
+        [.. BrowserBreadth.SelectLessons("gossip", "even-load", "how-stale", "siblings-and-a-final")];
 
     [Theory]
     [MemberData(nameof(LessonNames))]

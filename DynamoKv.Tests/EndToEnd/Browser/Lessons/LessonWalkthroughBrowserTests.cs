@@ -11,11 +11,11 @@ public sealed class LessonWalkthroughBrowserTests(BrowserFixture fixture) : Brow
 {
     /// <summary>
     /// The lessons tested by default, which together contain every kind of step. Other browser tests cover the first
-    /// lesson. Set DYNAMOKV_LESSONS=all to test every lesson. The engine tests always run all lessons.
+    /// lesson. The engine tests always run all lessons.
     /// </summary>
     private static readonly string[] DefaultLessons = ["the-ring", "versions-that-disagree"];
 
-    public static TheoryData<string> LessonNames => [.. Environment.GetEnvironmentVariable("DYNAMOKV_LESSONS") == "all" ? LessonFiles.Names : DefaultLessons];
+    public static TheoryData<string> LessonNames => [.. BrowserBreadth.SelectLessons(DefaultLessons)];
 
     [Theory]
     [MemberData(nameof(LessonNames))]

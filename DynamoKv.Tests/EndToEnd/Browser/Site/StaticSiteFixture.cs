@@ -78,6 +78,7 @@ public sealed class StaticSiteFixture : IAsyncLifetime
     private static async Task<string> PublishAsync(string folder)
     {
         // The compiler uses every available core, so run it at low priority to protect timing-sensitive tests.
+        // .ci/run publishes the site beforehand instead.
         var (exitCode, output) = await DotnetCommand.RunAsync(
             ProcessPriorityClass.Idle,
             "publish", "DynamoKv.Web/Wasm", "-v", "quiet", "-o", folder, "-p:DYNAMOKV_COMPRESS=false",
