@@ -26,5 +26,8 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
     /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
     public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;
 
+    /// <summary>True if a key's future replica may take the place of an unreachable one (docs/adr/0011).</summary>
+    public bool AllowsSubstituteOwners => Has(ProtocolFeatures.SafeHints);
+
     public bool Has(ProtocolFeatures feature) => (Features & feature) == feature;
 }

@@ -15,6 +15,15 @@ public sealed record AskedReplicas(
     /// <summary>True while the key is moving. The old and the new replicas then each need a quorum.</summary>
     public bool IsMoving => Primaries != Next;
 
+    /// <summary>
+    /// The key's future replicas that also count toward the current ring's quorum, each in place of an unreachable
+    /// replica. They store a write as their own row, and may not have received the key's earlier versions yet.
+    /// </summary>
+    internal ImmutableArray<NodeId> SubstituteOwners { get; init; } = [];
+
+    /// <summary>True if a fallback node or a future replica takes the place of a primary replica.</summary>
+    internal bool HasSubstitutes => !StandIns.IsEmpty || !SubstituteOwners.IsEmpty;
+
     /// <summary>Returns true if the node is a primary replica before or after the membership change.</summary>
     internal bool IsOwner(NodeId node) => Primaries.Contains(node) || Next.Contains(node);
 

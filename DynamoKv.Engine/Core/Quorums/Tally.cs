@@ -137,7 +137,8 @@ public sealed class Tally
 
         _replicas = replicas;
         _primariesMask = NodeBitmask.GetMask(asked, replicas.Primaries);
-        _currentGroupMask = replicas.GetCountingMask(replicas.Primaries);
+        _currentGroupMask = replicas.GetCountingMask(replicas.Primaries)
+            | NodeBitmask.GetMask(asked, replicas.SubstituteOwners);
         _nextGroupMask = replicas.GetCountingMask(replicas.Next);
         CoreInvariant.Assert(
             (_succeededMask | _failedMask) <= AllNodesMask, "only contacted replicas may be counted", _succeededMask | _failedMask);

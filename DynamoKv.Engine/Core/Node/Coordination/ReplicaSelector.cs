@@ -6,8 +6,8 @@ namespace DynamoKv.Engine.Node.Coordination;
 /// <summary>Selects the nodes that an operation contacts (Dynamo paper, section 4.6).</summary>
 /// <remarks>
 /// A strict quorum uses the primary replicas. A sloppy quorum replaces each unreachable primary replica with the next
-/// healthy node in the preference list. A <see cref="StandIn"/> pairs such a fallback node with the replica that it
-/// replaces. The fallback node stores writes as hints, which <see cref="HintedHandoffRole"/> delivers later.
+/// healthy node in the preference list, as <see cref="FallbackRules"/> describes. Such a fallback node stores writes as
+/// hints, which <see cref="HintedHandoffRole"/> delivers later.
 /// </remarks>
 internal sealed class ReplicaSelector(NodeScope scope, IHintPolicy hintPolicy)
 {
@@ -27,41 +27,17 @@ internal sealed class ReplicaSelector(NodeScope scope, IHintPolicy hintPolicy)
         };
     }
 
-    // An unreachable replica is tried anyway if no fallback node is available.
-    private AskedReplicas WithFallbacks(AskedReplicas primaries, Key key)
-    {
-        var selected = primaries;
-        foreach (var replica in primaries.Nodes)
-        {
-            if (!scope.IsReachable(replica) && FindNextFallback(selected, key) is { } fallback)
-            {
-                selected = selected.With(new StandIn(Holder: fallback, Intended: replica));
-                selected = selected with { Nodes = selected.Nodes.Remove(replica) };
-            }
-        }
-
-        return selected;
-    }
-
     /// <summary>Returns the first healthy, unused node in the preference list, or null if there is none.</summary>
-    public NodeId? FindNextFallback(AskedReplicas selected, Key key)
-    {
-        if (selected.Nodes.Length >= Tally.MaxAsked || scope.Placement?.Current is not { } ring)
-        {
-            return null;
-        }
+    public NodeId? FindNextFallback(AskedReplicas selected, Key key) =>
+        GetFallbackRules().FindNextFallback(selected, scope.GetRingPosition(key));
 
-        foreach (var node in ring.PreferenceList(scope.GetRingPosition(key), ring.Members.Length))
-        {
-            var isUsed = selected.Nodes.Contains(node) || selected.IsOwner(node);
-            if (!isUsed && scope.IsReachable(node))
-            {
-                return node;
-            }
-        }
+    private AskedReplicas WithFallbacks(AskedReplicas primaries, Key key) =>
+        scope.CountReachable(primaries.Nodes) == primaries.Nodes.Length
+            ? primaries
+            : GetFallbackRules().ReplaceUnreachable(primaries, scope.GetRingPosition(key));
 
-        return null;
-    }
+    private FallbackRules GetFallbackRules() =>
+        new(scope.Placement!.Current, scope.Environment.Profile, scope.IsReachable);
 
     // The primary replicas are the first N nodes in the key's preference list. A request may use fewer.
     private AskedReplicas SelectPrimaries(ClientRequest request)
@@ -96,8 +72,8 @@ internal sealed class ReplicaSelector(NodeScope scope, IHintPolicy hintPolicy)
         return replica == scope.Self;
     }
 
-    // During a membership change, an operation needs a quorum of both the old and the new replicas (docs/adr/0011).
-    private static AskedReplicas SelectCurrentAndNextReplicas(ReplicaGroup group)
+    /// <summary>During a membership change, both the old and the new replicas need a quorum (docs/adr/0011).</summary>
+    public static AskedReplicas SelectCurrentAndNextReplicas(ReplicaGroup group)
     {
         var nodes = group.Primaries;
         foreach (var node in group.Next)
@@ -108,7 +84,7 @@ internal sealed class ReplicaSelector(NodeScope scope, IHintPolicy hintPolicy)
         return new AskedReplicas(nodes, group.Primaries, group.Next, []);
     }
 
-    private static (Quorum Current, Quorum Next) GetQuorums(RequestOptions request, Placement placement)
+    public static (Quorum Current, Quorum Next) GetQuorums(RequestOptions request, Placement placement)
     {
         var current = placement.Quorum.GetEffectiveQuorum(request, placement.Current.Members.Length);
         return placement.Next is { } ring

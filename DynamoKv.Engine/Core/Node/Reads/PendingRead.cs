@@ -78,7 +78,8 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     public void RecordStaleRingRejection(NodeId replica) => (_staleRingRejections ??= []).Add(replica);
 
-    public bool IsPrimary(NodeId replica) => Operation.Replicas.IntendedOf(replica) is null;
+    public bool IsPrimary(NodeId replica) =>
+        Operation.Replicas.IntendedOf(replica) is null && !Operation.Replicas.SubstituteOwners.Contains(replica);
 
     public void RecordWithheld(NodeId replica)
     {
@@ -128,7 +129,7 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     /// <summary>True if nothing was found, and the quorum needs the response of a fallback node.</summary>
     public bool AbsenceDependsOnFallbacks =>
-        MergedVersions.IsEmpty && !Operation.Replicas.StandIns.IsEmpty && _primaryResponseCount < QuorumCounter.Needed;
+        MergedVersions.IsEmpty && Operation.Replicas.HasSubstitutes && _primaryResponseCount < QuorumCounter.Needed;
 
     private bool CountResponse(NodeId replica, SiblingSet? versions) => versions switch
     {
