@@ -241,13 +241,14 @@ public sealed class DynamoNode : INodeRoles
             return;
         }
 
-        // A stored view would hide this node's rejoin after a restart, so the audit must be on disk first.
+        // A stored view would hide the reason for an audit after a restart, so the audit must be on disk first.
         DiskRegistry.Horizon.Merge(gossip.Horizon);
-        if (_rejoins.TryStartAuditIfRejoined(gossip.View))
+        if (_rejoins.TryStartAuditIfOutdated(gossip.View))
         {
             _membership.Handle(gossip, sender);
             PeerGossip.Record(gossip, sender);
             _rejoins.Record(gossip, sender);
+            _startupBuffer.IsEnabled |= _rejoins.MayCopyFromRemovedNode;
             _startupBuffer.Release(sender, _replicaRole);
         }
     }
@@ -338,6 +339,8 @@ public sealed class DynamoNode : INodeRoles
     internal MembershipSnapshot MembershipSnapshot() => _membership.Snapshot();
 
     bool INodeRoles.HasReceivedAllRanges => _transfers.HasReceivedAllRanges;
+
+    bool INodeRoles.HasSentAllRanges => _transfers.HasSentAllRanges;
 
     void INodeRoles.RequestMembership(NodeId peer) => _membership.GossipOnDemand(peer);
 

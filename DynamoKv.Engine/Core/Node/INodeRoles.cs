@@ -6,6 +6,9 @@ internal interface INodeRoles
     /// <summary>True once this node has all the data that it will own after the pending membership change.</summary>
     bool HasReceivedAllRanges { get; }
 
+    /// <inheritdoc cref="Transfers.TransferRole.HasSentAllRanges"/>
+    bool HasSentAllRanges { get; }
+
     /// <summary>Requests the latest membership from a peer, unless gossip is disabled.</summary>
     void RequestMembership(NodeId peer);
 

@@ -30,6 +30,15 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintP
         ];
     }
 
+    /// <summary>Returns the lost members that are leaving, and that this node has not been told to give up.</summary>
+    public ImmutableArray<NodeId> GetAwaitedLostMembers(MembershipView view) =>
+    [
+        .. from member in view.Members
+           where hintPolicy.MustHandOffAllHints(member.Record)
+           where scope.IsPresumedLost(member.Record.Id) && !IsGivenUp(member.Record)
+           select member.Record.Id,
+    ];
+
     /// <inheritdoc cref="IHintPolicy.IsHandingOffAllHints"/>
     public bool AwaitsThisNode => hintPolicy.IsHandingOffAllHints;
 

@@ -152,8 +152,9 @@ internal sealed class MembershipPlanner(
 
         if (IsEmpty)
         {
+            var others = _pendingChangeRules.FormatAwaitedLostMembers();
             return new CommandAnswer.Done(lost.Number, isLeaving
-                ? $"Node {lost.Node} was already leaving, and the change will now finish without it."
+                ? $"Node {lost.Node} was already leaving, and the change will now finish without it.{others}"
                 : $"Node {lost.Node} is no longer a member, and no membership change is waiting for it.");
         }
 
@@ -181,7 +182,9 @@ internal sealed class MembershipPlanner(
         departures.GiveUp(_stagedRecords.Values.Where(IsRemovedAsLost));
         ResetPlan(isCommitted: true);
         commit(planned);
-        return new CommandAnswer.Done(number, $"{summary} Gossip will spread the change to all members, and key transfers will begin.");
+        var others = _pendingChangeRules.FormatAwaitedLostMembers();
+        return new CommandAnswer.Done(
+            number, $"{summary} Gossip will spread the change to all members, and key transfers will begin.{others}");
     }
 
     // A node that never finished joining was not a fallback node, so it has no hints that counted toward W.

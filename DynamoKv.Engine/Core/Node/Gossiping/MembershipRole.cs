@@ -236,7 +236,7 @@ internal sealed class MembershipRole
 
     // A member that stays does not report readiness until it has saved the membership to disk.
     private bool IsReadyForChange() => _departures.AwaitsThisNode
-        ? _departures.HasHandedOffHints()
+        ? _departures.HasHandedOffHints() && _scope.Roles.HasSentAllRanges
         : !_hasUnsavedView && _scope.Roles.HasReceivedAllRanges;
 
     /// <summary>Handles an operator's command, such as a join or a leave (section 4.8.1).</summary>

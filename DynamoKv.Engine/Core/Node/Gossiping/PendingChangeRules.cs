@@ -20,6 +20,11 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
                 + "or use 'replace' or 'forget' for a node that is permanently lost.";
     }
 
+    /// <summary>Names the lost members that only another member was told to give up, if there are any.</summary>
+    public string FormatAwaitedLostMembers() => string.Concat(departures.GetAwaitedLostMembers(view()).Select(node =>
+        $" The change also waits for {node}, which is leaving and is not responding. Start it, or if it is "
+        + $"permanently lost, send 'forget {node}' to {scope.Self}."));
+
     /// <summary>Returns the reason a member cannot be removed as lost, or null if it can.</summary>
     public string? ValidateLostMember(NodeCommand.ForgetMember lost) =>
         view().Find(lost.Node) is null ? $"Cannot remove node {lost.Node} because it is not a member of the cluster."

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Rollback;
 
-/// <summary>Keeps the old data of a rejoining member, this node or a peer, out of use (docs/adr/0068).</summary>
+/// <summary>Keeps the old data of a removed member, this node or a peer, out of use (docs/adr/0068).</summary>
 /// <remarks>
 /// The cluster reaps tombstones without a removed member. That member starts an audit when it learns that it has
 /// rejoined, but its peers can know sooner. A join completes only after the member has learned of it.
@@ -17,16 +17,25 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
     /// <summary>False while no peer can be in the middle of a rejoin.</summary>
     public bool IsActive => scope.AuditsRejoins && scope.Placement?.Next is not null;
 
-    /// <summary>Starts an audit if a peer's view shows that this node has rejoined with old data.</summary>
+    /// <summary>True if this disk replaces another, so its list of members may include one that was removed.</summary>
+    public bool MayCopyFromRemovedNode => scope.AuditsRejoins && !membership.DiskRegistry.MayBeFirstDisk;
+
+    private bool HasData => local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0;
+
+    /// <summary>
+    /// Starts an audit if a peer's view shows that this node has rejoined with old data, or may have copied old data
+    /// from a removed node.
+    /// </summary>
     /// <returns>False if the disk is too full to record the audit. The next gossip message repeats the view.</returns>
-    public bool TryStartAuditIfRejoined(MembershipView reported)
+    public bool TryStartAuditIfOutdated(MembershipView reported)
     {
-        if (!HasRejoinedWithOldData(reported))
+        var isOutdated = scope.AuditsRejoins && (HasRejoined(reported) || HasMissedRemoval(reported));
+        if (!isOutdated || !HasData)
         {
             return true;
         }
 
-        // The message that reports the rejoin also carries a horizon that covers everything reaped without this node.
+        // The message also carries a horizon that covers everything that the cluster has reaped meanwhile.
         if (!membership.DiskRegistry.Horizon.IsSaved)
         {
             return false;
@@ -64,12 +73,20 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
         && (MayBeUnaware(sender) || FindChangingRecord(sender) is { Phase: MemberPhase.Joining, Generation: > 0 });
 
     // A disk without a revision has never been in contact with the cluster, so it is empty or holds a restored backup.
-    private bool HasRejoinedWithOldData(MembershipView reported) =>
-        scope.AuditsRejoins
-        && reported.Find(scope.Self)?.Record is { Phase: not MemberPhase.Removed } record
+    private bool HasRejoined(MembershipView reported) =>
+        reported.Find(scope.Self)?.Record is { Phase: not MemberPhase.Removed } record
         && record.Generation > membership.View.Find(scope.Self)?.Record.Generation
-        && membership.DiskRegistry.Current?.Find(scope.Self).Revision > 0
-        && (local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0);
+        && membership.DiskRegistry.Current?.Find(scope.Self).Revision > 0;
+
+    // A removal completes only after every remaining member has stored that the node is leaving. A member that never
+    // saw that phase has lost its disk since, and has treated the removed node as a source for its rebuild.
+    private bool HasMissedRemoval(MembershipView reported) =>
+        reported.Epoch > membership.View.Epoch
+        && reported.Find(scope.Self)?.Record.IsInCurrentRing == true
+        && membership.View.Members.Any(known => WasRemoved(known.Record, reported.Find(known.Record.Id)?.Record));
+
+    private static bool WasRemoved(MemberRecord known, MemberRecord? reported) => known.Phase == MemberPhase.Joined
+        && reported?.Step >= (known with { Phase = MemberPhase.Removed }).Step;
 
     private MemberRecord? FindChangingRecord(NodeId peer) =>
         IsActive && membership.View.Find(peer)?.Record is { Phase: MemberPhase.Joining or MemberPhase.Leaving } record

@@ -12,7 +12,7 @@ internal sealed class StartupMessageBuffer(NodeScope scope, PeerGossipTracker pe
 {
     private readonly SortedDictionary<NodeId, Queue<HeldMessage>> _waiting = [];
 
-    /// <summary>True if the node detects rollbacks and has run on this disk before.</summary>
+    /// <summary>True if the node detects rollbacks and has run before, on this disk or on another.</summary>
     public bool IsEnabled { get; set; }
 
     /// <summary>Holds back the messages from an index of the outbox onward.</summary>

@@ -38,7 +38,9 @@ internal sealed class TransferPlan
     /// in the cluster cannot be replaced, because it may hold the only copy of some writes.
     /// </summary>
     public bool CanReplaceSource(NodeId source) =>
-        Placement.Quorum == Placement.NextQuorum || !_nextRing.HasMember(source);
+        Placement.Quorum == Placement.NextQuorum || Removes(source);
+
+    public bool Removes(NodeId member) => !_nextRing.HasMember(member);
 
     /// <summary>Estimates the keys in a move, assuming that keys are spread evenly over this node's ranges.</summary>
     public long EstimateKeyCount(RangeMove move, long keys)

@@ -14,6 +14,10 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     /// <summary>True if all incoming transfers are complete or no membership change is in progress.</summary>
     public bool HasReceivedAllRanges => _incoming.All(incoming => incoming.IsDone);
 
+    /// <summary>True if the only data that is still missing is on lost members that the change removes.</summary>
+    /// <remarks>The transfers from those members stay open, and continue if one of them returns in time.</remarks>
+    public bool HasReceivedSurvivingData => _incoming.All(incoming => incoming.IsDone || AwaitsOnlyLostData(incoming));
+
     public void ApplyPlan(TransferPlan? plan)
     {
         _plan = plan;
@@ -162,6 +166,13 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
             stream.StartWaiting(scope.Now);
         }
     }
+
+    private bool AwaitsOnlyLostData(IncomingTransfer incoming) => IsLostAndLeaving(incoming.Move.Source)
+        && incoming.Move.Others.All(
+            other => IsLostAndLeaving(other) || incoming.FindStream(other) is { Progress.IsDone: true });
+
+    private bool IsLostAndLeaving(NodeId member) =>
+        scope.RebuildsReplicas && _plan!.Removes(member) && scope.IsPresumedLost(member);
 
     // A peer that never sent a heartbeat is never marked down, so it needs a separate check.
     private bool IsUnavailable(NodeId source) =>

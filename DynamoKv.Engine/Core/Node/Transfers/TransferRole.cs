@@ -32,14 +32,13 @@ internal sealed class TransferRole
     }
 
     /// <summary>False until the transfer plan has been updated for the current placement.</summary>
-    public bool HasReceivedAllRanges
-    {
-        get
-        {
-            var isChanging = _scope.Placement?.Next is not null;
-            return !isChanging || (IsPlanCurrent && _receiver.HasReceivedAllRanges);
-        }
-    }
+    public bool HasReceivedAllRanges =>
+        _scope.Placement?.Next is null || (IsPlanCurrent && _receiver.HasReceivedSurvivingData);
+
+    /// <summary>True if no target that responds still needs data from this node.</summary>
+    /// <remarks>A target that presumed this node lost reports that it is ready without the data.</remarks>
+    public bool HasSentAllRanges =>
+        !_scope.RebuildsReplicas || (IsPlanCurrent && _sender.UnfinishedTargets.All(_scope.IsPresumedLost));
 
     private bool IsPlanCurrent => ReferenceEquals(_plannedPlacement, _scope.Placement);
 
