@@ -59,8 +59,8 @@ public static class RangeMoves
         return [.. builders.Select(pair => pair.Value.ToMove(pair.Key.Source, pair.Key.Target))];
     }
 
-    // Returns the range boundaries of both rings. Between adjacent boundaries, both preference lists are constant.
-    private static RingPosition[] GetRangeBoundaries(HashRing current, HashRing next)
+    /// <summary>Returns the boundaries of both rings. No preference list changes between adjacent ones.</summary>
+    internal static RingPosition[] GetRangeBoundaries(HashRing current, HashRing next)
     {
         uint[] all = [.. current.Partitions().Select(range => range.End.Value), .. next.Partitions().Select(range => range.End.Value)];
         Array.Sort(all);

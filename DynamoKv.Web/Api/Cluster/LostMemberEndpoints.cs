@@ -2,6 +2,7 @@ using System.Text.Json;
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.Cluster;
 
@@ -44,10 +45,11 @@ internal static class LostMemberEndpoints
                 + "with a planned leave.");
         }
 
-        var replicaWarning = DescribeUnderReplicatedKeys(call, planner, lost);
-        var replacement = ParseReplacementNode(call, planner, lost, body);
-        var response = await AdminCommandSender.SendAsync(call, planner, new NodeCommand.ForgetMember(default, lost, replacement));
-        return JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, planner, $"{AdminCommandSender.FormatMessage(response)} {replicaWarning}"));
+        var before = call.Session.GetNodeStatus(planner);
+        var command = new NodeCommand.ForgetMember(default, lost, ParseReplacementNode(call, planner, lost, body));
+        var response = await AdminCommandSender.SendAsync(call, planner, command);
+        var message = $"{AdminCommandSender.FormatMessage(response)} {DescribeEffects(call.Session, before, command)}";
+        return JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, planner, message.TrimEnd()));
     }
 
     // Only a newer heartbeat proves that the member is alive, because a node that joined later may mistake an old
@@ -55,19 +57,22 @@ internal static class LostMemberEndpoints
     private static bool HasNewerHeartbeat(NodeSnapshot snapshot, NodeId lost, MemberView? known) => snapshot.Membership.Members.Any(
         member => member.Record.Id == lost && member.Status == PeerStatus.Up && (member.Life, member.Heartbeat).CompareTo((known?.Life ?? 0, known?.Heartbeat ?? 0)) > 0);
 
-    private static string DescribeUnderReplicatedKeys(ApiRequestContext call, NodeId planner, NodeId lost)
+    private static string DescribeEffects(
+        IReadOnlyCluster session, NodeSnapshot? planner, NodeCommand.ForgetMember command)
     {
-        if (call.Session.GetNodeStatus(planner) is not { Placement: { } placement } snapshot)
+        if (planner?.Placement is not { } placement || !placement.HasMember(command.Node))
         {
             return "";
         }
 
-        var unavailable = snapshot.Membership.Members.Where(member => member.Status == PeerStatus.Down).Select(member => member.Record.Id).Append(lost).ToHashSet();
-        var (copies, keys) = (placement.Quorum.LimitTo(placement.Current.Members.Length).R, (long)Math.Round(FewCopies.Share(placement, unavailable) * call.Session.KeyCount));
-        return keys == 0
-            ? $"Every key still has at least {copies} {(copies == 1 ? "replica" : "replicas")}."
-            : string.Create(CultureInfo.InvariantCulture,
-                $"About {keys:N0} keys now have fewer than {copies} replicas. Any data stored only on lost nodes is gone.");
+        var down = ChangeWarnings.FindDownMembers(session, planner).Add(command.Node);
+        var forecast = ChangeWarnings.Describe(
+            session, planner, ChangeForecast.PlanRemoval(planner.Membership, command), down);
+        var copies = placement.Quorum.LimitTo(placement.Current.Members.Length).R;
+        var keys = (long)Math.Round(FewCopies.Share(placement, down) * session.KeyCount);
+        return keys == 0 ? forecast : string.Create(
+            CultureInfo.InvariantCulture,
+            $"{forecast} About {keys:N0} keys now have fewer than {CountedNoun.Format(copies, "replica")}.");
     }
 
     private static NodeCommand.StageJoin? ParseReplacementNode(ApiRequestContext call, NodeId planner, NodeId lost, JsonElement body)

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.Cluster;
 
@@ -138,7 +139,7 @@ internal static class MembershipEndpoints
         var shortage = plan?.Quorum?.GetShortageWarning(
             call.Session.Ring.Members.Length + plan.Staged.Sum(record => record.Phase == MemberPhase.Joining ? 1 : -1));
         return JsonBodyResult.Create(new PlanAnswer(
-            $"{AdminCommandSender.FormatMessage(response)} {shortage}".TrimEnd(),
+            Join(AdminCommandSender.FormatMessage(response), shortage, DescribeDownMembers(call, planner, plan)),
             MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount), call.UnixTimeNow));
     }
 
@@ -154,9 +155,19 @@ internal static class MembershipEndpoints
 
         var planner = SelectPlanner(call);
         var commit = new NodeCommand.CommitPlan(default) { PlanId = planId };
+        var warning = DescribeDownMembers(call, planner, call.Session.GetNodeStatus(planner)?.Membership.Plan);
         var response = await AdminCommandSender.SendAsync(call, planner, commit);
-        return JsonBodyResult.Create(BuildResponse(call, planner, AdminCommandSender.FormatMessage(response)));
+        var message = Join(AdminCommandSender.FormatMessage(response), warning);
+        return JsonBodyResult.Create(BuildResponse(call, planner, message));
     }
+
+    private static string? DescribeDownMembers(ApiRequestContext call, NodeId planner, MembershipPlan? plan) =>
+        plan is not null && call.Session.GetNodeStatus(planner) is { } status
+            ? ChangeWarnings.Describe(call.Session, status, plan, ChangeWarnings.FindDownMembers(call.Session, status))
+            : null;
+
+    private static string Join(params string?[] sentences) =>
+        string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));
 
     private static async Task<IResult> ClearAsync(ApiRequestContext call)
     {

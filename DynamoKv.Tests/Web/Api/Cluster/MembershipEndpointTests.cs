@@ -190,6 +190,27 @@ public sealed class MembershipEndpointTests(SharedServer server)
         (await server.PostAsync(run + "/cluster/plan?via=B", null)).AssertProblem(503, "B is down");
     }
 
+    [Fact]
+    public async Task A_plan_and_a_removal_say_what_the_stopped_members_mean()
+    {
+        var run = await StartRunAsync();
+        var session = server.GetSession(run);
+        foreach (var node in (string[])["D", "E"])
+        {
+            session.Controls!.Apply(new CrashAction(new NodeId(node), CrashLoss.Memory));
+        }
+
+        session.Controls!.AdvanceTo(session.Now + TimeSpan.FromSeconds(12), TestContext.Current.CancellationToken);
+        await server.PostAsync(run + "/cluster/leave", new { node_id = "E" });
+        var plan = await server.PostAsync(run + "/cluster/plan", null);
+        await server.PostAsync(run + "/cluster/clear", null);
+        var removal = await server.PostAsync(run + "/cluster/forget", new { node_id = "E", confirm = "E" });
+
+        Assert.All([plan, removal], response => Assert.Matches(
+            "Nodes D, E are down.*Removing E gives up.*hints.*at least 1 replica.*will wait for D",
+            response["message"].GetString()));
+    }
+
     /// <summary>Creates a run whose nodes have started.</summary>
     private async Task<string> StartRunAsync()
     {

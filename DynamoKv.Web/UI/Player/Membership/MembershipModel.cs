@@ -9,6 +9,9 @@ internal sealed class MembershipModel
 {
     private readonly LastResult<RingCatalogue> _catalog = new();
     private readonly LastResult<RingComparison> _comparison = new();
+    private readonly LastResult<string> _changeWarning = new();
+    private readonly LastResult<string> _removalWarning = new();
+    private IReadOnlyCluster _session = null!;
     private ClusterSnapshot _cluster = null!;
 
     public bool IsLive { get; private set; }
@@ -63,7 +66,7 @@ internal sealed class MembershipModel
 
     public void Update(IReadOnlyCluster session, ClusterSnapshot cluster)
     {
-        _cluster = cluster;
+        (_session, _cluster) = (session, cluster);
         IsLive = session.Mode == SessionMode.Live;
         PreferredPlanner ??= session.Self;
         Statuses = [.. StopSafety.GetStatuses(session, cluster).Values.OfType<NodeSnapshot>()];
@@ -84,6 +87,23 @@ internal sealed class MembershipModel
     /// <summary>Returns true if a real member is considered down. A simulated one can simply be restarted.</summary>
     public bool MayBeLost(NodeId node) => IsLive && Planner is { } planner
         && planner.Membership.Present.Any(member => member.Record.Id == node && member.Status == PeerStatus.Down);
+
+    /// <summary>Says what the members that are down mean for the planned or pending change, if there are any.</summary>
+    public string DescribeDownMembers() =>
+        HasChange && Planner is { } planner ? Describe(_changeWarning, planner, Plan) : "";
+
+    /// <summary>Says what would happen if a member were removed as lost, without a replacement.</summary>
+    public string DescribeRemoval(NodeId lost) => Planner is { } planner
+        ? Describe(_removalWarning, planner, ChangeForecast.PlanRemoval(planner.Membership, new(0, lost, By: null)))
+        : "";
+
+    // A forecast visits every range of the ring, which is too slow for every frame.
+    private string Describe(LastResult<string> cache, NodeSnapshot planner, MembershipPlan? plan)
+    {
+        var down = ChangeWarnings.FindDownMembers(_session, planner);
+        var inputs = (planner.Membership.Digest, plan?.Id, string.Join(' ', down));
+        return cache.Get(inputs, () => ChangeWarnings.Describe(_session, planner, plan, down));
+    }
 
     private HashRing? FindStagedRing()
     {

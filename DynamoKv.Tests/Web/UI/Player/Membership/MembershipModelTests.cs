@@ -19,6 +19,20 @@ public sealed class MembershipModelTests : IDisposable
 
     public void Dispose() => _harness.Dispose();
 
+    [Fact]
+    public void A_plan_names_the_stopped_member_that_it_will_wait_for()
+    {
+        Start();
+        Send(new NodeCommand.StageLeave(default, new NodeId("C")));
+        Assert.Empty(_model.DescribeDownMembers());
+
+        _session.Controls!.Apply(new CrashAction(new NodeId("B"), CrashLoss.Memory));
+        Advance(12);
+
+        Assert.Matches("^Node B is down.*will wait for B", _model.DescribeDownMembers());
+        Assert.Matches("Removing B gives up.*the change can finish", _model.DescribeRemoval(new NodeId("B")));
+    }
+
     [Slow]
     [Theory]
     [InlineData(1, 8, true, false, "^F takes ")]

@@ -1,0 +1,40 @@
+using DynamoKv.Engine.Node.Gossiping;
+
+namespace DynamoKv.Web.Sessions.Monitoring;
+
+/// <summary>Describes a membership change while members are down, for both the API and the Membership page.</summary>
+internal static class ChangeWarnings
+{
+    /// <summary>Returns the members that the planner has marked down, or doubts and that do not respond.</summary>
+    public static ImmutableSortedSet<NodeId> FindDownMembers(IClusterMembers session, NodeSnapshot planner)
+    {
+        var statuses = StopSafety.GetStatuses(session, session.Current.Head);
+        return
+        [
+            .. from member in planner.Membership.Present
+               let id = member.Record.Id
+               let isDoubted = member.Status != PeerStatus.Up || planner.Suspects.Contains(id)
+               where member.Status == PeerStatus.Down || (isDoubted && statuses.GetValueOrDefault(id) is null)
+               select id,
+        ];
+    }
+
+    /// <summary>Returns the <see cref="ChangeForecast"/> as text, which is empty if no member is down.</summary>
+    /// <param name="plan">The planned changes, or null for the change that is in progress.</param>
+    public static string Describe(
+        IClusterMembers session, NodeSnapshot planner, MembershipPlan? plan, IReadOnlySet<NodeId> down)
+    {
+        if (down.Count == 0 || planner.Placement is not { } placement)
+        {
+            return "";
+        }
+
+        var profile = (session as IRunInfo)?.Scenario?.Cluster is { } cluster
+            ? cluster.Features.ApplyTo(cluster.Profile)
+            : ProtocolProfile.Production;
+        var forecast = ChangeForecast.Create(
+            planner.Membership, plan ?? new([], [], []), RingCatalogue.With(placement.Current.Options),
+            session.Options, profile, down);
+        return string.Join(' ', forecast.Describe());
+    }
+}
