@@ -17,10 +17,11 @@ internal sealed class SimulatedCluster
     private readonly bool _isSloppy;
     private int _requestCount;
 
-    public SimulatedCluster(IRunRegistry runs, int nodes, bool isSloppy)
+    public SimulatedCluster(IRunRegistry runs, int nodes, bool isSloppy, Func<ClusterPart, ClusterPart>? edit = null)
     {
         var demo = DemoFile.Create(DemoScenario.DefaultSeed, Quorum.Default);
         var cluster = demo.Cluster with { Nodes = ClusterPart.Named(nodes) };
+        cluster = edit?.Invoke(cluster) ?? cluster;
         Session = runs.Create(demo with { Cluster = cluster, Background = null, ManualActions = [] }, seed: null);
         _isSloppy = isSloppy;
         Advance(StepSeconds);

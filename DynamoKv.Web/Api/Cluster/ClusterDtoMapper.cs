@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Runs;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.Cluster;
 
@@ -57,8 +58,11 @@ internal static class ClusterDtoMapper
         var quorum = session.Options.Quorum;
         var (members, alive) = CountMembers(session, tick);
         var effectiveQuorum = quorum.LimitTo(Math.Max(1, members));
+        var isLive = session.Mode == SessionMode.Live;
+        var reachable = isLive ? DefaultQuorumCheck.CountReachable(session, tick.Head) : alive;
         return new ReplStatus(
-            quorum.N, (quorum.N / 2) + 1, quorum.R, quorum.W, members, alive, viewer.Value, alive >= Math.Max(effectiveQuorum.R, effectiveQuorum.W),
+            quorum.N, (quorum.N / 2) + 1, quorum.R, quorum.W, members, alive, viewer.Value,
+            reachable >= Math.Max(effectiveQuorum.R, effectiveQuorum.W),
             new SortedDictionary<string, HealthStatus>(tick.Head.Nodes.Keys.ToDictionary(id => id.Value, id => BuildHealthStatus(session, tick, id)), StringComparer.Ordinal),
             effectiveQuorum.N);
     }

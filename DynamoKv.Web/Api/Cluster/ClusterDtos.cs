@@ -68,7 +68,8 @@ internal sealed record HealthStatus(string NodeId, bool? IsAlive, double LastChe
 [Description(
     "quorum_size is the smallest number of replicas that forms a majority of replication_factor. The copies field "
     + "is the number of replicas per key: replication_factor or the number of members, whichever is smaller. "
-    + "quorum_available is true if enough nodes are up to satisfy both R and W, each capped at the number of members.")]
+    + "quorum_available is true if enough nodes are up to satisfy both R and W, each capped at the number of members. "
+    + "It also counts a real member that missed the status request but that the failure detector considers reachable.")]
 internal sealed record ReplStatus(
     int ReplicationFactor, int QuorumSize, int ReadQuorum, int WriteQuorum, int TotalNodes, int AliveNodes, string CurrentNode,
     bool QuorumAvailable, IReadOnlyDictionary<string, HealthStatus> NodeHealth, int Copies);
@@ -79,7 +80,7 @@ internal sealed record ReplStatus(
     + "a Git checkout. The 'waiting' field lists the tasks that are waiting for other nodes. The clock field is "
     + "absent in a simulation, and if the node did not respond or runs an older release. stop_blockers is empty if it "
     + "is safe to stop the next member in a rolling restart. stop_warning is present if the quorums tolerate no "
-    + "stopped member.")]
+    + "stopped member. On a real node, the message has one line per finding, after a one-sentence summary.")]
 internal sealed record StatusAnswer(
     NodeInfo Node, StorageStats Storage, ReplStatus Replication, string Mode, string Version, double Timestamp, string Message, string? Commit, IReadOnlyList<WaitInfo> Waiting,
     IReadOnlyList<StopBlockerInfo> StopBlockers)

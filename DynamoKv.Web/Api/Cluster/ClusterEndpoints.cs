@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.Sessions.Hosting;
@@ -94,26 +93,9 @@ internal static class ClusterEndpoints
         }
 
         var (members, alive) = ClusterDtoMapper.CountMembers(session, tick);
-        if (session.Mode != SessionMode.Live)
-        {
-            return $"{title}: {alive} of {members} nodes are up at {tick.Playback.Now} s.";
-        }
-
-        var quorum = session.Options.Quorum;
-        var unresponsive = session.Ring.Members.Count(member => tick.Head.Nodes.GetValueOrDefault(member.Id)?.Condition is NodeCondition.Silent or NodeCondition.Down);
-        string?[] sentences =
-        [
-            NodeHealthSummary.Describe(session, tick.Head, viewer, session.GetNodeStatus(viewer), tick.Playback.Now),
-                $"{alive} of {members} members are responding.",
-            // A member that has not been contacted yet is not counted as down.
-            quorum.GetShortageWarning(members), DefaultQuorumCheck.DescribeShortfall(quorum, members - unresponsive, Math.Max(1, members)),
-            .. tick.Head.Nodes.Keys.Where(node => node != viewer).Select(session.GetNodeStatus)
-                .SelectMany(NodeHealthSummary.GetRecoveryWarnings),
-            .. NodeHealthSummary.GetRebuildWarnings(session, tick.Head),
-            ClockWarnings.Describe(session.GetNodeStatus(viewer)),
-            .. tick.Head.Nodes.Keys.Select(node => session.GetNodeStatus(node)?.SeedWarning),
-        ];
-        return string.Join(' ', sentences.OfType<string>());
+        return session.Mode == SessionMode.Live
+            ? string.Join('\n', ClusterStatusText.GetLines(session, tick.Head, viewer))
+            : $"{title}: {alive} of {members} nodes are up at {tick.Playback.Now} s.";
     }
 
     private static RingAnswer GetRing(ApiRequestContext call) =>

@@ -7,11 +7,12 @@ namespace DynamoKv.Web.Api.Diagnostics;
 [Description(
     "The 'oldest' field is the timestamp of the oldest hint, in simulated seconds since the run started. The "
     + "'reachable' field indicates whether the node that stores the hints considers the target reachable. under_way "
-    + "is the number of hints sent but not yet acknowledged. Both reachable and under_way are null while the node "
+    + "is the number of hints sent but not yet acknowledged. The 'overdue' field counts the hints that are kept past "
+    + "their lifetime because they may be the only copies of their writes. These three fields are null while the node "
     + "that stores the hints is down. The 'keys' field lists the first 100 keys that have hints.")]
 internal sealed record KeptHints(
     string Holder, string Intended, long Count, IReadOnlyList<string> Keys, bool Truncated, double Oldest, double AgeSeconds, long? Bytes, bool? Reachable,
-    int? UnderWay);
+    int? UnderWay, long? Overdue);
 
 /// <summary>The response to GET /api/v1/hints.</summary>
 [Description(

@@ -47,7 +47,8 @@ internal static class HintEndpoints
 
     private static KeptHints ToDto(NodeId holder, TargetHintSummary hints, Instant now, HintTargetView? handoff) => new(
         holder.Value, hints.Target.Value, hints.Count, [.. hints.Keys.Select(key => key.Text)], hints.Count > hints.Keys.Length,
-        ApiDtoMapper.ToSeconds(hints.Oldest), (now - hints.Oldest).TotalSeconds, handoff?.Bytes, handoff?.IsReachable, handoff?.UnderWay);
+        ApiDtoMapper.ToSeconds(hints.Oldest), (now - hints.Oldest).TotalSeconds, handoff?.Bytes,
+        handoff?.IsReachable, handoff?.UnderWay, handoff?.Overdue);
 
     private static async Task<IResult> DeliverAsync(ApiRequestContext call)
     {

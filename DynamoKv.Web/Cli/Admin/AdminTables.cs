@@ -27,8 +27,9 @@ internal static class AdminTables
         if (response.TryGetProperty("stop_blockers", out var blockers) && blockers.GetArrayLength() > 0)
         {
             var reasons = blockers.EnumerateArray()
-                .Select(blocker => $"{GetText(blocker, "node")} is {GetText(blocker, "reason").Replace('_', ' ')}");
-            output.WriteLine($"Do not stop a member yet: {string.Join(", ", reasons)}.");
+                .GroupBy(blocker => GetText(blocker, "reason").Replace('_', ' '), blocker => GetText(blocker, "node"))
+                .Select(nodes => $"{string.Join(", ", nodes)} {(nodes.Count() == 1 ? "is" : "are")} {nodes.Key}");
+            output.WriteLine($"Do not stop a member yet: {string.Join("; ", reasons)}.");
         }
 
         if (response.TryGetProperty("waiting", out var waiting) && waiting.GetArrayLength() > 0)
@@ -107,10 +108,24 @@ internal static class AdminTables
         output.WriteLine(
             $"Pending hints: {GetText(response, "total_hints")}. Dropped because the hint limit "
             + $"was reached: {GetText(response, "overflowed")}. Expired: {GetText(response, "expired")}.");
-        var table = new TextTable("HOLDER", "TARGET", "COUNT", "AGE", "REACHABLE", "IN FLIGHT");
-        foreach (var hint in response.GetProperty("hints").EnumerateArray())
+        var hints = response.GetProperty("hints").EnumerateArray().ToList();
+
+        // An older release does not report overdue hints.
+        var holders = hints.Where(hint => GetText(hint, "overdue") is not ("" or "0"))
+            .Select(hint => GetText(hint, "holder")).Distinct().ToList();
+        if (holders.Count > 0)
         {
-            table.Add(GetText(hint, "holder"), GetText(hint, "intended"), GetText(hint, "count"), FormatSeconds(hint, "age_seconds"), GetText(hint, "reachable"), GetText(hint, "under_way"));
+            output.WriteLine("Overdue hints may be the only copies of their writes. "
+                + $"Keep the data of {string.Join(", ", holders)}, and run 'admin status' for the next steps.");
+        }
+
+        var table = new TextTable("HOLDER", "TARGET", "COUNT", "AGE", "REACHABLE", "IN FLIGHT", "OVERDUE");
+        foreach (var hint in hints)
+        {
+            table.Add(
+                GetText(hint, "holder"), GetText(hint, "intended"), GetText(hint, "count"),
+                FormatSeconds(hint, "age_seconds"), GetText(hint, "reachable"), GetText(hint, "under_way"),
+                GetText(hint, "overdue"));
         }
 
         table.Write(output);

@@ -61,21 +61,36 @@ internal sealed class PeerHealth(
                 + $"members can reach its node-to-node port ({FormatPort(transport.Value.AddressOf(self))}).";
         }
 
-        foreach (var link in links.Where(link => link.SendError is not null))
+        foreach (var warning in DescribeSendErrors(self, links))
         {
-            yield return $"{self} cannot send replica traffic to {link.Peer}. " + (link.Address is null
-                ? link.SendError
-                : $"Check that {link.Peer} is running, and that its node-to-node port ({FormatPort(link.Address)}) "
-                    + "accepts this node.");
+            yield return warning;
         }
 
-        foreach (var peer in links.Select(link => link.Peer))
+        var conflicts = from link in links from conflict in FindConflicts(link.Peer) group link.Peer by conflict;
+        foreach (var peers in conflicts)
         {
-            foreach (var (name, own, other) in FindConflicts(peer))
-            {
-                yield return $"Members disagree on {name}: {own} on {self}, but {other} on {peer}. "
-                    + "Restart them with the same value.";
-            }
+            var (name, own, other) = peers.Key;
+            yield return $"Members disagree on {name}: {own} on {self}, but {other} on {string.Join(", ", peers)}. "
+                + "Restart them with the same value.";
+        }
+    }
+
+    /// <summary>Describes the links that cannot send. The peers whose addresses are known share one warning.</summary>
+    public static IEnumerable<string> DescribeSendErrors(NodeId self, IEnumerable<LinkStatus> links)
+    {
+        var byHasAddress = links.Where(link => link.SendError is not null).ToLookup(link => link.Address is not null);
+        if (byHasAddress[true].ToList() is [_, ..] failing)
+        {
+            var peers = string.Join(", ", failing.Select(link => link.Peer));
+            var ports = string.Join(", ", failing.Select(link => FormatPort(link.Address)));
+            yield return $"{self} cannot send replica traffic to {peers}. " + (failing.Count == 1
+                ? $"Check that {peers} is running, and that its node-to-node port ({ports}) accepts this node."
+                : $"Check that they are running, and that their node-to-node ports ({ports}) accept this node.");
+        }
+
+        foreach (var link in byHasAddress[false])
+        {
+            yield return $"{self} cannot send replica traffic to {link.Peer}. {link.SendError}";
         }
     }
 

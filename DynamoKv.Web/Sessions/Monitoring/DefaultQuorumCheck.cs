@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Gossiping;
+
 namespace DynamoKv.Web.Sessions.Monitoring;
 
 /// <summary>Checks whether enough members are reachable for requests that use the default quorums.</summary>
@@ -7,7 +9,7 @@ public static class DefaultQuorumCheck
     public static string? DescribeShortfall(NodeSnapshot snapshot)
     {
         var members = snapshot.Membership.Members.Where(member => member.Record.IsInCurrentRing).ToList();
-        var reachable = members.Count(member => member.Status is PeerStatus.Up or PeerStatus.Suspect && !snapshot.Suspects.Contains(member.Record.Id));
+        var reachable = members.Count(member => IsReachable(snapshot, member));
         return snapshot.Placement is { } placement && DescribeShortfall(placement.Quorum, reachable, Math.Max(1, members.Count)) is { } problem
             ? $"{snapshot.Self} can reach {reachable} of {members.Count} members, including itself. {problem}"
             : null;
@@ -26,4 +28,22 @@ public static class DefaultQuorumCheck
             _ => null,
         };
     }
+
+    /// <summary>
+    /// Counts the members of a real cluster that responded to the latest poll, or that the failure detector considers
+    /// reachable. A busy member can miss a poll and still serve requests.
+    /// </summary>
+    /// <returns>Null if no member responded, because no failure detector is then available.</returns>
+    internal static int? CountReachable(IClusterMembers session, ClusterSnapshot cluster)
+    {
+        // The polling member can miss its own poll too.
+        var observer = cluster.Nodes.Keys.OrderBy(node => node != session.Self).Select(session.GetNodeStatus)
+            .FirstOrDefault(status => status is not null);
+        return observer is null ? null : session.Ring.Members.Count(member =>
+            cluster.Nodes.GetValueOrDefault(member.Id)?.Condition == NodeCondition.Up
+            || observer.Membership.Members.Any(view => view.Record.Id == member.Id && IsReachable(observer, view)));
+    }
+
+    private static bool IsReachable(NodeSnapshot observer, MemberView member) =>
+        member.Status is PeerStatus.Up or PeerStatus.Suspect && !observer.Suspects.Contains(member.Record.Id);
 }

@@ -11,28 +11,38 @@ public static class NodeHealthSummary
     /// failure detector does not suspect them yet.
     /// </summary>
     /// <param name="reported">The node's self-reported status, or null if the node is not responding.</param>
-    public static string Describe(IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now)
+    public static string Describe(
+        IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now) =>
+        Assess(session, cluster, node, reported, now).ToParagraph();
+
+    /// <param name="reported">The node's self-reported status, or null if the node is not responding.</param>
+    /// <param name="unresponsivePeers">The peers that did not respond to the node's latest poll.</param>
+    public static string Describe(
+        NodeView node, NodeSnapshot? reported, Instant now, params IEnumerable<NodeId> unresponsivePeers) =>
+        Assess(node, reported, now, unresponsivePeers, []).ToParagraph();
+
+    /// <summary>Returns the parts of a node's description, for a caller that arranges them itself.</summary>
+    internal static NodeFindings Assess(
+        IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now)
     {
         var others = cluster.Nodes.Values.Where(other => other.Id != node).ToLookup(other => other.Condition == NodeCondition.Up);
         var merged = reported is null
             ? null
             : reported with { Warnings = [.. reported.Warnings.Union(GetDuplicateWarnings(session, cluster))] };
-        return Describe(
+        return Assess(
             cluster.Nodes[node], merged, now, session.Self != node ? [] : others[false].Select(other => other.Id),
             others[true].Where(other => other.Suspects.Contains(node)).Select(other => other.Id));
     }
 
-    /// <param name="reported">The node's self-reported status, or null if the node is not responding.</param>
-    /// <param name="unresponsivePeers">The peers that did not respond to the node's latest poll.</param>
-    public static string Describe(NodeView node, NodeSnapshot? reported, Instant now, params IEnumerable<NodeId> unresponsivePeers) => Describe(node, reported, now, unresponsivePeers, []);
-
-    private static string Describe(NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, IEnumerable<NodeId> suspectedBy) => node.Condition switch
+    private static NodeFindings Assess(NodeView node, NodeSnapshot? reported, Instant now,
+        IEnumerable<NodeId> unresponsivePeers, IEnumerable<NodeId> suspectedBy) => node.Condition switch
     {
-        NodeCondition.Up => DescribeRunningNode(node, reported, now, unresponsivePeers, [.. suspectedBy]),
-        NodeCondition.Paused => $"{node.Id} is paused and is not processing messages.",
-        NodeCondition.Silent => $"{node.Id} is not responding. It may be down, paused or cut off by a network partition.",
-        NodeCondition.Down => $"{node.Id} is down.",
-        _ => $"No status has been received from {node.Id} yet.",
+        NodeCondition.Up => AssessRunningNode(node, reported, now, unresponsivePeers, [.. suspectedBy]),
+        NodeCondition.Paused => new($"{node.Id} is paused and is not processing messages", [], []),
+        NodeCondition.Silent =>
+            new($"{node.Id} is not responding", ["may be down, paused or cut off by a network partition"], []),
+        NodeCondition.Down => new($"{node.Id} is down", [], []),
+        _ => new($"No status has been received from {node.Id} yet", [], []),
     };
 
     /// <summary>Returns the number of live keys. Prefers the node's own count, which excludes tombstones.</summary>
@@ -74,7 +84,8 @@ public static class NodeHealthSummary
         : $"{string.Join(", ", members)} are rebuilding their replicas and may be missing keys. Do not wipe or replace any disk until the rebuilds finish.";
 
     // Also reports peers that suspect this node, which the node itself cannot detect.
-    private static string DescribeRunningNode(NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, NodeId[] suspectedBy)
+    private static NodeFindings AssessRunningNode(
+        NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, NodeId[] suspectedBy)
     {
         var problems = new List<string>();
         AddUnreachablePeers(problems, node.Suspects, reported?.Membership.Members ?? [], unresponsivePeers);
@@ -101,10 +112,9 @@ public static class NodeHealthSummary
             warnings = warnings.Union([overdue]);
         }
 
-        string[] sentences = [.. problems.Select(problem => $"It {problem}."), .. warnings];
-        return sentences.Length == 0
-            ? $"{node.Id} is healthy ({state})."
-            : $"{node.Id} is up ({state}). {string.Join(' ', sentences)}";
+        string[] distinctWarnings = [.. warnings];
+        var condition = problems.Count + distinctWarnings.Length == 0 ? "healthy" : "up";
+        return new($"{node.Id} is {condition} ({state})", problems, distinctWarnings);
     }
 
     /// <summary>Reports each group of unreachable peers as a problem, ignoring members that have left.</summary>

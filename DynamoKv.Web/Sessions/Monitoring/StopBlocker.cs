@@ -23,31 +23,44 @@ internal enum StopBlockerKind
 internal sealed record StopBlocker(NodeId Node, StopBlockerKind Kind, ImmutableArray<NodeId> WaitingFor, string Message)
 {
     /// <summary>Returns a member's unfinished audit, or null if there is none.</summary>
-    public static StopBlocker? FromAudit(NodeSnapshot member)
-    {
-        if (member.Audit is not { } audit)
-        {
-            return null;
-        }
-
-        var wait = audit.WaitingFor.IsEmpty
-            ? ""
-            : $" The audit is waiting for {string.Join(", ", audit.WaitingFor)}. Start any stopped members.";
-        return new(member.Self, StopBlockerKind.Auditing, audit.WaitingFor,
-            $"{member.Self} is checking its data after a disk rollback or a rejoin.{wait}");
-    }
+    public static StopBlocker? FromAudit(NodeSnapshot member) => member.Audit is { } audit
+        ? new(member.Self, StopBlockerKind.Auditing, audit.WaitingFor, DescribeAudit([member.Self], audit.WaitingFor))
+        : null;
 
     /// <summary>Returns a member's unfinished catch-up, or null if there is none or a rebuild includes it.</summary>
-    public static StopBlocker? FromCatchUp(NodeSnapshot member)
-    {
-        if (member is not { IsRebuilding: false, AntiEntropy: { CatchingUpWith: [_, ..] peers } state })
-        {
-            return null;
-        }
+    public static StopBlocker? FromCatchUp(NodeSnapshot member) =>
+        member is { IsRebuilding: false, AntiEntropy.CatchingUpWith: [_, ..] peers }
+            ? new(member.Self, StopBlockerKind.CatchingUp, peers,
+                DescribeCatchUp([member.Self], peers, IsPaused(member)))
+            : null;
 
-        var isPaused = state.IsPaused || state.Peers.Any(latest => latest.Failure == ExchangeRefusal.Paused);
-        var pause = isPaused ? " Resume anti-entropy to let it finish." : "";
-        return new(member.Self, StopBlockerKind.CatchingUp, peers,
-            $"{member.Self} is catching up with {string.Join(", ", peers)} and may be missing recent writes.{pause}");
+    /// <summary>Describes the audits and catch-ups. Members that wait for the same peers share a warning.</summary>
+    public static IEnumerable<string> DescribeRecoveries(IEnumerable<NodeSnapshot> members) =>
+        from member in members
+        let blocker = FromAudit(member) ?? FromCatchUp(member)
+        where blocker is not null
+        let isAudit = blocker.Kind == StopBlockerKind.Auditing
+        group blocker by (isAudit, isPaused: !isAudit && IsPaused(member), peers: string.Join(' ', blocker.WaitingFor))
+        into same
+        let nodes = same.Select(one => one.Node).ToArray()
+        select same.Key.isAudit
+            ? DescribeAudit(nodes, same.First().WaitingFor)
+            : DescribeCatchUp(nodes, same.First().WaitingFor, same.Key.isPaused);
+
+    private static bool IsPaused(NodeSnapshot member) => member.AntiEntropy is { } state
+        && (state.IsPaused || state.Peers.Any(latest => latest.Failure == ExchangeRefusal.Paused));
+
+    private static string DescribeAudit(NodeId[] members, ImmutableArray<NodeId> peers)
+    {
+        var wait = peers.IsEmpty
+            ? ""
+            : $" The audit is waiting for {string.Join(", ", peers)}. Start any stopped members.";
+        return $"{string.Join(", ", members)} {(members.Length == 1 ? "is checking its" : "are checking their")} "
+            + $"data after a disk rollback or a rejoin.{wait}";
     }
+
+    private static string DescribeCatchUp(NodeId[] members, ImmutableArray<NodeId> peers, bool isPaused) =>
+        $"{string.Join(", ", members)} {(members.Length == 1 ? "is" : "are")} catching up with "
+        + $"{string.Join(", ", peers)} and may be missing recent writes."
+        + (isPaused ? " Resume anti-entropy to let it finish." : "");
 }

@@ -15,7 +15,9 @@ public sealed class HintEndpointTests(SharedServer server)
 
         Assert.Equal(["hints", "total_hints", "overflowed", "expired", "timestamp"], hints.PropertyNames);
         Assert.Equal(
-            ["holder", "intended", "count", "keys", "truncated", "oldest", "age_seconds", "bytes", "reachable", "under_way"], hint.GetPropertyNames());
+            ["holder", "intended", "count", "keys", "truncated", "oldest", "age_seconds", "bytes", "reachable", "under_way",
+                "overdue"],
+            hint.GetPropertyNames());
         Assert.Equal(down, hint.GetProperty("intended").GetString());
         Assert.True((await server.GetAsync($"{run}/storage?via={holder}"))["hint_count"].GetInt64() >= 1);
         var replica = (await server.GetAsync(run + "/keys/cart/replicas"))["replicas"].EnumerateArray()

@@ -57,6 +57,23 @@ public sealed class StopSafetyTests : IDisposable
         Assert.Matches("waiting for B", Assert.Single(NodeHealthSummary.GetRecoveryWarnings(Transmit(auditing))));
     }
 
+    [Fact]
+    public void Members_share_a_recovery_warning_only_if_they_wait_for_the_same_peers()
+    {
+        var catchingUp = Status with { AntiEntropy = Status.AntiEntropy! with { CatchingUpWith = [B] } };
+        var auditing = Status with { Audit = new AuditStatus([B], 3) };
+
+        Assert.Collection(
+            StopBlocker.DescribeRecoveries(
+            [
+                catchingUp with { Self = A }, catchingUp, auditing with { Self = A }, auditing,
+                auditing with { Self = B, Audit = new AuditStatus([A], 3) },
+            ]),
+            warning => Assert.Matches("^A, C are catching up with B ", warning),
+            warning => Assert.Matches("^A, C are checking their data .* waiting for B", warning),
+            warning => Assert.Matches("^B is checking its data .* waiting for A", warning));
+    }
+
     [Theory]
     [InlineData(CrashLoss.Memory)]
     [InlineData(CrashLoss.Disk)]

@@ -30,6 +30,10 @@ internal sealed class RepairReports(IReadOnlyCluster session)
 
     public DashboardNode? FindNode(NodeId id) => Nodes.FirstOrDefault(node => node.View.Id == id);
 
+    /// <summary>Counts a node's hints that may be the only copies of their writes.</summary>
+    public long CountOverdueHints(NodeId holder, NodeId target) =>
+        FindNode(holder)?.Status?.Handoff.Targets.FirstOrDefault(hints => hints.Target == target)?.Overdue ?? 0;
+
     public void Update(ClusterSnapshot head, IEnumerable<NodeSnapshot> statuses)
     {
         _ages.Update(head);

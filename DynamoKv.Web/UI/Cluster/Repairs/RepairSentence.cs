@@ -9,6 +9,7 @@ internal static class RepairSentence
     {
         string?[] findings =
         [
+            DescribeOverdueHints(reports),
             DescribeHints(reports),
             DescribeUnavailable(reports),
             DescribePairs(reports, PairOutcome.Different, RepairText.PairDiffered, RepairText.PairsDiffered),
@@ -23,6 +24,12 @@ internal static class RepairSentence
         var (level, coverage) = DescribeCoverage(reports);
         return (level, $"{RepairText.NoHints} {coverage}");
     }
+
+    private static string? DescribeOverdueHints(RepairReports reports) =>
+        reports.Nodes.Where(node => node.Status?.Handoff.Targets.Any(hints => hints.Overdue > 0) == true)
+            .Select(node => node.View.Id).ToArray() is [_, ..] holders
+            ? TextTemplate.Format(RepairText.OverdueOn, NodeNameList.Format(holders))
+            : null;
 
     private static string? DescribeHints(RepairReports reports)
     {
