@@ -2,9 +2,10 @@ namespace DynamoKv.Engine.Tables;
 
 /// <summary>The header row of a CSV file, which determines the separator and may follow titles and comments.</summary>
 /// <param name="Offset">The position of the row in the UTF-8 text.</param>
+/// <param name="HasTooManyNames">True if the row exceeds the limit, so that some of its names were not read.</param>
 /// <param name="IsPadded">True if spaces surround any name.</param>
 internal sealed record CsvHeader(
-    int Offset, int Line, char Separator, ImmutableArray<CsvColumnName> Names, bool IsPadded)
+    int Offset, int Line, char Separator, ImmutableArray<CsvColumnName> Names, bool HasTooManyNames, bool IsPadded)
 {
     /// <summary>The number of lines that are searched for the header.</summary>
     public const int MaxLine = 1_000;
@@ -70,7 +71,7 @@ internal sealed record CsvHeader(
     {
         using var row = new CsvRowReader(text[offset..], line, separator, trimsSpaces: true);
         return !row.Read() || row.Cells.All(string.IsNullOrWhiteSpace) ? null : new CsvHeader(
-            offset, line, separator, [.. row.Cells.Select(cell => new CsvColumnName(cell))],
+            offset, line, separator, [.. row.Cells.Select(cell => new CsvColumnName(cell))], row.HasTooManyCells,
             IsPadded: row.Problem is null
                 && Enumerable.Range(0, row.Cells.Count).Any(cell => row.GetPadding(cell) > 0));
     }

@@ -41,7 +41,13 @@ internal sealed class CsvRowReader : IDisposable
         $"This row or one of its fields is larger than the limit of {MaxRowBytes >> 20} MiB. "
         + "Check for a missing closing quote, or replace large values with their hashes.";
 
+    public static string TooManyCellsMessage { get; } = FormattableString.Invariant(
+        $"This row has more than {MaxCells:N0} fields. Remove some columns.");
+
+    /// <summary>The cells of the current row. A malformed row has only the cells up to its problem.</summary>
     public IReadOnlyList<string> Cells => _cells;
+
+    public bool HasTooManyCells => _cells.Count == MaxCells && _reader.FieldCount > MaxCells;
 
     /// <summary>The 1-based line on which the current row starts.</summary>
     public int Line { get; private set; }
@@ -82,10 +88,7 @@ internal sealed class CsvRowReader : IDisposable
         }
 
         Line = _firstLine + (int)_reader.LineNumber - 1;
-        Problem = _reader.RawRecord.Length > MaxRowBytes ? (Line, 1, OversizedRowMessage)
-            : _reader.FieldCount > MaxCells
-                ? (Line, 1, $"This row has more than {MaxCells} fields. Remove some columns.")
-            : ReadCells();
+        Problem = _reader.RawRecord.Length > MaxRowBytes ? (Line, 1, OversizedRowMessage) : ReadCells();
         return true;
     }
 
@@ -118,6 +121,11 @@ internal sealed class CsvRowReader : IDisposable
         var next = 0;
         for (var cell = 0; cell < _reader.FieldCount; cell++)
         {
+            if (cell == MaxCells)
+            {
+                return CreateProblem(0, TooManyCellsMessage);
+            }
+
             var field = _reader[cell];
             _cells.Add(field.ToString());
             var start = raw.Length - raw[next..].TrimStart(padding).Length;

@@ -29,8 +29,10 @@ internal sealed class CsvTable : IDisposable
         Header = CsvHeader.Find(_text, columns) ?? throw createError(1, 1, string.IsNullOrWhiteSpace(text)
             ? "The file is empty. Specify a different file."
             : $"No header was found in the first {CsvHeader.MaxLine} lines. "
-                + $"Start the file with a row of at most {CsvRowReader.MaxCells} column names.");
-        Columns = new CsvColumnMap(this, columns);
+                + $"Start the file with a row of at most {CsvRowReader.MaxCells:N0} column names.");
+        Columns = Header.HasTooManyNames
+            ? throw CreateHeaderError(CsvRowReader.TooManyCellsMessage)
+            : new CsvColumnMap(this, columns);
         _namedWidth = Header.Names.Length - Header.Names.Reverse().TakeWhile(name => name.Text.Length == 0).Count();
         _trimsSpaces = !keepsSpaces || Header.IsPadded;
         SkipTitles();

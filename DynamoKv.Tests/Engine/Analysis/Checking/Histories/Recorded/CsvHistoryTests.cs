@@ -163,8 +163,23 @@ public sealed class CsvHistoryTests
     [Fact]
     [Limit("Fields per CSV row")]
     public void Rejects_a_row_with_more_than_16384_fields() => Assert.Matches(
-        "^line 2, .*more than 16384 fields",
+        "^line 2, .*more than 16,384 fields",
         Assert.Throws<RecordedHistoryException>(() => ParseRows(new string(',', 16_384))).Message);
+
+    [Theory]
+    [InlineData(',', true)]
+    [InlineData(',', false)]
+    [InlineData(';', true)]
+    public void Rejects_a_header_with_more_than_16384_fields(char separator, bool startsWithRequiredColumns)
+    {
+        var notes = string.Join(',', Enumerable.Range(0, 16_384).Select(number => $"note{number}"));
+        var header = startsWithRequiredColumns ? $"{CsvHeader.TrimEnd()},{notes}\n" : $"{notes},{CsvHeader}";
+
+        var error = Assert.Throws<RecordedHistoryException>(
+            () => Parse((header + "a,put,x,1,0,1,ok").Replace(',', separator)));
+
+        Assert.Matches("^line 1, .*more than 16,384 fields", error.Message);
+    }
 
     [Fact]
     [Limit("Titles and comments above a CSV header")]
