@@ -16,8 +16,8 @@ internal static class BackupEndpoints
         .DescribeNdjson<BackupHeader>(ApiTag.Backup, "backUpNode", "Back up this node",
             "Streams the node's stored data, including versions and tombstones. The first line is a header with a "
             + "timestamp, each following line contains one stored row and its checksum, and the last line contains "
-            + "the row count and a digest. Hints are not included, because their target nodes can get the data from "
-            + "other replicas. If the node has corrupt rows, the backup ends with an error line. With "
+            + "the row count and a digest. Hints are not included, although a hint can be the only copy of a "
+            + "write. If the node has corrupt rows, the backup ends with an error line. With "
             + "partial=true, the last line counts them in corrupt_rows instead.", 400, 409, 503)
         .WithMetadata(SkipsSnapshotRefresh.Instance)
         .WithMetadata(new AlternativeResponseSchemas(typeof(BackupRowLine), typeof(BackupFooterLine), typeof(ExportErrorLine)))

@@ -47,11 +47,11 @@ internal static class SavedRuns
     {
         RunRecord[] records =
         [
-            .. File.ReadLines(path).Index().Where(line => !string.IsNullOrWhiteSpace(line.Item))
-                .Select(line => RunRecord.FromJsonLine(line.Item) is { } record && IsUsable(record)
+            .. LineFile.ReadNumbered(File.OpenRead(path), path)
+                .Select(line => RunRecord.FromJsonLine(line.Text) is { } record && IsUsable(record)
                     ? record
                     : throw new SettingException(
-                        $"Line {line.Index + 1} of '{path}' is not the result of a run. "
+                        $"Line {line.Number} of '{path}' is not the result of a run. "
                         + "Delete that line, or run the scenario again with a different --out folder."))
                 .GroupBy(record => record.Key).Select(same => same.Last()),
         ];

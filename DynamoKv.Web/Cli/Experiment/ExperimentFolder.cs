@@ -21,7 +21,7 @@ internal sealed class ExperimentFolder(string folder)
             return completed;
         }
 
-        foreach (var line in File.ReadLines(GetPartsPath(experiment)))
+        foreach (var line in LineFile.Read(GetPartsPath(experiment)))
         {
             string[] fields = line.Split(FieldSeparator);
             if (fields is [var number, var name, var text] && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var part)

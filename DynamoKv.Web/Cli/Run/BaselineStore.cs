@@ -63,7 +63,7 @@ internal sealed class BaselineStore
 
     /// <summary>Returns a folder's baselines, or null if none were requested.</summary>
     public static BaselineStore? Read(string folder) => Path.Combine(folder, FileName) is var path && File.Exists(path)
-        ? new BaselineStore(folder, File.ReadLines(path).Select(BaselineRecord.FromJsonLine).OfType<BaselineRecord>())
+        ? new BaselineStore(folder, LineFile.Read(path).Select(BaselineRecord.FromJsonLine).OfType<BaselineRecord>())
         : null;
 
     public bool Contains(PreviewRunKey key) => _records.ContainsKey(key);

@@ -9,7 +9,7 @@ internal static class ResultsFile
 {
     /// <summary>Reads the valid lines on demand, including every line of a repeated run.</summary>
     public static IEnumerable<RunRecord> Read(string path) =>
-        File.Exists(path) ? File.ReadLines(path).Select(RunRecord.FromJsonLine).OfType<RunRecord>() : [];
+        File.Exists(path) ? LineFile.Read(path).Select(RunRecord.FromJsonLine).OfType<RunRecord>() : [];
 
     /// <summary>Drops any partial line left by a killed process, and all but the last line of a repeated run.</summary>
     public static void Normalize(string path)

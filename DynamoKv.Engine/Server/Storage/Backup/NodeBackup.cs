@@ -8,9 +8,9 @@ namespace DynamoKv.Engine.Storage.Backup;
 /// row count and a digest.
 /// </summary>
 /// <remarks>
-/// Hints are excluded because other replicas hold the same data, and metadata because old membership or transfer state
-/// must not be restored. A backup older than the tombstone grace period can resurrect deleted values; see
-/// <see cref="RestoreTerms"/>.
+/// Hints are excluded, although a hint can be the only copy of a write. Metadata is excluded because old membership or
+/// transfer state must not be restored. A backup older than the tombstone grace period can resurrect deleted values;
+/// see <see cref="RestoreTerms"/>.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class NodeBackup

@@ -12,15 +12,35 @@ public sealed class BackupCoverageTests
     [InlineData(1, "AB", "C", "", true)]
     [InlineData(2, "ABC", "DE", "", true)]
     [InlineData(2, "AB", "C", "A", true)]
-    [InlineData(2, "ABC", "", "AB", false)]
+    [InlineData(2, "ABC", "", "A", false)]
+    [InlineData(2, "ABC", "", "AB", true)]
+    [InlineData(1, "ABC", "", "A", true)]
     [InlineData(3, "A", "B", "A", true)] // Two members acknowledge a write with two copies.
-    public void Needs_the_missing_members_if_they_may_hold_every_copy_of_a_write(
-        int w, string saved, string missing, string rebuilding, bool expected)
+    public void Missing_and_rebuilding_members_may_hold_every_copy_of_a_write(
+        int w, string saved, string missing, string rebuilding, bool expected) => Assert.Equal(
+        expected, new BackupCoverage(CreateManifest(w, saved, missing), ToNames(rebuilding), []).MayLackWrites);
+
+    [Theory]
+    [InlineData(2, "D", "", "D", false)] // An ordinary outage.
+    [InlineData(2, "", "A", "A", false)]
+    [InlineData(2, "", "", "A", false)]
+    [InlineData(2, "D", "", "A", true)]
+    [InlineData(2, "", "B", "A", true)]
+    [InlineData(2, "", "", "AB", true)]
+    [InlineData(3, "", "", "AB", false)]
+    [InlineData(1, "", "", "A", true)]
+    public void A_member_and_the_hints_for_it_count_as_one_absent_copy(
+        int w, string missing, string rebuilding, string hintTargets, bool expected)
+    {
+        var coverage = new BackupCoverage(CreateManifest(w, "ABC", missing), ToNames(rebuilding), ToNames(hintTargets));
+
+        Assert.Equal(expected, coverage.MayLackWrites);
+    }
+
+    private static BackupManifest CreateManifest(int w, string saved, string missing)
     {
         var files = ToNames(saved).ConvertAll(node => new BackupManifestEntry(node, "", $"{node}.backup", 0, ""));
-        var manifest = new BackupManifest(1, DateTimeOffset.UnixEpoch, N: 3, R: 2, w, files, ToNames(missing));
-
-        Assert.Equal(expected, new BackupCoverage(manifest, ToNames(rebuilding)).NeedsMissingMembers);
+        return new BackupManifest(1, DateTimeOffset.UnixEpoch, N: 3, R: 2, w, files, ToNames(missing));
     }
 
     private static List<string> ToNames(string letters) => [.. letters.Select(letter => letter.ToString())];

@@ -23,6 +23,9 @@ internal sealed class NdjsonLineReader(Stream stream, int maxLineBytes)
     /// <summary>The 1-based number of the last line returned. Blank lines are counted.</summary>
     public long LineNumber { get; private set; }
 
+    /// <summary>True to report a line that is too long before its end arrives. The caller must then stop.</summary>
+    public bool ReportsLongLineAtOnce { get; init; }
+
     /// <summary>
     /// Yields each nonblank line without its terminator, or null for a line that is too long. A line is valid only
     /// until the next line is requested.
@@ -88,12 +91,12 @@ internal sealed class NdjsonLineReader(Stream stream, int maxLineBytes)
             }
         }
 
-        if (!_isEndOfStream || !_isSkippingLongLine)
+        if (!_isSkippingLongLine || !(_isEndOfStream || ReportsLongLineAtOnce))
         {
             return false;
         }
 
-        _isSkippingLongLine = false; // The final line was too long and had no terminator.
+        _isSkippingLongLine = false; // The line is too long, and no terminator has arrived.
         LineNumber++;
         return true;
     }

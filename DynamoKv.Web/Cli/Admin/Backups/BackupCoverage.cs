@@ -1,21 +1,28 @@
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
-/// <summary>Decides whether the files of a cluster backup include a member of every write quorum.</summary>
+/// <summary>Decides whether the files of a cluster backup include a copy from every write quorum.</summary>
+/// <remarks>
+/// A write has W copies, each for a different replica. A copy is absent if it is a hint, or if its member's file is
+/// missing or incomplete. A missing member and the hints for it therefore count once.
+/// </remarks>
 /// <param name="incomplete">The members whose files may lack writes that they acknowledged.</param>
-internal sealed class BackupCoverage(BackupManifest manifest, IReadOnlyList<string> incomplete)
+/// <param name="hintTargets">The nodes that had undelivered hints waiting for them when the backup started.</param>
+internal sealed class BackupCoverage(
+    BackupManifest manifest, IReadOnlyList<string> incomplete, IReadOnlyList<string> hintTargets)
 {
-    /// <summary>True if the missing members may hold every remaining copy of an acknowledged write.</summary>
-    public bool NeedsMissingMembers => manifest.Missing.Count > 0 && MayLackWrites;
+    /// <summary>True if every copy of an acknowledged write may be absent from the files.</summary>
+    /// <remarks>The files do not record hints, so a later check relies on the manifest's record of a failure.</remarks>
+    public bool MayLackWrites => manifest.Failed || LacksQuorum;
 
     // Any W members can form a sloppy quorum, so their positions on the ring do not matter.
-    private bool MayLackWrites => manifest.Missing.Count + incomplete.Count >= WriteQuorum;
+    private bool LacksQuorum => manifest.Missing.Union(incomplete).Union(hintTargets).Count() >= WriteQuorum;
 
     private int WriteQuorum => Math.Min(manifest.W, manifest.Members.Count + manifest.Missing.Count);
 
     /// <summary>Says which members' data is absent and what that means, or returns null if none is.</summary>
     public string? Describe()
     {
-        if (manifest.Missing.Count + incomplete.Count == 0)
+        if (!MayLackWrites && manifest.Missing.Count + incomplete.Count == 0)
         {
             return null;
         }
@@ -24,9 +31,12 @@ internal sealed class BackupCoverage(BackupManifest manifest, IReadOnlyList<stri
             : $"The backup does not include {string.Join(", ", manifest.Missing)}. ";
         var partial = incomplete.Count == 0 ? ""
             : $"The backup may have only part of the data of {string.Join(", ", incomplete)}. ";
+        var hints = LacksQuorum && hintTargets.Count > 0
+            ? $"The backup does not include the undelivered hints for {string.Join(", ", hintTargets)}. "
+            : manifest.Failed && !LacksQuorum ? "The backup does not include hints that were undelivered. " : "";
         var consequence = MayLackWrites
             ? $"Because the write quorum is {WriteQuorum}, some acknowledged writes may be missing from the backup."
             : $"The other members' files contain every write that was acknowledged by {WriteQuorum} of its replicas.";
-        return missing + partial + consequence;
+        return missing + partial + hints + consequence;
     }
 }

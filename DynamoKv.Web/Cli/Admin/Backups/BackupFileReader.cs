@@ -29,28 +29,26 @@ internal static class BackupFileReader
     public static FileStream Open(string file) =>
         new(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
 
-    public static IEnumerable<string> ReadNonBlankLines(string file) =>
-        File.ReadLines(file).Where(line => !string.IsNullOrWhiteSpace(line));
+    /// <summary>Returns the first nonblank line, which is never longer than a line of an export, or null.</summary>
+    public static string? ReadFirstLine(string file, string name) =>
+        LineFile.Read(File.OpenRead(file), name, ImportLine.MaxBytes).FirstOrDefault();
 
-    /// <summary>Reads a stream once, and closes it.</summary>
-    public static IEnumerable<string> ReadNonBlankLines(Stream stream)
+    public static BackupKind DetectKind(string file)
     {
-        using var reader = new StreamReader(stream, bufferSize: 64 << 10);
-        while (reader.ReadLine() is { } line)
+        try
         {
-            if (!string.IsNullOrWhiteSpace(line))
+            return ReadFirstLine(file, file) switch
             {
-                yield return line;
-            }
+                null => BackupKind.Empty,
+                var first when first.StartsWith(HeaderPrefix, StringComparison.Ordinal) => BackupKind.Node,
+                var first => IsExportLine(first) ? BackupKind.Export : BackupKind.Other,
+            };
+        }
+        catch (LineTooLongException)
+        {
+            return BackupKind.Other;
         }
     }
-
-    public static BackupKind DetectKind(string file) => ReadNonBlankLines(file).FirstOrDefault() switch
-    {
-        null => BackupKind.Empty,
-        var first when first.StartsWith(HeaderPrefix, StringComparison.Ordinal) => BackupKind.Node,
-        var first => IsExportLine(first) ? BackupKind.Export : BackupKind.Other,
-    };
 
     /// <summary>
     /// Returns why the new backup must not overwrite the old one, or null if overwriting is safe. The reason is phrased
@@ -81,14 +79,15 @@ internal static class BackupFileReader
         && ReadHeaderField(file, BackupLineFormatter.RebuildingField) is { ValueKind: JsonValueKind.True };
 
     // A node backup has a header line and a trailer line, which are not rows.
-    private static bool HasRows(string file) => ReadNonBlankLines(file).Skip(DetectKind(file) == BackupKind.Node ? 2 : 0).Any();
+    private static bool HasRows(string file) =>
+        LineFile.Read(file).Skip(DetectKind(file) == BackupKind.Node ? 2 : 0).Any();
 
     private static string DescribeOrigin(string file) => DetectKind(file) == BackupKind.Node
         ? $"a backup of {ReadHeaderField(file, BackupLineFormatter.NodeField)?.ToString() ?? "an unknown node"}"
         : "an export";
 
     private static JsonElement? ReadHeaderField(string file, string name) =>
-        ReadField(ReadNonBlankLines(file).First(), name);
+        ReadField(LineFile.Read(file).First(), name);
 
     private static bool IsExportLine(string line)
     {

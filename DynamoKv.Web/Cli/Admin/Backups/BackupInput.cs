@@ -37,7 +37,7 @@ internal sealed class BackupInput(string name, string path, Stream? pipe, Tempor
     }
 
     /// <summary>Returns the lines that are not blank. Enumerate them only once.</summary>
-    public IEnumerable<string> ReadLines() => BackupFileReader.ReadNonBlankLines(pipe ?? File.OpenRead(path));
+    public IEnumerable<string> ReadLines() => LineFile.Read(pipe ?? File.OpenRead(path), name);
 
     public void Dispose()
     {

@@ -31,7 +31,7 @@ internal sealed record BackupManifest(
     private static readonly JsonSerializerOptions JsonOptions =
         new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower, WriteIndented = true, NewLine = "\n" };
 
-    /// <summary>True if the command failed for lack of members. A retry may then reuse the folder.</summary>
+    /// <summary>True if the command failed because writes may be missing. A retry may reuse the folder.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Failed { get; init; }
 

@@ -98,7 +98,7 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
         void Accept(string temporary)
         {
             using var written = BackupFileReader.Open(temporary);
-            rows = verifyAndCountRows(BackupFileReader.ReadNonBlankLines(written));
+            rows = verifyAndCountRows(LineFile.Read(written, path));
             if (File.Exists(path) && BackupFileReader.FindOverwriteProblem(path, temporary) is { } reason)
             {
                 AtomicFile.Rename(path, $"{path}.previous");
@@ -109,7 +109,7 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
 
     private IEnumerable<string> ReadLines(Stream source)
     {
-        foreach (var line in BackupFileReader.ReadNonBlankLines(source))
+        foreach (var line in LineFile.Read(source, path))
         {
             if (ExportErrorLine.ParseOrNull(line) is { } end)
             {

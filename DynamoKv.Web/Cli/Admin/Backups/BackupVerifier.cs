@@ -35,8 +35,8 @@ internal static class BackupVerifier
             BackupKind.Export => VerifyExportAsync(call, input),
 
             // The first line of an edited export may be the invalid one.
-            BackupKind.Other when input.ReadLines().First().Contains("\"siblings\"", StringComparison.Ordinal) =>
-                VerifyExportAsync(call, input),
+            BackupKind.Other when BackupFileReader.ReadFirstLine(input.Path, input.Name)!
+                .Contains("\"siblings\"", StringComparison.Ordinal) => VerifyExportAsync(call, input),
             BackupKind.Empty => throw new RequestRejectedException(
                 $"The file {input.Name} is empty, so there is nothing to restore."),
             BackupKind.Other or _ => throw new RequestRejectedException(
@@ -65,8 +65,8 @@ internal static class BackupVerifier
             }
         }
 
-        var coverage = new BackupCoverage(manifest, incomplete);
-        if (problems.Count == 0 && coverage.NeedsMissingMembers && !call.HasOption("partial"))
+        var coverage = new BackupCoverage(manifest, incomplete, hintTargets: []);
+        if (problems.Count == 0 && coverage.MayLackWrites && !call.HasOption("partial"))
         {
             throw new RequestRejectedException(
                 $"{coverage.Describe()} The saved files are intact. Make a new backup, or add --partial to accept an "
@@ -102,7 +102,7 @@ internal static class BackupVerifier
 
     private static BackupContents Verify(AdminCommandContext call, string file, string sha256) =>
         !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
-        : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, BackupFileReader.ReadNonBlankLines(file))
+        : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, LineFile.Read(file))
         : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
     private static BackupContents Verify(AdminCommandContext call, string file, IEnumerable<string> lines)

@@ -8,8 +8,8 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 internal static class ClusterBackup
 {
     /// <summary>
-    /// Backs up the members one at a time. If the missing members may hold every copy of a write, the command keeps
-    /// the saved files, but fails unless --partial is given.
+    /// Backs up the members one at a time. If the files may lack every copy of a write, the command keeps them, but
+    /// fails unless --partial is given.
     /// </summary>
     public static async Task<int> WriteAsync(AdminCommandContext call, string folder)
     {
@@ -21,7 +21,7 @@ internal static class ClusterBackup
         WritableFolder.Prepare(folder, "--out");
         // Every server version has this endpoint.
         var quorum = (await call.Client.GetAsync("/api/v1/status")).GetProperty("replication");
-        var (parts, missing, incomplete) = await SaveMembersAsync(call, folder);
+        var (parts, missing, incomplete, hintTargets) = await SaveMembersAsync(call, folder);
         if (parts.Count == 0)
         {
             throw new RequestRejectedException(
@@ -32,14 +32,15 @@ internal static class ClusterBackup
             BackupManifest.FormatVersion, DateTimeOffset.UtcNow, quorum.GetProperty("replication_factor").GetInt32(),
             quorum.GetProperty("read_quorum").GetInt32(), quorum.GetProperty("write_quorum").GetInt32(),
             parts, missing);
-        var coverage = new BackupCoverage(manifest, incomplete);
-        manifest = manifest with { Failed = coverage.NeedsMissingMembers && !call.HasOption("partial") };
+        var coverage = new BackupCoverage(manifest, incomplete, hintTargets);
+        manifest = manifest with { Failed = coverage.MayLackWrites && !call.HasOption("partial") };
         manifest.Write(folder);
         if (manifest.Failed)
         {
             throw new RequestRejectedException(
                 $"{coverage.Describe()} The saved files were kept in {folder}. Run the command again when those "
-                + "members are healthy, or add --partial to accept an incomplete backup.");
+                + "members are running, are rebuilt and have received their hints (see 'admin status'), or add "
+                + "--partial to accept an incomplete backup.");
         }
 
         await call.WarnAsync(coverage.Describe());
@@ -60,25 +61,24 @@ internal static class ClusterBackup
 
     private static async Task<SavedMembers> SaveMembersAsync(AdminCommandContext call, string folder)
     {
-        var membership = await call.Client.GetAsync("/gossip/members");
-        var self = membership.GetProperty("current_node").GetString();
-        var members = membership.GetProperty("cluster_members").EnumerateObject().Select(member => member.Value);
-        var saved = new SavedMembers([], [], []);
-        foreach (var member in members.Where(member => member.GetProperty("phase").GetString() is not "removed"))
+        var members = await ListMembersAsync(call.Client);
+
+        // Hints are listed first, because a hint that is delivered later may reach a member that is already saved.
+        var hints = await Task.WhenAll(
+            members.Select(member => PendingHintQuery.FindTargetsAsync(call.Client, member.Node, member.Url)));
+        var saved = new SavedMembers(
+            [], [], [], [.. hints.SelectMany(targets => targets ?? []).Distinct().Order(StringComparer.Ordinal)]);
+        foreach (var (index, (node, url)) in members.Index())
         {
-            var node = member.GetProperty("node_id").GetString()!;
             var file = Path.Combine(folder, $"{node}.backup");
             try
             {
-                // Use the user's URL for the node that the user specified, because that node's advertised address may
-                // be reachable only from other nodes.
-                var url = node == self ? call.Client.Url : member.GetProperty("address").GetString()!;
                 using var client = call.Client.WithUrl(url);
                 var (rows, mayLackWrites) = await DownloadAsync(call, client, new NodeId(node), file);
                 await call.ErrorOutput.WriteLineAsync($"{node}: {RowCountFormatter.FormatWithVerb(rows)} written");
                 var sha256 = BackupManifestEntry.ComputeSha256(file);
                 saved.Parts.Add(new BackupManifestEntry(node, client.Url, Path.GetFileName(file), rows, sha256));
-                if (mayLackWrites)
+                if (mayLackWrites || hints[index] is null)
                 {
                     saved.Incomplete.Add(node);
                 }
@@ -92,6 +92,22 @@ internal static class ClusterBackup
         }
 
         return saved;
+    }
+
+    private static async Task<(string Node, string Url)[]> ListMembersAsync(AdminClient client)
+    {
+        var membership = await client.GetAsync("/gossip/members");
+        var self = membership.GetProperty("current_node").GetString();
+
+        // Use the user's URL for the node that the user specified, because that node's advertised address may be
+        // reachable only from other nodes.
+        return
+        [
+            .. from member in membership.GetProperty("cluster_members").EnumerateObject()
+               where member.Value.GetProperty("phase").GetString() is not "removed"
+               let node = member.Value.GetProperty("node_id").GetString()!
+               select (node, node == self ? client.Url : member.Value.GetProperty("address").GetString()!),
+        ];
     }
 
     // A complete backup is requested first even with --partial, because only that resets the member's backup age.
@@ -110,5 +126,6 @@ internal static class ClusterBackup
         }
     }
 
-    private sealed record SavedMembers(List<BackupManifestEntry> Parts, List<string> Missing, List<string> Incomplete);
+    private sealed record SavedMembers(
+        List<BackupManifestEntry> Parts, List<string> Missing, List<string> Incomplete, List<string> HintTargets);
 }

@@ -60,7 +60,7 @@ internal static class ClusterImport
     {
         var lines = new ExportLineCounter();
         await using var source = BackupFileReader.Open(input.Path);
-        var reader = new NdjsonLineReader(source, ImportLine.MaxBytes);
+        var reader = new NdjsonLineReader(source, ImportLine.MaxBytes) { ReportsLongLineAtOnce = true };
         await foreach (var line in reader.ReadAsync(CancellationToken.None))
         {
             try
