@@ -248,7 +248,7 @@ public sealed class DynamoNode : INodeRoles
             _membership.Handle(gossip, sender);
             PeerGossip.Record(gossip, sender);
             _rejoins.Record(gossip, sender);
-            _startupBuffer.IsEnabled |= _rejoins.MayCopyFromRemovedNode;
+            _startupBuffer.IsEnabled |= _rebuild.IsActive && _rejoins.MayCopyFromRemovedNode;
             _startupBuffer.Release(sender, _replicaRole);
         }
     }
