@@ -36,14 +36,14 @@ public static class NodeHealthSummary
 
     private static NodeFindings Assess(NodeView node, NodeSnapshot? reported, Instant now,
         IEnumerable<NodeId> unresponsivePeers, IEnumerable<NodeId> suspectedBy) => node.Condition switch
-    {
-        NodeCondition.Up => AssessRunningNode(node, reported, now, unresponsivePeers, [.. suspectedBy]),
-        NodeCondition.Paused => new($"{node.Id} is paused and is not processing messages", [], []),
-        NodeCondition.Silent =>
-            new($"{node.Id} is not responding", ["may be down, paused or cut off by a network partition"], []),
-        NodeCondition.Down => new($"{node.Id} is down", [], []),
-        _ => new($"No status has been received from {node.Id} yet", [], []),
-    };
+        {
+            NodeCondition.Up => AssessRunningNode(node, reported, now, unresponsivePeers, [.. suspectedBy]),
+            NodeCondition.Paused => new($"{node.Id} is paused and is not processing messages", [], []),
+            NodeCondition.Silent =>
+                new($"{node.Id} is not responding", ["may be down, paused or cut off by a network partition"], []),
+            NodeCondition.Down => new($"{node.Id} is down", [], []),
+            _ => new($"No status has been received from {node.Id} yet", [], []),
+        };
 
     /// <summary>Returns the number of live keys. Prefers the node's own count, which excludes tombstones.</summary>
     public static long GetLiveKeyCount(NodeView node, NodeSnapshot? reported) =>
