@@ -33,7 +33,7 @@ public static class DynamoKvClientExtensions
 
     /// <summary>Writes a value as JSON, superseding the versions that the context describes.</summary>
     /// <exception cref="DynamoKvException">The write was not applied.</exception>
-    /// <exception cref="JsonException">Part of the value would be lost. Nothing was written.</exception>
+    /// <exception cref="JsonException">The value would not read back as written. Nothing was written.</exception>
     public static Task<WriteResponse> PutJsonAsync<T>(
         this IDynamoKvClient client,
         KeyContext context,

@@ -31,8 +31,8 @@ public sealed class DynamoKvClientOptions
     public long MaxCacheBytes { get; set; } = MergeableCache.DefaultMaxBytes;
 
     /// <summary>
-    /// The options for JSON values, which are used as given. The default, null, selects the web defaults with the
-    /// additions and checks that keep all of an object's public data.
+    /// The options for JSON values, which are used as given. The default, null, selects
+    /// <see cref="DynamoKvJson.DefaultOptions"/>. Start your own options from a copy of those.
     /// </summary>
     public JsonSerializerOptions? SerializerOptions { get; set; }
 

@@ -7,7 +7,7 @@ namespace DynamoKv.Benchmarks.ClientCost;
 internal static class JsonCheckCost
 {
     private const int Rounds = 9;
-    private const double Target = 1.1;
+    private const double Target = 1.2;
 
     private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(2);
 

@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
+using System.Collections.Specialized;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace DynamoKv.Client.Json;
@@ -18,6 +21,12 @@ internal static class DroppedMemberGuard
 
     public static void Install(JsonTypeInfo declared)
     {
+        if (declared is { Kind: JsonTypeInfoKind.Object, Type.IsAbstract: true })
+        {
+            // The serializer calls this only for a value that it must read, and that has no discriminator.
+            declared.CreateObject = () => throw new AbstractTypeException(declared.Type.Name);
+        }
+
         var isCollection = declared.Kind is JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary;
         var mayBeDerived =
             declared is { Kind: JsonTypeInfoKind.Object, Type.IsSealed: false, PolymorphismOptions: null };
@@ -43,7 +52,6 @@ internal static class DroppedMemberGuard
         var (baseShape, derived) = (JsonObjectShape.Of(declared), declared.Options.GetTypeInfo(actual));
         var dropped = derived.Properties
             .Where(property => property.Get is not null && !JsonObjectShape.IsComputed(derived, property))
-            .Concat(HiddenStateCheck.GetExposingProperties(derived))
             .FirstOrDefault(property => baseShape.Find(property.Name) is null);
         if (dropped is null || actual == declared.Type)
         {
@@ -60,13 +68,13 @@ internal static class DroppedMemberGuard
     {
         var isGrouping = actual.GetInterfaces()
             .Any(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IGrouping<,>));
-        var name = isGrouping
-            ? "Key"
+        var name = isGrouping ? "Key"
+            : actual.IsAssignableTo(typeof(NameObjectCollectionBase)) ? "Values"
             : actual.GetMembers(BindingFlags.Public | BindingFlags.Instance).FirstOrDefault(IsOwnData)?.Name;
         return name is null
             ? null
             : $"{actual.Name}.{name} would not be stored, because only the elements of a collection are written. "
-                + "Use a class that has the collection as a property, or mark the member with [JsonIgnore].";
+                + "Use a dictionary or a class that has the collection as a property, or mark it with [JsonIgnore].";
     }
 
     private static bool IsOwnData(MemberInfo member)
@@ -80,7 +88,13 @@ internal static class DroppedMemberGuard
         };
         var isFrameworkMember = member.DeclaringType!.Namespace?.StartsWith("System.", StringComparison.Ordinal) == true
             || member.DeclaringType.IsDefined(typeof(CompilerGeneratedAttribute));
-        return holdsData && !isFrameworkMember
-            && !CollectionProperties.Contains(member.Name) && !PublicDataContract.IsIgnored(member);
+        return holdsData && !isFrameworkMember && !CollectionProperties.Contains(member.Name)
+            && !PublicDataContract.IsIgnored(member, JsonIgnoreCondition.Always)
+            && !PublicDataContract.IsIgnored(member, JsonIgnoreCondition.WhenWriting);
     }
+
+    /// <summary>Thrown when a value is read, including the copy that checks a write.</summary>
+    internal sealed class AbstractTypeException(string name) : JsonException(
+        $"A value that is declared as {name} cannot be read, because {name} is abstract and the JSON does not name "
+        + $"the class. Add [JsonDerivedType] with a discriminator to {name}, or declare the value as its class.");
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -9,11 +10,22 @@ internal static class JsonContracts
     /// <summary>Returns the contract of a type under the same options as another contract.</summary>
     public static JsonTypeInfo? Find(JsonTypeInfo neighbor, Type type) => Find(neighbor.Options, type);
 
-    public static JsonTypeInfo? FindPropertyType(JsonPropertyInfo property) =>
-        property.CustomConverter is null ? Find(property.Options, property.PropertyType) : null;
+    /// <summary>Returns the property that a member of an object is, if any, and the contract of its value.</summary>
+    public static (JsonPropertyInfo? Property, JsonTypeInfo? Type) FindMember(
+        JsonTypeInfo? declared, JsonElement owner, string name)
+    {
+        if (declared?.Kind != JsonTypeInfoKind.Object)
+        {
+            return (null, FindElementType(declared));
+        }
 
-    public static JsonTypeInfo? FindElementType(JsonTypeInfo collection) =>
-        (collection.ElementType ?? StackOrderReader.FindElementType(collection)) is { } element
+        var property = JsonObjectShape.Of(ResolveDerivedType(declared, owner)).Find(name);
+        return (property, property is { CustomConverter: null } ? Find(property.Options, property.PropertyType) : null);
+    }
+
+    public static JsonTypeInfo? FindElementType(JsonTypeInfo? collection) =>
+        collection is not null
+        && (collection.ElementType ?? StackOrderReader.FindElementType(collection)) is { } element
             ? Find(collection.Options, element)
             : null;
 
@@ -35,7 +47,7 @@ internal static class JsonContracts
 
     /// <summary>Returns what the serializer writes after it has read a stored value.</summary>
     public static JsonElement RoundTrip(JsonTypeInfo type, JsonElement stored) =>
-        JsonSerializer.SerializeToElement(stored.Deserialize(type), type);
+        JsonSerializer.SerializeToElement(TolerantReader.Read(JsonMarshal.GetRawUtf8Value(stored), type), type);
 
     private static JsonTypeInfo? Find(JsonSerializerOptions options, Type type) =>
         options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out var contract) ? contract : null;

@@ -38,6 +38,11 @@ internal sealed class JsonObjectShape
         return property is { Get: not null, Set: null, AssociatedParameter: null } && !isPopulated;
     }
 
+    /// <summary>Returns true if the serializer does not read a property that has a setter or its own field.</summary>
+    public static bool IsUnreadData(JsonTypeInfo type, JsonPropertyInfo property) =>
+        IsComputed(type, property) && property.AttributeProvider is PropertyInfo member
+        && (member.CanWrite || PublicDataContract.FindBackingField(member) is not null);
+
     public static string GetMemberName(JsonPropertyInfo property) =>
         (property.AttributeProvider as MemberInfo)?.Name ?? property.Name;
 

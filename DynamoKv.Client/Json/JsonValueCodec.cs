@@ -5,15 +5,16 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace DynamoKv.Client.Json;
 
-/// <summary>Converts values to and from stored JSON, and throws instead of losing part of one.</summary>
+/// <summary>Converts values to and from stored JSON.</summary>
+/// <remarks>
+/// A read only deserializes. An update applies a difference to the stored document. With the default options, a write
+/// must read back as the same JSON.
+/// </remarks>
 internal readonly struct JsonValueCodec<T>
 {
     private const string MediaType = "application/json";
 
     private readonly JsonTypeInfo<T> _type;
-
-    // Explicit options are used as given, so only the default options are checked for hidden state.
-    private readonly bool _isDefault;
 
     public JsonValueCodec(JsonTypeInfo<T> jsonTypeInfo)
     {
@@ -29,11 +30,8 @@ internal readonly struct JsonValueCodec<T>
             options.MakeReadOnly(populateMissingResolver: true); // The serializer does the same on first use.
         }
 
-        _isDefault = options is null;
-        _type = (JsonTypeInfo<T>)(options ?? DefaultJsonOptions.Instance).GetTypeInfo(typeof(T));
+        _type = (JsonTypeInfo<T>)(options ?? DynamoKvJson.DefaultOptions).GetTypeInfo(typeof(T));
     }
-
-    private bool MayHideState => _isDefault && HiddenStateCheck.Applies(_type);
 
     private JsonDocumentOptions DocumentOptions => new()
     {
@@ -45,24 +43,22 @@ internal readonly struct JsonValueCodec<T>
     public BinaryData Write(T value)
     {
         var json = Serialize(value);
-        try
+        if (DefaultConverters.AreIn(_type.Options) && TryReadBack(json) is { } copy && !json.SequenceEqual(copy))
         {
-            VerifyRestorable(json);
-        }
-        catch (Exception error) when (error is NotSupportedException or InvalidOperationException)
-        {
-            // The type cannot be deserialized at all. Its data is stored, and a read as this type fails visibly.
+            var differences = JsonDifferences.Find(Parse(json), Parse(Serialize(value)), Parse(copy), _type);
+            if (differences.FirstOrDefault() is { } path)
+            {
+                throw new JsonDataLossException(
+                    $"The value at {path} of {typeof(T).Name} would not be read back as it was written. Give its "
+                    + "property a setter, which can be private, or a constructor parameter, and a type that can be "
+                    + "deserialized. If it need not be stored, mark it with [JsonIgnore].");
+            }
         }
 
         return new BinaryData(json, MediaType);
     }
 
-    public T Read(BinaryData stored)
-    {
-        var json = TrimByteOrderMark(stored);
-        VerifyRestorable(json);
-        return Deserialize(json);
-    }
+    public T Read(BinaryData stored) => Deserialize(TrimByteOrderMark(stored));
 
     /// <summary>Reads one value per sibling, and writes their replacement with all that it leaves unchanged.</summary>
     public BinaryData Update(IReadOnlyList<BinaryData> siblings, Func<IReadOnlyList<T>, T> update, bool discardsUnknown)
@@ -73,10 +69,10 @@ internal readonly struct JsonValueCodec<T>
         for (var index = 0; index < siblings.Count; index++)
         {
             var stored = TrimByteOrderMark(siblings[index]);
-            values[index] = Read(siblings[index]);
+            values[index] = Deserialize(stored);
 
-            // Serializing can fill a private cache, which the update would then leave outdated.
-            versions[index] = (stored, Serialize(_isDefault && !MayHideState ? values[index] : Deserialize(stored)));
+            // Serializing can fill a private cache, which the update would then leave outdated, so a copy is used.
+            versions[index] = (stored, Serialize(Deserialize(stored)));
             isReproduced &= stored.Span.SequenceEqual(versions[index].Baseline);
         }
 
@@ -87,19 +83,48 @@ internal readonly struct JsonValueCodec<T>
     private static ReadOnlyMemory<byte> TrimByteOrderMark(ReadOnlyMemory<byte> json) =>
         json.Span.StartsWith(Encoding.UTF8.Preamble) ? json[Encoding.UTF8.Preamble.Length..] : json;
 
-    private byte[] Serialize(T value) => JsonSerializer.SerializeToUtf8Bytes(value, _type);
-
-    private T Deserialize(ReadOnlyMemory<byte> json) => JsonSerializer.Deserialize(json.Span, _type)!;
-
-    private JsonElement Parse(ReadOnlyMemory<byte> json) => JsonElement.Parse(json.Span, DocumentOptions);
-
-    private void VerifyRestorable(ReadOnlyMemory<byte> json)
+    private byte[] Serialize(T value)
     {
-        if (MayHideState)
+        try
         {
-            HiddenStateCheck.Verify(JsonContracts.Find(_type, typeof(T)), Parse(json));
+            return JsonSerializer.SerializeToUtf8Bytes(value, _type);
+        }
+        catch (ArgumentException error) when (FindNonFiniteNumber(value) is { } path)
+        {
+            throw new JsonException(
+                $"The value at {path} of {typeof(T).Name} is NaN or infinite, which JSON cannot represent. Store "
+                + "null instead, or allow named floating-point literals with [JsonNumberHandling].", error);
         }
     }
+
+    // The serializer's exception does not name the member.
+    private string? FindNonFiniteNumber(T value)
+    {
+        var options = new JsonSerializerOptions(_type.Options)
+        {
+            NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+        };
+        return JsonDifferences.Flatten(JsonSerializer.SerializeToElement(value, options.GetTypeInfo(typeof(T))))
+            .FirstOrDefault(one => one.Value.ValueKind == JsonValueKind.String
+                && one.Value.GetString() is "NaN" or "Infinity" or "-Infinity").Key;
+    }
+
+    private T Deserialize(ReadOnlyMemory<byte> json) => (T)TolerantReader.Read(json.Span, _type)!;
+
+    // Returns null if the type cannot be deserialized at all. It is stored, and a read as this type fails visibly.
+    private byte[]? TryReadBack(byte[] json)
+    {
+        try
+        {
+            return Serialize(Deserialize(json));
+        }
+        catch (Exception error) when (error is not (DroppedMemberGuard.AbstractTypeException or OutOfMemoryException))
+        {
+            return null;
+        }
+    }
+
+    private JsonElement Parse(ReadOnlyMemory<byte> json) => JsonElement.Parse(json.Span, DocumentOptions);
 
     private BinaryData KeepUnchanged(
         (ReadOnlyMemory<byte> Stored, byte[] Baseline)[] versions, BinaryData changed, bool discardsUnknown)
@@ -107,7 +132,7 @@ internal readonly struct JsonValueCodec<T>
         var parsed = new List<StoredJson>();
         foreach (var (stored, baseline) in versions)
         {
-            parsed.Add(new StoredJson(Parse(stored), Parse(baseline)));
+            parsed.Add(new StoredJson(Parse(stored), Parse(baseline), Parse(Serialize(Deserialize(stored)))));
         }
 
         // Reference IDs are numbered across the whole document, so its parts cannot be combined.

@@ -18,9 +18,11 @@ internal static class PublicDataContract
         foreach (var field in fields)
         {
             var name = field.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name
-                ?? type.Options.PropertyNamingPolicy!.ConvertName(field.Name);
+                ?? type.Options.PropertyNamingPolicy?.ConvertName(field.Name) ?? field.Name;
             var isTaken = type.Properties.Any(known => name.Equals(known.Name, StringComparison.OrdinalIgnoreCase));
-            if (!isTaken && !IsIgnored(field) && !field.FieldType.IsAssignableTo(typeof(Delegate)))
+            var isData = !IsIgnored(field, JsonIgnoreCondition.Always)
+                && !field.FieldType.IsAssignableTo(typeof(Delegate));
+            if (isData && !isTaken)
             {
                 type.Properties.Add(CreateProperty(type, field, name));
             }
@@ -33,7 +35,7 @@ internal static class PublicDataContract
         foreach (var property in IsPlainObject(type) ? type.Properties : [])
         {
             if (JsonObjectShape.IsComputed(type, property) && property.AttributeProvider is PropertyInfo member
-                && member.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.WhenReading
+                && !IsIgnored(member, JsonIgnoreCondition.WhenReading)
                 && (property.CustomConverter is not null || CanDeserialize(member.PropertyType)))
             {
                 property.Set = member.SetMethod is null ? CreateFieldSetter(member) : member.SetValue;
@@ -41,8 +43,8 @@ internal static class PublicDataContract
         }
     }
 
-    public static bool IsIgnored(MemberInfo member) =>
-        member.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition == JsonIgnoreCondition.Always;
+    public static bool IsIgnored(ICustomAttributeProvider? member, JsonIgnoreCondition when) =>
+        (member as MemberInfo)?.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition == when;
 
     /// <summary>Returns the field of an automatic property, or null if the property has its own getter.</summary>
     public static FieldInfo? FindBackingField(PropertyInfo property) =>
@@ -67,6 +69,18 @@ internal static class PublicDataContract
     {
         var property = type.CreateJsonPropertyInfo(field.FieldType, name);
         (property.AttributeProvider, property.Get, property.Set) = (field, field.GetValue, field.SetValue);
+        switch (field.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition)
+        {
+            case JsonIgnoreCondition.WhenWriting: property.Get = null; break;
+            case JsonIgnoreCondition.WhenReading: property.Set = null; break;
+            case JsonIgnoreCondition.Never: property.ShouldSerialize = (_, _) => true; break;
+            case JsonIgnoreCondition.WhenWritingNull: property.ShouldSerialize = (_, value) => value is not null; break;
+            case JsonIgnoreCondition.WhenWritingDefault:
+                var unset = Array.CreateInstance(field.FieldType, 1).GetValue(0);
+                property.ShouldSerialize = (_, value) => !Equals(value, unset);
+                break;
+        }
+
         if (field.GetCustomAttribute<JsonConverterAttribute>() is { } attribute)
         {
             property.CustomConverter = attribute.ConverterType is { } converter

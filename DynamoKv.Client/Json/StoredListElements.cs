@@ -9,19 +9,28 @@ internal sealed class StoredListElements
 {
     private readonly Dictionary<string, EqualElements> _groupsByBaseline = [];
     private readonly List<StoredJson> _elements = [];
+    private readonly HashSet<string> _volatilePaths = [];
+    private readonly JsonTypeInfo _type;
     private int _position;
     private bool _hasNewElement;
 
     public StoredListElements(JsonTypeInfo elementType, JsonElement storedList)
     {
-        // A set or a setter can reorder the elements, so each one gets its own baseline.
+        // A set or a setter can reorder the elements, so each one gets its own baselines.
+        _type = elementType;
         foreach (var stored in storedList.EnumerateArray())
         {
-            var element = new StoredJson(stored, JsonContracts.RoundTrip(elementType, stored));
-            var text = element.Baseline.GetRawText();
+            var (first, second) = (JsonContracts.RoundTrip(_type, stored), JsonContracts.RoundTrip(_type, stored));
+            _elements.Add(new StoredJson(stored, first, second));
+            var isStable = _elements[^1].IsBaseline(second);
+            _volatilePaths.UnionWith(isStable ? [] : JsonDifferences.Find(first, first, second));
+        }
+
+        foreach (var element in _elements)
+        {
+            var text = GetStableText(element.Baseline);
             _groupsByBaseline.TryAdd(text, new());
             _groupsByBaseline[text].Elements.Add(element);
-            _elements.Add(element);
         }
     }
 
@@ -29,14 +38,15 @@ internal sealed class StoredListElements
     public StoredJson? Take(JsonElement changed)
     {
         var position = _position++;
-        if (_groupsByBaseline.TryGetValue(changed.GetRawText(), out var group) && group.Taken < group.Elements.Count)
+        if (_groupsByBaseline.TryGetValue(GetStableText(changed), out var group)
+            && group.Taken < group.Elements.Count)
         {
             return group.Elements[group.Taken++];
         }
 
         // An element without unknown properties can lend only the spelling of equal values, so a wrong guess is safe.
         _hasNewElement = true;
-        return position < _elements.Count && _elements[position].FindUnknownProperty() is null
+        return position < _elements.Count && FindUnseenProperty(_elements[position]) is null
             ? _elements[position]
             : null;
     }
@@ -44,8 +54,20 @@ internal sealed class StoredListElements
     /// <summary>Returns an unknown property whose element may or may not still be in the list, or null.</summary>
     public string? FindUnmatchedProperty() => _groupsByBaseline.Values.Where(IsAmbiguous)
         .SelectMany(group => group.Elements)
-        .Select(element => element.FindUnknownProperty())
+        .Select(FindUnseenProperty)
         .FirstOrDefault(path => path is not null);
+
+    private string GetStableText(JsonElement element) => _volatilePaths.Count == 0
+        ? element.GetRawText()
+        : string.Join('\n', JsonDifferences.Flatten(element)
+            .Where(one => !_volatilePaths.Contains(one.Key) && !IsContainer(one.Value))
+            .Select(one => $"{one.Key}={one.Value.GetRawText()}"));
+
+    private static bool IsContainer(JsonElement value) =>
+        value.ValueKind is JsonValueKind.Object or JsonValueKind.Array;
+
+    private string? FindUnseenProperty(StoredJson element) =>
+        element.FindUnknownProperty() ?? element.FindUnreadProperty(_type);
 
     // A missing element was removed, unless a new one may be its edited form, or a look-alike was removed instead.
     private bool IsAmbiguous(EqualElements group)

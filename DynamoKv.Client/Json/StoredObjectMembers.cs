@@ -9,11 +9,8 @@ internal sealed class StoredObjectMembers
     public StoredObjectMembers(JsonTypeInfo type, StoredJson version)
     {
         var shape = type.Kind == JsonTypeInfoKind.Object ? JsonObjectShape.Of(type) : null;
-        var baseline = new Dictionary<string, JsonElement>();
-        foreach (var member in version.Baseline.EnumerateObject())
-        {
-            baseline[member.Name] = member.Value;
-        }
+        var baseline = ByName(version.Baseline);
+        var repeat = version.Repeat.ValueKind == JsonValueKind.Object ? ByName(version.Repeat) : baseline;
 
         // The serializer can change the case of a dictionary key that is an enum or a GUID.
         var baselineKeys = new HashSet<string>(shape is null ? baseline.Keys : [], StringComparer.OrdinalIgnoreCase);
@@ -28,11 +25,15 @@ internal sealed class StoredObjectMembers
 
             if (baseline.TryGetValue(name, out var value))
             {
-                Known[name] = (member.Name, new StoredJson(member.Value, value));
+                Known[name] = (member.Name, new StoredJson(member.Value, value, repeat.GetValueOrDefault(name, value)));
             }
             else if (shape is not null && property is null)
             {
                 Unknown[member.Name] = member.Value;
+            }
+            else if (property is not null && (property.Get is null || JsonObjectShape.IsUnreadData(type, property)))
+            {
+                Unknown[property.Name] = member.Value; // The type knows the name, but cannot pass the value on.
             }
         }
     }
@@ -42,4 +43,7 @@ internal sealed class StoredObjectMembers
 
     /// <summary>The members that the type does not read, in their stored order.</summary>
     public OrderedDictionary<string, JsonElement> Unknown { get; } = [];
+
+    private static Dictionary<string, JsonElement> ByName(JsonElement value) => value.EnumerateObject()
+        .Reverse().DistinctBy(member => member.Name).ToDictionary(member => member.Name, member => member.Value);
 }

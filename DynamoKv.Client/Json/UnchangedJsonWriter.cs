@@ -51,7 +51,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         unknown.FindAll(member => member.Key.StartsWith('$')).ForEach(WriteUnknownMember);
         foreach (var member in changed.EnumerateObject())
         {
-            WriteKnownMember(type, stored, member, path);
+            WriteKnownMember(type, stored, changed, member, path);
         }
 
         unknown.FindAll(member => !member.Key.StartsWith('$')).ForEach(WriteUnknownMember);
@@ -59,20 +59,33 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
     }
 
     private void WriteKnownMember(
-        JsonTypeInfo owner, List<StoredObjectMembers> stored, JsonProperty member, string path)
+        JsonTypeInfo owner, List<StoredObjectMembers> stored, JsonElement changed, JsonProperty member, string path)
     {
         var name = member.Name;
-        var versions = stored.Where(one => one.Known.ContainsKey(name)).Select(one => one.Known[name]).ToList();
-        var property = owner.Kind == JsonTypeInfoKind.Object ? JsonObjectShape.Of(owner).Find(name) : null;
-        writer.WritePropertyName(versions.Count > 0 ? versions[0].StoredName : name);
-        if (property is not null && JsonObjectShape.IsComputed(owner, property))
+        var known = stored.Where(one => one.Known.ContainsKey(name)).Select(one => one.Known[name]).ToList();
+        var versions = known.ConvertAll(version => version.Value);
+        var (property, type) = JsonContracts.FindMember(owner, changed, name);
+        writer.WritePropertyName(known.Count > 0 ? known[0].StoredName : name);
+        if (property is null || !JsonObjectShape.IsComputed(owner, property))
+        {
+            Write(type, versions, member.Value, $"{path}.{name}");
+        }
+        else if (versions.FindIndex(version => version.IsUnchangedIn(member.Value)) is >= 0 and var unchanged)
+        {
+            WriteText(versions[unchanged].Stored);
+        }
+        else if (!discardsUnknown && JsonObjectShape.IsUnreadData(owner, property)
+            && member.Value.ValueKind is JsonValueKind.Object or JsonValueKind.Array
+            && versions.Exists(version => !JsonElement.DeepEquals(version.Stored, version.Baseline)))
+        {
+            throw new JsonDataLossException(
+                $"The update would overwrite the stored value at {path}.{name}, which {typeName} cannot read with "
+                + "these options. Start the options from DynamoKvJson.DefaultOptions, or add a public setter.");
+        }
+        else
         {
             WriteText(member.Value);
-            return;
         }
-
-        var type = property is null ? JsonContracts.FindElementType(owner) : JsonContracts.FindPropertyType(property);
-        Write(type, versions.ConvertAll(version => version.Value), member.Value, $"{path}.{name}");
     }
 
     private void WriteUnknownMember(KeyValuePair<string, JsonElement> member)
@@ -102,7 +115,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
 
     private void WriteList(JsonTypeInfo elementType, List<StoredJson> versions, JsonElement changed, string path)
     {
-        if (!discardsUnknown && versions is [var only] && only.IsUnchangedIn(changed))
+        if (!discardsUnknown && versions is [var only] && only.IsBaseline(changed))
         {
             WriteText(only.Stored);
             return;
@@ -147,6 +160,6 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         writer.WriteRawValue(JsonMarshal.GetRawUtf8Value(value), skipInputValidation: true);
 
     private JsonDataLossException CreateLossError(string path, string reason) => new(
-        $"The update would lose the stored property {path}, because {typeName} lacks it and {reason}. "
-        + "Add the property to the type, or set UpdateOptions.DiscardUnknownProperties.");
+        $"The update would lose the stored property {path}, because {typeName} does not read it and {reason}. "
+        + "Add a property with a setter to the type, or set UpdateOptions.DiscardUnknownProperties.");
 }

@@ -32,7 +32,7 @@ public sealed class LastWriteWinsRegister<T> : IMergeableState<LastWriteWinsRegi
     public bool HasValue => _actor is not null;
 
     /// <summary>A copy of the value, or the default value of its type if the register has never been set.</summary>
-    /// <exception cref="JsonException">Reading the stored value as this type would lose part of it.</exception>
+    /// <exception cref="JsonException">The stored value cannot be read as this type.</exception>
     public T? Value => HasValue ? new JsonValueCodec<T>(_serializerOptions).Read(new(_valueJson)) : default;
 
     /// <summary>Parses the JSON that <see cref="ToJson"/> returns.</summary>

@@ -88,22 +88,21 @@ public sealed class JsonRoundTripTests : IDisposable
     public void Data_that_cannot_be_read_back_is_refused()
     {
         AssertRefused<Payment>(new Card(5, "4242"), "Card.Last4", "[JsonDerivedType");
-        AssertRefused(new Ledger("rent"), "Ledger.Lines", "setter");
-        AssertRefused(new Journal().Add("rent"), "Journal.Lines", "setter");
-        AssertRefused(new Complex(1, 2), "Complex.Real", "setter");
+        AssertRefused(new Ledger("rent"), ".lines[0]", "setter");
+        AssertRefused(new Journal().Add("rent"), ".lines[0]", "setter");
+        AssertRefused(new Complex(1, 2), ".real", "setter");
         AssertRefused(new Page { 1 }, "Page.Total", "as a property");
         AssertRefused<List<int>>(new Page(), "Page.Total", "as a property");
         AssertRefused(Enumerable.Range(1, 2).GroupBy(number => number).ToList(), ".Key", "as a property");
     }
 
     [Fact]
-    public void A_stored_value_that_the_type_cannot_restore_is_neither_read_nor_updated()
+    public void A_stored_value_that_the_type_cannot_restore_is_read_and_kept()
     {
         _key.Store("""[{"Lines":["rent"]}]""");
 
-        Assert.Contains("Ledger.Lines", Assert.ThrowsAny<JsonException>(_key.Read<Ledger[]>).Message);
-        Assert.ThrowsAny<JsonException>(() => _key.Update<Ledger[]>(ledgers => ledgers));
-        Assert.Equal(0, _key.WriteCount);
+        Assert.Single(_key.Read<Ledger[]>());
+        Assert.Equal("""[{"Lines":["rent"]}]""", _key.Update<Ledger[]>(ledgers => ledgers));
     }
 
     [Fact]

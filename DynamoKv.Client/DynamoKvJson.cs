@@ -1,15 +1,21 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using DynamoKv.Client.Json;
 
-namespace DynamoKv.Client.Json;
+namespace DynamoKv.Client;
 
-/// <summary>The options that apply if the application gives none: the web defaults, without their losses.</summary>
-internal static class DefaultJsonOptions
+/// <summary>The JSON options that apply if the application sets none.</summary>
+public static class DynamoKvJson
 {
     private static readonly Lazy<JsonSerializerOptions> Shared = new(Create);
 
+    /// <summary>
+    /// The web defaults, extended to public fields, private setters and get-only automatic properties. With these
+    /// options or a copy of them, the client refuses a write that would not read back as the same JSON. To add a
+    /// converter, start from <c>new JsonSerializerOptions(DynamoKvJson.DefaultOptions)</c>.
+    /// </summary>
     /// <exception cref="InvalidOperationException">Reflection-based serialization is turned off.</exception>
-    public static JsonSerializerOptions Instance => Shared.Value;
+    public static JsonSerializerOptions DefaultOptions => Shared.Value;
 
     private static JsonSerializerOptions Create()
     {
@@ -26,11 +32,7 @@ internal static class DefaultJsonOptions
             {
                 Modifiers = { PublicDataContract.AddFields, PublicDataContract.AddSetters, DroppedMemberGuard.Install },
             },
-            Converters =
-            {
-                new BigIntegerJsonConverter(), new StringBuilderJsonConverter(),
-                new EnumNameReader(), new StackOrderReader(),
-            },
+            Converters = { new DefaultConverters() },
         };
         options.MakeReadOnly();
         return options;
