@@ -1,10 +1,11 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace DynamoKv.Web.UI.Shared.Values;
 
-/// <summary>Checks and indents JSON values. Names, strings and numbers keep their exact spelling.</summary>
-internal static class JsonValueText
+/// <summary>Checks JSON values, and makes them easier to read without changing what they mean.</summary>
+internal static partial class JsonValueText
 {
     private const int MaxDepth = 128;
 
@@ -27,14 +28,27 @@ internal static class JsonValueText
         }
     }
 
-    /// <summary>Puts each property on its own line. Returns other text unchanged.</summary>
-    public static string Indent(string text) =>
-        Parse(Encoding.UTF8.GetBytes(text)) is { } root ? Format(root, "") : text;
+    /// <summary>Puts each property on its own line, and shows escaped text. Returns other text unchanged.</summary>
+    public static string MakeReadable(string text) =>
+        Parse(Encoding.UTF8.GetBytes(text)) is { } root ? EscapeRegex().Replace(Format(root, ""), Unescape) : text;
 
     /// <summary>Returns true for the state of the client library's shared counter, set or register.</summary>
     public static bool IsMergeable(Sibling version) =>
         Parse(version.Value.Span) is { ValueKind: JsonValueKind.Object } root
         && root.EnumerateObject().Any(IsMergeableTag);
+
+    // A character stays escaped if JSON requires that, or if a reader could not see it.
+    private static string Unescape(Match escape)
+    {
+        var text = Regex.Unescape(escape.Value);
+        var isVisible = Rune.TryGetRuneAt(text, 0, out var rune) && rune.Value is not ('"' or '\\')
+            && Rune.GetUnicodeCategory(rune) is not (>= UnicodeCategory.SpaceSeparator and <= UnicodeCategory.PrivateUse
+                or UnicodeCategory.OtherNotAssigned);
+        return isVisible ? text : escape.Value;
+    }
+
+    [GeneratedRegex(@"\\\\|\\u[dD][89abAB]..\\u[dD][c-fC-F]..|\\u....")]
+    private static partial Regex EscapeRegex();
 
     private static bool IsMergeableTag(JsonProperty property)
     {

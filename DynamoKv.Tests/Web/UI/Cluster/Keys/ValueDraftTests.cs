@@ -46,11 +46,21 @@ public sealed class ValueDraftTests
     [Fact]
     public void Indenting_json_changes_only_whitespace()
     {
-        const string Stored = """{"\u0061":[12345678901234567890123,1.10,1E400],"a":[{"<é>":"\ud800\/"},{}]}""";
+        const string Stored = """{"\u0022":[12345678901234567890123,1.10,1E400],"a":[{"<é>":"\ud800\/"},{}]}""";
         var shown = Open(Stored, Json).Text;
 
         Assert.Equal(9, shown.Split('\n').Length);
         Assert.Equal(Stored, string.Concat(shown.Split(' ', '\n')));
+    }
+
+    [Fact]
+    public void Escaped_text_is_shown_and_keeps_its_bytes_until_it_is_edited()
+    {
+        const string Stored = """["K\u00E4se \u6E2C \u002B \uD83D\uDE00","\\u00E4 \u005C \u202E \u000A"]""";
+        var draft = Open(Stored, Json);
+
+        Assert.Equal("""["Käse 測 + 😀", "\\u00E4 \u005C \u202E \u000A"]""", draft.Text);
+        Assert.Equal(Encoding.UTF8.GetBytes(Stored), Save(draft).Value.ToArray());
     }
 
     [Theory]

@@ -49,7 +49,7 @@ internal sealed record EditableText(string Text)
 
     private static string IndentSingleLine(string json)
     {
-        var indented = json.Contains('\n', StringComparison.Ordinal) ? json : JsonValueText.Indent(json);
+        var indented = json.Contains('\n', StringComparison.Ordinal) ? json : JsonValueText.MakeReadable(json);
         return Encoding.UTF8.GetByteCount(indented) <= MaxBytes ? indented : json;
     }
 }
