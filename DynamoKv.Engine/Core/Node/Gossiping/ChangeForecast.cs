@@ -87,6 +87,13 @@ internal sealed record ChangeForecast
         }
 
         yield return $"{MembershipPlanFormatter.FormatNodesWithVerb(Down, "is", "are")} down.";
+        yield return (ReadsFail, WritesFail) switch
+        {
+            (false, false) => "Reads and writes will continue during the change.",
+            (true, false) => "Reads of some or all keys will fail during the change.",
+            (false, true) => "Writes of some or all keys will fail during the change.",
+            (true, true) => "Reads and writes of some or all keys will fail during the change.",
+        };
         if (!GivenUp.IsEmpty)
         {
             yield return $"Removing {string.Join(", ", GivenUp)} gives up the rows and hints that are stored there, "
@@ -101,13 +108,6 @@ internal sealed record ChangeForecast
             : $"The change will wait for {string.Join(", ", Awaited)}. "
                 + $"Start {MembershipPlanFormatter.GetPronoun(Awaited.Length)}, "
                 + "or use 'replace' or 'forget' for a node that is permanently lost.";
-        yield return (ReadsFail, WritesFail) switch
-        {
-            (false, false) => "Reads and writes will continue meanwhile.",
-            (true, false) => "Reads of some or all keys will fail meanwhile.",
-            (false, true) => "Writes of some or all keys will fail meanwhile.",
-            (true, true) => "Reads and writes of some or all keys will fail meanwhile.",
-        };
     }
 
     private static MembershipView Apply(MembershipPlan change, MembershipSnapshot known, Quorum defaultQuorum)
