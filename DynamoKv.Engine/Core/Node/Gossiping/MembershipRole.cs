@@ -267,7 +267,8 @@ internal sealed class MembershipRole
             AdvanceHeartbeat();
         }
 
-        if (_departures.GetAwaitedMembers(View).IsEmpty)
+        // An operator may stop a member as soon as it reports its removal, so a member that stays must know first.
+        if (!_departures.AwaitsThisNode && _departures.GetAwaitedMembers(View).IsEmpty)
         {
             var before = View;
             View = View.Completed();

@@ -66,6 +66,22 @@ public sealed class LostMemberRulesTests
         Assert.Equal(40, run.Rows(A).Count);
     }
 
+    [Fact]
+    public void A_member_can_be_stopped_as_soon_as_it_reports_that_it_has_left()
+    {
+        using var run = Start(size: 2, new Quorum(1, 1, 1));
+        run.PutNumberedKeys(40);
+        run.ExecuteCommand(A, new NodeCommand.StageLeave(default, B), 10);
+        run.ExecuteCommand(A, new NodeCommand.CommitPlan(default), 1);
+        for (var step = 0; step < 10_000 && run.Inspect(B)!.Placement!.HasMember(B); step++)
+        {
+            run.Step();
+        }
+
+        Assert.False(run.Inspect(B)!.Placement!.HasMember(B));
+        Assert.False(run.Inspect(A)!.Placement!.HasMember(B));
+    }
+
     private static SimulationRun ForgetOneOfTwoStoppedMembers(Quorum quorum)
     {
         var run = Start(size: 4, quorum);
