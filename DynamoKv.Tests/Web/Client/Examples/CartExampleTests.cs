@@ -55,7 +55,8 @@ public sealed class CartExampleTests(ExampleServer server) : IClassFixture<Examp
     [Fact]
     public void Every_CSharp_block_is_in_the_compiled_examples()
     {
-        var files = Directory.GetFiles(Repository.GetPath("DynamoKv.Tests/Engine/Simulator/Testing/Examples"), "*.cs");
+        string[] folders = ["DynamoKv.Tests/Engine/Simulator/Testing/Examples", "DynamoKv.Tests/Web/Client/Examples"];
+        var files = folders.SelectMany(folder => Directory.GetFiles(Repository.GetPath(folder), "*.cs"));
         var source = Unindent(string.Concat(files.Select(File.ReadAllText)));
         var blocks = ManualCodeBlocks.Read(Page, "csharp");
 
