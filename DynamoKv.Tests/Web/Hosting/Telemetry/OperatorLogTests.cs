@@ -122,7 +122,8 @@ public sealed class OperatorLogTests : IDisposable
 
         Assert.IsType<CommandAnswer.Refused>(await ForgetAsync(Node3));
         await WaitUntilAsync(async () => await ForgetAsync(Node2) is CommandAnswer.Done, "node-2 can be removed");
-        await WaitUntilAsync(() => LogLines.Contains("Node node-2 is leaving the cluster"), "the change is logged");
+        await WaitUntilAsync(
+            () => LogLines.Contains("Node node-2 has been removed from the cluster"), "the change is logged");
         await WithTimeout(app.StopAsync(Cancellation));
 
         Assert.Contains("Cluster members: node-1, node-2", LogLines);
