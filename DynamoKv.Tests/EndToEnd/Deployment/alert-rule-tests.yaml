@@ -1,5 +1,5 @@
 # Tests for deploy/alerts.yaml. Run them with: promtool test rules alert-rule-tests.yaml
-rule_files: [../../deploy/alerts.yaml]
+rule_files: [../../../deploy/alerts.yaml]
 evaluation_interval: 1m
 tests:
   - name: A member that is down raises only DynamoKvMemberDown
