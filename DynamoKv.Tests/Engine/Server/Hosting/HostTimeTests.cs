@@ -91,9 +91,11 @@ public sealed class HostTimeTests
         var operation = default(OperationId);
         var put = host.SubmitAsync(
             id => new ClientRequest.Put(operation = id, Key.Of("cart"), RequestOptions.None, WriteContent.None, null, false), CancellationToken.None);
-        await WaitUntilAsync(() => network.CountSentBy(Node1) > 0, "the replica writes have been sent");
+
+        // The replica writes leave before the commit, but an inspection runs after it.
+        await WithTimeout(host.LookAsync(node => node.Snapshot().Self, CancellationToken.None));
         faults.BlockCommits();
-        _ = host.PutAsync("list", "tea");
+        var blocked = host.PutAsync("list", "tea");
         await faults.WaitForBlockedCommitAsync();
 
         _time.Advance(TimeSpan.FromMilliseconds(milliseconds));
@@ -102,6 +104,7 @@ public sealed class HostTimeTests
         faults.UnblockCommits();
 
         Assert.IsType(outcome, await WithTimeout(put));
+        Assert.IsType<ClientResponse.TimedOut>(await WithTimeout(blocked));
         await WithTimeout(host.StopAsync());
     }
 
