@@ -49,17 +49,18 @@ internal static class DroppedMemberGuard
 
     private static string? FindDerivedMember(JsonTypeInfo declared, Type actual)
     {
-        var (baseShape, derived) = (JsonObjectShape.Of(declared), declared.Options.GetTypeInfo(actual));
+        var derived = declared.Options.GetTypeInfo(actual);
         var dropped = derived.Properties
-            .Where(property => property.Get is not null && !JsonObjectShape.IsComputed(derived, property))
-            .FirstOrDefault(property => baseShape.Find(property.Name) is null);
+            .Where(property => property.Get is not null && !JsonContracts.IsComputed(derived, property))
+            .FirstOrDefault(property => JsonContracts.FindProperty(declared, property.Name) is null);
         if (dropped is null || actual == declared.Type)
         {
             return null;
         }
 
         var baseName = declared.Type.Name;
-        return $"{actual.Name}.{JsonObjectShape.GetMemberName(dropped)} would not be stored, because the value is "
+        var memberName = (dropped.AttributeProvider as MemberInfo)?.Name ?? dropped.Name;
+        return $"{actual.Name}.{memberName} would not be stored, because the value is "
             + $"declared as {baseName}. Add [JsonDerivedType(typeof({actual.Name}), \"{actual.Name}\")] to "
             + $"{baseName}, or declare the value as {actual.Name}.";
     }

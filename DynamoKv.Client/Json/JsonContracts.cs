@@ -1,5 +1,6 @@
-using System.Runtime.InteropServices;
+using System.Reflection;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace DynamoKv.Client.Json;
@@ -7,8 +8,16 @@ namespace DynamoKv.Client.Json;
 /// <summary>Finds the contracts of a type's parts. Null means that a converter hides the part.</summary>
 internal static class JsonContracts
 {
-    /// <summary>Returns the contract of a type under the same options as another contract.</summary>
-    public static JsonTypeInfo? Find(JsonTypeInfo neighbor, Type type) => Find(neighbor.Options, type);
+    public static JsonTypeInfo? Find(JsonSerializerOptions options, Type type) =>
+        options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out var contract) ? contract : null;
+
+    /// <summary>Finds a property as a read does. Returns null if the type lacks the name, or ignores it.</summary>
+    public static JsonPropertyInfo? FindProperty(JsonTypeInfo type, string storedName)
+    {
+        var names = type.Options.PropertyNameCaseInsensitive ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
+        return type.Properties.FirstOrDefault(property => names.Equals(property.Name, storedName)
+            && property is not ({ Get: null, Set: null } or { IsExtensionData: true }));
+    }
 
     /// <summary>Returns the property that a member of an object is, if any, and the contract of its value.</summary>
     public static (JsonPropertyInfo? Property, JsonTypeInfo? Type) FindMember(
@@ -19,7 +28,7 @@ internal static class JsonContracts
             return (null, FindElementType(declared));
         }
 
-        var property = JsonObjectShape.Of(ResolveDerivedType(declared, owner)).Find(name);
+        var property = FindProperty(ResolveDerivedType(declared, owner), name);
         return (property, property is { CustomConverter: null } ? Find(property.Options, property.PropertyType) : null);
     }
 
@@ -41,14 +50,23 @@ internal static class JsonContracts
         return polymorphism.DerivedTypes
             .Where(derived => Convert.ToString(derived.TypeDiscriminator, CultureInfo.InvariantCulture)
                 == discriminator.ToString())
-            .Select(derived => Find(declared, derived.DerivedType))
+            .Select(derived => Find(declared.Options, derived.DerivedType))
             .FirstOrDefault() ?? declared;
     }
 
-    /// <summary>Returns what the serializer writes after it has read a stored value.</summary>
-    public static JsonElement RoundTrip(JsonTypeInfo type, JsonElement stored) =>
-        JsonSerializer.SerializeToElement(TolerantReader.Read(JsonMarshal.GetRawUtf8Value(stored), type), type);
+    /// <summary>Returns true if the serializer writes a property, but does not read it.</summary>
+    public static bool IsComputed(JsonTypeInfo type, JsonPropertyInfo property)
+    {
+        var creation = property.ObjectCreationHandling
+            ?? type.PreferredPropertyObjectCreationHandling
+            ?? type.Options.PreferredObjectCreationHandling;
+        var isPopulated = creation == JsonObjectCreationHandling.Populate
+            && !property.PropertyType.IsValueType && property.PropertyType != typeof(string);
+        return property is { Get: not null, Set: null, AssociatedParameter: null } && !isPopulated;
+    }
 
-    private static JsonTypeInfo? Find(JsonSerializerOptions options, Type type) =>
-        options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out var contract) ? contract : null;
+    /// <summary>Returns true if the serializer does not read a property that has a setter or its own field.</summary>
+    public static bool IsUnreadData(JsonTypeInfo type, JsonPropertyInfo property) =>
+        IsComputed(type, property) && property.AttributeProvider is PropertyInfo member
+        && (member.CanWrite || PublicDataContract.FindBackingField(member) is not null);
 }

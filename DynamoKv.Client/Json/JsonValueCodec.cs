@@ -136,9 +136,9 @@ internal readonly struct JsonValueCodec<T>
         }
 
         // Reference IDs are numbered across the whole document, so its parts cannot be combined.
-        var type = _type.Options.ReferenceHandler == ReferenceHandler.Preserve
-            ? null
-            : Nullable.GetUnderlyingType(typeof(T)) is { } underlying ? JsonContracts.Find(_type, underlying) : _type;
+        var type = _type.Options.ReferenceHandler == ReferenceHandler.Preserve ? null
+            : Nullable.GetUnderlyingType(typeof(T)) is { } underlying ? JsonContracts.Find(_type.Options, underlying)
+            : _type;
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, new() { Encoder = _type.Options.Encoder }))
         {

@@ -34,7 +34,7 @@ internal static class PublicDataContract
     {
         foreach (var property in IsPlainObject(type) ? type.Properties : [])
         {
-            if (JsonObjectShape.IsComputed(type, property) && property.AttributeProvider is PropertyInfo member
+            if (JsonContracts.IsComputed(type, property) && property.AttributeProvider is PropertyInfo member
                 && !IsIgnored(member, JsonIgnoreCondition.WhenReading)
                 && (property.CustomConverter is not null || CanDeserialize(member.PropertyType)))
             {

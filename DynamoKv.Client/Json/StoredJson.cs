@@ -18,43 +18,20 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
     public bool IsUnchangedIn(JsonElement changed) =>
         IsBaseline(changed) || (!IsBaseline(Repeat) && !JsonDifferences.Find(Baseline, Repeat, changed).Any());
 
-    /// <summary>Returns the relative path of a stored property that the baseline lacks, or null.</summary>
-    public string? FindUnknownProperty() => (Stored.ValueKind, Baseline.ValueKind) switch
+    /// <summary>Returns the relative path of stored data that the type lacks or cannot read, or null.</summary>
+    /// <param name="type">The contract of this part, or null if a converter hides its structure.</param>
+    public string? FindUnreadProperty(JsonTypeInfo? type = null) => (Stored.ValueKind, Baseline.ValueKind) switch
     {
-        _ when IsReproduced => null,
-        (JsonValueKind.Object, JsonValueKind.Object) => FindInObject(),
-        (JsonValueKind.Array, JsonValueKind.Array) => Stored.EnumerateArray()
+        (JsonValueKind.Object, JsonValueKind.Object) when !IsReproduced =>
+            FindInObject(type is null ? null : JsonContracts.ResolveDerivedType(type, Baseline)),
+        (JsonValueKind.Array, JsonValueKind.Array) when !IsReproduced => Stored.EnumerateArray()
             .Zip(Baseline.EnumerateArray(), (stored, baseline) => new StoredJson(stored, baseline, baseline))
-            .Select(element => element.FindUnknownProperty())
+            .Select(element => element.FindUnreadProperty(JsonContracts.FindElementType(type)))
             .Where(path => path is not null).Select(path => $"[]{path}").FirstOrDefault(),
         _ => null,
     };
 
-    /// <summary>Returns the relative path of stored data that the type has a property for but cannot read.</summary>
-    public string? FindUnreadProperty(JsonTypeInfo? declared)
-    {
-        if (declared?.Kind != JsonTypeInfoKind.Object || IsReproduced
-            || (Stored.ValueKind, Baseline.ValueKind) is not (JsonValueKind.Object, JsonValueKind.Object))
-        {
-            return null;
-        }
-
-        var type = JsonContracts.ResolveDerivedType(declared, Baseline);
-        foreach (var (name, (_, value)) in new StoredObjectMembers(type, this).Known)
-        {
-            var (property, memberType) = JsonContracts.FindMember(type, Baseline, name);
-            var isUnread = property is not null && JsonObjectShape.IsUnreadData(type, property)
-                && !JsonElement.DeepEquals(value.Stored, value.Baseline);
-            if ((isUnread ? "" : value.FindUnreadProperty(memberType)) is { } path)
-            {
-                return $".{name}{path}";
-            }
-        }
-
-        return null;
-    }
-
-    private string? FindInObject()
+    private string? FindInObject(JsonTypeInfo? type)
     {
         var exact = new Dictionary<string, JsonElement>();
         var ignoringCase = new Dictionary<string, JsonElement>(StringComparer.OrdinalIgnoreCase);
@@ -63,12 +40,19 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
             exact[member.Name] = ignoringCase[member.Name] = member.Value;
         }
 
-        // A type can omit a null, so a null that the baseline lacks may still be a known property.
-        foreach (var member in Stored.EnumerateObject().Where(member => member.Value.ValueKind != JsonValueKind.Null))
+        foreach (var member in Stored.EnumerateObject())
         {
-            var isKnown = exact.TryGetValue(member.Name, out var known)
-                || ignoringCase.TryGetValue(member.Name, out known);
-            if ((isKnown ? new StoredJson(member.Value, known, known).FindUnknownProperty() : "") is { } path)
+            var (property, memberType) = JsonContracts.FindMember(type, Baseline, member.Name);
+            var isUnread = exact.TryGetValue(member.Name, out var read) || ignoringCase.TryGetValue(member.Name, out read)
+                ? property is not null && JsonContracts.IsUnreadData(type!, property)
+                    && !JsonElement.DeepEquals(member.Value, read)
+                : member.Value.ValueKind != JsonValueKind.Null; // A type can omit a null that it knows.
+            if (isUnread)
+            {
+                return $".{member.Name}";
+            }
+
+            if (new StoredJson(member.Value, read, read).FindUnreadProperty(memberType) is { } path)
             {
                 return $".{member.Name}{path}";
             }

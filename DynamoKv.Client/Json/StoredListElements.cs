@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -20,7 +21,7 @@ internal sealed class StoredListElements
         _type = elementType;
         foreach (var stored in storedList.EnumerateArray())
         {
-            var (first, second) = (JsonContracts.RoundTrip(_type, stored), JsonContracts.RoundTrip(_type, stored));
+            var (first, second) = (RoundTrip(stored), RoundTrip(stored));
             _elements.Add(new StoredJson(stored, first, second));
             var isStable = _elements[^1].IsBaseline(second);
             _volatilePaths.UnionWith(isStable ? [] : JsonDifferences.Find(first, first, second));
@@ -46,7 +47,7 @@ internal sealed class StoredListElements
 
         // An element without unknown properties can lend only the spelling of equal values, so a wrong guess is safe.
         _hasNewElement = true;
-        return position < _elements.Count && FindUnseenProperty(_elements[position]) is null
+        return position < _elements.Count && _elements[position].FindUnreadProperty(_type) is null
             ? _elements[position]
             : null;
     }
@@ -54,7 +55,7 @@ internal sealed class StoredListElements
     /// <summary>Returns an unknown property whose element may or may not still be in the list, or null.</summary>
     public string? FindUnmatchedProperty() => _groupsByBaseline.Values.Where(IsAmbiguous)
         .SelectMany(group => group.Elements)
-        .Select(FindUnseenProperty)
+        .Select(element => element.FindUnreadProperty(_type))
         .FirstOrDefault(path => path is not null);
 
     private string GetStableText(JsonElement element) => _volatilePaths.Count == 0
@@ -66,8 +67,8 @@ internal sealed class StoredListElements
     private static bool IsContainer(JsonElement value) =>
         value.ValueKind is JsonValueKind.Object or JsonValueKind.Array;
 
-    private string? FindUnseenProperty(StoredJson element) =>
-        element.FindUnknownProperty() ?? element.FindUnreadProperty(_type);
+    private JsonElement RoundTrip(JsonElement stored) =>
+        JsonSerializer.SerializeToElement(TolerantReader.Read(JsonMarshal.GetRawUtf8Value(stored), _type), _type);
 
     // A missing element was removed, unless a new one may be its edited form, or a look-alike was removed instead.
     private bool IsAmbiguous(EqualElements group)

@@ -8,15 +8,15 @@ internal sealed class StoredObjectMembers
 {
     public StoredObjectMembers(JsonTypeInfo type, StoredJson version)
     {
-        var shape = type.Kind == JsonTypeInfoKind.Object ? JsonObjectShape.Of(type) : null;
+        var isObject = type.Kind == JsonTypeInfoKind.Object;
         var baseline = ByName(version.Baseline);
         var repeat = version.Repeat.ValueKind == JsonValueKind.Object ? ByName(version.Repeat) : baseline;
 
         // The serializer can change the case of a dictionary key that is an enum or a GUID.
-        var baselineKeys = new HashSet<string>(shape is null ? baseline.Keys : [], StringComparer.OrdinalIgnoreCase);
+        var baselineKeys = new HashSet<string>(isObject ? [] : baseline.Keys, StringComparer.OrdinalIgnoreCase);
         foreach (var member in version.Stored.EnumerateObject())
         {
-            var property = shape?.Find(member.Name);
+            var property = JsonContracts.FindProperty(type, member.Name);
             var name = property?.Name ?? member.Name;
             if (!baseline.ContainsKey(name) && baselineKeys.TryGetValue(name, out var key))
             {
@@ -27,11 +27,11 @@ internal sealed class StoredObjectMembers
             {
                 Known[name] = (member.Name, new StoredJson(member.Value, value, repeat.GetValueOrDefault(name, value)));
             }
-            else if (shape is not null && property is null)
+            else if (isObject && property is null)
             {
                 Unknown[member.Name] = member.Value;
             }
-            else if (property is not null && (property.Get is null || JsonObjectShape.IsUnreadData(type, property)))
+            else if (property is not null && (property.Get is null || JsonContracts.IsUnreadData(type, property)))
             {
                 Unknown[property.Name] = member.Value; // The type knows the name, but cannot pass the value on.
             }

@@ -66,7 +66,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         var versions = known.ConvertAll(version => version.Value);
         var (property, type) = JsonContracts.FindMember(owner, changed, name);
         writer.WritePropertyName(known.Count > 0 ? known[0].StoredName : name);
-        if (property is null || !JsonObjectShape.IsComputed(owner, property))
+        if (property is null || !JsonContracts.IsComputed(owner, property))
         {
             Write(type, versions, member.Value, $"{path}.{name}");
         }
@@ -74,7 +74,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         {
             WriteText(versions[unchanged].Stored);
         }
-        else if (!discardsUnknown && JsonObjectShape.IsUnreadData(owner, property)
+        else if (!discardsUnknown && JsonContracts.IsUnreadData(owner, property)
             && member.Value.ValueKind is JsonValueKind.Object or JsonValueKind.Array
             && versions.Exists(version => !JsonElement.DeepEquals(version.Stored, version.Baseline)))
         {
@@ -142,12 +142,12 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
     private void WriteWhole(List<StoredJson> versions, JsonElement changed, string path)
     {
         var unchanged = versions.FindAll(version =>
-            version.IsUnchangedIn(changed) && !(discardsUnknown && version.FindUnknownProperty() is not null));
+            version.IsUnchangedIn(changed) && !(discardsUnknown && version.FindUnreadProperty() is not null));
         var result = unchanged.Count > 0 ? unchanged[0].Stored : changed;
         var mayLoseUnknown = !discardsUnknown && changed.ValueKind != JsonValueKind.Null;
         foreach (var version in mayLoseUnknown ? versions : [])
         {
-            if (version.FindUnknownProperty() is { } lost && !JsonElement.DeepEquals(version.Stored, result))
+            if (version.FindUnreadProperty() is { } lost && !JsonElement.DeepEquals(version.Stored, result))
             {
                 throw CreateLossError(path + lost, "a converter writes the value that contains it");
             }

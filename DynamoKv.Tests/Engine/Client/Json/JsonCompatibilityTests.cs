@@ -107,6 +107,11 @@ public sealed class JsonCompatibilityTests : IDisposable
         key.Store("""[{"name":"ann","balance":100}]""");
         AssertRefused("$[].balance", () => key.Update<Account[]>(accounts => [Rename(accounts[0])]));
 
+        key.Store("""[{"ann":{"name":"ann","balance":100}}]""");
+        AssertRefused(
+            "$[].ann.balance",
+            () => key.Update<Dictionary<string, Account>[]>(banks => [[], new() { ["ann"] = Rename(banks[0]["ann"]) }]));
+
         key.Store("""{"tags":["a"]}""");
         AssertRefused("$.tags", () => key.Update<Tagged>(_ => new() { Tags = { "b" } }));
     }
