@@ -30,7 +30,11 @@ internal sealed record FaultPeriod(long From, long Until, long MinLength = 0)
         return isInstantaneous ? period with { Until = Math.Max(period.Until, GetWorkloadEnd(file)) } : period;
     }
 
-    public static FaultPeriod Combine(FaultPeriod one, FaultPeriod other) => new(
+    /// <summary>Returns the period that covers the faults of all cells of a sweep.</summary>
+    public static FaultPeriod Plan(IEnumerable<SweepCell> cells) =>
+        cells.Select(cell => Plan(cell.File)).Aggregate(None, Combine);
+
+    private static FaultPeriod Combine(FaultPeriod one, FaultPeriod other) => new(
         Math.Min(one.From, other.From), Math.Max(one.Until, other.Until), Math.Max(one.MinLength, other.MinLength))
     {
         Spans = [.. one.Spans.Union(other.Spans)],

@@ -66,8 +66,8 @@ public sealed record ScenarioFile
     /// <summary>The limits on the faults that a hunt generates, or null for the defaults.</summary>
     internal HuntPart? Hunt { get; init; }
 
-    /// <summary>For a cell of a sweep, the period that covers all cells' faults, if it is not the cell's own.</summary>
-    internal FaultPeriod? SharedFaultPeriod { get; init; }
+    /// <summary>For a baseline, the times of the faults that it omits. They still divide it into periods.</summary>
+    internal FaultPeriod? RemovedFaults { get; init; }
 
     /// <summary>True for "workload.keys.placement: per_seed".</summary>
     internal bool IsPlacedPerSeed => Workload is { Keys.IsPlacedPerSeed: true };

@@ -36,13 +36,11 @@ public static class SweepCells
             return [new SweepCell([], file)];
         }
 
-        var cells = TryBuildCells(file)
-            .Select(cell => cell.Value ?? throw new FormatException($"Cannot run one of the sweep's cells: {cell.Error}"))
-            .ToList();
-        var shared = cells.Select(cell => FaultPeriod.Plan(cell.File)).Aggregate(FaultPeriod.None, FaultPeriod.Combine);
-        return [.. cells.Select(cell => FaultPeriod.Plan(cell.File) == shared
-            ? cell
-            : cell with { File = cell.File with { SharedFaultPeriod = shared } })];
+        return
+        [
+            .. TryBuildCells(file).Select(cell =>
+                cell.Value ?? throw new FormatException($"Cannot run one of the sweep's cells: {cell.Error}")),
+        ];
     }
 
     /// <summary>Validates each parameter's values separately, and then all combinations.</summary>

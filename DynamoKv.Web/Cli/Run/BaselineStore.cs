@@ -98,7 +98,8 @@ internal sealed class BaselineStore
     }
 
     /// <summary>Pools the baseline of exactly the seeds that a cell has finished.</summary>
-    public CellBaseline Pool(ScenarioFile cell, IEnumerable<ulong> seeds)
+    /// <param name="sweepFaults">The faults of all cells, by which version 0.5.0 identified its baselines.</param>
+    public CellBaseline Pool(ScenarioFile cell, IEnumerable<ulong> seeds, FaultPeriod sweepFaults)
     {
         var plan = BaselinePlan.Create(cell);
         if (plan.File is null)
@@ -107,7 +108,9 @@ internal sealed class BaselineStore
         }
 
         var setup = PreviewRunKey.HashSetup(plan.File);
-        PreviewRunKey[] keys = [.. seeds.Select(seed => new PreviewRunKey(setup, seed))];
+        var olderSetup = PreviewRunKey.HashSetup(plan.File with { RemovedFaults = sweepFaults });
+        PreviewRunKey[] keys =
+            [.. seeds.Select(seed => new PreviewRunKey(Contains(new(setup, seed)) ? setup : olderSetup, seed))];
         return keys.All(Contains)
             ? CellBaseline.Pool(keys.Select(key => _records[key]).Select(run => (run.Impact, run.Timeline)))
             : CellBaseline.Omit(MissingSeedsOmission);

@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
-using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Web.Cli.Admin;
 
 namespace DynamoKv.Web.Cli.Run;
@@ -24,6 +23,12 @@ internal static class ImpactReport
 
         text.WriteLine();
         WriteWrapped(text, $"Conclusion: {conclusion.Text}", maxWidth);
+        if (rows.Any(row => row is { HasFaults: true, Baseline: null, BaselineOmission: null }
+            && row.Values.Any(value => value.LacksEarlierLatency)))
+        {
+            WriteWrapped(text, "To compare a p99 that has no value before the faults, use 'run --baseline'.", maxWidth);
+        }
+
         return text.ToString();
     }
 
@@ -38,13 +43,20 @@ internal static class ImpactReport
         {
             var label = row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label;
             table.Add([label, .. row.Values.Select(value => FormatValue(row, value))]);
-            if (row.Values.Any(value => value.BaselineText is not null))
-            {
-                table.Add([$"  {row.BaselineLabel}", .. row.Values.Select(value => value.BaselineText)]);
-            }
+            AddDetails("failures per run", [.. row.Values.Select(value => value.FailedPerRunText)]);
+            AddDetails("p99 before", [.. row.Values.Select(value => value.BeforeText)]);
+            AddDetails(row.BaselineLabel, [.. row.Values.Select(value => value.BaselineText)]);
         }
 
         return table;
+
+        void AddDetails(string name, string?[] details)
+        {
+            if (details.Any(detail => detail is not null))
+            {
+                table.Add([$"  {name}", .. details]);
+            }
+        }
     }
 
     private static void WriteWrapped(TextWriter text, string paragraph, int? maxWidth) =>
@@ -58,18 +70,7 @@ internal static class ImpactReport
             return rows.Any(row => row.Impact is not null) ? ", over the whole run" : "";
         }
 
-        if (rows.Any(row => row.Impact?.FaultPeriodCount > 1))
-        {
-            return ", in the worst period of each value";
-        }
-
-        var bounds = rows.SelectMany(row => row.Impact?.Periods ?? [])
-            .Where(period => period.Id.Kind == RunPeriod.During)
-            .Select(period => (period.Estimates.From, period.Estimates.Until)).Distinct().ToList();
-        var times = bounds is [var only]
-            ? string.Create(CultureInfo.InvariantCulture, $" ({only.From:0.###} to {only.Until:0.###} s)")
-            : "";
-        return $", during the faults{times} unless a value names another period";
+        return ", in the worst period of each value";
     }
 
     public static string FormatValue(ImpactRow row, ImpactValue value) => value switch
@@ -89,7 +90,7 @@ internal static class ImpactReport
             let guarantee = row[harm].Guarantee
             where guarantee is not null
             select $"{harm.GetHeading()}, {row[harm].Text}: {guarantee.Reason}";
-        var canHideLoss = rows.Any(row => row[Harm.LostWrites] is { Size: not null, IsRuledOut: false });
+        var canHideLoss = rows.Any(row => row.MayHideLosses);
         var omissions = rows.Select(row => row.BaselineOmission).OfType<string>();
         return guarantees.Concat(omissions).Distinct().Concat(canHideLoss ? [ImpactTable.HiddenLossNote] : []);
     }

@@ -67,7 +67,9 @@ internal sealed class RunSweeps
                 completed, seeds, plottedMetrics, cell => pooled.GetPool(file.Name, cell.Title));
             if (baselines is not null)
             {
-                var pools = completed.Select(one => baselines.Pool(one.Cell.File, one.Runs.Select(run => run.Seed)));
+                var faults = FaultPeriod.Plan(cells);
+                var pools = completed.Select(
+                    one => baselines.Pool(one.Cell.File, one.Runs.Select(run => run.Seed), faults));
                 report = report with { Cells = [.. pools.Zip(report.Cells, (baseline, cell) => baseline.AddTo(cell))] };
             }
 

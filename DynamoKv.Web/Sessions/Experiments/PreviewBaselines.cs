@@ -3,7 +3,7 @@ using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Web.Sessions.Experiments;
 
-/// <summary>The baselines that a page adds to finished results. Only rows with a marked cell get one.</summary>
+/// <summary>The baselines that a page adds to finished results. Only rows with a cell that needs one get one.</summary>
 internal sealed class PreviewBaselines
 {
     private readonly SweepResults _results;
@@ -27,9 +27,10 @@ internal sealed class PreviewBaselines
 
     public PreviewRunSet Runs { get; }
 
-    public static BaselinePlan Plan(CellResults cell) => cell.Report.Impact!.Values.Any(value => value.IsMarked)
-        ? BaselinePlan.Create(cell.Cell.File)
-        : BaselinePlan.None;
+    public static BaselinePlan Plan(CellResults cell) =>
+        cell.Report.Impact!.Values.Any(value => value.NeedsBaseline)
+            ? BaselinePlan.Create(cell.Cell.File)
+            : BaselinePlan.None;
 
     /// <summary>Returns the results with their baselines, or null while runs are missing.</summary>
     public SweepResults? TryComplete() => Runs.MissingRuns.Any() ? null : _results with

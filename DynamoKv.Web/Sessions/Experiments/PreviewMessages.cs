@@ -6,14 +6,14 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Web.Sessions.Experiments;
 
 /// <summary>Everything that affects the result of a run.</summary>
-/// <param name="SharedFaultPeriod">The only part of a sweep cell that its YAML omits.</param>
-internal sealed record PreviewRunRequest(string Yaml, FaultPeriod? SharedFaultPeriod, ulong Seed)
+/// <param name="RemovedFaults">The only part of a baseline that its YAML omits.</param>
+internal sealed record PreviewRunRequest(string Yaml, FaultPeriod? RemovedFaults, ulong Seed)
 {
     public static PreviewRunRequest Create(ScenarioFile cell, ulong seed) =>
-        new(ScenarioWriter.Write(cell), cell.SharedFaultPeriod, seed);
+        new(ScenarioWriter.Write(cell), cell.RemovedFaults, seed);
 
     public PreviewSimulation Start(PreviewLimits limits) =>
-        new(ScenarioReader.Require(Yaml) with { SharedFaultPeriod = SharedFaultPeriod }, Seed, limits);
+        new(ScenarioReader.Require(Yaml) with { RemovedFaults = RemovedFaults }, Seed, limits);
 }
 
 /// <summary>Either the metrics of a finished run, or the problem that stopped it.</summary>

@@ -13,7 +13,7 @@ internal readonly record struct PreviewRunKey(string Setup, ulong Seed)
     {
         var untitled = cell with { Name = "run", Title = "", Summary = "", Explanation = "", Theme = "" };
         var setup = untitled with { Charts = [], Repeat = 1, Seed = 0 };
-        var text = ScenarioWriter.Write(setup) + cell.SharedFaultPeriod;
+        var text = ScenarioWriter.Write(setup) + cell.RemovedFaults;
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 }
@@ -62,7 +62,8 @@ internal sealed class PreviewRunCache(long maxBytes)
             + run.Waits!.Values.Sum(histogram => ObjectBytes + (histogram.Length * sizeof(long)))
             + run.Verdicts.Sum(verdict => ObjectBytes + (verdict.Sentence.Length * sizeof(char)))
             + timeline.Faults.Sum(fault => ObjectBytes + (fault.What.Length * sizeof(char)))
-            + timeline.Intervals.Concat(timeline.Periods).Concat(run.Impact?.Periods ?? [])
+            + timeline.Intervals.Concat(timeline.Periods)
+                .Concat(run.Impact?.PlannedPeriods?.Select(period => period.Slice) ?? [])
                 .Sum(slice => ObjectBytes + slice.Gets.Buckets.Length + slice.Puts.Buckets.Length);
     }
 }

@@ -31,7 +31,7 @@ internal static class MetricCatalog
     {
         Description = "Successful operations that ended in the window, per second",
         IsHigherBetter = true,
-        Ratio = slice => (slice.Completed, slice.Until - slice.From),
+        Ratio = slice => (slice.Completed, slice.GetLength()),
     };
 
     /// <summary>What the name of <see cref="Throughput"/> means in results with one value per run.</summary>
@@ -260,7 +260,7 @@ internal static class MetricCatalog
         new($"{label} per second", label, MetricUnit.PerSecond)
         {
             Description = $"{counted}, per second",
-            Ratio = slice => (count(slice), slice.Until - slice.From),
+            Ratio = slice => (count(slice), slice.GetLength()),
         };
 
     private static MetricDefinition CreateMeanLatency(bool isPut)

@@ -64,6 +64,10 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RunPeriod? Period { get; init; }
 
+    /// <summary>The total length of the windows that a period pools. Null for a single window.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? PooledLength { get; init; }
+
     /// <summary>The operations that were scheduled in the window.</summary>
     public int Operations { get; init; }
 
@@ -104,6 +108,8 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
     public int Nodes { get; init; }
 
     public int NodesOutOfBalance { get; init; }
+
+    public long GetLength() => PooledLength ?? Until - From;
 
     public PackedLatencies GetLatencies(bool isPut) => isPut ? Puts : Gets;
 }

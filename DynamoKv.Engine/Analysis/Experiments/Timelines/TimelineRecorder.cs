@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Checking.Histories.Service;
 
 namespace DynamoKv.Engine.Experiments.Timelines;
 
@@ -23,28 +24,34 @@ internal static class TimelineRecorder
             new TimelineFault(fault.What, fault.From.SinceStart.TotalSeconds, fault.Until.SinceStart.TotalSeconds))]);
     }
 
-    /// <summary>Returns the nonempty periods before, during and after a time window in microseconds.</summary>
-    public static ImmutableArray<RunSlice> RecordPeriods(
-        History history, long from, long until, long length, params IReadOnlyList<ClusterSample> samples)
-    {
-        var periods = CreatePeriods(from, until, length);
-        Count(history, periods);
-        return periods.ToSlices(samples);
-    }
-
-    /// <summary>
-    /// Returns one slice for each key, with the requests of all its windows and without cluster samples.
-    /// </summary>
+    /// <summary>Returns one slice for each key, with the requests and samples of all its windows.</summary>
     /// <param name="windows">Consecutive windows in microseconds.</param>
+    /// <param name="countAt">Returns the time whose window counts an operation.</param>
     public static IEnumerable<(TKey Key, RunSlice Slice)> RecordPooled<TKey>(
-        History history, IReadOnlyList<(long From, long Until, TKey Key)> windows)
+        History history, IReadOnlyList<(long From, long Until, TKey Key)> windows,
+        IReadOnlyList<ClusterSample> samples, Func<HistoryIntent, Instant> countAt)
         where TKey : notnull
     {
-        var pools = windows.GroupBy(window => window.Key)
-            .ToDictionary(group => group.Key, group => new Window(group.First().From, group.Last().Until, null));
-        Count(history, new WindowSequence(
-            windows.Select(window => new Window(window.From, window.Until, null) { Pool = pools[window.Key] })));
-        return windows.Select(window => window.Key).Distinct().Select(key => (key, pools[key].ToSlice([])));
+        var groups = windows.GroupBy(window => window.Key).ToList();
+        var pools = groups.ToDictionary(
+            group => group.Key, group => new Window(group.First().From, group.Last().Until, null));
+        var sequence = new WindowSequence(
+            windows.Select(window => new Window(window.From, window.Until, null) { Pool = pools[window.Key] }));
+        foreach (var operation in history.Operations)
+        {
+            sequence.AddOperation(MeasuredOperation.FromHistory(operation), countAt(operation));
+        }
+
+        CountReads(history, sequence);
+        foreach (var group in groups)
+        {
+            // A sample describes the time up to it. Earlier samples are the starting point of the nodes' load.
+            var pool = pools[group.Key];
+            var own = samples.Where(sample =>
+                sample.At.Microseconds <= pool.From || sequence.Find(new Instant(sample.At.Microseconds - 1)) == pool);
+            var length = group.Sum(window => window.Until - window.From);
+            yield return (group.Key, pool.ToSlice([.. own]) with { PooledLength = length });
+        }
     }
 
     /// <summary>Returns the intervals between consecutive bounds. The last interval includes its end.</summary>
@@ -118,6 +125,11 @@ internal static class TimelineRecorder
             }
         }
 
+        CountReads(history, sequences);
+    }
+
+    private static void CountReads(History history, params WindowSequence[] sequences)
+    {
         foreach (var read in history.Registers.SelectMany(key => key.Reads))
         {
             var versions = read.LiveCount;
@@ -142,9 +154,9 @@ internal static class TimelineRecorder
         private readonly Window[] _windows = [.. windows.Where(window => window.Until > window.From)];
         private int _current; // Times arrive almost in order, so the search continues from the last result.
 
-        public void AddOperation(in MeasuredOperation operation)
+        public void AddOperation(in MeasuredOperation operation, Instant? countAt = null)
         {
-            Find(operation.ScheduledAt)?.AddOperation(operation);
+            Find(countAt ?? operation.ScheduledAt)?.AddOperation(operation);
             if (operation.SucceededAt is { } end)
             {
                 Find(end)?.AddCompletion();

@@ -41,7 +41,7 @@ internal static class UnmeasuredHarm
             {
                 yield return (GetName(harm), IsPartial: row[harm].Value is not null);
             }
-            else if (row.HasFaults && row[harm] is { Value: not null, Before: null })
+            else if (row.HasFaults && row[harm] is { LacksEarlierLatency: true, Baseline: null })
             {
                 yield return ($"the rise in {GetName(harm)}", IsPartial: false);
             }

@@ -31,10 +31,8 @@ internal sealed record CellImpact
     /// <summary>The numbers of clients in the run that had the most.</summary>
     public (int Final, int Initial) Clients { get; init; }
 
-    /// <summary>
-    /// The times before the first fault, until the end of the last, and after it, or else the whole run.
-    /// </summary>
-    public ImmutableArray<SliceEstimates> Phases { get; init; } = [];
+    /// <summary>True if <see cref="LostWrites"/> is only a lower bound.</summary>
+    public bool MayHideLosses { get; init; }
 
     /// <summary>The periods that the table chooses from, in time order.</summary>
     public ImmutableArray<PeriodImpact> Periods { get; init; } = [];
@@ -53,6 +51,9 @@ internal sealed record PeriodImpact(
     PeriodId Id, SliceEstimates Estimates, IReadOnlyDictionary<Harm, Proportion> Counts,
     IReadOnlyDictionary<(Harm Harm, FailureCause Cause), long> Causes)
 {
+    /// <summary>The mean length per run in seconds, or null if an older version stored any of the runs.</summary>
+    public double? Seconds { get; init; }
+
     /// <summary>
     /// Returns the estimate of one of <see cref="ImpactColumns.OverTime"/>, or null if there is none.
     /// </summary>

@@ -12,7 +12,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
 
     /// <summary>Estimates a harm in its worst period.</summary>
     public ImpactValue Estimate(Harm harm) => Estimate(
-        harm, ImpactColumns.OverTime.Contains(harm) ? WorstPeriod.Find(cell, harm)?.Id : null);
+        harm, ImpactColumns.OverTime.Contains(harm) ? WorstPeriod.Find(cell.Periods, harm.GetMetric())?.Id : null);
 
     /// <summary>Estimates a harm in a given period. Lost writes, siblings and recovery cover the whole run.</summary>
     public ImpactValue Estimate(Harm harm, PeriodId? period) => harm switch
@@ -38,6 +38,8 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
         {
             Value = found.Value,
             Interval = found.Interval,
+            Seconds = period.Id.Kind == RunPeriod.All ? null : period.Seconds,
+            FailedPerRun = harm.IsFailure() ? (double)cell.Periods.Sum(one => one.Counts[harm].Hits) / cell.Runs : null,
             Before = cell.Before?[harm]?.Value,
             Guarantee = isUnseen ? HarmGuarantee.ForStaleReads(file) : null,
             Causes =
@@ -70,12 +72,22 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
             var atLeast = (double)lost.Numerator / cell.Runs;
             return atLeast == 0
                 ? value with { Note = unknown }
-                : value with { AtLeast = atLeast, Note = $"at least {value.Format(atLeast)}, {unknown}" };
+                : value with
+                {
+                    AtLeast = atLeast,
+                    IsLowerBound = true,
+                    Note = $"at least {value.Format(atLeast)}, {unknown}",
+                };
         }
 
         if (lost.Numerator > 0)
         {
-            return value with { Value = lost.Value, Interval = GetInterval(lost, scale: 1) };
+            return value with
+            {
+                Value = lost.Value,
+                Interval = GetInterval(lost, scale: 1),
+                IsLowerBound = cell.MayHideLosses,
+            };
         }
 
         var guarantee = HarmGuarantee.ForLostWrites(file);
@@ -103,6 +115,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
         {
             AtLeast = ((times.Numerator / 1e6) + (limit * (cell.Runs - times.Runs))) / cell.Runs,
             RecoveryLimit = limit,
+            UnrecoveredRuns = cell.Runs - times.Runs,
             Note = $"not within {value.Format(limit)}{FormatMissingRuns(times)}",
         };
     }

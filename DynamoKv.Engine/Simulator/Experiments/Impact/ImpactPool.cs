@@ -10,7 +10,6 @@ internal sealed class ImpactPool
     /// <summary>Comparisons use at most this many seeds, starting with the lowest. Estimates use all.</summary>
     public const int MaxComparedSeeds = 1_000;
 
-    private readonly SortedDictionary<RunPeriod, SlicePool> _phases = [];
     private readonly Dictionary<PeriodId, PeriodPool> _periods = [];
     private readonly SortedList<ulong, SeedImpact> _seeds = [];
     private CellImpact _sums = new();
@@ -28,18 +27,14 @@ internal sealed class ImpactPool
             timeline.Periods.Sum(slice => slice.ReadsWithValue - slice.ReadsWithOneVersion),
             timeline.Periods.Sum(slice => slice.Reads));
         AddToSums(run, siblings);
-        foreach (var slice in run.Periods ?? timeline.Periods)
-        {
-            GetOrAdd(_phases, slice.Period!.Value).Add(slice);
-        }
-
         var seed = _seeds[run.Seed] = new SeedImpact(run.Seed);
         seed[Harm.LostWrites, PeriodId.WholeRun] = run.LostWrites;
         seed[Harm.Siblings, PeriodId.WholeRun] = siblings.Trials > 0 ? siblings.Share : null;
         seed[Harm.Recovery, PeriodId.WholeRun] = (run.InSyncAfter ?? run.RecoveryLimit) / 1e6;
         foreach (var (period, slice) in run.ListPeriods(timeline))
         {
-            GetOrAdd(_periods, period).Add(slice);
+            var pool = _periods.GetValueOrDefault(period) ?? (_periods[period] = new PeriodPool());
+            pool.Add(slice);
             foreach (var harm in ImpactColumns.OverTime)
             {
                 seed[harm, period] = harm.GetMetric().Measure(slice);
@@ -57,23 +52,21 @@ internal sealed class ImpactPool
         ? null
         : _sums with
         {
-            Phases = [.. _phases.Values.Select(pool => pool.Estimate())],
             Periods =
             [
                 .. _periods.Select(pool => pool.Value.Estimate(pool.Key))
-                    .OrderBy(period => (period.Estimates.From, period.Id.Kind, period.Id.FaultStart)),
+                    .OrderBy(period => (period.Estimates.From, period.Id.Kind, period.Id.Stage))
+                    .ThenBy(period => period.Id.Fault, StringComparer.Ordinal),
             ],
             Seeds = [.. _seeds.Values],
         };
-
-    private static TPool GetOrAdd<TKey, TPool>(IDictionary<TKey, TPool> pools, TKey key)
-        where TPool : new() => pools.TryGetValue(key, out var pool) ? pool : pools[key] = new TPool();
 
     private void AddToSums(RunImpact run, Proportion siblings) => _sums = new CellImpact
     {
         Runs = _sums.Runs + 1,
         LostWrites = run.LostWrites is { } lost ? _sums.LostWrites.Add(lost, 1) : _sums.LostWrites,
         LossKinds = _sums.LossKinds + run.LossKinds,
+        MayHideLosses = _sums.MayHideLosses || run.MayHideLosses != false,
         Siblings = _sums.Siblings.Add(siblings.Hits, siblings.Trials),
         MostSiblings = (_sums.MostSiblings, run.MostSiblings) is ({ } most, { } more) ? Math.Max(most, more) : null,
         InSyncAfter = run.InSyncAfter is { } time ? _sums.InSyncAfter.Add(time, 1) : _sums.InSyncAfter,
@@ -86,17 +79,22 @@ internal sealed class ImpactPool
         private readonly SlicePool _slices = new();
         private readonly Dictionary<Harm, Proportion> _counts = [];
         private readonly Dictionary<(Harm, FailureCause), long> _causes = [];
+        private long? _length = 0;
 
         public void Add(RunSlice slice)
         {
             _slices.Add(slice);
+            _length += slice.PooledLength;
             AddRequests(Harm.FailedWrites, slice.WriteRequests);
             AddRequests(Harm.FailedReads, slice.ReadRequests);
             Count(Harm.StaleReads, new Proportion(slice.StaleReads, slice.Reads));
         }
 
         public PeriodImpact Estimate(PeriodId id) =>
-            new(id, _slices.Estimate(), _counts.ToDictionary(), _causes.ToDictionary());
+            new(id, _slices.Estimate(), _counts.ToDictionary(), _causes.ToDictionary())
+            {
+                Seconds = _length / 1e6 / _slices.Runs,
+            };
 
         private void AddRequests(Harm harm, RequestCounts requests)
         {

@@ -1,5 +1,4 @@
 // The impact table, which shows the same kinds of harm for every cell of a sweep.
-using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Experiments.Impact;
@@ -25,19 +24,46 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
 
     public bool HasFaults => impact?.FaultPeriodCount > 0;
 
+    /// <summary>True if the row has a number of lost writes, including zero, that may be too low.</summary>
+    public bool MayHideLosses =>
+        impact is { MayHideLosses: true } && this[Harm.LostWrites] is { Size: not null, IsRuledOut: false };
+
     public bool HasWorkload => cell.File is not { Workload: null, Background: null };
 
     /// <summary>The values in the order of <see cref="ImpactColumns.All"/>.</summary>
     public ImmutableArray<ImpactValue> Values => field.IsDefault ? field = [.. ImpactColumns.All.Select(Estimate)] : field;
-
-    /// <summary>The time from the first fault to the end of the last, or null if the row has none.</summary>
-    public SliceEstimates? During => impact?.Phases.FirstOrDefault(phase => phase.Period == RunPeriod.During);
 
     public ImpactValue this[Harm harm] => Values[(int)harm];
 
     /// <summary>Returns a value in a given period, which may not be the period that the table shows.</summary>
     public ImpactValue this[Harm harm, PeriodId period] =>
         impact is null ? this[harm] : new ImpactEstimator(cell.File, impact).Estimate(harm, period);
+
+    /// <summary>Returns the small lines that a table shows under a value.</summary>
+    /// <param name="isBrief">True to omit the baseline, unless the cell's mark depends on it.</param>
+    public IEnumerable<string> ListDetails(Harm harm, bool isBrief = false)
+    {
+        var value = this[harm];
+        if (value.FailedPerRunText is { } count)
+        {
+            yield return $"{count} per run";
+        }
+
+        if (value.BeforeText is { } before)
+        {
+            yield return $"{before} before";
+        }
+
+        if (value.BaselineText is { } baseline && (!isBrief || value.OccursWithoutFaults || value.LacksEarlierLatency))
+        {
+            yield return $"{baseline} {BaselineLabel}";
+        }
+    }
+
+    // Stored runs of older versions have other IDs, so periods are matched by their faults and times.
+    private static bool IsSamePeriod(PeriodImpact one, PeriodImpact other) =>
+        (one.Id.Kind, one.Id.Fault, one.Estimates.From, one.Estimates.Until)
+        == (other.Id.Kind, other.Id.Fault, other.Estimates.From, other.Estimates.Until);
 
     private ImpactValue Estimate(Harm harm)
     {
@@ -47,15 +73,21 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
         }
 
         var value = new ImpactEstimator(cell.File, impact).Estimate(harm);
-        var hasSamePeriod = !ImpactColumns.OverTime.Contains(harm)
-            || Baseline?.Periods.Any(period => period.Id == value.Period) == true;
-        if (!value.IsMarked || Baseline is null || !hasSamePeriod)
+        if (!value.NeedsBaseline || Baseline is null)
         {
             return value;
         }
 
-        var withoutFaults = new ImpactEstimator(cell.File, Baseline).Estimate(harm, value.Period);
-        return value with { Baseline = withoutFaults.Value, BaselineNote = withoutFaults.Note };
+        var period = value.Period;
+        if (ImpactColumns.OverTime.Contains(harm))
+        {
+            var own = impact.Periods.First(one => one.Id == value.Period);
+            period = Baseline.Periods.FirstOrDefault(other => IsSamePeriod(own, other))?.Id;
+        }
+
+        return period is null
+            ? value
+            : value with { WithoutFaults = new ImpactEstimator(cell.File, Baseline).Estimate(harm, period) };
     }
 }
 
@@ -64,7 +96,8 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
 internal sealed record ImpactTable(ImmutableArray<ImpactRow> Rows, bool IsComplete)
 {
     public const string HiddenLossNote =
-        "Lost writes are counted at the end of a run, so a later write without a context can hide a loss.";
+        "The number of lost writes is a lower bound, because a later write without a context can hide a loss. "
+        + "A stall can add clients, whose first writes have no context.";
 
     public bool HasFaults => Rows.Any(row => row.HasFaults);
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
@@ -7,12 +8,22 @@ namespace DynamoKv.Engine.Experiments.Impact;
 internal sealed record ImpactValue(Harm Harm)
 {
     private const double SlightShare = 0.01;
+    private const double MatchingBaselineShare = 0.8;
 
     /// <summary>The period that the value covers. Lost writes, siblings and recovery belong to the whole run.</summary>
     public PeriodId Period { get; init; } = PeriodId.WholeRun;
 
     /// <summary>A name such as "after" or "during crash". Null for the whole run and for the only fault.</summary>
     public string? PeriodName { get; init; }
+
+    /// <summary>The period's length per run. Null for the whole run, and if it is unknown.</summary>
+    public double? Seconds { get; init; }
+
+    /// <summary>For a share of failures, the mean number of failed requests in all periods of a run.</summary>
+    public double? FailedPerRun { get; init; }
+
+    /// <summary>True if more writes may have been lost than were counted.</summary>
+    public bool IsLowerBound { get; init; }
 
     /// <summary>The estimate, or null if there is none, in which case <see cref="Note"/> says why.</summary>
     public double? Value { get; init; }
@@ -32,13 +43,13 @@ internal sealed record ImpactValue(Harm Harm)
     /// </summary>
     public double? RecoveryLimit { get; init; }
 
-    /// <summary>For a marked cell, the value in the same period without the faults. Null if it is unknown.</summary>
-    public double? Baseline { get; init; }
+    /// <summary>The number of runs that ended before their replicas were in sync.</summary>
+    public int UnrecoveredRuns { get; init; }
 
-    /// <summary>
-    /// Why the runs without the faults have no value, such as "too few". Null if there are no such runs.
-    /// </summary>
-    public string? BaselineNote { get; init; }
+    /// <summary>The same period without the faults, if the cell <see cref="NeedsBaseline"/> and it is known.</summary>
+    public ImpactValue? WithoutFaults { get; init; }
+
+    public double? Baseline => WithoutFaults?.Value;
 
     /// <summary>The guarantee for lost writes or stale reads, if none occurred at any time. Otherwise null.</summary>
     public HarmGuarantee? Guarantee { get; init; }
@@ -54,27 +65,53 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>True for any lost, failed or stale request, a doubled latency, and an unfinished recovery.</summary>
     public bool IsMarked => Harm switch
     {
-        Harm.WriteLatency or Harm.ReadLatency => Value > 0 && Value >= 2 * Before,
+        Harm.WriteLatency or Harm.ReadLatency => Value > 0 && Value >= 2 * (Before ?? Baseline),
         Harm.Siblings => false,
         Harm.Recovery => AtLeast is not null,
         _ => Size > 0,
     };
 
+    /// <summary>True for a p99 that only a baseline can be compared with.</summary>
+    public bool LacksEarlierLatency => Harm.IsLatency() && this is { Value: not null, Before: null };
+
+    public bool NeedsBaseline => IsMarked || LacksEarlierLatency;
+
+    /// <summary>True for a marked cell if at least 80% of its harm also occurs without the faults.</summary>
+    public bool OccursWithoutFaults => IsMarked && (Harm == Harm.Recovery
+        ? WithoutFaults?.UnrecoveredRuns >= MatchingBaselineShare * UnrecoveredRuns
+        : WithoutFaults?.Size >= MatchingBaselineShare * Size);
+
+    /// <summary>True for a marked cell that is shown in gray. Lost data never is, whatever its cause.</summary>
+    public bool MatchesBaseline => OccursWithoutFaults && Harm != Harm.LostWrites;
+
     /// <summary>True for a marked fraction below 1%.</summary>
     public bool IsSlight => IsMarked && (Harm.IsFailure() || Harm == Harm.StaleReads) && Value < SlightShare;
 
-    /// <summary>The value as a table shows it, such as "1.5% after" or "none seen".</summary>
+    /// <summary>The value as a table shows it, such as "1.5% for 10 s after" or "none seen".</summary>
     public string Text => this switch
     {
         { Value: null } => Note ?? "",
         { IsRuledOut: true } => "ruled out",
         { Guarantee: not null } => "none seen",
-        { Value: > 0, PeriodName: { } period } => $"{Format(Value.Value)} {period}",
+        { IsMarked: true } => string.Join(' ', new[] { Amount, LengthText, PeriodName }.OfType<string>()),
         _ => Format(Value.Value),
     };
 
-    /// <summary>The baseline as a table shows it, or null if there is none.</summary>
-    public string? BaselineText => Baseline is { } number ? Format(number) : BaselineNote;
+    /// <summary>The baseline of a marked cell as a table shows it, or null if there is none.</summary>
+    public string? BaselineText => IsMarked ? WithoutFaults?.Amount : null;
+
+    /// <summary>The number of failed requests as a table shows it, or null if there are none.</summary>
+    public string? FailedPerRunText =>
+        FailedPerRun is { } count and > 0 ? ImpactNumbers.Format(MetricUnit.Count, count) : null;
+
+    /// <summary>For a marked p99, the earlier value that it is compared with. Otherwise null.</summary>
+    public string? BeforeText => Harm.IsLatency() && IsMarked && Before is { } before ? Format(before) : null;
+
+    /// <summary>The value without its period, or the reason why there is none.</summary>
+    public string? Amount => Value is { } number ? (IsLowerBound ? "at least " : "") + Format(number) : Note;
+
+    private string? LengthText =>
+        Seconds is { } seconds ? $"for {ImpactNumbers.Format(MetricUnit.Seconds, seconds)}" : null;
 
     public string Format(double number) => ImpactNumbers.Format(Harm.GetMetric().Unit, number);
 }

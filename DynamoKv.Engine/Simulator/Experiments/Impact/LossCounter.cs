@@ -42,4 +42,12 @@ internal static class LossCounter
         HistoryVerdict? Check(HistoryKind kind, HistoryChecker checker) =>
             acknowledged.Contains(kind) ? checker.Check(history) : null;
     }
+
+    /// <summary>
+    /// Returns true if a write without a context follows an acknowledged write of its key. The checkers assume that it
+    /// was meant to replace all earlier writes, including any that were already lost.
+    /// </summary>
+    public static bool MayHideLosses(History history) => history.Registers.Any(key =>
+        key.Writes.Where(write => write.IsOk).MinBy(write => write.EndMicroseconds) is { } first
+        && key.Writes.Any(write => write is { Context: null, MayHaveHappened: true } && first.Precedes(write)));
 }

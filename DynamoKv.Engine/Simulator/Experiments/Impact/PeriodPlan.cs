@@ -1,99 +1,98 @@
 // Divides a run into the periods of the impact table.
+using System.Text.Json.Serialization;
 using DynamoKv.Engine.Experiments.Timelines;
-using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
-/// <summary>Identifies a period in every row and run of an experiment, and in its runs without faults.</summary>
+/// <summary>Identifies a period in every run of a row.</summary>
 /// <param name="Fault">The IDs of the period's faults or, for a gap, of the faults before it. Null if unknown.</param>
-/// <param name="FaultStart">The planned start of those faults in microseconds, which a sweep can vary.</param>
-internal sealed record PeriodId(RunPeriod Kind, string? Fault = null, long FaultStart = 0)
+/// <param name="Stage">The number of faults that have started, plus the number that have ended for good.</param>
+internal sealed record PeriodId(RunPeriod Kind, string? Fault = null, int Stage = 0)
 {
     public static PeriodId WholeRun { get; } = new(RunPeriod.All);
+
+    /// <summary>Tells periods apart in the runs of version 0.5.0, which have no stages.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long FaultStart { get; init; }
 }
 
-/// <summary>
-/// Assigns every instant of a run to a period: before the faults, each fault, each gap, or after the faults. Faults
-/// that overlap share a period. A repeating fault has one period for its active times, and one for its gaps.
-/// </summary>
+/// <summary>One uninterrupted time in which a fault is active, in microseconds.</summary>
+internal readonly record struct ActiveTime(string Fault, long From, long Until);
+
+/// <summary>Splits a run wherever a fault starts or ends.</summary>
+/// <remarks>
+/// Windows share a period if the same faults are active in them, and no fault starts for the first time or ends for
+/// the last time in between. Another fault can therefore split periods, but never merge them. Without the second
+/// condition, a harmless fault that lasts throughout would merge the times before and after a crash.
+/// </remarks>
 internal static class PeriodPlan
 {
-    /// <summary>Returns consecutive windows from 0 to <paramref name="length"/>. There must be a span.</summary>
-    public static List<(long From, long Until, PeriodId Period)> Divide(
-        ImmutableArray<FaultSpan> spans, ulong seed, long length)
+    /// <summary>Returns consecutive windows from 0 to <paramref name="length"/>.</summary>
+    public static List<(long From, long Until, PeriodId Period)> Divide(IEnumerable<ActiveTime> times, long length)
     {
-        var singles = MergeOverlapping(spans.Where(span => span.Repeats is null));
-        var series = MergeOverlapping(spans.Where(span => span.Repeats is not null));
-        var repetitions = spans.Where(span => span.Repeats is not null).SelectMany(span => span.ListActiveTimes(seed));
-
-        // The change in the number of active repetitions at each time at which the period can change.
-        var changes = new SortedDictionary<long, int> { [0] = 0, [length] = 0 };
-        foreach (var span in singles.Concat(series))
+        var faults = times.Where(time => time.From < Math.Min(time.Until, length)).GroupBy(time => time.Fault)
+            .Select(group => new FaultTimes(group.Key, group)).ToList();
+        var bounds = new SortedSet<long>(faults.SelectMany(fault => fault.Bounds).Where(time => time < length))
         {
-            changes[span.From] = changes[span.Until] = 0;
-        }
-
-        foreach (var (from, until) in repetitions)
-        {
-            changes[from] = changes.GetValueOrDefault(from) + 1;
-            changes[until] = changes.GetValueOrDefault(until) - 1;
-        }
-
-        List<(long, long, PeriodId)> windows = [];
-        var active = 0;
-        foreach (var (from, until) in changes.Keys.Zip(changes.Keys.Skip(1)).TakeWhile(pair => pair.First < length))
-        {
-            active += changes[from];
-            windows.Add((from, until, Identify(from, singles, series, isRepetitionActive: active > 0)));
-        }
-
-        return windows;
+            0, length,
+        };
+        return [.. bounds.Zip(bounds.Skip(1), (from, until) => (from, until, Identify(from, faults)))];
     }
 
-    private static PeriodId Identify(
-        long time, List<FaultSpan> singles, List<FaultSpan> series, bool isRepetitionActive)
+    private static PeriodId Identify(long time, List<FaultTimes> faults)
     {
-        if (singles.Find(Contains) is { } single)
+        var started = faults.FindAll(fault => fault.FirstStart <= time);
+        if (started.Count == 0)
         {
-            return new(RunPeriod.During, single.Fault, single.From);
+            return faults.Count == 0 ? PeriodId.WholeRun : new(RunPeriod.Before);
         }
 
-        if (series.Find(Contains) is { } repeating)
+        var endedCount = started.Count(fault => fault.LastEnd <= time);
+        if (endedCount == faults.Count)
         {
-            return new(isRepetitionActive ? RunPeriod.During : RunPeriod.Between, repeating.Fault, repeating.From);
+            return new(RunPeriod.After);
         }
 
-        var all = singles.Concat(series).ToList();
-        if (all.Where(span => span.Until <= time).MaxBy(span => span.Until) is not { } previous)
-        {
-            return new(RunPeriod.Before);
-        }
-
-        return all.Exists(span => span.From > time)
-            ? new(RunPeriod.Between, previous.Fault, previous.From)
-            : new(RunPeriod.After);
-
-        bool Contains(FaultSpan span) => span.From <= time && time < span.Until;
+        var active = started.FindAll(fault => fault.IsActiveAt(time));
+        var latestEnd = Math.Min(time + 1, started.Max(fault => fault.LastEnd));
+        var (kind, named) = active.Count > 0
+            ? (RunPeriod.During, active)
+            : (RunPeriod.Between, started.FindAll(fault => fault.LastEnd >= latestEnd));
+        return new(kind, string.Join(" + ", named.Select(fault => fault.Name)), started.Count + endedCount);
     }
 
-    private static List<FaultSpan> MergeOverlapping(IEnumerable<FaultSpan> spans)
+    private sealed class FaultTimes
     {
-        List<List<FaultSpan>> groups = [];
-        var end = long.MinValue;
-        foreach (var span in spans.OrderBy(span => span.From).ThenBy(span => span.Fault, StringComparer.Ordinal))
+        public FaultTimes(string name, IEnumerable<ActiveTime> times)
         {
-            if (span.From >= end)
+            Name = name;
+            foreach (var time in times.OrderBy(time => time.From))
             {
-                groups.Add([]);
+                if (Bounds.Count > 0 && time.From <= LastEnd)
+                {
+                    Bounds[^1] = Math.Max(LastEnd, time.Until);
+                }
+                else
+                {
+                    Bounds.AddRange(time.From, time.Until);
+                }
             }
-
-            groups[^1].Add(span);
-            end = Math.Max(end, span.Until);
         }
 
-        return groups.ConvertAll(group => new FaultSpan(
-            string.Join(" + ", group.Select(span => span.Fault).Distinct()),
-            group[0].From,
-            group.Max(span => span.Until)));
+        public string Name { get; }
+
+        /// <summary>The alternating starts and ends, in ascending order.</summary>
+        public List<long> Bounds { get; } = [];
+
+        public long FirstStart => Bounds[0];
+
+        public long LastEnd => Bounds[^1];
+
+        public bool IsActiveAt(long time)
+        {
+            var index = Bounds.BinarySearch(time);
+            var passedBounds = index >= 0 ? index + 1 : ~index;
+            return int.IsOddInteger(passedBounds);
+        }
     }
 }

@@ -6,16 +6,14 @@ namespace DynamoKv.Engine.Experiments.Impact;
 /// <summary>What one run contributes to the impact table.</summary>
 internal sealed record RunImpact(ulong Seed)
 {
-    /// <summary>
-    /// The shared times before the first fault, until the end of the last, and after it. Null if they are the periods
-    /// of the run's timeline.
-    /// </summary>
+    /// <summary>The times before, during and after all faults of a sweep. Only older versions stored them.</summary>
     public IReadOnlyList<RunSlice>? Periods { get; init; }
 
-    /// <summary>
-    /// The periods of each fault and gap. Null if they cannot be planned, or an older version stored the run.
-    /// </summary>
+    /// <summary>The periods of the <see cref="PeriodPlan"/>. Can be null if an older version stored the run.</summary>
     public IReadOnlyList<PeriodSlice>? PlannedPeriods { get; init; }
+
+    /// <summary>True if <see cref="LostWrites"/> is only a lower bound. Null for an older version's run.</summary>
+    public bool? MayHideLosses { get; init; }
 
     /// <summary>The number of acknowledged writes of any kind that were lost, or null if it is unknown.</summary>
     public int? LostWrites { get; init; }

@@ -1,59 +1,32 @@
-using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
-/// <summary>
-/// Chooses the period that a cell of the impact table shows. It is the worst period of a fault, unless a period outside
-/// the faults is clearly worse, or has harm where the faults have none.
-/// </summary>
+/// <summary>Chooses the period that the impact table, or a value beside a chart, shows.</summary>
 internal static class WorstPeriod
 {
-    // A period is clearly worse than another if its value is this much higher, by more than chance would explain.
-    private const double WorseShareFactor = 1.5;
-    private const double WorseShareDifference = 0.05;
-    private const double StandardErrors = 2.5;
-    private const double WorseLatencyFactor = 1.25;
+    /// <summary>
+    /// Returns the period whose share of harm has the highest lower confidence bound, so that chance in a short period
+    /// does not decide. For any other metric, returns the period with the worst value. A tie goes to a fault.
+    /// </summary>
+    public static PeriodImpact? Find(IEnumerable<PeriodImpact> periods, MetricDefinition metric) =>
+        periods.MaxBy(period => (Rank(period, metric), period.Id.Kind == RunPeriod.During, period.Seconds));
 
-    public static PeriodImpact? Find(CellImpact cell, Harm harm)
+    private static double? Rank(PeriodImpact period, MetricDefinition metric)
     {
-        var worstFirst = cell.Periods.OrderByDescending(period => period[harm]?.Value).ToList();
-        if (worstFirst.Find(period => period.Id.Kind == RunPeriod.During) is not { } fault)
+        if (period.Estimates[metric] is not { } estimate)
         {
-            return worstFirst.FirstOrDefault();
+            return null;
         }
 
-        return worstFirst.Where(period => period.Id.Kind != RunPeriod.During).FirstOrDefault(IsWorse, fault);
-
-        bool IsWorse(PeriodImpact period) => harm.IsLatency()
-            ? IsSlower(period[harm], fault[harm], period == cell.Before ? null : cell.Before?[harm])
-            : IsMoreFrequent(period.Counts[harm], fault.Counts[harm]);
-    }
-
-    // A zero must not hide harm at another time, however little.
-    private static bool IsMoreFrequent(Proportion outside, Proportion during)
-    {
-        if (during.Hits == 0 || outside.Hits == 0)
+        var counts = period.Counts
+            .Where(one => one.Key.GetMetric() == metric || (metric == MetricCatalog.SuccessRate && one.Key.IsFailure()))
+            .Select(one => one.Value).ToList();
+        if (counts.Count > 0)
         {
-            return outside.Hits > 0;
+            return counts.Aggregate((sum, one) => sum + one).Wilson().Low;
         }
 
-        var (difference, pooled) = (outside.Share - during.Share, (outside + during).Share);
-        var error = Math.Sqrt(pooled * (1 - pooled) * ((1.0 / outside.Trials) + (1.0 / during.Trials)));
-        var matters = outside.Share >= during.Share * WorseShareFactor || difference >= WorseShareDifference;
-        return matters && difference > StandardErrors * error;
-    }
-
-    // Failed requests have no latency, so a fault can make the rest look faster than they were before it.
-    private static bool IsSlower(MetricValue? outside, MetricValue? during, MetricValue? before)
-    {
-        if (outside is null || new[] { during, before }.MaxBy(one => one?.Value) is not { } usual)
-        {
-            return false;
-        }
-
-        // A percentile on the edge of a few very slow requests has a wide interval, which must not hide them.
-        return outside.Value > usual.Value * 2
-            || (outside.Value > usual.Value * WorseLatencyFactor && outside.Interval?.Low > usual.Value);
+        return metric.IsHigherBetter ? -estimate.Value : estimate.Value;
     }
 }

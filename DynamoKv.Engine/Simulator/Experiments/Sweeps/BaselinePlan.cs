@@ -13,7 +13,7 @@ internal sealed record BaselinePlan(ScenarioFile? File, string? Omission)
     /// <summary>The plan of a cell that needs no baseline.</summary>
     public static BaselinePlan None { get; } = new(File: null, Omission: null);
 
-    /// <summary>Cells of one sweep that differ only in their faults get the same scenario.</summary>
+    /// <summary>Cells get the same scenario if they differ only in their faults, and not in their times.</summary>
     public static BaselinePlan Create(ScenarioFile cell)
     {
         if (cell is { Workload: null, Background: null } or { Faults.IsEmpty: true, ManualActions.IsEmpty: true })
@@ -32,7 +32,7 @@ internal sealed record BaselinePlan(ScenarioFile? File, string? Omission)
         Assertions = [],
         Hunt = null,
         Settle = ScenarioRunner.GetDuration(cell) - cell.Until,
-        SharedFaultPeriod = cell.SharedFaultPeriod ?? FaultPeriod.Plan(cell),
+        RemovedFaults = FaultPeriod.Plan(cell),
     };
 
     private static string? FindDependency(ScenarioFile cell, ScenarioFile withoutFaults)

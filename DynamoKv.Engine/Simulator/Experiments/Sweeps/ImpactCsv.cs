@@ -1,6 +1,8 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
@@ -9,11 +11,8 @@ internal static class ImpactCsv
 {
     private static readonly ImmutableArray<Harm> Markable = ImpactColumns.All.Remove(Harm.Siblings);
 
-    // Programs may read these by position, so new columns go at the end.
     private static readonly (string Name, Func<ImpactRow, string> Read)[] Columns =
     [
-        ("during_from_s", row => SweepTables.FormatNumber(row.During?.From)),
-        ("during_until_s", row => SweepTables.FormatNumber(row.During?.Until)),
         .. Markable.SelectMany(GetColumns),
         ("notes", FormatNotes),
         ("lost_puts", row => FormatLoss(row, kinds => kinds.Puts)),
@@ -31,25 +30,51 @@ internal static class ImpactCsv
         ("baseline_notes", row => row.BaselineOmission ?? ""),
     ];
 
+    // Programs may read columns by position, so new ones go at the end of this list.
+    private static readonly (string Name, Func<ImpactRow, string> Read)[] LastColumns =
+    [
+        ("failed_writes_per_run", row => SweepTables.FormatNumber(row[Harm.FailedWrites].FailedPerRun)),
+        ("failed_reads_per_run", row => SweepTables.FormatNumber(row[Harm.FailedReads].FailedPerRun)),
+        .. ImpactColumns.OverTime.Select(GetLengthColumn),
+        ("lost_writes_is_lower_bound", IfMeasured(row => row.MayHideLosses ? "true" : "false")),
+    ];
+
     /// <summary>Returns a table with one row per cell.</summary>
     public static string Format(IReadOnlyList<(string Scenario, ImmutableArray<SweepCellReport> Cells)> sweeps)
     {
         var (parameters, cells) = SweepTables.ListCells(sweeps);
         var hasBaselines = sweeps.SelectMany(sweep => sweep.Cells)
             .Any(cell => cell.Impact?.Baseline is not null || cell.Impact?.BaselineOmission is not null);
-        var columns = hasBaselines ? [.. Columns, .. BaselineColumns] : Columns;
+        var columns = Columns.Concat(hasBaselines ? BaselineColumns : []).Concat(LastColumns).ToList();
+        var names = columns.Select(column => column.Name);
         var text = new StringBuilder(
-            Csv.Row("\n", ["scenario", .. parameters, "runs", .. columns.Select(column => column.Name)]));
-        foreach (var (fields, cell) in cells)
+            Csv.Row("\n", ["scenario", .. parameters, "runs", "during_from_s", "during_until_s", .. names]));
+        var spans = sweeps.SelectMany(sweep => FormatFaultSpans(sweep.Cells));
+        foreach (var ((fields, cell), span) in cells.Zip(spans))
         {
             if (cell.Impact is { HasWorkload: true } row)
             {
                 var values = columns.Select(column => column.Read(row));
-                text.Append(Csv.Row("\n", [.. fields, SweepTables.FormatNumber(cell.Runs), .. values]));
+                text.Append(Csv.Row("\n", [.. fields, SweepTables.FormatNumber(cell.Runs), .. span, .. values]));
             }
         }
 
         return text.ToString();
+    }
+
+    // Each span covers the planned faults of all cells, and the cell's own faults that waited for an event.
+    private static IEnumerable<string[]> FormatFaultSpans(ImmutableArray<SweepCellReport> cells)
+    {
+        var planned = FaultPeriod.Plan(cells.Select(cell => cell.Impact?.Cell).OfType<SweepCell>());
+        foreach (var cell in cells)
+        {
+            var length = cell.Impact?.Impact is null ? 0 : cell.Timeline.Periods.LastOrDefault()?.Until ?? 0;
+            var (during, after) = (cell.Timeline.Find(RunPeriod.During), cell.Timeline.Find(RunPeriod.After));
+            var from = Math.Min(planned.From / 1e6, (during ?? after)?.From ?? length);
+            var end = new[] { planned.Until / 1e6, during?.Until ?? 0, from + (planned.MinLength / 1e6) }.Max();
+            var until = end > from ? Math.Min(end, length) : length;
+            yield return from < length ? [SweepTables.FormatNumber(from), SweepTables.FormatNumber(until)] : ["", ""];
+        }
     }
 
     private static IEnumerable<(string, Func<ImpactRow, string>)> GetColumns(Harm harm)
@@ -77,6 +102,9 @@ internal static class ImpactCsv
 
     private static (string, Func<ImpactRow, string>) GetFaultColumn(Harm harm) =>
         ($"{harm.GetMetric().Column}_fault", row => row[harm].Period.Fault ?? "");
+
+    private static (string, Func<ImpactRow, string>) GetLengthColumn(Harm harm) =>
+        ($"{harm.GetMetric().Column}_period_s", row => SweepTables.FormatNumber(row[harm].Seconds));
 
     private static (string, Func<ImpactRow, string>) GetBaselineColumn(Harm harm) =>
         ($"{harm.GetMetric().Column}_baseline", row => SweepTables.FormatNumber(row[harm].Baseline));

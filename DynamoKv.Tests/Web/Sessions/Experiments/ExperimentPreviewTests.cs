@@ -38,7 +38,6 @@ public sealed class ExperimentPreviewTests : IDisposable
     {
         Use(new PreviewLimits { Threads = 2 }, usesMessages ? new SerializingRunner() : null);
         var file = Vary(("cluster.quorum.w: [1, 3]", "faults.crash.for: [500ms, 1s]"));
-        Assert.NotNull(SweepCells.Of(file)[0].File.SharedFaultPeriod);
 
         using var preview = await FinishAsync(Open(file));
 

@@ -42,6 +42,18 @@ public sealed class ExperimentBaselineTests : ExperimentTestBase
         AssertShowsBaseline(page);
     }
 
+    [Fact]
+    public void The_values_beside_a_chart_are_those_of_the_table_if_faults_overlap()
+    {
+        var overlapping = Crash.Replace(
+            "faults: [", "faults: [{ id: skew, at: 0s, clock: { node: A, offset: 1ms } }, ", StringComparison.Ordinal);
+
+        var page = RenderExperiment($"{overlapping}\ncharts: [failed_writes]");
+
+        Assert.Equal("100% for 1 s during skew + crash", page.Find("[data-metric=failed_writes] span").TextContent);
+        Assert.Equal("100%", page.Find(".period-values td.is-during").TextContent.Trim());
+    }
+
     private static void AssertShowsBaseline(IRenderedComponent<ExperimentPage> page) =>
         Assert.Contains("0% without the fault", page.Find(".impact-table").TextContent, StringComparison.Ordinal);
 }

@@ -18,7 +18,8 @@ public sealed class ImpactPeriodTests
     [Theory]
     [InlineData($"{FirstCrash}, {LaterPause}", "0 Before, 1 During a, 2 Between a, 8 During b, 8.1 After")]
     [InlineData(
-        $"{FirstCrash}, {{ id: b, at: 1500ms, for: 2s, pause: {{ node: C }} }}", "0 Before, 1 During a + b, 3.5 After")]
+        $"{FirstCrash}, {{ id: b, at: 1500ms, for: 2s, pause: {{ node: C }} }}",
+        "0 Before, 1 During a, 1.5 During a + b, 2 During b, 3.5 After")]
     [InlineData(
         $"{{ id: a, at: 1s, join: {{ node: F }} }}, {LaterPause}", "0 Before, 1 During a, 8 During b, 8.1 After")]
     [InlineData(
@@ -30,7 +31,7 @@ public sealed class ImpactPeriodTests
     {
         var plan = FaultPeriod.Plan(Read("until: 10s", $"faults: [ {faults} ]"));
 
-        var windows = PeriodPlan.Divide(plan.Spans, seed: 1, length: 10_000_000);
+        var windows = PeriodPlan.Divide(PeriodRecorder.ListPlannedTimes(plan, seed: 1), length: 10_000_000);
 
         var texts = windows.Select(window => string.Create(
             CultureInfo.InvariantCulture, $"{window.From / 1e6} {window.Period.Kind} {window.Period.Fault}").TrimEnd());
@@ -64,8 +65,7 @@ public sealed class ImpactPeriodTests
         Assert.InRange(alone.Value!.Value, 0.1, 1);
         Assert.Equal($"{alone.Text} during a", row[Harm.FailedWrites].Text);
 
-        var csv = ImpactCsv.Format([("impact", results.Reports)]).Split('\n');
-        var fields = csv[0].Split(',').Zip(csv[1].Split(',')).ToDictionary();
+        var fields = ReadCsv(results)[0];
         Assert.Equal(("1", "8.1"), (fields["during_from_s"], fields["during_until_s"]));
         Assert.Equal(("during", "a"), (fields["failed_writes_share_period"], fields["failed_writes_share_fault"]));
         Assert.DoesNotContain("lost_writes_baseline", fields.Keys);
@@ -80,7 +80,7 @@ public sealed class ImpactPeriodTests
             "faults: [ { id: f, at: 2s, for: 500ms, slow: { node: C, by: 1ms } } ]").Reports[0].Impact!;
 
         Assert.True(row[Harm.FailedWrites].IsMarked);
-        Assert.EndsWith("% before", row[Harm.FailedWrites].Text, StringComparison.Ordinal);
+        Assert.EndsWith("% for 2 s before", row[Harm.FailedWrites].Text, StringComparison.Ordinal);
     }
 
     [Theory, Slow]
@@ -108,8 +108,35 @@ public sealed class ImpactPeriodTests
         Assert.All(row.Values, value => Assert.Equal(value.IsMarked, value.BaselineText is not null));
     }
 
+    [Theory, Slow]
+    [InlineData("at: 1s, for: 500ms", "100% for 0.5 s", 50)]
+    [InlineData("at: 1s, for: 2s", "100% for 2 s", 200)]
+    [InlineData("every: 1s, between: [0s, 2500ms], for: 500ms", "100% for 1 s", 100)]
+    [InlineData("on: { event: request.entered, nth: 50 }, for: 1s", "100% for 1 s", 100)]
+    public void An_outage_shows_its_length_and_its_failures_per_run(string time, string expected, double failures)
+    {
+        var results = Run(
+            Workload(keys: 100, "rate: { open: 100/s }, mix: { put: 1 }"), "network: { latency: 10us }",
+            $"faults: [ {{ id: a, {time}, crash: {{ node: all }} }} ]");
+
+        Assert.Equal(expected, results.Reports[0].Impact![Harm.FailedWrites].Text);
+        var perRun = double.Parse(ReadCsv(results)[0]["failed_writes_per_run"], CultureInfo.InvariantCulture);
+        Assert.InRange(perRun, failures * 0.8, failures * 1.2);
+    }
+
+    [Fact, Slow]
+    public void A_request_that_a_fault_interrupts_belongs_to_that_fault()
+    {
+        var cell = Run("network: { latency: 30ms }", $"faults: [ {FirstCrash} ]").Reports[0];
+
+        var impact = cell.Impact!.Impact!;
+        Assert.InRange(cell.Timeline.Find(RunPeriod.Before)![MetricCatalog.SuccessRate]!.Value, 0.5, 0.999);
+        Assert.Equal(1, impact.Before!.Estimates[MetricCatalog.SuccessRate]!.Value);
+        Assert.Equal(cell.Timeline.Total!.Operations, impact.Periods.Sum(period => period.Estimates.Operations));
+    }
+
     private static ScenarioFile RemoveFaults(ScenarioFile file) =>
-        file with { Faults = [], SharedFaultPeriod = FaultPeriod.Plan(file) };
+        file with { Faults = [], RemovedFaults = FaultPeriod.Plan(file) };
 
     private static CellImpact Measure(ScenarioFile file) =>
         CellPool.Create([SweepCellRunner.Run(file, seed: 1, TestContext.Current.CancellationToken)]).EstimateImpact()!;

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 
@@ -27,4 +28,19 @@ internal static class ImpactScenario
 
     public static SweepResults Run(params string[] fields) =>
         SweepResults.Run(Read(fields), TestContext.Current.CancellationToken);
+
+    public static Conclusion ConcludeWithBaseline(params string[] fields)
+    {
+        var cell = Assert.Single(Run(fields).Cells);
+        var file = BaselinePlan.Create(cell.Cell.File).File!;
+        var runs = cell.Runs.Select(one => SweepCellRunner.Run(file, one.Seed, TestContext.Current.CancellationToken));
+        var baseline = CellBaseline.Pool(runs.Select(run => (run.Impact!, run.Timeline!)));
+        return new Conclusion([baseline.AddTo(cell.Report)], isComplete: true);
+    }
+
+    public static List<Dictionary<string, string>> ReadCsv(SweepResults results)
+    {
+        var lines = ImpactCsv.Format([("impact", results.Reports)]).TrimEnd().Split('\n');
+        return [.. lines[1..].Select(line => lines[0].Split(',').Zip(line.Split(',')).ToDictionary())];
+    }
 }

@@ -51,11 +51,12 @@ public sealed class ImpactTableTests
     [InlineData("at: 1s, for: 1s, crash: { node: C }", "faults.f.at: [500ms, 1s]", 0.5, 2)]
     [InlineData("at: 1s, for: 100ms, in_turn: 100ms, crash: { node: all }", "cluster.nodes: [3, 5]", 1, 1.9)]
     [InlineData("at: 1s, join: { node: F }", "faults.f.at: [1s, 2s]", 1, 3)]
-    public void All_rows_share_one_period(string fault, string sweep, double from, double until)
+    public void The_file_gives_the_span_of_the_faults_of_all_rows(string fault, string sweep, double from, double until)
     {
-        var cells = Run($"faults: [ {{ id: f, {fault} }} ]", $"sweep: {{ {sweep} }}", "repeat: 1").Reports;
+        var rows = ReadCsv(Run($"faults: [ {{ id: f, {fault} }} ]", $"sweep: {{ {sweep} }}", "repeat: 1"));
 
-        Assert.All(cells, cell => Assert.Equal((from, until), (cell.Impact!.During!.From, cell.Impact.During.Until)));
+        var expected = (SweepTables.FormatNumber(from), SweepTables.FormatNumber(until));
+        Assert.All(rows, row => Assert.Equal(expected, (row["during_from_s"], row["during_until_s"])));
     }
 
     [Fact]
@@ -65,7 +66,7 @@ public sealed class ImpactTableTests
 
         Assert.Equal(
             (RunPeriod.During, RunPeriod.After), (row[Harm.FailedReads].Period.Kind, row[Harm.StaleReads].Period.Kind));
-        Assert.EndsWith("% after", row[Harm.StaleReads].Text, StringComparison.Ordinal);
+        Assert.EndsWith("% for 1 s after", row[Harm.StaleReads].Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -135,7 +136,9 @@ public sealed class ImpactTableTests
         var row = new CellResults(cell.Cell, [(seed, run with { Impact = stored })]).Report.Impact!;
 
         Assert.Equal("unknown", row[Harm.LostWrites].Text);
-        Assert.Equal(cell.Report.Impact![Harm.FailedWrites].Text, row[Harm.FailedWrites].Text);
+        Assert.Equal(
+            cell.Report.Timeline.Periods.Max(period => period[MetricCatalog.FailedWrites]!.Value),
+            row[Harm.FailedWrites].Value);
     }
 
     [Fact]

@@ -28,17 +28,19 @@ public sealed class BaselinePlanTests
         Assert.NotEmpty(run.Timeline!.Faults);
         Assert.Empty(baseline.Timeline!.Faults);
         Assert.Equal(ListPeriods(run), ListPeriods(baseline));
+        Assert.Equal(run.Timeline.SumPeriods()!.Operations, baseline.Timeline.SumPeriods()!.Operations);
     }
 
     [Fact]
-    public void Cells_share_a_scenario_only_if_they_differ_only_in_their_faults()
+    public void Cells_share_a_scenario_only_if_they_differ_only_in_what_their_faults_do()
     {
-        var file = Read($"{Crash}\nsweep: {{ cluster.quorum.w: [1, 3], faults.crash.for: [500ms, 1s, 2s] }}");
+        var file = Read($"{Crash}\nsweep: {{ cluster.quorum.w: [1, 3], faults.crash.for: [1s, 2s], "
+            + "faults.crash.crash.node: [A, B, C] }");
 
         var baselines = SweepCells.Of(file).Select(cell => BaselinePlan.Create(cell.File).File!)
-            .CountBy(baseline => (ScenarioWriter.Write(baseline), baseline.SharedFaultPeriod));
+            .CountBy(baseline => (ScenarioWriter.Write(baseline), baseline.RemovedFaults));
 
-        Assert.Equal([3, 3], baselines.Select(group => group.Value));
+        Assert.Equal([3, 3, 3, 3], baselines.Select(group => group.Value));
     }
 
     [Fact]
@@ -97,9 +99,9 @@ public sealed class BaselinePlanTests
     private static SweepRun Run(ScenarioFile file) =>
         SweepCellRunner.Run(file, 1, TestContext.Current.CancellationToken);
 
-    private static List<(PeriodId Id, long From, long Until, long Operations)> ListPeriods(SweepRun run) =>
+    private static List<(PeriodId Id, long From, long Until, long Length)> ListPeriods(SweepRun run) =>
     [
         .. run.Impact!.ListPeriods(run.Timeline!)
-            .Select(period => (period.Id, period.Slice.From, period.Slice.Until, (long)period.Slice.Operations)),
+            .Select(period => (period.Id, period.Slice.From, period.Slice.Until, period.Slice.GetLength())),
     ];
 }

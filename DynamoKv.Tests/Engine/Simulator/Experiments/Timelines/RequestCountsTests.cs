@@ -21,7 +21,7 @@ public sealed class RequestCountsTests
     {
         var history = Run(cluster, workload, fault);
 
-        var slice = Assert.Single(TimelineRecorder.RecordPeriods(history, 0, 2_000_000, 2_000_000));
+        var slice = Assert.Single(TimelineRecorder.RecordIntervals(history, [0, 2_000_000]));
 
         var (figures, writes) = (RunFigures.Of(history), slice.WriteRequests);
         Assert.Equal((figures.Failed + figures.Unknown, 0), (writes.Failed, slice.ReadRequests.Total));

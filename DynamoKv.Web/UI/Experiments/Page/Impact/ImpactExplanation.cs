@@ -34,7 +34,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             Harm.ReadLatency => ImpactText.StateReadLatency,
             _ => ImpactText.StateRecovery,
         },
-        _value.Format(_value.Value!.Value));
+        _value.Amount!);
 
     public IEnumerable<string> ListSentences()
     {
@@ -43,7 +43,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             :
             [
                 DescribeLossKinds(), DescribeReason(), .. _value.Causes.Select(DescribeCause), DescribePeriod(),
-                DescribeInterruption(), DescribeOnlyFault(), DescribeBefore(), DescribeBaseline(),
+                DescribeOnlyFault(), DescribeBefore(), DescribeBaseline(),
             ];
         return sentences.OfType<string>();
     }
@@ -52,7 +52,8 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     {
         { IsRuledOut: true } => _value.Guarantee!.Reason,
         { Harm: Harm.LostWrites, Size: null } => ImpactText.LossUnknown,
-        { Harm: Harm.LostWrites } => $"{HarmGuarantee.ForLostWrites(row.Cell.File).Reason} {ImpactTable.HiddenLossNote}",
+        { Harm: Harm.LostWrites } => HarmGuarantee.ForLostWrites(row.Cell.File).Reason
+            + (row.MayHideLosses ? $" {ImpactTable.HiddenLossNote}" : ""),
         { Harm: Harm.StaleReads, Value: not null } => HarmGuarantee.ForStaleReads(row.Cell.File).Reason,
         { Harm: Harm.Siblings, Value: not null } when row.Impact!.MostSiblings is > 1 and var most =>
             TextTemplate.Format(ImpactText.MostSiblings, most),
@@ -104,11 +105,6 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         var times = row.Impact!.Periods.First(period => period.Id == _value.Period).Estimates;
         return TextTemplate.Format(ImpactText.WorstPeriod, _value.PeriodName, times.From, times.Until);
     }
-
-    private string? DescribeInterruption() =>
-        harm.IsFailure() && _value is { Value: > 0, Period.Kind: RunPeriod.Before or RunPeriod.Between }
-            ? ImpactText.IncludesInterrupted
-            : null;
 
     private string? DescribeOnlyFault()
     {

@@ -26,7 +26,7 @@ public sealed class ExperimentOutcome
         RowNames = results.File.Sweep.IsEmpty
             ? [ResultText.AllRequests]
             : [.. results.Cells.Select((_, cell) => Conclusion.Names.GetName(cell))];
-        Periods = [.. reports.SelectMany(GetPeriods).Select(slice => slice.Period!.Value).Distinct().Order()];
+        Periods = [.. reports.SelectMany(PeriodColumns.List).Distinct().Order()];
         Plots = [.. Metrics.Select(metric => IsOverTime ? PlotOverTime(metric) : PlotAgainstValue(metric))];
         Warnings = [.. ModelWarnings.Describe(reports)];
     }
@@ -60,12 +60,6 @@ public sealed class ExperimentOutcome
     /// <summary>The mean number of requests that a cell's runs have sent.</summary>
     internal long RequestsPerLine =>
         (long)Results.Cells.Average(cell => cell.Runs.Sum(run => run.Run.Shares.GetValueOrDefault(MetricCatalog.SuccessRate.Name)?[1] ?? 0));
-
-    /// <summary>
-    /// Returns the times before, during and after all faults that the rows share, or else the row's own.
-    /// </summary>
-    internal static IEnumerable<SliceEstimates> GetPeriods(SweepCellReport row) =>
-        row.Impact?.Impact?.Phases ?? row.Timeline.Periods;
 
     /// <summary>Returns the interval of a point, and the seed whose value there is closest to the pooled one.</summary>
     internal (ulong Seed, SliceEstimates Interval) FindTypicalRun(int chart, int line, double time)

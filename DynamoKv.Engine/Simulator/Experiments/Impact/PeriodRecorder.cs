@@ -1,0 +1,64 @@
+using DynamoKv.Engine.Checking.Histories;
+using DynamoKv.Engine.Checking.Histories.Service;
+using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Scenarios;
+
+namespace DynamoKv.Engine.Experiments.Impact;
+
+/// <summary>Counts the requests of one run in the periods of its own faults.</summary>
+internal sealed class PeriodRecorder
+{
+    private readonly List<(long From, long Until, PeriodId Period)> _windows;
+    private readonly List<long> _windowStarts;
+    private readonly TimeSpan _clientTimeout;
+
+    public PeriodRecorder(ScenarioFile file, RunTimeline timeline, ulong seed)
+    {
+        var length = timeline.Intervals.LastOrDefault()?.Until ?? 0;
+        var plan = file.RemovedFaults ?? FaultPeriod.Plan(file);
+        var times = plan.HasUnplannedFaults || plan.Spans.IsEmpty
+            ? ListObservedTimes(timeline, length)
+            : ListPlannedTimes(plan, seed);
+        _windows = PeriodPlan.Divide(times, length);
+        _windowStarts = _windows.ConvertAll(window => window.From);
+        _clientTimeout = file.Workload?.Retry?.Timeout ?? TimeSpan.FromMicroseconds(length);
+    }
+
+    public static IEnumerable<ActiveTime> ListPlannedTimes(FaultPeriod plan, ulong seed) =>
+        from span in plan.Spans
+        from time in span.ListActiveTimes(seed)
+        select new ActiveTime(span.Fault, time.From, time.Until);
+
+    public ImmutableArray<PeriodSlice> Record(History history, IReadOnlyList<ClusterSample> samples) =>
+    [
+        .. TimelineRecorder.RecordPooled(history, _windows, samples, GetCountedTime)
+            .Select(period => new PeriodSlice(period.Key, period.Slice)),
+    ];
+
+    // The log does not name every fault, and a fault's target can vary with the seed, so the faults are numbered.
+    private static IEnumerable<ActiveTime> ListObservedTimes(RunTimeline timeline, long length) =>
+        from fault in timeline.Faults.OrderBy(one => one.From).GroupBy(one => one.What).Index()
+        from time in fault.Item
+        select new ActiveTime(
+            string.Create(CultureInfo.InvariantCulture, $"fault {fault.Index + 1}"),
+            (long)Math.Round(time.From * 1e6),
+            time.Until > time.From ? (long)Math.Round(time.Until * 1e6) : length);
+
+    // A request that a fault interrupts belongs to that fault. One that began during another fault stays there, or a
+    // harmless fault would collect every request that was already waiting for its timeout.
+    private Instant GetCountedTime(HistoryIntent operation)
+    {
+        var found = _windowStarts.BinarySearch(operation.IntendedAt.Microseconds);
+        var index = found >= 0 ? found : ~found - 1;
+        if (index < 0 || _windows[index].Period.Kind is not (RunPeriod.Before or RunPeriod.Between)
+            || index == _windows.Count - 1)
+        {
+            return operation.IntendedAt;
+        }
+
+        var faultStart = new Instant(_windows[index].Until);
+        var last = operation.DoneBy ?? operation.Attempts[^1];
+        var end = last.Returned ?? last.Invoked + _clientTimeout;
+        return end >= faultStart ? faultStart : operation.IntendedAt;
+    }
+}

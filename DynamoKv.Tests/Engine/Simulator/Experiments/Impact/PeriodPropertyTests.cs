@@ -1,0 +1,67 @@
+using DynamoKv.Engine.Experiments.Impact;
+using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
+
+namespace DynamoKv.Tests.Experiments.Impact;
+
+/// <summary>Tests on ten fixed scenarios that neither other rows nor harmless faults dilute a row's harm.</summary>
+[Slow]
+public sealed class PeriodPropertyTests
+{
+    private const string Strict = "n: 3, r: 2, w: 2";
+    private const string Split = "partition: { groups: [[A, B, C], [D, E]] }";
+
+    private static readonly Harm[] Shares = [Harm.FailedWrites, Harm.FailedReads, Harm.StaleReads];
+
+    // Throughout the run, from the middle of the harm, briefly within it, just after it, and repeatedly.
+    private static readonly string[] HarmlessTimes =
+    [
+        "at: 0s", "at: 1500ms", "at: 1200ms, for: 100ms", "at: 2010ms, for: 100ms",
+        "every: 400ms, between: [0s, 4s], for: 200ms",
+    ];
+
+    public static TheoryData<string, string> Scenarios => new()
+    {
+        { "n: 3, r: 1, w: 3", "at: 1s, crash: { node: C }" },
+        { Strict, "at: 1s, crash: { node: all }" },
+        { Strict, $"at: 1s, {Split}" },
+        { Strict, "at: 0s, crash: { node: [A, B] }" },
+        { Strict, "at: 1s, pause: { node: [A, B] }" },
+        { Strict, $"every: 1400ms, between: [0s, 3s], {Split}" },
+        { Strict, "on: { event: request.entered, nth: 60 }, crash: { node: [A, B, C] }" },
+        { "n: 3, r: 3, w: 3", "at: 500ms, in_turn: 500ms, crash: { node: [A, B] }" },
+        { "n: 1, r: 1, w: 1", "at: 1s, crash: { node: C, lose: disk }" },
+        { "n: 3, r: 1, w: 1", $"at: 1s, {Split}" },
+    };
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    public void A_row_does_not_depend_on_the_other_rows(string quorum, string fault)
+    {
+        var alone = RunRow(quorum, fault);
+        var compared = RunRow(quorum, fault, sweep: "sweep: { faults.f.for: [1s, 200ms, 1300ms] }");
+
+        Assert.Equal(Describe(alone), Describe(compared));
+
+        static List<(string, double?, double?)> Describe(ImpactRow row) =>
+            [.. row.Values.Select(value => (value.Text, value.Value, value.FailedPerRun))];
+    }
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    public void A_harmless_fault_does_not_lower_a_share_beyond_its_confidence_interval(string quorum, string fault)
+    {
+        var alone = RunRow(quorum, fault);
+        Assert.Contains(Shares, harm => alone[harm].Interval!.Value.Low > 0.01);
+
+        foreach (var time in HarmlessTimes)
+        {
+            var row = RunRow(quorum, fault, $", {{ id: skew, {time}, clock: {{ node: E, offset: 1ms }} }}");
+
+            Assert.All(Shares, harm => Assert.InRange(row[harm].Value!.Value, alone[harm].Interval!.Value.Low, 1));
+        }
+    }
+
+    private static ImpactRow RunRow(string quorum, string fault, string otherFault = "", string sweep = "") => Run(
+        Cluster(quorum), Workload(keys: 100), "until: 4s", "settle: 0s", sweep,
+        $"faults: [ {{ id: f, for: 1s, {fault} }}{otherFault} ]").Reports[0].Impact!;
+}
