@@ -101,9 +101,9 @@ public sealed class ExperimentPreviewTests : IDisposable
 
     [Slow]
     [Fact]
-    public async Task Rows_that_differ_only_in_their_faults_share_the_runs_of_their_baseline()
+    public async Task Rows_whose_faults_have_the_same_times_share_the_runs_of_their_baseline()
     {
-        var file = Vary(("w: 2", "w: 3"), ("cluster.quorum.w: [1, 3]", "faults.crash.for: [500ms, 1s]"));
+        var file = Vary(("w: 2", "w: 3"), ("cluster.quorum.w: [1, 3]", "faults.crash.crash.node: [B, C]"));
 
         using var preview = await FinishAsync(Open(file));
 
