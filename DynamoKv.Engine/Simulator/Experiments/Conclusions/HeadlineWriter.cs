@@ -10,7 +10,7 @@ internal static class HeadlineWriter
 {
     public const string NothingMarked = "No request failed, and no lost write or stale read was seen.";
 
-    public const string LittleAdded = "The faults add little or no harm.";
+    public const string LittleAdded = "The faults add little to the worst values.";
 
     public const string BaselinePrefix = "Even without the faults, ";
 

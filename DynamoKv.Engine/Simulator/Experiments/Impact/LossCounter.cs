@@ -49,5 +49,5 @@ internal static class LossCounter
     /// </summary>
     public static bool MayHideLosses(History history) => history.Registers.Any(key =>
         key.Writes.Where(write => write.IsOk).MinBy(write => write.EndMicroseconds) is { } first
-        && key.Writes.Any(write => write is { Context: null, MayHaveHappened: true } && first.Precedes(write)));
+        && key.Writes.Any(write => write is { Context: null, Written.Dot: not null } && first.Precedes(write)));
 }
