@@ -88,13 +88,16 @@ internal sealed record ImpactValue(Harm Harm)
     public bool IsSlight => IsMarked && (Harm.IsFailure() || Harm == Harm.StaleReads) && Value < SlightShare;
 
     /// <summary>The value as a table shows it, such as "1.5% for 10 s after" or "none seen".</summary>
-    public string Text => this switch
+    public string Text => string.Join(' ', Phrases);
+
+    /// <summary>The parts of <see cref="Text"/>, between which a line may break.</summary>
+    public ImmutableArray<string> Phrases => this switch
     {
-        { Value: null } => Note ?? "",
-        { IsRuledOut: true } => "ruled out",
-        { Guarantee: not null } => "none seen",
-        { IsMarked: true } => string.Join(' ', new[] { Amount, LengthText, PeriodName }.OfType<string>()),
-        _ => Format(Value.Value),
+        { Value: null } => [Note ?? ""],
+        { IsRuledOut: true } => ["ruled out"],
+        { Guarantee: not null } => ["none seen"],
+        { IsMarked: true } => [.. new[] { Amount, LengthText, PeriodName }.OfType<string>()],
+        _ => [Format(Value.Value)],
     };
 
     /// <summary>The baseline of a marked cell as a table shows it, or null if there is none.</summary>

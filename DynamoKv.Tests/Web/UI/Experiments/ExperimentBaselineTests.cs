@@ -50,10 +50,17 @@ public sealed class ExperimentBaselineTests : ExperimentTestBase
 
         var page = RenderExperiment($"{overlapping}\ncharts: [failed_writes]");
 
-        Assert.Equal("100% for 1 s during skew + crash", page.Find("[data-metric=failed_writes] span").TextContent);
+        Assert.Equal(
+            ["100%", "for 1 s", "during skew + crash"],
+            page.FindAll("[data-metric=failed_writes] .impact-phrases > span").Select(phrase => phrase.TextContent));
         Assert.Equal("100%", page.Find(".period-values td.is-during").TextContent.Trim());
     }
 
-    private static void AssertShowsBaseline(IRenderedComponent<ExperimentPage> page) =>
-        Assert.Contains("0% without the fault", page.Find(".impact-table").TextContent, StringComparison.Ordinal);
+    private static void AssertShowsBaseline(IRenderedComponent<ExperimentPage> page)
+    {
+        page.Find("[data-metric=failed_writes] > button").Click();
+        page.WaitForAssertion(
+            () => Assert.Contains("without the fault: 0%", page.Find(".impact").TextContent, StringComparison.Ordinal),
+            Eventually.Timeout);
+    }
 }
