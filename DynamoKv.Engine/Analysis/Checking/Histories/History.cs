@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using DynamoKv.Engine.Checking.Histories.Registers;
 using DynamoKv.Engine.Checking.Histories.Service;
 
@@ -64,7 +65,7 @@ public sealed class History
             }
         }
 
-        return new History([.. sorted], tellsCausality);
+        return new History(ImmutableCollectionsMarshal.AsImmutableArray(sorted), tellsCausality);
     }
 
     /// <summary>Returns the history of one key, or the whole history if the key is null.</summary>

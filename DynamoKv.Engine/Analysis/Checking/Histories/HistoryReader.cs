@@ -11,8 +11,6 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     private readonly List<LoggedOperation> _operations = [];
     private readonly HashSet<Dot> _knownDots = [];
     private readonly UnreadVersionTracker? _unread = options?.Mode == VersionMode.VectorClock ? new() : null;
-    // Contains only clients that the log names. Never enumerated, so order does not matter.
-    private readonly Dictionary<OperationId, HistoryClient> _clientsByOperation = [];
     // Requests that have not reached their nodes yet.
     private readonly Dictionary<OperationId, (WorldEvent.ClientAsked Asked, LogEntry Entry)> _inFlightRequests = [];
     // Requests that the client gave up on before they reached a node.
@@ -38,11 +36,6 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         switch (entry.What)
         {
             case WorldEvent.ClientAsked asked:
-                _clientsByOperation[asked.Operation] = new HistoryClient(asked.Client, asked.Intended, entry.At)
-                {
-                    Intent = asked.Intent,
-                    SentLine = entry.Number,
-                };
                 _inFlightRequests[asked.Operation] = (asked, entry);
                 break;
             case WorldEvent.ClientLeft { Operation: { } id } left:
@@ -142,7 +135,14 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     }
 
     private HistoryClient? FindClient(OperationId operation) =>
-        _clientsByOperation.TryGetValue(operation, out var named) ? named with { LogsResponseArrival = true } : _options.ClientOf?.Invoke(operation);
+        _inFlightRequests.TryGetValue(operation, out var sent)
+            ? new HistoryClient(sent.Asked.Client, sent.Asked.Intended, sent.Entry.At)
+            {
+                Intent = sent.Asked.Intent,
+                SentLine = sent.Entry.Number,
+                LogsResponseArrival = true,
+            }
+            : _options.ClientOf?.Invoke(operation);
 
     // The new version is the one with an unseen dot from the coordinator. With last-write-wins, that version may
     // already have been overwritten.

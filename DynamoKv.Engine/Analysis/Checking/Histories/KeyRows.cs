@@ -17,6 +17,7 @@ public sealed class KeyRows
         (Key, Rows) = (key, rows);
         IsSet = rows.Any(row => row.Kind == HistoryKind.Add);
         _usesDots = rows.All(row => row.Seen.All(value => value.Dot is not null));
+        _writesByDot.EnsureCapacity(rows.Count(row => row.Written?.Dot is not null));
         foreach (var row in rows.Where(row => row.Written is not null && row.MayHaveHappened))
         {
             if (!TryIndex(row) && row.Kind != HistoryKind.Delete)

@@ -3,7 +3,7 @@ namespace DynamoKv.Engine.Checking.Histories;
 /// <summary>Collects the events of one client operation and converts them to a history row.</summary>
 internal sealed class LoggedOperation(int number, ClientRequest request, Instant receivedAt, long line)
 {
-    private readonly List<Dot> _dots = [];
+    private ImmutableArray<Dot> _dots = [];
     private Instant? _responseReceivedAt;
 
     public ClientRequest Request => request;
@@ -27,7 +27,7 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
     {
         if (!_dots.Contains(version.Dot))
         {
-            _dots.Add(version.Dot);
+            _dots = _dots.Add(version.Dot);
         }
 
         CausalPast = CausalPast is null ? version.Past : CausalPast.Merge(version.Past);
@@ -51,17 +51,21 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
     // If the client never received the response, a successful operation is recorded as having an unknown outcome.
     private bool IsResponseUndelivered => Client is { LogsResponseArrival: true } && _responseReceivedAt is null;
 
+    private ClientResponse? DeliveredResponse => IsResponseUndelivered ? null : Response;
+
     /// <summary>Creates the history row, treating the key as a register.</summary>
     /// <param name="abandoned">The operations whose clients stopped waiting, and why they did.</param>
     public HistoryRow ToRow(HistoryReaderOptions options, Dictionary<OperationId, FailureCause> abandoned)
     {
-        var row = new HistoryRow
+        var kind = GetKind();
+        var dots = GetDots();
+        return new HistoryRow
         {
             Number = number,
             Process = Client?.Process,
             Operation = request.Operation.ToString(),
             Intent = Client?.Intent,
-            Kind = GetKind(),
+            Kind = kind,
             RequestedKind = request is ClientRequest.Delete && Response is ClientResponse.NothingToDelete ? HistoryKind.Delete : null,
             Key = request.Key,
             Invoked = Client?.Invoked ?? receivedAt,
@@ -73,8 +77,13 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             EndLine = IsResponseUndelivered ? 0 : EndLine,
             TieBreak = TieBreak.FromEvents(Client?.SentLine ?? line, EndLine),
             Unread = Unread,
+            Written = kind == HistoryKind.Read ? null : new HistoryValue(GetPutLabel(), dots.IsEmpty ? null : dots[0]),
+            OtherDots = kind == HistoryKind.Read || dots.Length < 2 ? [] : dots[1..],
+            Seen = DeliveredResponse is ClientResponse.Read read
+                ? ImmutableArray.CreateRange(read.Versions.Siblings, ToValue)
+                : [],
+            Context = kind == HistoryKind.Read ? GetReadContext(options.Mode) : GetWriteContext(options.Mode),
         };
-        return row.IsWrite ? WithWriteResult(row, options.Mode) : WithReadResult(row, options.Mode);
     }
 
     // A delete that found no value is recorded as an empty read.
@@ -93,36 +102,30 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
         _ => HistoryOutcome.Fail,
     };
 
-    private HistoryRow WithReadResult(HistoryRow row, VersionMode mode) => Response switch
+    // If a write has several dots, the dot that was returned to the client comes first.
+    private ImmutableArray<Dot> GetDots() => Response is ClientResponse.Stored stored && _dots.IndexOf(stored.Dot) != 0
+        ? _dots.Remove(stored.Dot).Insert(0, stored.Dot)
+        : _dots;
+
+    private string? GetPutLabel() =>
+        request is ClientRequest.Put put ? HistoryValueLabel.Create(put.Content.Value) : null;
+
+    private VectorClock? GetReadContext(VersionMode mode) => DeliveredResponse switch
     {
-        _ when IsResponseUndelivered => row,
-        ClientResponse.Read read => row with
-        {
-            Seen = [.. read.Versions.Siblings.Select(sibling => new HistoryValue(sibling.IsTombstone ? null : HistoryValueLabel.Create(sibling.Value), sibling.Dot))],
-            Context = GetCausalContext(read.Context.Clock, mode),
-        },
-        ClientResponse.NothingToDelete nothing => row with { Context = GetCausalContext(nothing.Context.Clock, mode) },
-        _ => row,
+        _ when mode == VersionMode.LastWriteWins => null,
+        ClientResponse.Read read => read.Context.Clock,
+        ClientResponse.NothingToDelete nothing => nothing.Context.Clock,
+        _ => null,
     };
 
-    // If a write has several dots, the dot that was returned to the client comes first.
-    private HistoryRow WithWriteResult(HistoryRow row, VersionMode mode)
+    private VectorClock? GetWriteContext(VersionMode mode)
     {
-        if (Response is ClientResponse.Stored stored)
+        var past = CausalPast ?? (Response as ClientResponse.Stored)?.NewVersion?.Past;
+        return mode switch
         {
-            _dots.Remove(stored.Dot);
-            _dots.Insert(0, stored.Dot);
-            CausalPast ??= stored.NewVersion?.Past;
-        }
-
-        return row with
-        {
-            Written = new HistoryValue(
-                request is ClientRequest.Put put ? HistoryValueLabel.Create(put.Content.Value) : null, _dots.Count > 0 ? _dots[0] : null),
-            OtherDots = [.. _dots.Skip(1)],
-            Context = mode == VersionMode.LastWriteWins ? RequestContext
-                : mode == VersionMode.VectorClock ? RequestContext ?? CausalPast
-                : CausalPast ?? RequestContext,
+            VersionMode.LastWriteWins => RequestContext,
+            VersionMode.VectorClock => RequestContext ?? past,
+            _ => past ?? RequestContext,
         };
     }
 
@@ -133,6 +136,6 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
         _ => null,
     };
 
-    private static VectorClock? GetCausalContext(VectorClock clock, VersionMode mode) =>
-        mode == VersionMode.LastWriteWins ? null : clock;
+    private static HistoryValue ToValue(Sibling sibling) =>
+        new(sibling.IsTombstone ? null : HistoryValueLabel.Create(sibling.Value), sibling.Dot);
 }
