@@ -10,8 +10,7 @@ internal sealed class PooledLatencies
 {
     private const double UpperTailProbability = 0.025;
 
-    private readonly Dictionary<long, Bucket> _buckets = []; // Keyed by lower bound, and sorted before use.
-    private Bucket[]? _sorted;
+    private readonly List<Bucket> _buckets = []; // In ascending order.
     private RatioSums _runs;
 
     public long Total => _runs.Denominator;
@@ -29,7 +28,7 @@ internal sealed class PooledLatencies
         var all = new PooledLatencies();
         foreach (var window in windows)
         {
-            foreach (var bucket in window._buckets.Values)
+            foreach (var bucket in window._buckets)
             {
                 all.Add(bucket);
             }
@@ -48,6 +47,7 @@ internal sealed class PooledLatencies
     /// <summary>Adds one run's histogram, in the format of <see cref="TimeCounts.ToNumbers"/>.</summary>
     public void Add(ReadOnlySpan<long> histogram)
     {
+        _buckets.EnsureCapacity(histogram.Length / 2);
         long total = 0, below = 0;
         for (var index = 1; index < histogram.Length; index += 2)
         {
@@ -62,7 +62,7 @@ internal sealed class PooledLatencies
             below += count;
         }
 
-        (_runs, _sorted) = (_runs.Add(0, total), null);
+        _runs = _runs.Add(0, total);
     }
 
     /// <summary>Returns a quantile in milliseconds, or NaN if there are no latencies.</summary>
@@ -98,12 +98,31 @@ internal sealed class PooledLatencies
 
     private void Add(Bucket added)
     {
-        ref var bucket = ref CollectionsMarshal.GetValueRefOrAddDefault(
-            _buckets, TimeCounts.GetLowerBound(added.Longest), out _);
+        var lowerBound = TimeCounts.GetLowerBound(added.Longest);
+        var index = CountBucketsBelow(lowerBound);
+        if (index == _buckets.Count || TimeCounts.GetLowerBound(_buckets[index].Longest) != lowerBound)
+        {
+            _buckets.Insert(index, added);
+            return;
+        }
+
+        ref var bucket = ref CollectionsMarshal.AsSpan(_buckets)[index];
         var ofLongest = added.Longest > bucket.Longest ? added.OfLongest
             : added.Longest == bucket.Longest ? bucket.OfLongest + added.OfLongest
             : bucket.OfLongest;
         bucket = new Bucket(Math.Max(added.Longest, bucket.Longest), bucket.All + added.All, ofLongest);
+    }
+
+    private int CountBucketsBelow(long time)
+    {
+        var (low, high) = (0, _buckets.Count);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = _buckets[middle].Longest < time ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
     }
 
     private RatioSums ToSums(Step step) =>
@@ -111,19 +130,13 @@ internal sealed class PooledLatencies
 
     private (Bucket Bucket, Step Below) Find(double share)
     {
-        if (_sorted is null)
-        {
-            _sorted = [.. _buckets.Values];
-            Array.Sort([.. _buckets.Keys], _sorted);
-        }
-
         var (rank, below, index) = (Math.Ceiling((share * Total) - 1e-9), default(Step), 0);
-        while (index < _sorted.Length - 1 && below.Count + _sorted[index].All.Count < rank)
+        while (index < _buckets.Count - 1 && below.Count + _buckets[index].All.Count < rank)
         {
-            below += _sorted[index++].All;
+            below += _buckets[index++].All;
         }
 
-        return (_sorted[index], below);
+        return (_buckets[index], below);
     }
 
     /// <param name="OfLongest">The part of <paramref name="All"/> from the runs that have the longest time.</param>

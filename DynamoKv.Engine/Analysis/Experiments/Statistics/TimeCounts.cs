@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Numerics;
 
 namespace DynamoKv.Engine.Experiments.Statistics;
@@ -97,18 +98,20 @@ public sealed class TimeCounts
     /// <summary>Returns the histogram of sorted microseconds, in the format of <see cref="ToNumbers"/>.</summary>
     internal static long[] CountSorted(ReadOnlySpan<long> times)
     {
-        List<long> numbers = [];
+        var (numbers, count) = (ArrayPool<long>.Shared.Rent(2 * times.Length), 0);
         for (int index = 0, first = 0; index < times.Length; index++)
         {
             if (index + 1 == times.Length || GetLowerBound(times[index + 1]) > times[index])
             {
-                numbers.Add(times[index]);
-                numbers.Add(index + 1 - first);
+                numbers[count++] = times[index];
+                numbers[count++] = index + 1 - first;
                 first = index + 1;
             }
         }
 
-        return [.. numbers];
+        var histogram = numbers[..count];
+        ArrayPool<long>.Shared.Return(numbers);
+        return histogram;
     }
 
     /// <summary>Returns the lower bound of the bucket that contains a time.</summary>

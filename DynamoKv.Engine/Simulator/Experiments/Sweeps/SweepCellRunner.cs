@@ -44,7 +44,9 @@ internal static class SweepCellRunner
     /// <summary>Computes the metrics of a finished run, which the sampler has followed from its start.</summary>
     public static (RunFigures Figures, SweepRun Metrics) Measure(RunOutcome outcome, ClusterSampler sampler)
     {
-        var figures = RunFigures.Of(outcome.History);
+        var gets = RunFigures.MeasureLatencies(outcome.History, HistoryKind.Read);
+        var puts = RunFigures.MeasureLatencies(outcome.History, HistoryKind.Write, HistoryKind.Add);
+        var figures = RunFigures.Create(outcome.History, gets, puts);
         var run = new SweepRun(
             outcome.IsAsExpected, RunCells.GetAveragedMetrics(figures), RunCells.GetProportions(figures),
             sampler.Series, [.. outcome.Faults.Select(ToSweepFault)], [.. outcome.Verdicts.Select(ToSweepVerdict)])
@@ -56,8 +58,8 @@ internal static class SweepCellRunner
                 .. sampler.InstantFaults.Select(fault => (fault.What, fault.At, fault.At))]),
         };
         sampler.AddMetrics(run);
-        AddLatencies(run, "get", RunFigures.MeasureLatencies(outcome.History, HistoryKind.Read));
-        AddLatencies(run, "put", RunFigures.MeasureLatencies(outcome.History, HistoryKind.Write, HistoryKind.Add));
+        AddLatencies(run, "get", gets);
+        AddLatencies(run, "put", puts);
         AddVersionCounts(run, outcome.History);
         AddVersionStaleness(run.Figures, new StalenessChecker().Measure(outcome.History));
         Measurement[] measurements =

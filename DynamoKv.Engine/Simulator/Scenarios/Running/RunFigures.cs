@@ -71,9 +71,14 @@ public sealed record RunFigures
     public static RunFigures Of(History history)
     {
         ArgumentNullException.ThrowIfNull(history);
+        var gets = MeasureLatencies(history, HistoryKind.Read);
+        return Create(history, gets, puts: MeasureLatencies(history, HistoryKind.Write, HistoryKind.Add));
+    }
+
+    internal static RunFigures Create(History history, LatencyReport gets, LatencyReport puts)
+    {
         var service = new Availability().Measure(history);
         var stale = new Staleness().Measure(history);
-        var (gets, puts) = (MeasureLatencies(history, HistoryKind.Read), MeasureLatencies(history, HistoryKind.Write, HistoryKind.Add));
         return new RunFigures
         {
             Done = service.Done,
@@ -100,7 +105,7 @@ public sealed record RunFigures
             return null;
         }
 
-        var completionTimes = HistoryIntent.Of(history).Select(intent => intent.DoneBy?.Returned).OfType<Instant>();
+        var completionTimes = HistoryIntent.Of(history).Select(intent => intent.DoneBy?.Returned);
         var (first, last) = (history.Rows.Min(row => row.Invoked), history.Rows.Max(row => row.Invoked));
         var half = (last - first) / 2;
         return half > TimeSpan.Zero ? completionTimes.Count(completedAt => completedAt > first + half && completedAt <= last) / half.TotalSeconds : null;
