@@ -103,8 +103,10 @@ internal static class ScenarioFileValidator
 
     private static ScenarioError? ValidateClientNames(PlannedFault fault, ScenarioFile file)
     {
-        string[] known = [.. Enumerable.Range(1, file.Workload?.Clients ?? 0).Select(ClientLoad.NameOf), .. file.Workload?.Script.Select(step => step.Client) ?? []];
-        return fault.What.Selectors.OfType<NodeSelector.Clients>().SelectMany(clients => clients.Names).FirstOrDefault(name => !known.Contains(name)) is { } unknownClient
+        string[] named = [.. fault.What.Selectors.OfType<NodeSelector.Clients>().SelectMany(clients => clients.Names)];
+        var known = Enumerable.Range(1, file.Workload?.Clients ?? 0).Select(ClientLoad.NameOf)
+            .Concat(file.Workload?.Script.Select(step => step.Client) ?? []);
+        return named.Length > 0 && named.Except(known).FirstOrDefault() is { } unknownClient
             ? ScenarioError.ForItem("faults", fault.Id, $"Unknown client '{unknownClient}'. {NearestWord.Advice(unknownClient, [.. known.Distinct().Take(MaxSuggestedNames)])}")
             : null;
     }
