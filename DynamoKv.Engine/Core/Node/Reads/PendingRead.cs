@@ -155,16 +155,16 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     /// <summary>Returns the replicas that sent stale versions, in preference order, excluding fallbacks.</summary>
     public ImmutableArray<NodeId> GetStaleReplicas()
     {
-        var stale = ImmutableArray.CreateBuilder<NodeId>();
+        ImmutableArray<NodeId> stale = [];
         for (var i = 0; i < _responses.Length; i++)
         {
             var node = Operation.Replicas.Nodes[i];
             if (_responses[i] is { } response && !response.Equals(MergedVersions) && Operation.Replicas.IntendedOf(node) is null)
             {
-                stale.Add(node);
+                stale = stale.Add(node);
             }
         }
 
-        return stale.ToImmutable();
+        return stale;
     }
 }

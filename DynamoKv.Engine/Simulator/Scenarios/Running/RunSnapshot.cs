@@ -22,6 +22,7 @@ internal sealed record RunSnapshot
 
     public required ImmutableArray<string> ClientNames { get; init; }
 
+    /// <summary>Includes at least the attempts of the operations that the log does not fully describe.</summary>
     public required ImmutableArray<ClientRecord> ClientRecords { get; init; }
 
     public required ImmutableArray<(Instant At, OperationKind Kind, Key Key)> UnservedRequests { get; init; }
@@ -47,10 +48,18 @@ internal sealed record RunSnapshot
         Hash = run.GetLazyHash(log),
         StopReason = run.StopReason ?? run.RecordLimitWarning,
         ClientNames = run.ClientNames,
-        ClientRecords = [.. run.ClientRecords],
+        ClientRecords = SelectPartlyLogged(run.ClientRecords),
         UnservedRequests = [.. run.UnservedRequests],
         UnstartedFaults = [.. run.UnstartedFaults],
         StoredState = Running.StoreInspector.CaptureState(run),
         FaultEndTimes = run.Scenario.Faults.ToDictionary(fault => fault.Id, fault => run.GetFaultEndTime(fault.Id)),
     };
+
+    // The log lacks the attempts that found no running node, and does not say which reads belong to a set addition.
+    private static ImmutableArray<ClientRecord> SelectPartlyLogged(IReadOnlyList<ClientRecord> records)
+    {
+        var intents = records.Where(record => record.Operation is null || record.Element is not null)
+            .Select(record => record.Intent).ToHashSet();
+        return intents.Count == 0 ? [] : [.. records.Where(record => intents.Contains(record.Intent))];
+    }
 }

@@ -12,6 +12,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
     private readonly List<OutboxBoundary> _stepBoundaries = [];
     private readonly List<ClientRequest> _deferredRequests = [];
     private readonly List<Message.ForwardedRequest> _deferredForwardedRequests = [];
+    private readonly Func<NodeId, bool> _acceptsBulkPuts = _ => profile.Has(ProtocolFeatures.BulkPuts);
     private long _lastDeferredCause;
 
     public int StepCount => _stepBoundaries.Count;
@@ -49,7 +50,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
         }
         else if (count > 0)
         {
-            var requests = new RequestBatch([.. _deferredRequests], _ => profile.Has(ProtocolFeatures.BulkPuts))
+            var requests = new RequestBatch([.. _deferredRequests], _acceptsBulkPuts)
             {
                 Forwarded = [.. _deferredForwardedRequests],
             };

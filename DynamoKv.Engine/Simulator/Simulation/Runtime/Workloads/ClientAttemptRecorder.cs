@@ -41,7 +41,7 @@ internal sealed class ClientAttemptRecorder(int limit)
             Returned = now,
             Outcome = reply.Outcome,
             Written = reply.Written,
-            Shown = reply.IsRead ? [.. reply.Siblings.Select(sibling => sibling.Dot)] : default,
+            Shown = reply.IsRead ? ImmutableArray.CreateRange(reply.Siblings, sibling => sibling.Dot) : default,
         };
     }
 
