@@ -15,7 +15,8 @@ internal static class WorkloadGrammar
     private static readonly MappingFieldFactory<KeyPart> KeyFields = new(new KeyPart());
     private static readonly MappingFieldFactory<MixPart> MixFields = new(new MixPart());
     private static readonly MappingFieldFactory<PutSettings> PutFields = new(new PutSettings(PutMode.LastRead, 0, []));
-    private static readonly MappingFieldFactory<ClientRetry> RetryFields = new(new ClientRetry(1, TimeSpan.FromMilliseconds(250)));
+    private static readonly MappingFieldFactory<ClientRetry> RetryFields =
+        new(new ClientRetry(1, ScenarioAssumptions.DefaultRetryTimeout));
 
     public static MappingCodec<WorkloadPart> Workload { get; } = new(
         "workload", "Clients and their requests.", WorkloadFields.Defaults,

@@ -1,0 +1,51 @@
+namespace DynamoKv.Engine.Scenarios;
+
+/// <summary>Describes the settings that change a result even if the scenario file does not mention them.</summary>
+internal static class ScenarioAssumptions
+{
+    /// <summary>The timeout of each attempt if a scenario has "workload.retry" without a timeout.</summary>
+    public static readonly TimeSpan DefaultRetryTimeout = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Returns "as real nodes" or "as in the paper", which are the experiment form's words.</summary>
+    public static string NameProtocol(ProtocolProfile profile) =>
+        profile == ProtocolProfile.Production ? "as real nodes" : "as in the paper";
+
+    /// <summary>Names a cluster's protocol, and counts the features that differ from its profile.</summary>
+    public static string NameProtocol(ClusterPart cluster)
+    {
+        var actual = cluster.Features.ApplyTo(cluster.Profile);
+        var name = NameProtocol(cluster.Profile);
+        return ProtocolProfile.AllFeatures.Count(feature => actual.Has(feature) != cluster.Profile.Has(feature)) switch
+        {
+            0 => name,
+            1 => $"{name} (1 feature changed)",
+            var count => string.Create(CultureInfo.InvariantCulture, $"{name} ({count} features changed)"),
+        };
+    }
+
+    /// <summary>Returns a sentence such as "Protocol: as real nodes." for a scenario or the cells of a sweep.</summary>
+    public static string DescribeProtocol(params IEnumerable<ScenarioFile> cells)
+    {
+        var names = cells.Select(cell => NameProtocol(cell.Cluster)).Distinct().ToList();
+        return names is [var only] ? $"Protocol: {only}." : $"Protocols compared: {string.Join(", ", names)}.";
+    }
+
+    /// <summary>Returns a sentence about the default retry timeout, or null if no cell has that timeout.</summary>
+    public static string? DescribeRetryTimeout(params IEnumerable<ScenarioFile> cells)
+    {
+        var timeouts = cells.Select(cell => cell.Workload?.Retry?.Timeout).Distinct().ToList();
+        if (!timeouts.Contains(DefaultRetryTimeout))
+        {
+            return null;
+        }
+
+        var timeout = string.Create(CultureInfo.InvariantCulture, $"{DefaultRetryTimeout.TotalMilliseconds} ms");
+        return timeouts.Count == 1
+            ? $"Clients time out after {timeout} per attempt (workload.retry.timeout)."
+            : $"Where retries are set without a timeout, clients time out after {timeout} per attempt.";
+    }
+
+    /// <summary>Returns the sentence about the protocol, and the one about the retry timeout if it applies.</summary>
+    public static ImmutableArray<string> Describe(params IReadOnlyCollection<ScenarioFile> cells) =>
+        DescribeRetryTimeout(cells) is { } timeout ? [DescribeProtocol(cells), timeout] : [DescribeProtocol(cells)];
+}
