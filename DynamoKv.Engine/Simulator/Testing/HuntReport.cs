@@ -51,6 +51,9 @@ public sealed class HuntReport
 
     internal HuntReach Reach { get; init; }
 
+    /// <summary>The sentence that names the protocol.</summary>
+    internal string Protocol { get; init; } = "";
+
     /// <summary>Describes the hunt, for a test's output.</summary>
     public override string ToString()
     {
@@ -61,6 +64,7 @@ public sealed class HuntReport
             CultureInfo.InvariantCulture,
             $"No failure found in {CountedNoun.Format(Runs, "run")} with {CountedNoun.Format(Requests, "request")} "
             + $"(seed {Seed}, {Elapsed.TotalSeconds:0.0} s). Faults that occurred: {faults}.\n{Reach.Describe()}")
+            + $"\n{Protocol}"
             + string.Concat(Warnings.Select(warning => $"\nWarning: {warning}"));
     }
 }

@@ -2,6 +2,7 @@ using System.IO.Hashing;
 using DynamoKv.Client;
 using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Engine.RunRecords;
+using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Testing.Search;
 
@@ -90,6 +91,7 @@ internal static class FailureReport
                 ? "Every replay failed, but the requests differed. For exact replays, use world.Random and world.Time "
                     + "instead of Guid.NewGuid() and DateTime.Now."
                 : null,
+            ScenarioAssumptions.DescribeProtocol(failure.Case.File),
         ];
         return string.Join(' ', sentences.OfType<string>());
     }

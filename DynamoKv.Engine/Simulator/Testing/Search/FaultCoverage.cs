@@ -52,7 +52,7 @@ internal sealed class FaultCoverage
     }
 
     /// <exception cref="SimulationMisuseException">The hunt did not reach what the test requires.</exception>
-    public HuntReport ToReport(ulong seed, TimeSpan elapsed)
+    public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed)
     {
         var missed = string.Join(", ", _conditions.Where(one => !one.Value).Select(one => $"'{one.Key}'"));
         var problem = _requests == 0
@@ -63,7 +63,8 @@ internal sealed class FaultCoverage
                 + $"use more runs. {_reach.Describe()}";
         return problem is not null ? throw new SimulationMisuseException(problem, null) : new()
         {
-            Seed = seed,
+            Seed = file.Seed,
+            Protocol = ScenarioAssumptions.DescribeProtocol(file),
             Runs = _runs,
             Requests = _requests,
             Faults = _faults.AsReadOnly(),

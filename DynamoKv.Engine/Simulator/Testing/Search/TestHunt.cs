@@ -82,7 +82,7 @@ internal sealed class TestHunt
             coverage.Add(worldCase, result, observer);
         }
 
-        return coverage.ToReport(_settings.File.Seed, _time.GetElapsedTime(started));
+        return coverage.ToReport(_settings.File, _time.GetElapsedTime(started));
     }
 
     private WorldRunResult Execute(WorldCase worldCase, int run)

@@ -10,8 +10,11 @@ public sealed class CartExampleTests(ExampleServer server) : IClassFixture<Examp
 {
     private const string Page = "docs/build/testing-your-code.md";
 
+    private static readonly SimulateOptions Options =
+        new() { Runs = 100, Scenario = "cluster: { profile: production }" };
+
     [Fact]
-    public Task No_confirmed_item_is_lost() => Simulate.HuntAsync(runs: 100, async world =>
+    public Task No_confirmed_item_is_lost() => Simulate.HuntAsync(Options, async world =>
     {
         var (ann, bob) = (new Cart(world.Client("ann")), new Cart(world.Client("bob")));
 
@@ -24,7 +27,7 @@ public sealed class CartExampleTests(ExampleServer server) : IClassFixture<Examp
     });
 
     [Fact]
-    public Task A_lost_response_is_not_confirmed() => Simulate.RunAsync(async world =>
+    public Task A_lost_response_is_not_confirmed() => Simulate.RunAsync(Options, async world =>
     {
         IDynamoKvClient client = world.Client("ann");
         world.Faults.LoseNextResponse("ann");

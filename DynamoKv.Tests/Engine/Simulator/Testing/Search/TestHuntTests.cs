@@ -28,6 +28,21 @@ public sealed class TestHuntTests : IDisposable
         Assert.StartsWith("No failure found in 60 runs with ", report.ToString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(null, "Protocol: as in the paper.")]
+    [InlineData("cluster: { profile: production }", "Protocol: as real nodes.")]
+    public async Task Reports_and_failures_name_the_protocol(string? scenario, string sentence)
+    {
+        var options = Options with { Runs = 2, Scenario = scenario };
+
+        var report = await HuntAsync(HuntedPrograms.UnionCart, options);
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(
+            () => HuntAsync(HuntedPrograms.FirstSiblingCart, options));
+
+        Assert.Contains(sentence, report.ToString(), StringComparison.Ordinal);
+        Assert.Contains(sentence, failure.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Hunt_section_limits_the_node_faults()
     {
