@@ -10,6 +10,9 @@ internal sealed record HuntResult
     /// <summary>The runs of the search, up to and including the first failing run.</summary>
     public required HuntCoverage Coverage { get; init; }
 
+    /// <summary>Sentences that name the protocol, and the default retry timeout if it applies.</summary>
+    public ImmutableArray<string> Assumptions { get; init; } = [];
+
     /// <summary>The failure as the search found it, or null if the search found none.</summary>
     public HuntFailure? Original { get; init; }
 
@@ -63,7 +66,7 @@ internal sealed record RemedyResult(string Name, string Settings, long Runs, boo
     /// <summary>The service with and without the remedy, or null if there was no time to measure it.</summary>
     public (ServiceCost With, ServiceCost Without)? Cost { get; init; }
 
-    /// <summary>How to make the change on real nodes, or null if they have no setting for it.</summary>
+    /// <summary>How to make the change on real nodes, or null if they lack the setting or the protocol.</summary>
     public string? Deployment { get; init; }
 
     /// <summary>True if no run failed, but too few runs had a verdict to say that the remedy survived.</summary>

@@ -20,7 +20,12 @@ internal static class ScenarioHunt
     {
         var setup = HuntSetup.Require(file, options);
         var search = await FailureSearch.RunAsync(setup.Scenario, options, progress, cancellationToken);
-        var result = new HuntResult { Coverage = search.Coverage, Notes = setup.Notes };
+        var result = new HuntResult
+        {
+            Coverage = search.Coverage,
+            Assumptions = ScenarioAssumptions.Describe(setup.Scenario),
+            Notes = setup.Notes,
+        };
         if (search.Failure is not { } original)
         {
             return result with

@@ -43,6 +43,12 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
             reports.Add(report);
             await PrintReportAsync(experiment, report, output);
             PrintMetrics(report, (experiment as SweepExperiment)?.Drawn ?? [], output);
+            if (experiment is SweepExperiment sweep)
+            {
+                var assumptions = ScenarioAssumptions.Describe([.. sweep.SweptCells.Select(cell => cell.File)]);
+                await output.WriteLineAsync($"\n{string.Join('\n', assumptions)}");
+            }
+
             var verdict = report.AssertsNothing
                 ? ReportText.NothingAsserted
                 : $"Agrees with expected results: {ReportText.Word(report.Agrees)}";

@@ -41,13 +41,15 @@ internal sealed class HuntCommand : OfflineCommand
     private readonly Option<bool> _noRemediesOption =
         CliOptions.CreateFlag("--no-remedies", "Do not test which changes to the configuration prevent the failure.");
 
+    private readonly Option<string> _profileOption = ProfileOption.Create();
+
     public HuntCommand()
         : base("hunt", "Search for faults that violate a scenario's assertions, and shrink the failure.")
     {
         Add(_scenarioArgument);
         AddOptions(
             _runsOption, _durationOption, _seedOption, _parallelismOption, _folderOption, _assertionOption,
-            _noRemediesOption);
+            _noRemediesOption, _profileOption);
     }
 
     public override string HelpNotes => """
@@ -84,7 +86,9 @@ internal sealed class HuntCommand : OfflineCommand
             Assertion = result.GetValue(_assertionOption),
             TriesRemedies = !result.GetValue(_noRemediesOption),
         };
-        var file = ScenarioSource.Load(path).File;
+        var profile = result.GetValue(_profileOption);
+        var source = ProfileOption.Apply(ScenarioSource.Load(path), profile);
+        var file = source.File;
         if (ScenarioHunt.FindProblem(file, options) is { } problem)
         {
             throw InputFile.CreateError($"{path}: {problem}");
@@ -102,7 +106,7 @@ internal sealed class HuntCommand : OfflineCommand
         var progress = new HuntProgressPrinter(context.Error, isTerminal, options.Time);
         var hunt = await ScenarioHunt.RunAsync(file, options, progress.Report, stop.Token);
         progress.ClearLine();
-        return await ReportAsync(hunt, new HuntTextReport(hunt, options, path), folder, context);
+        return await ReportAsync(hunt, new HuntTextReport(hunt, options, source, profile), folder, context);
     }
 
     private static async Task<int> ReportAsync(

@@ -84,8 +84,9 @@ internal sealed class HuntFolder : IDisposable
         runner.Advance(runner.End.SinceStart);
         var outcome = runner.Evaluate();
         var record = RunRecord.FromOutcome(file.Name, "", outcome);
+        var summary = $"{file.Summary} {ScenarioAssumptions.DescribeProtocol(file)}".TrimStart();
         return ReplayHtmlRenderer.Render(
-            record, file.Summary, runner.Run.Nodes, runner.Run.Log, outcome,
+            record, summary, runner.Run.Nodes, runner.Run.Log, outcome,
             story: [.. FailureStory.Tell(failure).Select(line => (line.At, line.Text))]);
     }
 

@@ -6,7 +6,8 @@ using DynamoKv.Web.Cli.Data;
 namespace DynamoKv.Web.Cli.Hunt;
 
 /// <summary>Lays out the result of a hunt as lines of text.</summary>
-internal sealed class HuntTextReport(HuntResult result, HuntOptions options, string inputPath)
+/// <param name="profile">The value of --profile, or null if it was not specified.</param>
+internal sealed class HuntTextReport(HuntResult result, HuntOptions options, ScenarioSource input, string? profile)
 {
     public IEnumerable<string> DescribeNoFailure() =>
     [
@@ -14,10 +15,11 @@ internal sealed class HuntTextReport(HuntResult result, HuntOptions options, str
         HuntSummary.DescribeCoverage(result.Coverage),
         result.Coverage.Reach.Describe(),
         .. result.Notes,
+        .. DescribeAssumptions(),
         "",
         HuntSummary.HasCheckedAnything(result.Coverage) || result.Coverage.Runs == 0
             ? $"To search further: {FormatHuntCommand(unchecked(result.Coverage.Seed + 1))} --for 10m"
-            : $"To see why the verdicts are unknown: dynamokv run {FormatPath(inputPath)}",
+            : $"To see why the verdicts are unknown: dynamokv run {FormatInput()}",
     ];
 
     public IEnumerable<string> DescribeFailure(HuntFailure minimal) =>
@@ -28,6 +30,7 @@ internal sealed class HuntTextReport(HuntResult result, HuntOptions options, str
         "",
         HuntSummary.DescribeShrinking(result)!,
         .. result.Notes,
+        .. DescribeAssumptions(),
         .. DescribeIncompleteWork(),
         .. DescribeRemedies(),
     ];
@@ -42,6 +45,12 @@ internal sealed class HuntTextReport(HuntResult result, HuntOptions options, str
     ];
 
     private static string FormatPath(string path) => DataText.QuoteForShell(path.StartsWith('-') ? $"./{path}" : path);
+
+    private string FormatInput() => FormatPath(input.Path) + (profile is null ? "" : $" --profile {profile}");
+
+    private ImmutableArray<string> DescribeAssumptions() => profile is null && ProfileOption.IsOmitted(input)
+        ? result.Assumptions.Add(ProfileOption.Advice)
+        : result.Assumptions;
 
     private IEnumerable<string> DescribeIncompleteWork() => result switch
     {
@@ -71,7 +80,7 @@ internal sealed class HuntTextReport(HuntResult result, HuntOptions options, str
     }
 
     private string FormatHuntCommand(ulong seed) =>
-        string.Create(CultureInfo.InvariantCulture, $"dynamokv hunt {FormatPath(inputPath)} --seed {seed}")
+        string.Create(CultureInfo.InvariantCulture, $"dynamokv hunt {FormatInput()} --seed {seed}")
         + (options.Assertion is { } id ? $" --assert {DataText.QuoteForShell(id)}" : "");
 
     // The repeated hunt must be long enough to reach the run that failed.

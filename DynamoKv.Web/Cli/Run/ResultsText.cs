@@ -18,6 +18,7 @@ internal static class ResultsText
             + AssertionTable.Format(TitleHeader, reports, maxWidth)
             + RealRunTable.Format(cells, maxWidth)
             + FormatLatencyNote(cells)
+            + AssumptionsText.Format(sweeps)
             + FormatImpact(sweeps, maxWidth);
     }
 
@@ -32,6 +33,7 @@ internal static class ResultsText
             + FormatBriefAssertions(cells, maxWidth)
             + RealRunTable.Format(cells, maxWidth)
             + FormatLatencyNote(withoutImpact)
+            + AssumptionsText.Format(sweeps)
             + FormatImpact(sweeps, maxWidth);
     }
 

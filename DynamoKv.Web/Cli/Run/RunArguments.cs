@@ -21,6 +21,9 @@ internal sealed record RunArguments(
     RunOutputOptions FilesToKeep,
     ImmutableArray<string> Metrics)
 {
+    /// <summary>The value of --profile, or null to use each scenario's profile.</summary>
+    public string? Profile { get; init; }
+
     /// <summary>Whether the nodes run as real processes.</summary>
     public bool IsReal { get; init; }
 

@@ -44,6 +44,8 @@ internal sealed class RunCommand : OfflineCommand
     private readonly Option<(int, int)?> _shardOption = CliOptions.Create("--shard", "i/n",
         "Run only shard i of n. Use 'dynamokv merge' to combine the results folders. Default: all runs.", ParseShard);
 
+    private readonly Option<string> _profileOption = ProfileOption.Create();
+
     private readonly Option<bool> _realOption = CliOptions.CreateFlag("--real",
         "Run the nodes as real processes on this machine, one run at a time, instead of simulating them.");
 
@@ -62,7 +64,7 @@ internal sealed class RunCommand : OfflineCommand
     {
         Add(_scenariosArgument);
         AddOptions(_seedOption, _repeatOption, _cellOption, _outputFolderOption, _filesToKeepOption, _logFormatOption, _resumeOption, _metricsOption, _parallelismOption, _shardOption);
-        AddOptions(_metricsOnlyOption, _baselineOption, _detailsOption, _realOption, _calibrateOption);
+        AddOptions(_metricsOnlyOption, _baselineOption, _detailsOption, _profileOption, _realOption, _calibrateOption);
     }
 
     public override string HelpNotes => """
@@ -114,6 +116,7 @@ internal sealed class RunCommand : OfflineCommand
                 result.GetValue(_metricsOnlyOption)),
             result.GetValue(_metricsOption) ?? SweepExperiment.UsualFigures)
         {
+            Profile = result.GetValue(_profileOption),
             IsReal = result.GetValue(_realOption),
             Calibrates = result.GetValue(_calibrateOption),
             MeasuresBaseline = result.GetValue(_baselineOption),
@@ -142,6 +145,12 @@ internal sealed class RunCommand : OfflineCommand
             throw new SettingException(
                 "Option --baseline cannot be combined with --real, because a real run cannot be repeated exactly "
                 + "without its faults. Remove one of them.");
+        }
+
+        if (result.GetValue(_profileOption) == ProfileOption.Plain && (isReal || result.GetValue(_calibrateOption)))
+        {
+            throw new SettingException(
+                "Options --real and --calibrate always use the protocol of real nodes. Remove '--profile plain'.");
         }
 
         if (!result.GetValue(_calibrateOption))

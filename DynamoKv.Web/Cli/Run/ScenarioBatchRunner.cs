@@ -96,14 +96,19 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             manifest!.Complete();
         }
 
-        var exitCode = await ReportAsync(new RunSweeps(scenarios, records, baselines));
+        var exitCode = await ReportAsync(new RunSweeps(scenarios, records, baselines), sources);
         return exitCode == ExitCodes.Success && !isComplete ? ExitCodes.Inconclusive : exitCode;
     }
 
-    private async Task<int> ReportAsync(RunSweeps sweeps)
+    private async Task<int> ReportAsync(RunSweeps sweeps, IReadOnlyList<ScenarioSource> sources)
     {
         var records = sweeps.Records;
         await _printer.PrintResultsAsync(sweeps);
+        if (arguments is { Profile: null, IsReal: false } && sources.Any(ProfileOption.IsOmitted))
+        {
+            await _printer.PrintLineAsync($"\n{ProfileOption.Advice}");
+        }
+
         if (records.Any(record => record.Metrics?.Timeline is null))
         {
             await _printer.PrintNoticeAsync(OlderRunsNotice);
@@ -169,9 +174,10 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             var bytes = InputFile.Read(path);
             try
             {
-                var file = ScenarioSource.Parse(path, bytes).File;
+                var source = ProfileOption.Apply(ScenarioSource.Parse(path, bytes), arguments.Profile);
+                var file = source.File;
                 var (seed, repeat) = (arguments.FirstSeed ?? file.Seed, arguments.SeedCount ?? file.Repeat);
-                scenarios.Add(new ScenarioSource(path, bytes, file with { Seed = seed, Repeat = repeat }));
+                scenarios.Add(source with { File = file with { Seed = seed, Repeat = repeat } });
             }
             catch (SettingException invalid)
             {

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Engine.Hunting.Remedies;
@@ -5,8 +6,14 @@ namespace DynamoKv.Engine.Hunting.Remedies;
 /// <summary>Names the options and commands that make a remedy's change on real nodes.</summary>
 internal static class RemedyDeployment
 {
+    /// <summary>Returns null for any protocol but that of real nodes, which may not have the failure.</summary>
+    public static string? Describe(ClusterPart before, ClusterPart after) =>
+        before.Features.ApplyTo(before.Profile) == ProtocolProfile.Production
+            ? DescribeSteps(before.Node, after.Node)
+            : null;
+
     /// <summary>Returns null if the change needs no option, or if real nodes have none for a part of it.</summary>
-    public static string? Describe(NodeOptions before, NodeOptions after)
+    private static string? DescribeSteps(NodeOptions before, NodeOptions after)
     {
         string?[] steps =
         [

@@ -121,7 +121,7 @@ internal static class RemedyTrials
         .. results.Index().Where(trial => trial.Item is not null).Select(trial => trial.Item! with
         {
             Cost = costs[trial.Index],
-            Deployment = RemedyDeployment.Describe(file.Cluster.Node, remedies[trial.Index].Apply(file).Cluster.Node),
+            Deployment = RemedyDeployment.Describe(file.Cluster, remedies[trial.Index].Apply(file).Cluster),
         }),
     ];
 

@@ -1,4 +1,5 @@
 using DynamoKv.Tests.Cli.Run;
+using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli.Hunt;
@@ -37,6 +38,32 @@ public sealed class HuntCommandTests : IDisposable
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public void Dispose() => _workspace.Dispose();
+
+    [Slow]
+    [Theory]
+    [InlineData("plain", "Protocol: as in the paper.", false)]
+    [InlineData("production", "Protocol: as real nodes.", true)]
+    public async Task Advice_for_real_nodes_requires_their_protocol(string profile, string line, bool hasAdvice)
+    {
+        var (_, output, _) = await HuntAsync("--runs", "30", "--profile", profile);
+        var repeated = await RunCommandWorkspace.RunAsync(Path.Combine(Folder, "minimal.yaml"));
+
+        Assert.Contains("survived", output, StringComparison.Ordinal);
+        Assert.Equal(hasAdvice, output.Contains("On real nodes: admin quorum", StringComparison.Ordinal));
+        Assert.Matches($"dynamokv hunt .* --profile {profile} ", output);
+        Assert.DoesNotContain(ProfileOption.Advice, output, StringComparison.Ordinal);
+        Assert.All(
+            [output, repeated.Output, _workspace.ReadAllFiles("out")["replay.html"]],
+            text => Assert.Contains(line, text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_profile_option_is_offered_if_the_file_names_no_protocol()
+    {
+        var (_, output, _) = await HuntAsync("--assert", "gone", "--runs", "2");
+
+        Assert.Contains($"\nProtocol: as in the paper.\n{ProfileOption.Advice}\n", output, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task A_warning_has_its_own_line()

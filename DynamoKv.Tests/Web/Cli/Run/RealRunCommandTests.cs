@@ -36,6 +36,15 @@ public sealed class RealRunCommandTests : IDisposable
     public void Dispose() => _workspace.Dispose();
 
     [Fact]
+    public async Task A_real_run_names_the_protocol_of_real_nodes_even_if_the_file_does_not()
+    {
+        var (_, output) = await RunAsync("out", repeat: 1, _ => OnSchedule);
+
+        Assert.Contains("\nProtocol: as real nodes.\n", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("--profile", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Every_run_keeps_its_full_output_and_is_marked_as_real()
     {
         var (code, _) = await RunAsync("out", repeat: 2, _ => OnSchedule);

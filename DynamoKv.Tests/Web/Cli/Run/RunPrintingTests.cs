@@ -59,7 +59,7 @@ public sealed class RunPrintingTests : IDisposable
     [Fact]
     public async Task Redirected_output_has_every_table_and_ends_with_the_report()
     {
-        var output = await RunAsync(Outage, terminalWidth: null, "--out", Folder);
+        var output = await RunAsync(Outage, terminalWidth: null, "--out", Folder, "--profile", "plain");
 
         Assert.All(DetailHeadings, heading => Assert.Contains(heading, output, StringComparison.Ordinal));
         Assert.Equal($"\n{Read("summary.txt")}\nReport: {Path.Combine(Folder, "report.html")}\n", output);
