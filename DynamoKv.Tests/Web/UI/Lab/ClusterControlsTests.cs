@@ -1,6 +1,7 @@
 using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Links;
+using DynamoKv.Web.UI.Lab;
 using DynamoKv.Web.UI.Lab.Controls;
 using DynamoKv.Web.UI.Player.Playback;
 using Microsoft.Extensions.DependencyInjection;
@@ -92,6 +93,22 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal(["12 nodes", "N 3 · R 2 · W 2 strict", "Latency 5 ms", "Load 5/s", "Faults"],
             Read(".lab-settings [aria-controls]"));
         Assert.Equal([5, 5, 5, 12], Harness.Runs.All.Select(run => run.Ring.Members.Length).Order());
+    }
+
+    [Fact]
+    public async Task A_new_run_starts_with_either_protocol_and_later_runs_keep_it()
+    {
+        Open();
+        await ChooseAsync("lab-nodes", LabControlText.Protocol, "As real nodes");
+        await ChooseAsync("lab-quorum", LabControlText.QuorumKind, LabControlText.Strict);
+        await ChooseAsync("lab-nodes", LabControlText.Protocol, "As in the paper");
+
+        var bars = Harness.Runs.All.Where(run => run.Name != Harness.Main.Name)
+            .OrderBy(run => run.Name, StringComparer.Ordinal)
+            .Select(run => BunitContext.Render<LabRunBar>(with => with.Add(bar => bar.Session, run)));
+        Assert.Equal(
+            ["Protocol: as real nodes", "Protocol: as real nodes", "Protocol: as in the paper"],
+            bars.Select(bar => bar.Find(".run-protocol").TextContent));
     }
 
     [Fact]

@@ -22,6 +22,11 @@ internal static class LabRunTitle
                 : TextTemplate.Format(CompareText.LabelNodes, file.Cluster.Nodes.Length),
             RunListItem.FormatQuorum(options.Quorum),
             options.Handoff is { IsSloppy: true } ? CompareText.LabelSloppy : CompareText.LabelStrict);
+        if (file.Cluster.Profile == ProtocolProfile.Production)
+        {
+            settings += $", {ScenarioAssumptions.NameProtocol(file.Cluster)}";
+        }
+
         var changes = file.Faults.Select(DescribeFault)
             .Concat(GetUserActions(file).SelectMany(DescribeAction)).Distinct().ToArray();
         var title = string.Join(" · ", changes.Take(MaxChanges).Prepend(settings));

@@ -27,6 +27,7 @@ internal static class ScenarioVariant
             Cluster = basis.Cluster with
             {
                 Nodes = wanted.NodeCount == old.NodeCount ? basis.Cluster.Nodes : ClusterPart.Named(wanted.NodeCount),
+                Profile = wanted.Profile,
                 Node = file.Cluster.Node with
                 {
                     Gossip = basis.Cluster.Node.Gossip,

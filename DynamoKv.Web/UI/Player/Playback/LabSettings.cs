@@ -14,6 +14,8 @@ internal sealed record LabSettings(
     /// <summary>The quorum that the cluster is leaving for <see cref="Quorum"/>, or null if none.</summary>
     public Quorum? OutgoingQuorum { get; init; }
 
+    public ProtocolProfile Profile { get; init; } = ProtocolProfile.Plain;
+
     public double AddedDelay => NetworkFault?.Delay.Median.TotalMilliseconds ?? 0;
 
     public double Loss => NetworkFault?.Loss ?? 0;

@@ -35,6 +35,7 @@ internal sealed class LabSettingsReader(IClusterSession session)
                 && LabSettings.IsNetworkFault(link)))
         {
             OutgoingQuorum = isChanging ? latest.Quorum : null,
+            Profile = session.Scenario?.Cluster.Profile ?? ProtocolProfile.Production,
         };
     }
 
