@@ -4,6 +4,7 @@ using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
 using DynamoKv.Web.UI.Experiments.Page.Setup;
+using DynamoKv.Web.UI.Experiments.Scenarios;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 
@@ -14,9 +15,23 @@ public sealed class SetupFormTests : ComponentTestBase
 {
     [Theory]
     [InlineData(NewExperiment.Text, "Protocol: As real nodes")]
+    [InlineData(NewScenarioTemplate.Text, "Protocol: As real nodes")]
     [InlineData("dynamokv: 1\nname: old\n", "Protocol: As in the paper")]
     public void The_form_shows_the_protocol(string text, string label) =>
         Assert.Single(RenderForm(Open(text)).FindAll($"button[aria-label='{label}']"));
+
+    [Theory]
+    [InlineData("Compare: Write quorum (W)", "Client retries")]
+    [InlineData("More settings", "Retries: 0", "3")]
+    public async Task Retries_show_the_timeout_that_they_add(params string[] buttons)
+    {
+        var form = RenderForm(Open(NewExperiment.Text));
+        Assert.Empty(form.FindAll("[role=note]"));
+
+        await ClickButtonsAsync(form, buttons);
+
+        Assert.Contains("250 ms", form.Find("[role=note]").TextContent, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task Every_R_and_W_is_one_entry()

@@ -11,6 +11,7 @@ public static class NewScenarioTemplate
         seed: 42
         until: 20s
         cluster:
+          profile: production
           nodes: [A, B, C, D, E]
           quorum: { n: 3, r: 2, w: 2 }
         workload:

@@ -30,6 +30,11 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
 
     public bool ComparesEveryQuorum => QuorumSweep.IsUsedBy(File);
 
+    /// <summary>A sentence about the timeout that retries add, or null if it does not apply.</summary>
+    public string? RetryTimeoutNote => File.Sweep.Any(axis => Overlaps(axis.Path, "workload.retry"))
+        ? ScenarioAssumptions.DescribeRetryTimeout(SweepCells.Of(File).Select(cell => cell.File))
+        : ScenarioAssumptions.DescribeRetryTimeout(File);
+
     // "Every R and W" is one entry of the form, so its fields are replaced together.
     private ImmutableArray<SweepAxis> SeparateAxes => ComparesEveryQuorum ? [] : File.Sweep;
 
