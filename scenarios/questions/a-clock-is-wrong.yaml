@@ -1,4 +1,5 @@
 # Every write reads its key first, and replaces the versions that it read.
+# Real nodes have no option for timestamps or plain vector clocks, so this question uses the paper's protocol.
 dynamokv: 1
 name: a-clock-is-wrong
 title: A clock is wrong
@@ -8,6 +9,7 @@ theme: experiments
 until: 30s
 settle: 30s
 cluster:
+  profile: plain
   nodes: 5
   quorum: { n: 3, r: 2, w: 2 }
 network: { latency: { dist: exponential, mean: 5ms } }

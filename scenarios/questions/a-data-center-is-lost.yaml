@@ -3,11 +3,12 @@ dynamokv: 1
 name: a-data-center-is-lost
 title: A data center is lost
 summary: Compare placement with and without racks
-explanation: "Without racks, some keys have two of their three replicas on A and B, and lose their quorum. With racks, each key has one replica in each data center, so requests succeed once the nodes notice the crash."
+explanation: "Without racks, some keys have two of their three replicas on A and B, and lose their quorum. With racks, each key has one replica in each data center, so every key keeps its quorum."
 theme: experiments
 until: 30s
 settle: 30s
 cluster:
+  profile: production
   nodes: 6
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
 network: { latency: { dist: exponential, mean: 5ms } }

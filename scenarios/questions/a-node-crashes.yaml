@@ -3,11 +3,12 @@ dynamokv: 1
 name: a-node-crashes
 title: A node crashes
 summary: Compare W = 1, 2 and 3
-explanation: "With W = 3, a write needs every replica, so it fails if C is one of them. A smaller W tolerates the crash, but with R = 1, a read can then reach a replica that missed a write, such as C when it returns."
+explanation: "With W = 3, a write needs every replica, so it fails if C is one of them. A smaller W tolerates the crash, but with R = 1, a read can then reach a replica that has not received the latest write yet."
 theme: experiments
 until: 30s
 settle: 30s
 cluster:
+  profile: production
   nodes: 5
   quorum: { n: 3, r: 1, w: 2, sloppy: false }
 network: { latency: { dist: exponential, mean: 5ms } }

@@ -8,6 +8,7 @@ theme: experiments
 until: 30s
 settle: 60s
 cluster:
+  profile: production
   nodes: 5
   quorum: { n: 3, r: 1, w: 3 }
   anti_entropy: off

@@ -1,4 +1,5 @@
 # Anti-entropy is off, so only hints bring C up to date.
+# Real nodes have no option for the handoff window, so this question uses the paper's protocol.
 dynamokv: 1
 name: a-node-returns
 title: A node returns after an outage
@@ -8,6 +9,7 @@ theme: experiments
 until: 30s
 settle: 30s
 cluster:
+  profile: plain
   nodes: 5
   hints: { replay_every: 500ms, window: 32 }
   anti_entropy: off

@@ -8,6 +8,7 @@ theme: experiments
 until: 30s
 settle: 60s
 cluster:
+  profile: production
   nodes: 5
   timeout: 500ms
   service: { time: 5ms, background: 5ms }

@@ -8,6 +8,7 @@ theme: experiments
 until: 30s
 settle: 30s
 cluster:
+  profile: production
   nodes: 5
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   hints: { replay_every: 2s }
