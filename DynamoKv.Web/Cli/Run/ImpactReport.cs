@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Web.Cli.Admin;
+using DynamoKv.Web.UI.Experiments.Page.Report;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -14,9 +15,9 @@ internal static class ImpactReport
         var rows = conclusion.Table.Rows;
         using var text = new StringWriter(CultureInfo.InvariantCulture) { NewLine = "\n" };
         text.WriteLine();
-        WriteWrapped(text, $"Impact in {scenario}{DescribePeriod(rows)}:", maxWidth);
+        WriteWrapped(text, $"Impact in {scenario}{ImpactWording.DescribePeriod(rows)}:", maxWidth);
         CreateTable(rows).Write(text, maxWidth);
-        foreach (var note in ListNotes(rows))
+        foreach (var note in ImpactWording.ListNotes(rows))
         {
             WriteWrapped(text, note, maxWidth);
         }
@@ -42,7 +43,7 @@ internal static class ImpactReport
         foreach (var row in rows)
         {
             var label = row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label;
-            table.Add([label, .. row.Values.Select(value => FormatValue(row, value))]);
+            table.Add([label, .. row.Values.Select(value => ImpactWording.FormatValue(row, value))]);
             AddDetails("failures per run", [.. row.Values.Select(value => value.FailedPerRunText)]);
             AddDetails("p99 before", [.. row.Values.Select(value => value.BeforeText)]);
             AddDetails(row.BaselineLabel, [.. row.Values.Select(value => value.BaselineText)]);
@@ -61,37 +62,4 @@ internal static class ImpactReport
 
     private static void WriteWrapped(TextWriter text, string paragraph, int? maxWidth) =>
         text.WriteLine(maxWidth is { } width ? TextWrapper.Wrap(paragraph, width) : paragraph);
-
-    /// <summary>Returns the words that follow "Impact" to say which period the values cover.</summary>
-    public static string DescribePeriod(ImmutableArray<ImpactRow> rows)
-    {
-        if (!rows.Any(row => row.HasFaults))
-        {
-            return rows.Any(row => row.Impact is not null) ? ", over the whole run" : "";
-        }
-
-        return ", in the worst period of each value";
-    }
-
-    public static string FormatValue(ImpactRow row, ImpactValue value) => value switch
-    {
-        { Harm: Harm.LostWrites, Value: > 0 } => $"{value.Text} per run",
-        { Harm: Harm.Siblings, Value: > 0 } when row.Impact!.MostSiblings is { } most => $"{value.Text} (up to {most})",
-        { Causes: [var only] } => $"{value.Text} ({only.Cause.GetName()})",
-        { Causes: [var main, ..] } => $"{value.Text} (mainly {main.Cause.GetName()})",
-        _ => value.Text,
-    };
-
-    public static IEnumerable<string> ListNotes(ImmutableArray<ImpactRow> rows)
-    {
-        var guarantees =
-            from harm in ImpactColumns.All
-            from row in rows
-            let guarantee = row[harm].Guarantee
-            where guarantee is not null
-            select $"{harm.GetHeading()}, {row[harm].Text}: {guarantee.Reason}";
-        var canHideLoss = rows.Any(row => row.MayHideLosses);
-        var omissions = rows.Select(row => row.BaselineOmission).OfType<string>();
-        return guarantees.Concat(omissions).Distinct().Concat(canHideLoss ? [ImpactTable.HiddenLossNote] : []);
-    }
 }

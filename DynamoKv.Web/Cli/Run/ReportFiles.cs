@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Storage.Files;
+using DynamoKv.Web.UI.Experiments.Page.Report;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -12,7 +13,18 @@ internal static class ReportFiles
     {
         var texts = ScenarioSource.ReadAll(folder).DistinctBy(source => source.File.Name)
             .ToDictionary(source => source.File.Name, source => TextDecoding.Show(source.Bytes));
-        AtomicFile.Write(Path.Combine(folder, ReportPage.FileName), ReportPage.Render(sweeps, texts));
+        var conclusions = sweeps.Conclude().ToDictionary(one => one.Scenario, one => one.Conclusion);
+        var cells = RunTable.GroupByCell(sweeps.Records, sweeps).ToLookup(cell => cell.Runs[0].Scenario);
+        var sections =
+            from one in sweeps.Reports
+            let name = one.File.Name
+            select new ReportSection(one.File, texts[name], one.Report, conclusions.GetValueOrDefault(name))
+            {
+                Metrics = RunTable.Build(cells[name]).Rows,
+                IsReal = cells[name].Any(cell => cell.Runs[0].Real is not null),
+                RealRunSummary = RealRunTable.Format([.. cells[name]]).Trim(),
+            };
+        AtomicFile.Write(Path.Combine(folder, ReportPage.FileName), ReportPage.Render([.. sections]));
     }
 
     /// <summary>Writes the tables and plots of one experiment or scenario to files that start with its name.</summary>

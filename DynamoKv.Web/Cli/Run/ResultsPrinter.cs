@@ -1,4 +1,5 @@
 using DynamoKv.Engine.RunRecords;
+using DynamoKv.Web.UI.Experiments.Page.Report;
 
 namespace DynamoKv.Web.Cli.Run;
 

@@ -37,11 +37,11 @@ internal static class ResultsText
             + FormatImpact(sweeps, maxWidth);
     }
 
-    public static string FormatRunCount(int runs) =>
+    private static string FormatRunCount(int runs) =>
         string.Create(CultureInfo.InvariantCulture, $"{runs:N0} {(runs == 1 ? "run" : "runs")}");
 
     /// <summary>Returns the caveat for the latencies of these cells, or an empty string if none is needed.</summary>
-    public static string FormatLatencyNote(IEnumerable<CellRuns> cells) =>
+    private static string FormatLatencyNote(IEnumerable<CellRuns> cells) =>
         cells.SelectMany(cell => cell.Runs).Any(run => run.Figures is { Failed: > 0 } or { Unknown: > 0 })
             ? "\nLatencies cover only successful requests, from their scheduled start.\n"
             : "";

@@ -14,7 +14,8 @@ function save(blob, name) {
 }
 
 export function saveText(name, text) {
-  save(new Blob([text], { type: name.endsWith('.csv') ? 'text/csv' : 'text/yaml' }), name);
+  const type = { csv: 'text/csv', html: 'text/html' }[name.split('.').pop()] ?? 'text/yaml';
+  save(new Blob([text], { type }), name);
 }
 
 // Clones an SVG and inlines its computed styles, so that the clone renders without the style sheet.

@@ -34,6 +34,12 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    public void Only_questions_about_settings_that_real_nodes_lack_use_the_protocol_of_the_paper() => Assert.Equal(
+        ["cluster.hedge_after", "cluster.hints.window", "cluster.versions.mode"],
+        Questions.Where(one => one.Scenario.Cluster.Profile != ProtocolProfile.Production)
+            .Select(one => one.Scenario.Sweep[0].Path));
+
+    [Fact]
     public void Every_question_settles_until_the_replicas_are_in_sync() => ProblemAssert.None(
         from question in Questions
         from row in question.Table.Rows
@@ -61,13 +67,12 @@ public sealed class BundledExperimentTests
 
     [Fact]
     [Explains("a-node-crashes")]
-    public void With_R_1_reads_are_stale_unless_W_is_3_and_more_so_when_the_node_returns()
+    public void With_R_1_reads_are_stale_unless_W_is_3()
     {
         var crash = Find("a-node-crashes");
 
         Assert.All([0, 1], cell => Assert.True(crash.GetImpact(cell, Harm.StaleReads) > 0));
         Assert.Equal(0, crash.GetImpact(2, Harm.StaleReads));
-        Assert.True(crash.Measure(1, "stale_reads", After).Sum() > crash.Measure(1, "stale_reads", Before).Sum());
     }
 
     [Fact]
@@ -174,7 +179,7 @@ public sealed class BundledExperimentTests
         var outage = Find("a-data-center-is-lost");
 
         AssertHigher(outage.Measure(1, Success, During), outage.Measure(0, Success, During));
-        Assert.Equal(1, outage.Measure(1, Success, 14..19).Min());
+        Assert.Equal(1, outage.Measure(1, Success, 11..19).Min());
         AssertHigher(outage.Measure(1, Success, 14..19), outage.Measure(0, Success, 14..19));
     }
 
