@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.RegularExpressions;
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
@@ -9,7 +10,7 @@ using DynamoKv.Web.Sessions.Archive;
 namespace DynamoKv.Web.UI.Experiments.Page.Report;
 
 /// <summary>Renders results as one offline HTML page, with a section for each scenario.</summary>
-internal sealed class ReportPage
+internal sealed partial class ReportPage
 {
     public const string FileName = "report.html";
 
@@ -139,8 +140,8 @@ internal sealed class ReportPage
             details.Insert(0, $"CI {interval.Format(value.Format)}");
         }
 
-        var content = Encode(ImpactWording.FormatValue(row, value))
-            + string.Concat(details.Select(detail => $"<small>{Encode(detail)}</small>"));
+        var content = EncodeWithUnits(ImpactWording.FormatValue(row, value))
+            + string.Concat(details.Select(detail => $"<small>{EncodeWithUnits(detail)}</small>"));
         var style = value switch
         {
             { MatchesBaseline: true } => "baseline",
@@ -202,4 +203,9 @@ internal sealed class ReportPage
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
+
+    private static string EncodeWithUnits(string text) => SpaceBeforeUnitRegex().Replace(Encode(text), "&nbsp;");
+
+    [GeneratedRegex(@"(?<=\d) (?=m?s\b)")]
+    private static partial Regex SpaceBeforeUnitRegex();
 }
