@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.UI.Experiments;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Links;
 using Microsoft.Playwright;
@@ -122,7 +123,7 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
 
     private static async Task ExpectNativeResultsAsync(IPage page, string text)
     {
-        var native = SweepResults.Run(ScenarioReader.Require(text), TestContext.Current.CancellationToken);
+        var native = ExpectedPageResults.Run(ScenarioReader.Require(text));
         await Expect(page.Locator(".experiment-setup"))
             .ToContainTextAsync(TextTemplate.Format(ExperimentPageText.SeedCount, native.Seeds, native.Seeds));
         var conclusion = native.Conclude();

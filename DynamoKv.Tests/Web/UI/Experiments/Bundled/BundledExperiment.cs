@@ -22,7 +22,7 @@ internal sealed class BundledExperiment(string folder, string name, params strin
         new("questions", "which-quorums"),
         new("questions", "rolling-restart"),
         new("questions", "the-network-splits"),
-        new("questions", "one-node-is-slow", "get_mean_ms"),
+        new("questions", "one-node-is-slow", "get_mean_ms") { Seeds = 5 },
         new("questions", "ask-every-replica"),
         new("questions", "a-node-returns"),
         new("questions", "clients-retry"),

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Experiments.Impact;
-using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using static DynamoKv.Engine.Experiments.Timelines.RunPeriod;
 using static DynamoKv.Tests.UI.Experiments.Bundled.BundledExperiment;
@@ -24,13 +23,14 @@ public sealed class BundledExperimentTests
     public void The_manual_shows_the_current_impact_table_of_its_example()
     {
         // The manual's table has all of the file's seeds, but the shared results have only the first few.
-        var results = SweepResults.Run(Find("a-node-crashes").Scenario, TestContext.Current.CancellationToken);
-        var expected = results.Conclude().Table.Rows.Select(row =>
+        var conclusion = ExpectedPageResults.Run(Find("a-node-crashes").Scenario).Conclude();
+        var expected = conclusion.Table.Rows.Select(row =>
             $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", row.Values.Select(value => value.Text))} |");
 
-        var page = File.ReadLines(Repository.GetPath("docs/experiment/ask-a-question.md"));
+        var page = File.ReadAllLines(Repository.GetPath("docs/experiment/ask-a-question.md"));
 
         Assert.Equal(expected, page.Where(line => line.StartsWith("| W = ", StringComparison.Ordinal)));
+        Assert.Contains(page, line => line.Contains($"\"{conclusion.Headline}\"", StringComparison.Ordinal));
     }
 
     [Fact]
