@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Experiments.Conclusions;
-using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Reports;
