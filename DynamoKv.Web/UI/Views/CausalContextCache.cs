@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using DynamoKv.Web.UI.Shared.Values;
+using DynamoKv.Web.UI.Views.Responses;
 
 namespace DynamoKv.Web.UI.Views;
 
@@ -11,7 +12,8 @@ namespace DynamoKv.Web.UI.Views;
 public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext Context, long Since)> store)
 {
     private readonly ConcurrentDictionary<Key, (CausalContext Context, long Since)> _contexts = store;
-    private readonly ConcurrentDictionary<Key, (ValueAttributes Attributes, long Since)> _lastReads = [];
+    private readonly ConcurrentDictionary<Key, (ValueAttributes Attributes, string Values, long Since)> _lastReads =
+        [];
 
     public CausalContextCache()
         : this([])
@@ -21,20 +23,27 @@ public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext 
     /// <summary>The number of the displayed event. Pages without a timeline leave it at 0.</summary>
     public long CurrentEvent { get; set; }
 
+    /// <summary>
+    /// True if a key has a context only while its last request was a get. In the Lab, one user plays several clients,
+    /// so a put must not inherit the context of the put before it.
+    /// </summary>
+    internal bool KeepsOnlyReads { get; init; }
+
     /// <summary>Returns the key's context, or null if none is known and a put would be a blind write.</summary>
     public CausalContext? Get(Key key) =>
         _contexts.TryGetValue(key, out var store) && store.Since <= CurrentEvent ? store.Context : null;
 
     public void RecordResponse(Key key, ClientResponse response)
     {
-        if (response.GetContext() is { } context)
+        if (response.GetContext() is { } context && (!KeepsOnlyReads || response is ClientResponse.Read))
         {
             _contexts[key] = (context, CurrentEvent);
         }
 
         if (response is ClientResponse.Read read)
         {
-            _lastReads[key] = (ValueAttributes.OfLatest(read.Versions.Siblings), CurrentEvent);
+            var values = read.Versions.HasLiveValue ? SiblingListFormatter.Format(read.Versions) : "";
+            _lastReads[key] = (ValueAttributes.OfLatest(read.Versions.Siblings), values, CurrentEvent);
         }
         else if (response is ClientResponse.Deleted)
         {
@@ -47,6 +56,33 @@ public sealed class CausalContextCache(ConcurrentDictionary<Key, (CausalContext 
     {
         _contexts.TryRemove(key, out _);
         _lastReads.TryRemove(key, out _);
+    }
+
+    /// <summary>Records that a request was sent, whether or not it will get a response.</summary>
+    internal void RecordRequest(Key key)
+    {
+        if (KeepsOnlyReads)
+        {
+            _contexts.TryRemove(key, out _);
+        }
+    }
+
+    /// <summary>Says which values a put would replace. Null for an invalid key, or if a write set the context.</summary>
+    internal string? DescribeNextPut(string keyText)
+    {
+        if (!KeepsOnlyReads || !Key.TryCreate(keyText, out var key, out _))
+        {
+            return null;
+        }
+
+        if (Get(key) is null)
+        {
+            return RequestText.PutIsBlind;
+        }
+
+        return _lastReads.GetValueOrDefault(key).Values is { Length: > 0 } values
+            ? TextTemplate.Format(RequestText.PutReplaces, values)
+            : RequestText.PutReplacesNothing;
     }
 
     /// <summary>Creates a put's content. A put after a get is an edit, which keeps the type and expiration.</summary>

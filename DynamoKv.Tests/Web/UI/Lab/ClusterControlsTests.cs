@@ -4,6 +4,7 @@ using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Lab;
 using DynamoKv.Web.UI.Lab.Controls;
 using DynamoKv.Web.UI.Player.Playback;
+using DynamoKv.Web.UI.Views.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Lab;
@@ -198,6 +199,28 @@ public sealed class ClusterControlsTests : LabTestBase
         Page.WaitForAssertion(() => Assert.Contains("via C", Read(".answer-line")[0], StringComparison.Ordinal));
     }
 
+    [Fact, Slow]
+    public async Task Puts_on_both_sides_of_a_partition_make_siblings_which_a_put_after_a_get_replaces()
+    {
+        Open("/lab/main?k=mine");
+        var split = FaultActionFactory.CreatePartition(
+            Workspace.Run.State.Snapshot, ImmutableHashSet.Create(new NodeId("A"), new NodeId("B")));
+        Harness.Controls.Apply(split);
+        await AdvanceAsync(20);
+        await UseNodeMenuAsync("Put through A", node: 0);
+        await UseNodeMenuAsync("Put through C");
+        Assert.Empty(Page.FindAll(".next-put"));
+        Harness.Controls.Apply(new HealAction(Assert.Single(Workspace.Run.State.Snapshot.Faults.Values).Id));
+        await AdvanceAsync(30);
+
+        await UseNodeMenuAsync("Get through C");
+        Page.WaitForAssertion(() => Assert.Matches(@"replaces: via [AC] \| via [AC]$", Assert.Single(Read(".next-put"))));
+        await UseNodeMenuAsync("Put through C");
+        Page.WaitForAssertion(() => Assert.Empty(Page.FindAll(".next-put")));
+        await UseNodeMenuAsync("Get through C");
+        Page.WaitForAssertion(() => Assert.Equal(["Your next put replaces: via C"], Read(".next-put")));
+    }
+
     [Theory]
     [InlineData("Lose disk", "lose: disk")]
     [InlineData("Slow", "slow: { node: C")]
@@ -209,9 +232,9 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Contains(line, Assert.Single(Harness.Controls.ScenarioLines), StringComparison.Ordinal);
     }
 
-    private async Task UseNodeMenuAsync(string label)
+    private async Task UseNodeMenuAsync(string label, int node = 2)
     {
-        Page.Interact(page => page.FindAll(".ring-surface .node")[2].Click());
+        Page.Interact(page => page.FindAll(".ring-surface .node")[node].Click());
         Page.Interact(page => page.FindAll(".node-menu button").Single(button => button.TextContent == label).Click());
         await AdvanceAsync(2);
     }

@@ -1,7 +1,7 @@
-using DynamoKv.Web.UI.Cluster.Keys;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Flow;
 using DynamoKv.Web.UI.Views.Log;
+using DynamoKv.Web.UI.Views.Responses;
 
 namespace DynamoKv.Web.UI.Lab.Controls;
 

@@ -8,7 +8,7 @@ namespace DynamoKv.Web.UI.Player.Requests;
 /// <summary>Sends a request at the playback position. On failure, shows the reason and returns null.</summary>
 public delegate Task<ClientResponse?> SubmitRequest(NodeId? via, ClientRequest request);
 
-/// <summary>Sends get, put and delete requests. Remembers each key's latest context, like a client library.</summary>
+/// <summary>Sends get, put and delete requests. Shows which values a put after a get will replace.</summary>
 public sealed partial class RequestPanel
 {
     public const string KeyFieldId = "request-key";
@@ -32,6 +32,7 @@ public sealed partial class RequestPanel
     private Key? _lastSelectedKey;
     private Quorum? _lastQuorum;
     private CausalContextCache? _lastContexts;
+    private CausalContext? _dismissedContext;
 
     [Parameter, EditorRequired]
     public ClusterSnapshot Snapshot { get; set; } = null!;
@@ -90,6 +91,11 @@ public sealed partial class RequestPanel
     private IEnumerable<Key> SuggestedKeys => Snapshot.Nodes.Values.SelectMany(node => node.Rows.Keys).Distinct().Order().Take(50);
 
     private CausalContext? KnownContext => Key.TryCreate(_keyText, out var key, out _) ? ContextCache.Get(key) : null;
+
+    private string? NextPutText => ContextCache.DescribeNextPut(_keyText);
+
+    private bool ShowsNextPut =>
+        PutDisabledReason is null && KnownContext is { } context && !ReferenceEquals(context, _dismissedContext);
 
     private string? ReadDisabledReason => ReadRestriction ?? Gate?.GetDenialReason(ActKind.Get);
 
@@ -170,7 +176,7 @@ public sealed partial class RequestPanel
         default, key, new RequestOptions(Write: GetQuorumOverride(_writeQuorum, Quorum.W)),
         ContextCache.CreateContent(key, value, WriteTime), ContextCache.Get(key), false);
 
-    private void CloseResponse() => (_response, _errorMessage) = (null, null);
+    private void CloseResponse() => (_response, _errorMessage, _dismissedContext) = (null, null, KnownContext);
 
     private Task GetAsync() => SendRequestAsync(CreateGet);
 

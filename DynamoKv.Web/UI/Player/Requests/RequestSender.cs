@@ -4,7 +4,8 @@ using DynamoKv.Web.UI.Player.Runs;
 namespace DynamoKv.Web.UI.Player.Requests;
 
 /// <summary>Sends client requests from a page and remembers the latest one, so that views can highlight it.</summary>
-internal sealed class RequestSender(RunPermissions permissions, RunForker forks, PageTaskRunner tasks)
+internal sealed class RequestSender(
+    DisplayedRun displayed, RunPermissions permissions, RunForker forks, PageTaskRunner tasks)
 {
     private (string? Run, OperationId Operation) _latest;
     private ImmutableHashSet<OperationId> _sent = [];
@@ -20,6 +21,7 @@ internal sealed class RequestSender(RunPermissions permissions, RunForker forks,
     public async Task<ClientResponse?> SubmitAsync(NodeId? entryNode, ClientRequest request, Action<OperationId>? onStarted)
     {
         permissions.RequireAny(ActKinds.Of(request.Kind));
+        displayed.Contexts.RecordRequest(request.Key);
         return await SubmitUnrestrictedAsync(entryNode, request, onStarted);
     }
 

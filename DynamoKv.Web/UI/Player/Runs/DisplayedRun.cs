@@ -41,7 +41,7 @@ internal sealed class DisplayedRun(BrowserUrlSync urlSync, TimeProvider time) : 
     public CausalContextCache Contexts { get; private set; } = new();
 
     /// <summary>Supplies the initial causal contexts for a run. The default is an empty cache.</summary>
-    public Func<IClusterSession, CausalContextCache> LoadContexts { get; set; } = _ => new CausalContextCache();
+    public Func<IClusterSession, CausalContextCache> LoadContexts { get; set; } = _ => new() { KeepsOnlyReads = true };
 
     /// <summary>The status that each node reports now, regardless of the cursor.</summary>
     public IReadOnlyList<NodeSnapshot> NodeStatuses { get; private set; } = [];

@@ -33,7 +33,7 @@ internal sealed class RunWorkspace : IAsyncDisposable
         Permissions = new RunPermissions(Run, visitor);
         Playback = new PlaybackController(Run, Url, Tasks);
         Forker = new RunForker(Run, Url, Tasks, registry, runs, contexts, page);
-        Requests = new RequestSender(Permissions, Forker, Tasks);
+        Requests = new RequestSender(Run, Permissions, Forker, Tasks);
         Faults = new FaultInjector(Run, Permissions, Forker, Tasks, visitor);
         Commands = new NodeCommandSender(Run, Permissions, Forker, Faults, Tasks);
         FrameLoop = new FrameLoop(Run, Requests, runs, presence, time, page.Render);

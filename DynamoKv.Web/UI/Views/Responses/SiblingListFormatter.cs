@@ -1,7 +1,6 @@
-using DynamoKv.Web.UI.Views.Responses;
 using DynamoKv.Web.UI.Views.Ring;
 
-namespace DynamoKv.Web.UI.Cluster.Keys;
+namespace DynamoKv.Web.UI.Views.Responses;
 
 /// <summary>Formats the siblings of a key as one line of text.</summary>
 public static class SiblingListFormatter
@@ -14,7 +13,7 @@ public static class SiblingListFormatter
     {
         var shown = versions.Siblings.Take(MaxSiblings).Select(FormatTruncatedValue);
         var rest = versions.Siblings.Length - MaxSiblings;
-        return string.Join(" | ", rest > 0 ? shown.Append(TextTemplate.Format(KeyText.MoreSiblings, rest)) : shown);
+        return string.Join(" | ", rest > 0 ? shown.Append(TextTemplate.Format(RequestText.MoreSiblings, rest)) : shown);
     }
 
     private static string FormatTruncatedValue(Sibling sibling) => StoredValueLabel.Truncate(ClientResponseFormatter.FormatValue(sibling), MaxValueLength + 1);
