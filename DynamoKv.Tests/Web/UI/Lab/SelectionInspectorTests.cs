@@ -60,6 +60,20 @@ public sealed class SelectionInspectorTests : ViewTestBase
         Assert.Equal([Selection.None], Host.Selections);
     }
 
+    [Fact]
+    public void A_clock_counts_the_writes_to_its_key_as_the_pictures_do()
+    {
+        var cluster = StartCluster(3);
+        cluster.Put("other", "tea", via: "A");
+        cluster.Put("cart", "milk", via: "A");
+        var (head, key) = (cluster.Session.Current.Head, Key.Of("cart"));
+        Assert.NotEqual(1, head.Nodes[new NodeId("A")].Rows[key].Siblings[0].Dot.Counter);
+
+        var section = Assert.Single(SelectionInspector.BuildSections(cluster.Session, head, null, new() { Key = key }));
+
+        Assert.Contains(section.Properties, property => property.Value == "milk [(A,1)]");
+    }
+
     private static IEnumerable<Selection> GetSampleSelections(ClusterSnapshot now)
     {
         yield return new Selection { Node = C };

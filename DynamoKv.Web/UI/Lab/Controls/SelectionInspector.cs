@@ -2,6 +2,7 @@ using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Flow;
 using DynamoKv.Web.UI.Views.Log;
 using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Versions;
 
 namespace DynamoKv.Web.UI.Lab.Controls;
 
@@ -10,7 +11,7 @@ public static class SelectionInspector
 {
     /// <summary>Returns one section per selected item.</summary>
     /// <param name="before">The snapshot one event earlier, or null to skip change detection.</param>
-    public static IReadOnlyList<InspectorSection> BuildSections(IReadOnlyCluster session, ClusterSnapshot now, ClusterSnapshot? before, Selection selection)
+    public static IReadOnlyList<InspectorSection> BuildSections(IClusterSession session, ClusterSnapshot now, ClusterSnapshot? before, Selection selection)
     {
         var sections = new List<InspectorSection>();
         if (selection.Event is { } number && session.ReadLog(number, 1) is [var entry])
@@ -109,7 +110,7 @@ public static class SelectionInspector
         ];
     }
 
-    private static IEnumerable<(string Name, string Value)> DescribeKey(IReadOnlyCluster session, ClusterSnapshot snapshot, Key key)
+    private static IEnumerable<(string Name, string Value)> DescribeKey(IClusterSession session, ClusterSnapshot snapshot, Key key)
     {
         var placement = session.PlacementAt(snapshot.EventNumber);
         yield return (LabText.Preference, string.Join(" → ", placement.Current.PreferenceListOf(key, session.Options.Quorum.N)));
@@ -117,7 +118,11 @@ public static class SelectionInspector
         {
             if (node.Rows.TryGetValue(key, out var versions))
             {
-                yield return (TextTemplate.Format(LabText.OnNode, node.Id), TextTemplate.Format("{0} {1}", SiblingListFormatter.Format(versions), versions.Context));
+                var numbering = WriteNumberIndex.Get(session, key);
+                var clocks = string.Join(" | ", versions.Siblings.Take(SiblingListFormatter.MaxSiblings)
+                    .Select(numbering.Format));
+                var name = TextTemplate.Format(LabText.OnNode, node.Id);
+                yield return (name, $"{SiblingListFormatter.Format(versions)} {clocks}");
             }
         }
     }

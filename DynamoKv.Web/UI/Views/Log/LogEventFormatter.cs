@@ -22,7 +22,8 @@ public static partial class LogEventFormatter
             "{0} {1} {2}, replicas {3}, required {4}",
             coordinating.Operation, ToLowercaseWords(coordinating.Kind), coordinating.Key, TextTemplate.FormatList(coordinating.Replicas), coordinating.Required),
         TraceEvent.VersionsStored stored => TextTemplate.Format(
-            "{0} {1} {2} {3}", stored.Operation, stored.Key, stored.Versions.Context, ToLowercaseWords(stored.Reason)),
+            LogText.StoredVersions, stored.Operation, stored.Key, ToLowercaseWords(stored.Reason),
+            stored.Versions.Context),
         TraceEvent.AnswerCounted counted => TextTemplate.Format(
             "{0} {1} {2}, {3} of {4}", counted.Operation, counted.Replica, counted.IsSuccess ? "succeeded" : "failed", counted.Reached, counted.Required),
         TraceEvent.OperationSettled completed => FormatResponse(completed.Response),

@@ -5,7 +5,7 @@ namespace DynamoKv.Web.UI.Views.Responses;
 /// <summary>Formats the siblings of a key as one line of text.</summary>
 public static class SiblingListFormatter
 {
-    private const int MaxSiblings = 5;
+    public const int MaxSiblings = 5;
     private const int MaxValueLength = 60;
 
     /// <summary>Formats the first few siblings, such as "milk | deleted", followed by a count of the rest.</summary>
