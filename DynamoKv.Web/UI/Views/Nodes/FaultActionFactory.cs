@@ -5,7 +5,18 @@ namespace DynamoKv.Web.UI.Views.Nodes;
 
 /// <summary>An action that the UI offers for a node.</summary>
 /// <param name="DisabledReason">The reason that the action is disabled, or null if it is enabled.</param>
-public sealed record NodeActionOption(string Label, string Tooltip, ScenarioAction Action, string? DisabledReason);
+public sealed record NodeActionOption(string Label, string Tooltip, ScenarioAction Action, string? DisabledReason)
+{
+    /// <summary>A few words that tell the action from similar ones in a menu, or null if it needs none.</summary>
+    public string? Effect => Action switch
+    {
+        CrashAction { Loss: CrashLoss.Memory } => NodeToolText.CrashEffect,
+        CrashAction { Loss: CrashLoss.Unsynced } => NodeToolText.PowerOffEffect,
+        PauseAction => NodeToolText.PauseEffect,
+        PartitionAction => NodeToolText.IsolateEffect,
+        _ => null,
+    };
+}
 
 /// <summary>Builds the fault actions for the UI. An action that does not apply is disabled with a reason.</summary>
 public static class FaultActionFactory

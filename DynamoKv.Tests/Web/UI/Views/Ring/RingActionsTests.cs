@@ -14,6 +14,9 @@ public sealed class RingActionsTests : ViewTestBase
         var view = Render(ActKind.Crash, ActKind.Restart);
         view.FindAll(".node")[2].Click();
         Assert.Equal(["Crash", "Power off"], view.FindAll(".node-menu button").Select(button => button.TextContent));
+        Assert.Equal(
+            [NodeToolText.CrashEffect, NodeToolText.PowerOffEffect],
+            view.FindAll(".node-menu button").Select(button => button.GetAttribute("aria-description")));
 
         view.Find(".node-menu button").Click();
         Assert.Equal([new CrashAction(new NodeId("C"), CrashLoss.Memory)], Host.Actions);
