@@ -27,18 +27,21 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal("ABCDE", string.Concat(Harness.Main.Ring.Members.Select(member => member.Id)));
     }
 
-    [Fact]
-    public async Task A_double_click_removes_one_node_without_a_warning()
+    [Theory]
+    [InlineData(true, 7)]
+    [InlineData(false, 3)]
+    public async Task Two_quick_clicks_add_or_remove_two_nodes_without_a_warning(bool adds, int expected)
     {
         Open();
-        var button = $"[aria-label='{LabControlText.RemoveNode}']";
+        var button = $"[data-repeatable][aria-label='{(adds ? LabControlText.AddNode : LabControlText.RemoveNode)}']";
         Page.Interact(page =>
         {
             page.Find(button).Click();
             page.Find(button).Click();
         });
         await AdvanceAsync(30);
-        Assert.Equal(4, Harness.Main.Ring.Members.Length);
+        await AdvanceAsync(30);
+        Assert.Equal(expected, Harness.Main.Ring.Members.Length);
         Assert.DoesNotContain(
             BunitContext.Services.GetRequiredService<MudBlazor.ISnackbar>().ShownSnackbars,
             notice => notice.Severity == MudBlazor.Severity.Warning);

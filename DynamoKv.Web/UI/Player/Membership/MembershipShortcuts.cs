@@ -35,17 +35,15 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
         (new NodeCommand.StageQuorum(default, quorum),
             TextTemplate.Format(MembershipText.QuorumChanging, quorum.N, quorum.R, quorum.W)));
 
-    private void Change(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan)
-    {
-        // The second click of a double-click would find the plan that the first click has staged.
-        if (_change.IsCompleted)
-        {
-            tasks.Start(() => _change = ChangeAsync(plan));
-        }
-    }
+    private void Change(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan) =>
+        tasks.Start(() => _change = ChangeAsync(_change, plan));
 
-    private async Task ChangeAsync(Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan)
+    private async Task ChangeAsync(
+        Task previous, Func<NodeSnapshot, ClusterSnapshot, (NodeCommand Stage, string Notice)> plan)
     {
+        // A quick second click would otherwise find the plan that the first one has staged.
+        await previous.ConfigureAwait(
+            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         var session = await forks.PrepareActionAsync();
         if (session.Now < NodesStarted)
         {
