@@ -5,7 +5,7 @@ using DynamoKv.Web.UI.Views.Merkle;
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 
 /// <summary>The outcome of a pair's last comparison, or the reason that there is none. Most urgent first.</summary>
-internal enum PairOutcome { Different, Failed, Unavailable, Unknown, Repaired, Equal, Unshared }
+internal enum PairOutcome { Different, Failed, Unavailable, Separated, Unknown, Repaired, Equal, Unshared }
 
 /// <summary>The last comparison of two replicas, which covered all the ranges that they shared at the time.</summary>
 /// <param name="Note">The age of the comparison, or the reason that there is no result.</param>

@@ -25,6 +25,11 @@ internal sealed class RepairControls(RunWorkspace workspace, RepairReports repor
             return RepairText.SameNode;
         }
 
+        if (reports.IsSeparated(pair))
+        {
+            return TextTemplate.Format(RepairText.PairSeparated, pair.Left, pair.Right);
+        }
+
         var absent = reports.UnavailableMembers
             .FirstOrDefault(node => node.View.Id == pair.Left || node.View.Id == pair.Right);
         return absent is null ? DisabledReason : RepairWording.DescribeUnavailable(absent);

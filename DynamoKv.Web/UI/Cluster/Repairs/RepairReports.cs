@@ -30,6 +30,9 @@ internal sealed class RepairReports(IReadOnlyCluster session)
 
     public DashboardNode? FindNode(NodeId id) => Nodes.FirstOrDefault(node => node.View.Id == id);
 
+    public bool IsSeparated(ReplicaPair pair) => Pairs.Any(
+        report => report.Outcome == PairOutcome.Separated && (report.Pair == pair || report.Pair == pair.Swapped));
+
     /// <summary>Counts a node's hints that may be the only copies of their writes.</summary>
     public long CountOverdueHints(NodeId holder, NodeId target) =>
         FindNode(holder)?.Status?.Handoff.Targets.FirstOrDefault(hints => hints.Target == target)?.Overdue ?? 0;
@@ -48,13 +51,16 @@ internal sealed class RepairReports(IReadOnlyCluster session)
             }
         }
 
-        Pairs = [.. Members.SelectMany((left, index) => Members.Skip(index + 1).Select(right => Report(left, right)))];
+        Pairs =
+        [
+            .. Members.SelectMany((left, index) => Members.Skip(index + 1).Select(right => Report(left, right, head))),
+        ];
     }
 
     private static bool IsUnavailable(DashboardNode node) =>
         node.Health.Level == HealthLevel.Failure || node.View.Condition != NodeCondition.Up;
 
-    private PairReport Report(DashboardNode left, DashboardNode right)
+    private PairReport Report(DashboardNode left, DashboardNode right, ClusterSnapshot head)
     {
         var pair = new ReplicaPair(left.View.Id, right.View.Id);
         if (Array.Find([left, right], IsUnavailable) is { } absent)
@@ -66,6 +72,11 @@ internal sealed class RepairReports(IReadOnlyCluster session)
         if (ReportsNoSharedRange(pair) && ReportsNoSharedRange(pair.Swapped))
         {
             return new(pair, PairOutcome.Unshared, RepairText.NothingShared);
+        }
+
+        if (head.IsCut(pair.Left, pair.Right) || head.IsCut(pair.Right, pair.Left))
+        {
+            return new(pair, PairOutcome.Separated, RepairText.Separated);
         }
 
         return ListResults(pair).OrderBy(result => result.Age).ToArray() is [var latest, ..]

@@ -12,6 +12,7 @@ internal static class RepairSentence
             DescribeOverdueHints(reports),
             DescribeHints(reports),
             DescribeUnavailable(reports),
+            DescribePairs(reports, PairOutcome.Separated, RepairText.PairSeparated, RepairText.PairsSeparated),
             DescribePairs(reports, PairOutcome.Different, RepairText.PairDiffered, RepairText.PairsDiffered),
             DescribePairs(reports, PairOutcome.Failed, RepairText.PairFailed, RepairText.PairsFailed),
             DescribePause(reports),

@@ -64,8 +64,24 @@ public sealed class RepairsTabTests : ComponentTestBase
         var cluster = StartWithStaleC();
         cluster.Partition(["A", "B"], ["C"]);
         Exchange(cluster, "A", "C");
+        cluster.HealPartition();
 
         Assert.Equal(RepairText.Failed, Open(cluster).Find(PairAC + " b").TextContent);
+    }
+
+    [Fact]
+    public void A_pair_that_a_partition_separates_has_no_result()
+    {
+        var cluster = StartCluster(3);
+        Exchange(cluster, "A", "B");
+        Exchange(cluster, "A", "C");
+        cluster.Partition(["A", "B"], ["C"]);
+
+        var page = Open(cluster);
+
+        Assert.Equal(["equal", "unknown", "unknown"], GetTexts(page, ".pair-result b"));
+        Assert.Equal("unknown partitioned", page.Find(PairAC + "[disabled]").TextContent);
+        Assert.Equal(TextTemplate.Format(RepairText.PairsSeparated, 2), page.Find(".cluster-health").TextContent);
     }
 
     [Fact]
