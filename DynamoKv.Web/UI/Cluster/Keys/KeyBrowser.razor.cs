@@ -1,3 +1,4 @@
+using DynamoKv.Web.UI.Cluster.Keys.Editing;
 using DynamoKv.Web.UI.Shared.Interop;
 
 namespace DynamoKv.Web.UI.Cluster.Keys;
@@ -8,6 +9,7 @@ public sealed partial class KeyBrowser : IAsyncDisposable
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly ComponentLifetime _lifetime = new();
+    private readonly Dictionary<Key, UnsavedEdit> _unsavedEdits = [];
     private KeyList _list = null!;
     private ElementReference _details;
     private KeyAddress? _shownAddress;

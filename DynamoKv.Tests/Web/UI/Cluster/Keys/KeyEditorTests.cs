@@ -105,6 +105,29 @@ public sealed class KeyEditorTests : ComponentTestBase
             $"Node is {overview.Health.Words}", page.Find($"[data-node={replicas[2]}] .node-health").TextContent);
     }
 
+    [Fact]
+    public void An_unsaved_edit_survives_a_look_at_another_key_and_replaces_only_what_it_saw()
+    {
+        WriteSibling(WriteContent.Text("old"));
+        var page = Open(Harness.Main);
+        page.Interact(it => it.Find("#key-value").Input("mine"));
+
+        Select(Key.Of("other"), expected: "");
+        WriteSibling(WriteContent.Text("theirs"));
+        Select(Note, expected: "mine");
+        Submit(page, "#key-save", KeyText.Saved);
+
+        Assert.Equal(["mine", "theirs"], Stored.Select(one => one.ValueAsText()).Order(StringComparer.Ordinal));
+        Assert.Empty(page.FindAll("#key-discard"));
+
+        void Select(Key key, string expected)
+        {
+            BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(KeyLinks.GetUrl(Harness.Main, key));
+            page.Render();
+            page.WaitForAssertion(() => Assert.Equal(expected, page.Find("#key-value").GetAttribute("value") ?? ""));
+        }
+    }
+
     private IRenderedComponent<KeysPage> Open(IRunInfo run)
     {
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(KeyLinks.GetUrl(run, Note));

@@ -31,6 +31,9 @@ public sealed partial class KeyEditor
     [Parameter, EditorRequired]
     public Func<Task<KeyReplicas?>> ReadAfterWrite { get; set; } = null!;
 
+    [CascadingParameter]
+    private Dictionary<Key, UnsavedEdit> UnsavedEdits { get; set; } = [];
+
     private Key Key => Replicas.Key;
 
     private CausalContext Context => new(_shown.Context, null);
@@ -61,6 +64,16 @@ public sealed partial class KeyEditor
     };
 
     /// <inheritdoc/>
+    protected override void OnInitialized()
+    {
+        if (UnsavedEdits.TryGetValue(Key, out var edit))
+        {
+            (_shown, _draft, _isPinned) = (edit.Shown, edit.Draft, true);
+            _isMergeable = _shown.Siblings.Any(JsonValueText.IsMergeable);
+        }
+    }
+
+    /// <inheritdoc/>
     protected override void OnParametersSet()
     {
         if (!_isPinned && !_shown.Equals(Replicas.Versions))
@@ -72,6 +85,7 @@ public sealed partial class KeyEditor
 
     private void Show(KeyReplicas replicas)
     {
+        UnsavedEdits.Remove(Key);
         (_shown, _isPinned) = (replicas.Versions, false);
         _draft = new ValueDraft(ValueAttributes.FindLatest(_shown.Siblings));
         _isMergeable = _shown.Siblings.Any(JsonValueText.IsMergeable);
@@ -88,7 +102,11 @@ public sealed partial class KeyEditor
         _ => Describe(version),
     };
 
-    private void MarkEdited() => (_isPinned, _isWritten, _result) = (true, false, null);
+    private void MarkEdited()
+    {
+        (_isPinned, _isWritten, _result) = (true, false, null);
+        UnsavedEdits[Key] = new UnsavedEdit(_shown, _draft);
+    }
 
     private void Choose(Sibling version)
     {
