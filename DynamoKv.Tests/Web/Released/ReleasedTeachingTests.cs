@@ -33,7 +33,13 @@ public sealed class ReleasedTeachingTests : IDisposable
         await using var server = await RealServer.StartAsync($"--DynamoKv:Simulation:DataFolder={_folder.Path}");
 
         var classroom = Assert.Single(server.Services.GetRequiredService<ClassroomRegistry>().All);
-        Assert.Equal(ReadReleased(commit, "class.csv"), ClassResultsCsv.Format(classroom.State).TrimStart('\uFEFF'));
+
+        // Those versions also listed the steps that the only student had not reached, and counted them in the total.
+        var released = ReadReleased(commit, "class.csv").TrimEnd().Split("\r\n");
+        var asked = Array.FindAll(released[1..], row => !row.Contains(",not-yet,", StringComparison.Ordinal));
+        Assert.Equal(
+            [released[0], .. asked.Select(row => $"{row[..row.LastIndexOf(',')]},{asked.Length}")],
+            ClassResultsCsv.Format(classroom.State).TrimStart('\uFEFF').TrimEnd().Split("\r\n"));
     }
 
     [Theory]

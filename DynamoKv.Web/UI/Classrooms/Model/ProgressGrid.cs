@@ -45,7 +45,7 @@ public sealed record ProgressGrid(
 {
     public static ProgressGrid FromState(ClassState state)
     {
-        ClassStep[] steps = [.. state.Steps.Where(step => !IsCoveredByPrediction(state, step))];
+        ClassStep[] steps = [.. state.Steps.Where(step => WasAttempted(state, step))];
         return new ProgressGrid(
             [
                 .. steps.Select(step => new ProgressColumn(step.Title, step.LessonNumber, IsPrediction: false)),
@@ -56,9 +56,9 @@ public sealed record ProgressGrid(
             state.OmittedStepCount);
     }
 
-    /// <summary>True if a step was used only as a class prediction, so its own column would be empty.</summary>
-    private static bool IsCoveredByPrediction(ClassState state, ClassStep step) =>
-        state.Predictions.Any(prediction => prediction.Definition.StepId == step.Id) && state.Members.All(member => !member.StepResults.ContainsKey(step.Id));
+    /// <summary>A step counts as asked once any student has worked on it outside of a vote.</summary>
+    private static bool WasAttempted(ClassState state, ClassStep step) =>
+        state.Members.Exists(member => member.StepResults.ContainsKey(step.Id));
 
     private static ProgressColumn CreateColumn(ClassState state, PredictionDefinition prediction) => new(
         prediction.Question, state.Steps.Find(step => step.Id == prediction.StepId)?.LessonNumber, IsPrediction: true);

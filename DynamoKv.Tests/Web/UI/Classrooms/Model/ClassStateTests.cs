@@ -145,10 +145,10 @@ public sealed class ClassStateTests
     }
 
     [Fact]
-    public void A_prediction_replaces_the_matching_step_in_the_progress_grid()
+    public void The_progress_grid_has_only_the_votes_and_the_steps_that_a_student_attempted()
     {
         var withPrediction =
-            AssertAccepted(AssertAccepted(CreateClass("Ann", "Bob").StartSubject("1", "Lesson 1", Steps[..1]))
+            AssertAccepted(AssertAccepted(CreateClass("Ann", "Bob").StartSubject("1", "Lesson 1", Steps))
                 .OpenPrediction(SamplePrediction with { StepId = Steps[0].Id }));
         Assert.Equal([SamplePrediction.Question], ProgressGrid.FromState(withPrediction).Columns.Select(column => column.Title));
         Assert.Equal(

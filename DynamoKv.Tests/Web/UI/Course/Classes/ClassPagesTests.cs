@@ -192,7 +192,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
 
         await BunitContext.Services.GetRequiredService<ClassProgressReporter>().ReportAsync(lesson, LessonProgress.Begin with { Marks = marks });
 
-        var cell = ProgressGrid.FromState(classroom.State).Rows[0].Cells[subject.Steps.IndexOf(ClassSubjectCatalog.ToClassStep(lesson, prediction))];
+        var cell = Assert.Single(ProgressGrid.FromState(classroom.State).Rows[0].Cells);
         Assert.Equal((ProgressCellState.Right, 3, null), (cell.State, cell.Attempts, cell.Details.FirstAt));
     }
 

@@ -92,7 +92,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
 
         Click(page, LessonText.ShowMe);
 
-        Assert.Equal(["✗ incorrect (tries: 4)", "Hints: 4", "Solution shown"], ReadCell(1));
+        Assert.Equal(["✗ incorrect (tries: 4)", "Hints: 4", "Solution shown"], ReadCell(0));
     }
 
     [Fact]
