@@ -1,3 +1,5 @@
+using System.Net;
+using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.UI.Classrooms.Model;
 
 namespace DynamoKv.Web.UI.Classrooms;
@@ -9,6 +11,13 @@ public static class PredictionText
 
     /// <summary>Formats an option as "(a)". A number would run into its text, and a capital looks like a node.</summary>
     public static string FormatOptionLetter(int option) => $"({(char)('a' + option)})";
+
+    /// <summary>Converts a prediction's question or one of its options to HTML.</summary>
+    public static MarkupString ToHtml(this PredictionDefinition prediction, string text) =>
+        ToHtml(text, prediction.HasMarkup);
+
+    public static MarkupString ToHtml(string text, bool hasMarkup) =>
+        new(hasMarkup ? InlineMarkup.ToHtml(text) : WebUtility.HtmlEncode(text));
 
     /// <summary>Parses a prediction with one option per line. A leading asterisk marks the correct option.</summary>
     public static PredictionDefinition Parse(string? question, string? lines)

@@ -16,6 +16,12 @@ public sealed record PredictionDefinition(string Question, ImmutableArray<string
     /// <summary>True if a lesson scripts the outcome. The teacher demonstrates other questions manually.</summary>
     public bool HasDemonstration => StepId.Length > 0;
 
+    /// <summary>True if the teacher has changed the text of a lesson's question.</summary>
+    public bool IsReworded { get; init; }
+
+    /// <summary>True if the question and its options have a lesson's markup. What a teacher types is plain text.</summary>
+    public bool HasMarkup => HasDemonstration && !IsReworded;
+
     public ClassroomError ValidationError =>
         string.IsNullOrWhiteSpace(Question) || Question.Length > ClassLimits.MaxQuestionLength ? ClassroomError.InvalidQuestion
         : Options.Length is < 2 or > ClassLimits.MaxOptions || Options.Any(IsInvalidOption) || Options.Distinct(StringComparer.Ordinal).Count() < Options.Length

@@ -29,7 +29,7 @@ public readonly record struct ProgressCell(ProgressCellState State, int Attempts
 }
 
 /// <summary>A column of the progress grid: a step that students take on their own, or a class prediction.</summary>
-public sealed record ProgressColumn(string Title, int? LessonNumber, bool IsPrediction);
+public sealed record ProgressColumn(string Title, int? LessonNumber, bool IsPrediction, bool HasMarkup = true);
 
 /// <summary>One student's row in the progress grid.</summary>
 public sealed record ProgressRow(ClassMember Member, ImmutableArray<ProgressCell> Cells)
@@ -61,7 +61,8 @@ public sealed record ProgressGrid(
         state.Members.Exists(member => member.StepResults.ContainsKey(step.Id));
 
     private static ProgressColumn CreateColumn(ClassState state, PredictionDefinition prediction) => new(
-        prediction.Question, state.Steps.Find(step => step.Id == prediction.StepId)?.LessonNumber, IsPrediction: true);
+        prediction.Question, state.Steps.Find(step => step.Id == prediction.StepId)?.LessonNumber, IsPrediction: true,
+        prediction.HasMarkup);
 
     private static ProgressCell CreateCell(ClassMember member, ClassStep step)
     {

@@ -156,6 +156,21 @@ public sealed class ClassResultTests : ClassroomPageTestBase
         Assert.Contains(_classroom.SaveError!, alert.TextContent, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_question_that_the_teacher_types_is_plain_text()
+    {
+        const string Question = "Is 2*3*64 `more` than <b>9</b>?";
+        _classroom.Apply(now => now.OpenPrediction(new PredictionDefinition(Question, ["2*3*64", "9"], null)));
+        _classroom.Apply(now => now.RecordAnswer(MemberId, 0));
+
+        var page = Open($"/class/{_classroom.Code}");
+
+        Assert.Equal(Question, page.WaitForElement(".bet-question").TextContent);
+        Assert.Contains("2*3*64", page.Find(".bet-choice").TextContent, StringComparison.Ordinal);
+        Assert.Equal(Question, RenderTable().Find("th.wide").TextContent);
+        Assert.Contains("2*3*64", ReadCell(0)[0], StringComparison.Ordinal);
+    }
+
     private IRenderedComponent<Routes> OpenLesson(int step)
     {
         var browser = BunitContext.JSInterop.SetupModule("./js/settings.js");
