@@ -30,7 +30,8 @@ public static class NicknameRules
     public static string MakeUnique(string name, IReadOnlyCollection<string> taken)
     {
         var unique = name;
-        for (var number = 2; taken.Contains(unique, StringComparer.OrdinalIgnoreCase); number++)
+        var visible = taken.Select(RemoveJoiners).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        for (var number = 2; visible.Contains(RemoveJoiners(unique)); number++)
         {
             var suffix = string.Create(CultureInfo.InvariantCulture, $" {number}");
             unique = name + suffix;
@@ -40,7 +41,13 @@ public static class NicknameRules
     }
 
     private static bool IsAllowedCharacter(char letter) =>
-        char.IsLetterOrDigit(letter) || letter is ' ' or '.' or '-' || char.GetUnicodeCategory(letter) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
+        char.IsLetterOrDigit(letter) || letter is ' ' or '.' or '-' or '\'' or '‘' or '’' || IsJoiner(letter)
+        || char.GetUnicodeCategory(letter) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
+
+    // Persian and Indic names need the zero-width joiners, but an invisible character must not make a name unique.
+    private static bool IsJoiner(char letter) => letter is '\u200C' or '\u200D';
+
+    private static string RemoveJoiners(string name) => string.Concat(name.Where(letter => !IsJoiner(letter)));
 
     // Unicode normalization fails on unpaired surrogates.
     private static bool CanBeNormalized(this string name) => !name.Any(char.IsSurrogate);

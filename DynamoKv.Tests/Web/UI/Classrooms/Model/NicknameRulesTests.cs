@@ -11,9 +11,16 @@ public sealed class NicknameRulesTests
     [InlineData("  Ann   B. ", "Ann B.")]
     [InlineData("Jörg-7", "Jörg-7")]
     [InlineData("李雷", "李雷")]
+    [InlineData("O'Brien", "O'Brien")]
+    [InlineData("D’Arcy", "D’Arcy")]
+    [InlineData("علی\u200Cرضا", "علی\u200Cرضا")]
     [InlineData("7 of 9", "7 of 9")]
     public void Accepts_and_normalizes_an_ordinary_nickname(string typed, string name) =>
         Assert.Equal((name, ClassroomError.None), NicknameRules.Parse(typed));
+
+    [Fact]
+    public void A_joiner_does_not_make_a_nickname_unique() =>
+        Assert.Equal("A\u200Dnn 2", NicknameRules.MakeUnique("A\u200Dnn", ["Ann"]));
 
     [Theory]
     [InlineData("", ClassroomError.MissingNickname)]
@@ -21,6 +28,8 @@ public sealed class NicknameRulesTests
     [InlineData(null, ClassroomError.MissingNickname)]
     [InlineData("ann@example.org", ClassroomError.InvalidNickname)]
     [InlineData("=1+1", ClassroomError.InvalidNickname)]
+    [InlineData("'Ann", ClassroomError.InvalidNickname)]
+    [InlineData("\u200DAnn", ClassroomError.InvalidNickname)]
     [InlineData("-Ann", ClassroomError.InvalidNickname)]
     [InlineData("<b>", ClassroomError.InvalidNickname)]
     [InlineData("An\u0007n", ClassroomError.InvalidNickname)]
