@@ -3,6 +3,7 @@ using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Links;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Views;
 
@@ -22,6 +23,12 @@ public sealed partial class TeachPage
 
     [Inject]
     private ClassSubjectCatalog Subjects { get; set; } = null!;
+
+    /// <summary>Null if a lecture is selected, which the list identifies by its address.</summary>
+    private ClassSubject? SelectedTopic => _topics.FirstOrDefault(topic => topic.Id == _selectedTopicId);
+
+    private string? SlidesUrl =>
+        SelectedTopic?.LessonId is { } lesson ? new LectureUrl(lesson).Format() : FindLecture(_selectedTopicId)?.Url;
 
     /// <inheritdoc/>
     protected override void OnInitialized() => RunAndCaptureError(() =>
@@ -84,8 +91,12 @@ public sealed partial class TeachPage
 
     private string? FindTopicId(string? id) => _topics.FirstOrDefault(subject => subject.Id == id)?.Id;
 
+    private static BundledLecture? FindLecture(string? url) => BundledLecture.All.FirstOrDefault(one => one.Url == url);
+
     private string? FormatTopic(string? id) =>
-        _topics.FirstOrDefault(subject => subject.Id == id) is { } topic ? GetTopicTitle(topic) : id;
+        FindLecture(id) is { } lecture ? TextTemplate.Format(LectureText.Bundled, lecture.Minutes)
+        : _topics.FirstOrDefault(subject => subject.Id == id) is { } topic ? GetTopicTitle(topic)
+        : id;
 
     private static string GetGroupName(SubjectGroup group) => group switch
     {
@@ -135,7 +146,7 @@ public sealed partial class TeachPage
 
     private async Task PresentTopicAsync()
     {
-        if (Classroom is not { } classroom || _topics.FirstOrDefault(subject => subject.Id == _selectedTopicId) is not { } topic)
+        if (Classroom is not { } classroom || SelectedTopic is not { } topic)
         {
             return;
         }
