@@ -1,6 +1,6 @@
-using DynamoKv.Web.UI.Cluster.Keys;
+using DynamoKv.Web.UI.Views.Responses;
 
-namespace DynamoKv.Tests.UI.Cluster.Keys;
+namespace DynamoKv.Tests.UI.Views;
 
 /// <summary>Tests the one-line summary of a key's siblings.</summary>
 public sealed class SiblingListFormatterTests
