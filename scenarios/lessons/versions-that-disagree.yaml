@@ -53,7 +53,7 @@ steps:
     text: |
       Follow a new cart, `cart:alice`. Ann puts `milk` through node A, which creates version v1.
 
-      Each version carries a *vector clock*: a list of (node, counter) pairs. A node increments its own counter whenever it coordinates a write. This was A's first write to this cart, so the clock is `[(A,1)]`, or `A: 1` in the picture.
+      Each version carries a *vector clock*: a list of (node, counter) pairs. A node increments its own counter whenever it coordinates a write. This was A's first write to this cart, so the clock is `[(A,1)]`.
     play:
       - { wait: 200ms }
       - { put: { key: "cart:alice", value: milk, as: ann, via: A } }
@@ -292,7 +292,7 @@ steps:
     views: [versions]
     shows: { key: "cart:alice" }
     text: |
-      Keep writing to `cart:alice`, and predict each clock before it appears. An entry such as `A: 1 and 3` has a gap: the writer had not seen the second write through A.
+      Keep writing to `cart:alice`, and predict each clock before it appears. An entry such as `(A,1 and 3)` has a gap: the writer had not seen the second write through A.
     ideas:
       - "Put through C. Which counter changes?"
       - "Put through D, which is not a replica. Who coordinates?"

@@ -51,7 +51,7 @@ internal static class AnnotatedLabPicture
     [
         (Pane.Ring, "✓ W = 2 reached", "A and D formed the quorum. B did not respond."),
         (Pane.Ring, "not a replica", "Each node owns the arcs that have its color."),
-        (Pane.Clocks, "D: 2", "An entry is filled where it is ahead of the sibling's."),
+        (Pane.Clocks, "(D,2)", "An entry is filled where it is ahead of the sibling's."),
         (Pane.Merkle, "= 14 keys", "Where two replicas' hashes match, keys are skipped."),
         (Pane.Merkle, "B: milk", "Red hashes differ, and lead down to the key."),
     ];

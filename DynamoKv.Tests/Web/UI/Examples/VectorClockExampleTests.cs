@@ -17,6 +17,6 @@ public sealed class VectorClockExampleTests : ComponentTestBase
 
         var clocks = RenderView<VersionsView>(cluster, "cart");
         Assert.Contains("2 siblings", clocks.Summary(), StringComparison.Ordinal);
-        Assert.Matches("bread B: 1 C: 0 .* eggs B: 0 C: 1", string.Join(' ', clocks.Labels()));
+        Assert.Matches(@"bread \(B,1\) \(C,0\) .* eggs \(B,0\) \(C,1\)", string.Join(' ', clocks.Labels()));
     }
 }

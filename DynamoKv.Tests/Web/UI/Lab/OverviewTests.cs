@@ -21,7 +21,7 @@ public sealed class OverviewTests : LabTestBase
         Assert.Equal(["A coordinator", "D replica", "B was down"], Read(".lane title"));
         Assert.Equal(["1", "2"], Read(".quorum-count"));
         Assert.Equal(["bread", "eggs"], Read(".version.is-current .slip-value"));
-        Assert.Equal(['D', 'A'], Read(".clock-entry.is-ahead").Select(entry => entry[0]));
+        Assert.Equal(['D', 'A'], Read(".clock-entry.is-ahead").Select(entry => entry[1]));
         Assert.Equal("D and B: 1 key differs", Read(".view-now")[^1]);
     }
 

@@ -58,7 +58,10 @@ public sealed class StageViewTests : ViewTestBase
     {
         using var example = new DynamoFigureThreeRun();
         Assert.Equal(
-            ["Sx: 1 Sy: 0 Sz: 0", "Sx: 2 Sy: 0 Sz: 0", "Sx: 2 Sy: 1 Sz: 0", "Sx: 2 Sy: 0 Sz: 1", "Sx: 3 Sy: 1 Sz: 1"],
+            [
+                "(Sx,1) (Sy,0) (Sz,0)", "(Sx,2) (Sy,0) (Sz,0)", "(Sx,2) (Sy,1) (Sz,0)", "(Sx,2) (Sy,0) (Sz,1)",
+                "(Sx,3) (Sy,1) (Sz,1)",
+            ],
             RenderVersions(example.Graph, 680, 440).FindAll(".version")
                 .Select(card =>
                     string.Join(' ', card.QuerySelectorAll(".clock-entry").Select(entry => entry.TextContent))));

@@ -31,7 +31,7 @@ internal sealed class VersionCard
         _actors = [.. entries.Select(entry => entry.Actor).Distinct().Order()];
         _entryWidths = _actors.ToDictionary(
             actor => actor,
-            actor => 9 + graph.Versions.Max(version => PictureFont.SmallBold.Measure(Format(version, actor))));
+            actor => 6 + graph.Versions.Max(version => PictureFont.SmallBold.Measure(Format(version, actor))));
         foreach (var actor in _actors)
         {
             if (_clockRows is [] || MeasureEntries([.. _clockRows[^1], actor]) > Room + EntryGap)
@@ -168,7 +168,7 @@ internal sealed class VersionCard
 
     /// <summary>Formats an entry. A node's later incarnations get primes, because they count separately.</summary>
     private string Format(GraphVersion version, VersionActor actor) => TextTemplate.Format(
-        "{0}{1}: {2}", DrawingMarks.FitName(actor.Node.Value),
+        "({0}{1},{2})", DrawingMarks.FitName(actor.Node.Value),
         new string('\'', _actors.Count(other => other.Node == actor.Node && other.Incarnation < actor.Incarnation)),
         GetWrites(version, actor));
 

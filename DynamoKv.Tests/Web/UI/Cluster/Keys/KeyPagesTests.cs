@@ -37,7 +37,7 @@ public sealed class KeyPagesTests : ComponentTestBase
 
         var page = OpenKey("keys/" + Uri.EscapeDataString(last));
 
-        Assert.EndsWith(": 1", page.Find(".copy-clock span").TextContent, StringComparison.Ordinal);
+        Assert.EndsWith(",1)", page.Find(".copy-clock span").TextContent, StringComparison.Ordinal);
         Assert.Contains(",1)]", GetSectionText(page, "versions"), StringComparison.Ordinal);
     }
 

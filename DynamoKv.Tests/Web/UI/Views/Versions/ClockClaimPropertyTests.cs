@@ -32,7 +32,7 @@ public sealed partial class ClockClaimPropertyTests : ViewTestBase
         Assert.Contains(ClockRelation.Before, _relations);
     }
 
-    /// <summary>Returns the writes that a card names, such as ("A", 1) and ("A", 3) for "A: 1 and 3".</summary>
+    /// <summary>Returns the writes that a card names, such as ("A", 1) and ("A", 3) for "(A,1 and 3)".</summary>
     private static HashSet<(string Actor, int Number)> ReadClock(IElement card) =>
         [.. card.QuerySelectorAll(".clock-entry").SelectMany(entry =>
         {
@@ -44,7 +44,7 @@ public sealed partial class ClockClaimPropertyTests : ViewTestBase
                 .Select(number => (match.Groups["actor"].Value, number));
         })];
 
-    [GeneratedRegex(@"^(?<actor>[A-E]'*): (?:(?<single>\d+) only|(?:1–)?(?<through>\d+)(?: and (?<single>\d+))?)$")]
+    [GeneratedRegex(@"^\((?<actor>[A-E]'*),(?:(?<single>\d+) only|(?:1–)?(?<through>\d+)(?: and (?<single>\d+))?)\)$")]
     private static partial Regex Entry();
 
     private static ScenarioFile CreateScenario(ulong seed, DeterministicRandom random)

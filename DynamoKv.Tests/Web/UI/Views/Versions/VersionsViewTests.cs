@@ -80,7 +80,7 @@ public sealed class VersionsViewTests : ViewTestBase
         var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext(new Selection { Key = Key.Of("twice") })));
 
         // The vector clocks alone would suggest that one sibling precedes the other.
-        Assert.Equal(["1", "2 only"], view.FindAll(".clock-entry").Select(entry => entry.TextContent[3..]));
+        Assert.Equal(["1", "2 only"], view.FindAll(".clock-entry").Select(entry => entry.TextContent[3..^1]));
         Assert.Matches(
             @"concurrent\. “bread” is write 2 through .\. Its writer had not seen write 1\.$",
             string.Join(' ', view.FindAll(".footnote").Select(line => line.TextContent)));
@@ -99,7 +99,8 @@ public sealed class VersionsViewTests : ViewTestBase
         var view = RenderView<VersionsView>(cluster, "cart");
 
         Assert.Equal(
-            ["A: 2", "B: 0", "A: 1", "B: 1"], view.FindAll(".is-current .clock-entry").Select(one => one.TextContent));
+            ["(A,2)", "(B,0)", "(A,1)", "(B,1)"],
+            view.FindAll(".is-current .clock-entry").Select(one => one.TextContent));
         Assert.Equal(
             [VersionsText.NoteConcurrent, VersionsText.NoteInherited],
             view.FindAll(".footnote").Select(line => line.TextContent));
@@ -267,7 +268,7 @@ public sealed class VersionsViewTests : ViewTestBase
             var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext(new Selection { Key = key })));
             foreach (var box in view.FindAll(".clock-entry"))
             {
-                var writer = box.TextContent[..1];
+                var writer = box.TextContent[1..2];
                 Assert.Equal(hues[writer], GetHueClass(box));
                 writers.Add(writer);
             }
