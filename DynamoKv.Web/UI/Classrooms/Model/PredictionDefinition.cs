@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>The question and answer options of a prediction.</summary>
@@ -17,6 +19,7 @@ public sealed record PredictionDefinition(string Question, ImmutableArray<string
     public bool HasDemonstration => StepId.Length > 0;
 
     /// <summary>True if the teacher has changed the text of a lesson's question.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsReworded { get; init; }
 
     /// <summary>True if the question and its options have a lesson's markup. What a teacher types is plain text.</summary>

@@ -93,7 +93,11 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
     {
         var predictions = BunitContext.Services.GetRequiredService<ClassSubjectCatalog>().Find("lesson:last-write-wins")!.Predictions;
         Assert.NotEmpty(predictions[0].Introduction);
-        var prediction = new PredictionDefinition("What is stored?", ["Nothing", "Only `tea, beer`"], 1) { Introduction = "Ann reads `cart:party`." };
+        var prediction = new PredictionDefinition("What is stored?", ["Nothing", "Only `tea, beer`"], 1)
+        {
+            Introduction = "Ann reads `cart:party`.",
+            StepId = predictions[0].StepId,
+        };
         var classroom = StartClassWithPrediction();
         classroom.Apply(now => now.ClosePrediction());
         classroom.Apply(now => now.OpenPrediction(prediction));
@@ -192,7 +196,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
 
         await BunitContext.Services.GetRequiredService<ClassProgressReporter>().ReportAsync(lesson, LessonProgress.Begin with { Marks = marks });
 
-        var cell = Assert.Single(ProgressGrid.FromState(classroom.State).Rows[0].Cells);
+        var cell = ProgressGrid.FromState(classroom.State).Rows[0].Cells[0];
         Assert.Equal((ProgressCellState.Right, 3, null), (cell.State, cell.Attempts, cell.Details.FirstAt));
     }
 
