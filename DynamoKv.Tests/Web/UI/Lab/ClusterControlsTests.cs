@@ -28,9 +28,9 @@ public sealed class ClusterControlsTests : LabTestBase
     }
 
     [Theory]
-    [InlineData(true, 7)]
-    [InlineData(false, 3)]
-    public async Task Two_quick_clicks_add_or_remove_two_nodes_without_a_warning(bool adds, int expected)
+    [InlineData(true, 6)]
+    [InlineData(false, 4)]
+    public async Task A_quick_second_click_says_that_the_first_change_is_in_progress(bool adds, int expected)
     {
         Open();
         var button = $"[data-repeatable][aria-label='{(adds ? LabControlText.AddNode : LabControlText.RemoveNode)}']";
@@ -40,11 +40,10 @@ public sealed class ClusterControlsTests : LabTestBase
             page.Find(button).Click();
         });
         await AdvanceAsync(30);
-        await AdvanceAsync(30);
         Assert.Equal(expected, Harness.Main.Ring.Members.Length);
-        Assert.DoesNotContain(
+        Assert.Contains(
             BunitContext.Services.GetRequiredService<MudBlazor.ISnackbar>().ShownSnackbars,
-            notice => notice.Severity == MudBlazor.Severity.Warning);
+            notice => notice.Message!.Contains("change is in progress", StringComparison.Ordinal));
     }
 
     [Theory]
