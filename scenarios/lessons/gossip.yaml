@@ -46,7 +46,7 @@ steps:
       Instead, the nodes *gossip*. Twice per second, each node contacts a random peer, and the two merge what they know.
 
       That was one round in slow motion. Some of its messages are still in flight.
-    picture: { shows: ["Ring with 7 nodes"] }
+    picture: { shows: ["Cluster with 7 nodes"] }
 
   - kind: bet
     id: newcomer

@@ -46,7 +46,7 @@ steps:
 
       A *hash function* turns a key into a large number. An obvious rule would be to start at node number `hash mod 5`.
     lasts: 800ms
-    picture: { shows: ["Replicas for cart:amy: C, A, D", "Ring with 5 nodes and 8 keys"], hides: ["owns the range"] }
+    picture: { shows: ["Replicas for cart:amy: C, A, D", "Cluster with 5 nodes and 8 keys"], hides: ["owns the range"] }
 
   - kind: hook
     id: modulo

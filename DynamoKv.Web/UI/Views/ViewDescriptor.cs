@@ -12,8 +12,11 @@ public sealed record ViewDescriptor(ViewKind Kind, string Title, string Icon, Ty
     public string UrlName => Kind.ToString().ToLowerInvariant();
 
     /// <summary>Returns the heading of the view in a run. Last-write-wins has no vector clocks to show.</summary>
-    public string GetHeading(IClusterSession session) =>
-        Kind == ViewKind.Versions && session.Options.VersionMode == VersionMode.LastWriteWins
-            ? ViewText.Timestamps
-            : Title;
+    /// <param name="stage">The stage that shows the view, if any. It may hide the ring.</param>
+    public string GetHeading(IClusterSession session, StageOptions? stage = null) => Kind switch
+    {
+        ViewKind.Versions when session.Options.VersionMode == VersionMode.LastWriteWins => ViewText.Timestamps,
+        ViewKind.Ring when stage is { ShowsTokens: false } => ViewText.Nodes,
+        _ => Title,
+    };
 }

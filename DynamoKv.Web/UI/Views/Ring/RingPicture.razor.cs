@@ -14,6 +14,7 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     private readonly BrowserScript _gestures = new("./js/nodes.js", "watch");
     private readonly MotionFrameBuilder _frameBuilder = new();
     private readonly LastResult<RingFrame> _frames = new();
+    private readonly LastResult<SpreadPacker.SpreadLayout?> _spreadLayouts = new();
     private RingFrame _frame = null!;
     private ElementReference _surface;
     private MotionLayer? _motionLayer;
@@ -149,8 +150,8 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     }
 
     private RingFrame Arrange(Extent size) => _frame = _frames.Get(
-        (Scene, size, Selection), () => new RingPacker(Scene, new RingInsets(Scene, DisplayedRing, Selection))
-            .Pack(size));
+        (Scene, size, Selection), () => (Scene.HasRing ? null : new SpreadPacker(Scene).Pack(size, _spreadLayouts))
+            ?? new RingPacker(Scene, new RingInsets(Scene, DisplayedRing, Selection)).Pack(size));
 
     private Task SelectAsync(PictureTarget target) => target.Node is { } node ? OpenMenuAsync(node)
         : KeySelected.InvokeAsync(target.IsFromKeyboard ? target.Key!.Value

@@ -19,20 +19,22 @@ const minStoppedProgress = 0.3; // messages that have just left a node would hid
 
 // Each node position is [x, y, half width, half height], and size is the picture's width.
 // undeliveredLabel is the text beside the cross that marks a lost message.
-export function start(canvas, nodePositions, size, undeliveredLabel) {
-  const motion = new Motion(canvas, nodePositions, size, undeliveredLabel);
+// Spread cards have routes. Each is [sender, receiver, x and y of the start, the bend and the end, labelAt, wallAt].
+export function start(canvas, nodePositions, size, undeliveredLabel, routes = []) {
+  const motion = new Motion(canvas, nodePositions, size, undeliveredLabel, routes);
   return {
     frame: f => motion.frame(f),
-    place: (positions, width) => motion.place(positions, width),
+    place: (positions, width, newRoutes = []) => motion.place(positions, width, newRoutes),
     background: b => motion.background(b),
     stop: () => motion.stop(),
   };
 }
 
 class Motion {
-  constructor(canvas, nodePositions, size, undeliveredLabel) {
+  constructor(canvas, nodePositions, size, undeliveredLabel, routes) {
     this.canvas = canvas;
     this.places = nodePositions;
+    this.routes = routes;
     this.size = size;
     this.undelivered = undeliveredLabel;
     this.messages = new Map();
@@ -97,10 +99,10 @@ class Motion {
   }
 
   // Updates the node positions after a membership change or a resize.
-  place(nodePositions, size) {
+  place(nodePositions, size, routes) {
     if (nodePositions.length !== this.places.length) [this.messages, this.crosses] = [new Map(), []];
-    [this.places, this.size] = [nodePositions, size];
-    this.crosses = this.crosses.map(lost => ({ ...lost, path: this.path(lost.message), at: pointOn(this.path(lost.message), 0.62) }));
+    [this.places, this.size, this.routes] = [nodePositions, size, routes];
+    this.crosses = this.crosses.map(lost => ({ ...lost, path: this.path(lost.message), at: pointOn(this.path(lost.message), lossAt(this.path(lost.message))) }));
     this.wake();
   }
 
@@ -146,8 +148,8 @@ class Motion {
     }
     context.strokeStyle = context.fillStyle = style.getPropertyValue('--look-lost');
     for (const { path } of this.crosses) {
-      trail(context, path, 0.62, false);
-      if (this.rate === 0) heading(context, path, 0.62);
+      trail(context, path, lossAt(path), false);
+      if (this.rate === 0 && !path.wallAt) heading(context, path, lossAt(path));
     }
     const ground = this.ground();
     const fixedLabels = this.drawCrosses(context, style, ground);
@@ -173,7 +175,7 @@ class Motion {
   end(messageId, message) {
     this.messages.delete(messageId);
     if (message.isLost && !message.isBackground && !message.isOtherKey) {
-      const at = pointOn(this.path(message), message.arrivesAt > message.sentAt ? 0.62 : 0.5);
+      const at = pointOn(this.path(message), message.arrivesAt > message.sentAt ? lossAt(this.path(message)) : 0.5);
       this.crosses = [...this.crosses.filter(lost => lost.messageId !== messageId), { messageId, message, at, path: this.path(message), request: message.request, until: performance.now() + crossMilliseconds }].slice(-maxCrosses);
     }
   }
@@ -183,7 +185,7 @@ class Motion {
     if (displayTime < message.sentAt || (message.isBackground && this.hidesBackground)) return undefined;
     const path = this.path(message);
     const progress = clamp((displayTime - message.sentAt) / Math.max(1, message.arrivesAt - message.sentAt));
-    const traveled = message.isLost ? progress * 0.62 : this.rate === 0 ? Math.max(progress, minStoppedProgress) : progress;
+    const traveled = message.isLost ? progress * lossAt(path) : this.rate === 0 ? Math.max(progress, minStoppedProgress) : progress;
     const skipsMotion = this.skipsMotion();
     context.strokeStyle = context.fillStyle = style.getPropertyValue('--text');
     if (message.isBackground) {
@@ -193,7 +195,7 @@ class Motion {
     }
     const isOwn = this.isOwn(message);
     // With reduced motion, the whole path is drawn at once and the message appears at its end.
-    const at = pointOn(path, skipsMotion ? (message.isLost ? 0.62 : 1) : traveled);
+    const at = pointOn(path, skipsMotion ? (message.isLost ? lossAt(path) : 1) : traveled);
     if (!isOwn && (this.isOwnTold() || message.isOtherKey)) {
       dot(context, at, 3, dimmedAlpha);
       return undefined;
@@ -204,6 +206,7 @@ class Motion {
     const height = slipHeight * labelScale;
     context.font = slipFont(labelScale, style);
     const alternatives = skipsMotion ? [] : [-0.15, 0.15, -0.3, 0.3, -0.5, 0.5].map(shift => pointOn(path, clamp(traveled + shift)));
+    if (path.labelAt) alternatives.push(pointOn(path, path.labelAt));
     return { message, at, alternatives, grown: labelScale, height, width: message.isSlip ? Math.max(height, context.measureText(message.sign).width + 14 * labelScale) : height };
   }
 
@@ -254,14 +257,19 @@ class Motion {
     if (this.messages.size === 0 && this.crosses.length === 0) return [];
     const canvasBox = this.canvas.getBoundingClientRect();
     const unit = this.size / canvasBox.width;
-    return [...this.canvas.parentElement.querySelectorAll('.node, .soft, .key-name, .walk-stop')].map(element => {
+    return [...this.canvas.parentElement.querySelectorAll('.node, .soft, .client-card, .key-name, .walk-stop')].map(element => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return { at: [(x + width / 2 - canvasBox.x) * unit, (y + height / 2 - canvasBox.y) * unit], width: width * unit, height: height * unit };
     }).filter(box => box.height > 0);
   }
 
-  // The path curves slightly to the right so that a request and its response do not overlap.
+  // Without a route, the path curves slightly to the right so that a request and its response do not overlap.
   path(message) {
+    const route = this.routes.find(([sender, receiver]) => sender === message.sender && receiver === message.receiver);
+    if (route) {
+      const [labelAt, wallAt] = route.slice(8);
+      return { from: route.slice(2, 4), bend: route.slice(4, 6), to: route.slice(6, 8), labelAt, wallAt };
+    }
     const [fromX, fromY, halfWidth, halfHeight = halfWidth] = this.places[message.sender];
     const [toX, toY] = this.places[message.receiver];
     const length = Math.hypot(toX - fromX, toY - fromY) || 1;
@@ -288,6 +296,11 @@ class Motion {
     this.changes.disconnect();
     if (this.request) cancelAnimationFrame(this.request);
   }
+}
+
+// Returns the fraction of its path that a lost message travels.
+function lossAt(path) {
+  return path.wallAt ?? 0.62;
 }
 
 function clamp(value) {

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.UI.Views.Ring;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Course.Lessons;
 using Microsoft.Extensions.DependencyInjection;
@@ -38,6 +39,8 @@ public sealed class LessonPictureTests : LessonPageTestBase
                 TestContext.Current.CancellationToken);
         }
 
+        ProblemAssert.None(pictures.SelectMany(
+            picture => picture.Page.GeometryProblems.Select(problem => $"{picture.Name}: {problem}")));
         ProblemAssert.None(FindMismatches(pictures).Concat(FindMissingNames(pictures)).Concat(
             from picture in pictures
             where picture.Page.Caption.Contains("incarnation", StringComparison.Ordinal)
@@ -215,7 +218,8 @@ public sealed class LessonPictureTests : LessonPageTestBase
             new RenderedStep(
                 PictureText.ReadLines(page.FindAll(".pane")), NamedThings.FindMissing(page.Find(".lesson"), text),
                 Read(".node.is-named .badge-name"), string.Concat(Read(".lesson-prose, .question")),
-                string.Concat(Read(".lesson-caption")), Read(".client-context").Length > 0)));
+                string.Concat(Read(".lesson-caption")), Read(".client-context").Length > 0,
+                SpreadGeometry.FindProblems(page))));
         Assert.Contains(step.Title, title, StringComparison.Ordinal);
 
         await BunitContext.DisposeComponentsAsync();
@@ -230,5 +234,6 @@ public sealed class LessonPictureTests : LessonPageTestBase
     private sealed record RenderedPicture(string Name, LessonStep Step, ExpectedPicture Expected, RenderedStep Page);
 
     private sealed record RenderedStep(
-        string[] Lines, string[] Missing, string[] NamedNodes, string Text, string Caption, bool HasContexts);
+        string[] Lines, string[] Missing, string[] NamedNodes, string Text, string Caption, bool HasContexts,
+        string[] GeometryProblems);
 }

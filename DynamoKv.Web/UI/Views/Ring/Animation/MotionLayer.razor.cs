@@ -26,8 +26,9 @@ public sealed partial class MotionLayer : IAsyncDisposable
 
     /// <summary>Sends the positions of the nodes if they have moved, for example after a resize.</summary>
     public ValueTask PlaceNodesAsync() => _sentFrame?.Size == Frame.Size && _sentFrame.Nodes.SequenceEqual(Frame.Nodes)
+        && _sentFrame.Routes.SequenceEqual(Frame.Routes)
         ? ValueTask.CompletedTask
-        : _script.InvokeVoidAsync("place", CaptureNodePositions(), Frame.Size.Width);
+        : _script.InvokeVoidAsync("place", CaptureNodePositions(), Frame.Size.Width, EncodeRoutes());
 
     public ValueTask ShowBackgroundAsync(bool isShown) => _script.InvokeVoidAsync("background", isShown);
 
@@ -39,11 +40,20 @@ public sealed partial class MotionLayer : IAsyncDisposable
     /// <inheritdoc/>
     protected override Task OnAfterRenderAsync(bool firstRender) => firstRender
         ? _script.EnsureStartedAsync(
-            Browser, () => [_canvas, CaptureNodePositions(), Frame.Size.Width, LostLabel])
+            Browser, () => [_canvas, CaptureNodePositions(), Frame.Size.Width, LostLabel, EncodeRoutes()])
         : Task.CompletedTask;
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _script.DisposeAsync();
+
+    private double?[][] EncodeRoutes() =>
+    [
+        .. Frame.Routes.Select(route => new[]
+        {
+            route.Sender, route.Receiver, route.Curve.Tail.X, route.Curve.Tail.Y, route.Curve.Bend.X,
+            route.Curve.Bend.Y, route.Curve.Tip.X, route.Curve.Tip.Y, route.LabelAt, route.WallAt,
+        }),
+    ];
 
     private double[][] CaptureNodePositions()
     {

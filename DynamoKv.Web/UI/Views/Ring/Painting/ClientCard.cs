@@ -9,6 +9,11 @@ internal static class ClientCard
     private const double RowHeight = 23;
     private const double WarningHeight = 20;
 
+    /// <summary>A detailed picture adds earlier clients. In a lesson, the step must name them.</summary>
+    public static IEnumerable<ClientMark> ListShown(RingLayout scene, bool isDetailed) =>
+        scene.Requests.Clients.Where(client => client.IsLatest || client.Entry is null
+            || (isDetailed && scene.Subject?.Words.Contains(client.Name) != false));
+
     public static RingInset Create(ClientMark client, double width, bool isDetailed, bool hasContexts)
     {
         var room = width - (2 * Padding);

@@ -21,8 +21,15 @@ internal static class NodeCard
     public static bool NeedsNoteRow(NodeMark node, RingLayout scene) =>
         !node.ValueLabels.IsEmpty && GetNotes(node, scene).Count > 0;
 
-    public static bool NeedsSecondRow(NodeMark node, RingLayout scene) => GetNotes(node, scene).Count > 0
-        || MeasureValues(node) + PictureFont.Small.Measure(GetValueNote(node)) > Regular.Width - (2 * Padding);
+    /// <summary>Lists the sizes that suit a scene's cards, best first.</summary>
+    public static Extent[] ListSizes(RingLayout scene, bool isDetailed)
+    {
+        Extent[] tall = isDetailed && scene.Nodes.Any(node => NeedsSecondRow(node, scene)) ? [Tall] : [];
+        Extent[] noted = scene.Nodes.Any(node => NeedsNoteRow(node, scene))
+            ? [WithNote, WithNote with { Width = Small.Width }]
+            : [];
+        return scene.IsSimplified ? [Small, Narrow] : [.. tall, .. noted, Regular, Small];
+    }
 
     /// <param name="badgeWidth">The width to leave free after the role.</param>
     public static void Paint(
@@ -64,6 +71,9 @@ internal static class NodeCard
             row = row.Offset(0, RowHeight);
         }
     }
+
+    private static bool NeedsSecondRow(NodeMark node, RingLayout scene) => GetNotes(node, scene).Count > 0
+        || MeasureValues(node) + PictureFont.Small.Measure(GetValueNote(node)) > Regular.Width - (2 * Padding);
 
     /// <summary>Draws the faults on a tab across the top edge, where even the smallest card has room.</summary>
     private static void PaintFaults(Drawing card, Bounds box, NodeMark node)

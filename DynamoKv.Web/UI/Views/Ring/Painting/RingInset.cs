@@ -7,6 +7,9 @@ internal sealed record RingInset(Extent Size, Point Corner, Action<Drawing, Boun
     /// <summary>The node that an arrow from this box points at, if any.</summary>
     public NodeId? PointsAt { get; init; }
 
+    /// <summary>The node that the box stays close to when the cards are spread.</summary>
+    public NodeId? Near { get; init; }
+
     public bool IsMagnifier { get; init; }
 
     public bool IsLegend { get; init; }

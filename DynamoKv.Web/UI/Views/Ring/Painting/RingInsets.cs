@@ -54,9 +54,7 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
         var corner = isDetailed || scene.IsSimplified ? TopRight
             : new Point(turn <= 0.5 ? 1 : 0, turn is > 0.25 and < 0.75 ? 1 : 0);
         var hasContexts = scene.Subject?.HasContexts ?? !scene.IsSimplified;
-        foreach (var client in scene.Requests.Clients.Where(
-            client => client.IsLatest || client.Entry is null
-                || (isDetailed && scene.Subject?.Words.Contains(client.Name) != false)))
+        foreach (var client in ClientCard.ListShown(scene, isDetailed))
         {
             yield return ClientCard.Create(client, width, isDetailed, hasContexts) with { Corner = corner };
         }

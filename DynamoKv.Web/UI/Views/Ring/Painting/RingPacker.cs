@@ -40,25 +40,16 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
             return null;
         }
 
-        Extent[] tall = isDetailed && scene.Nodes.Any(node => NodeCard.NeedsSecondRow(node, scene))
-            ? [NodeCard.Tall]
-            : [];
-        Extent[] noted = scene.Nodes.Any(node => NodeCard.NeedsNoteRow(node, scene))
-            ? [NodeCard.WithNote, NodeCard.WithNote with { Width = NodeCard.Small.Width }]
-            : [];
-        Extent[] cards = scene.IsSimplified
-            ? [NodeCard.Small, NodeCard.Narrow]
-            : [.. tall, .. noted, NodeCard.Regular, NodeCard.Small];
         var frame = PlaceRing(size, [.. insets.Create(size, isDetailed, hasCards: true)
             .Select(inset => inset.IsLegend && !hasLegend ? SidePainter.HealSpace : inset)]);
-        return frame is null ? null : cards.Select(card => PlaceCards(frame, card))
+        return frame is null ? null : NodeCard.ListSizes(scene, isDetailed).Select(card => PlaceCards(frame, card))
             .Where(boxes => boxes.All(box => box.ReachFrom(frame.Center) <= GetInnerRadius(frame)
                 && boxes.Count(box.Grow(Gap).Overlaps) == 1))
             .Select(boxes => frame with { Nodes = boxes, HasCards = true, IsDetailed = isDetailed })
             .FirstOrDefault();
     }
 
-    private double GetInnerRadius(RingFrame frame) => frame.Radius - (scene.HasRing ? RingFrame.BandWidth : -Gap);
+    private static double GetInnerRadius(RingFrame frame) => frame.Radius - RingFrame.BandWidth;
 
     /// <summary>Moves each card outward until one of its corners is near the band.</summary>
     private ImmutableArray<Bounds> PlaceCards(RingFrame frame, Extent card) =>

@@ -5,11 +5,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
 {
     private const int MaxCurvedCuts = 12;
 
-    private static readonly double[] Bends = [0, 50, -50, 110, -110, 180, -180, 260, -260, 360, -360];
-
-    /// <summary>Where a curve bends, as a fraction of its way. A symmetric curve is preferred.</summary>
-    private static readonly double[] BendPlaces = [0.5, 0.3, 0.7];
-
+    private readonly CurveRouter _router = new(frame);
     private readonly Dictionary<NodeId, Bounds> _boxes = scene.Nodes.Select(node => node.View.Id).Zip(frame.Nodes)
         .ToDictionary();
 
@@ -90,10 +86,16 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
             Connect(drawing, source, target, "transfer-line is-thick ink-hue " + scene.GetStyle(target).HueClass);
         }
 
-        var client = frame.Insets.FirstOrDefault(inset => inset.PointsAt is not null);
-        if (client?.PointsAt is { } entry && _boxes.TryGetValue(entry, out var entryBox))
+        foreach (var client in frame.Insets)
         {
-            ConnectRequest(drawing, client.Box, entryBox, "client-line");
+            if (client.PointsAt is { } node && _boxes.TryGetValue(node, out var box))
+            {
+                ConnectRequest(drawing, client.Box, box, "client-line");
+            }
+        }
+
+        if (scene.Requests.Clients.FirstOrDefault(client => client.IsLatest)?.Entry is { } entry)
+        {
             var coordinator = scene.Requests.Quorum?.Coordinator ?? entry;
             ConnectUnlessCut(drawing, entry, coordinator, "request-line");
         }
@@ -118,7 +120,12 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         }
 
         var cuts = drawing.Group("cut-links", label);
-        if (scene.Network.Sides is [var first, var second])
+        foreach (var side in frame.Sides.Skip(1))
+        {
+            cuts.Line(side.At(0, 0), side.X > 0 ? side.At(0, side.Height) : side.At(side.Width, 0), "wall");
+        }
+
+        if (!frame.IsSpread && scene.Network.Sides is [var first, var second])
         {
             SidePainter.PaintWall(
                 cuts, [.. first.Select(node => _boxes[node])], [.. second.Select(node => _boxes[node])], frame);
@@ -157,28 +164,8 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         drawing.Arrow(curve.Tail, curve.Tip, cssClass, curve.Bend);
     }
 
-    /// <summary>Returns the straightest of the curves that cross the fewest other boxes.</summary>
-    private Curve Route(Bounds tail, Bounds tip)
-    {
-        var (start, end) = (tail.Center, tip.Center);
-        var others = frame.Nodes.Concat(frame.Insets.Select(inset => inset.Box)).Except([tail, tip]).ToArray();
-        var curves =
-            from place in BendPlaces
-            from share in Bends.Select(offset => offset / start.DistanceTo(end))
-            let bend = start.Toward(end, place).Offset((start.Y - end.Y) * share, (end.X - start.X) * share)
-            select new Curve(tail.Grow(2).EdgeToward(bend), bend, tip.Grow(3).EdgeToward(bend));
-        return curves.FirstOrDefault(one => CountBlockedPoints(one, others) == 0)
-            ?? curves.MinBy(one => CountBlockedPoints(one, others))!;
-    }
-
-    private int CountBlockedPoints(Curve curve, Bounds[] boxes) =>
-        Enumerable.Range(1, 19).Select(step => curve.At(step / 20.0)).Count(point =>
-            !Bounds.Around(point, 4, 4).IsInside(frame.Size)
-                || Array.Exists(boxes, Bounds.Around(point, 14, 14).Overlaps));
-
-    /// <summary>A quadratic Bézier curve.</summary>
-    private sealed record Curve(Point Tail, Point Bend, Point Tip)
-    {
-        public Point At(double share) => Tail.Toward(Bend, share).Toward(Bend.Toward(Tip, share), share);
-    }
+    /// <summary>An arrow between two spread cards follows the route of their messages.</summary>
+    private Curve Route(Bounds tail, Bounds tip) =>
+        frame.Routes.FirstOrDefault(route => frame.Nodes[route.Sender] == tail && frame.Nodes[route.Receiver] == tip)
+            ?.Curve ?? _router.Route(tail, tip);
 }

@@ -25,7 +25,7 @@ internal static class SidePainter
             frame.HasCards ? node.At(node.Width - 4, 0)
                 : node.Center.Toward(frame.Center, ((node.Width / 2) + 10) / node.Center.DistanceTo(frame.Center)),
             BadgeSize, BadgeSize);
-        if (scene.Network.Sides.IsEmpty || scene.DrawsNodesAsDots)
+        if (scene.Network.Sides.IsEmpty || scene.DrawsNodesAsDots || frame.IsSpread)
         {
             return [];
         }

@@ -1,0 +1,118 @@
+namespace DynamoKv.Web.UI.Views.Ring.Painting;
+
+/// <summary>
+/// Lays out the picture without a ring. To keep every arrow clear, it first shrinks the cards, then omits details, and
+/// finally makes the picture taller.
+/// </summary>
+internal sealed class SpreadPacker(RingLayout scene)
+{
+    private const int MaxNodes = 10;
+    private const int MaxNodesWithClearRoutes = 5;
+    private const double HeightStep = 30;
+    private const double MaxExtraHeight = 300;
+    private const double MinWidthForDetails = 440;
+    private const double WideInset = 180;
+    private const double RegularInset = 150;
+
+    private static readonly Extent Roomy = new(640, 400);
+
+    internal enum Detail
+    {
+        LatestClient,
+        AllClients,
+        ClientsAndResponses,
+    }
+
+    /// <summary>Returns null if the cluster has too many nodes for cards.</summary>
+    /// <param name="cache">Saves the search while only the contents of the cards change, as in most frames.</param>
+    public RingFrame? Pack(Extent size, LastResult<SpreadLayout?> cache)
+    {
+        if (scene.Nodes.Length > MaxNodes
+            || cache.Get((size, CreateCacheKey(size)), () => Search(size)) is not { } found)
+        {
+            return null;
+        }
+
+        var insets = CreateInsets(size, found.Detail)
+            .Zip(found.Frame.Insets, (inset, old) => inset with { Box = old.Box });
+        return found.Frame with { Insets = [.. insets], IsDetailed = found.Detail != Detail.LatestClient };
+    }
+
+    private string CreateCacheKey(Extent size) => string.Concat(
+        string.Concat(scene.Nodes.Select(node => (node.View.Id, scene.Network.GetSide(node.View.Id)))),
+        string.Concat(NodeCard.ListSizes(scene, isDetailed: true)),
+        string.Concat(
+            from detail in Enum.GetValues<Detail>()
+            from inset in CreateInsets(size, detail)
+            select (detail, inset.Size, inset.Near, inset.PointsAt)));
+
+    private SpreadLayout? Search(Extent size)
+    {
+        var most = size.Width >= Roomy.Width && size.Height >= Roomy.Height ? Detail.ClientsAndResponses
+            : size.Width >= MinWidthForDetails ? Detail.AllClients
+            : Detail.LatestClient;
+        var layouts =
+            from height in Enumerable.Sequence(size.Height, size.Height + MaxExtraHeight, HeightStep)
+            from detail in Enum.GetValues<Detail>().Where(detail => detail <= most).OrderDescending()
+            from card in NodeCard.ListSizes(scene, isDetailed: detail != Detail.LatestClient)
+            select TryPack(size with { Height = height }, card, detail);
+        return layouts.FirstOrDefault(layout => layout is not null);
+    }
+
+    private SpreadLayout? TryPack(Extent size, Extent card, Detail detail)
+    {
+        var frame = new SpreadNodePlacer(scene, size, card).Place();
+        foreach (var inset in CreateInsets(size, detail))
+        {
+            frame = frame is null ? null : new SpreadInsetPlacer(scene, frame).Add(inset);
+        }
+
+        return frame is not null && TryRoute(frame) is { } routed ? new SpreadLayout(routed, detail) : null;
+    }
+
+    private RingFrame? TryRoute(RingFrame frame)
+    {
+        var (router, count) = (new CurveRouter(frame), frame.Nodes.Length);
+        var routes =
+            from sender in Enumerable.Range(0, count)
+            from receiver in Enumerable.Range(0, count)
+            where sender != receiver
+            select router.RouteMessage(sender, receiver);
+        var usable = routes.TakeWhile(route => route.LabelAt is not null || count > MaxNodesWithClearRoutes)
+            .ToImmutableArray();
+        var isClear = usable.Length == count * (count - 1) && new SpreadInsetPlacer(scene, frame).ListClientArrows()
+            .All(arrow => router.FindClearCurves(arrow.Tail, arrow.Tip).Any());
+        return isClear ? frame with { Routes = usable } : null;
+    }
+
+    private IEnumerable<RingInset> CreateInsets(Extent size, Detail detail)
+    {
+        var isDetailed = detail != Detail.LatestClient;
+        var width = !isDetailed ? NodeCard.Regular.Width : size.Width >= Roomy.Width ? WideInset : RegularInset;
+        HashSet<int?> sidesWithArrow = [];
+        foreach (var client in ClientCard.ListShown(scene, isDetailed).Reverse().OrderBy(client => !client.IsLatest))
+        {
+            // Each side of a partition shows which node one of its clients contacted.
+            var hasArrow = client.Entry is { } entry && sidesWithArrow.Add(scene.Network.GetSide(entry));
+            yield return ClientCard.Create(client, width, isDetailed, scene.Subject?.HasContexts ?? true) with
+            {
+                Near = client.Entry,
+                PointsAt = hasArrow ? client.Entry : null,
+            };
+        }
+
+        if (scene.Requests.Quorum is { } meter)
+        {
+            var hasResponses = detail == Detail.ClientsAndResponses;
+            var quorum = QuorumCard.Create(meter, scene, hasResponses ? width : NodeCard.Regular.Width, hasResponses);
+            yield return quorum with { Near = meter.Coordinator };
+        }
+
+        if (!scene.Network.IsConnected)
+        {
+            yield return SidePainter.HealSpace;
+        }
+    }
+
+    internal sealed record SpreadLayout(RingFrame Frame, Detail Detail);
+}
