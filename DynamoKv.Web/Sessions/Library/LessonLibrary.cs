@@ -25,6 +25,7 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     public const int MaxSavedLessons = 100;
 
     private const string LessonsFolder = "lessons";
+    private const string LecturesFolder = "lectures";
 
     public static LessonLibrary BuiltInOnly { get; } = new(BuiltInScenarios.DefaultRoot, new BuiltInScenarios(BuiltInScenarios.DefaultRoot));
 
@@ -32,6 +33,7 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     private readonly FileTextStore? _store = savedFolder is null ? null : new FileTextStore(savedFolder);
     private readonly string _builtInFolder = Path.Combine(root, LessonsFolder);
     private readonly Lazy<LessonEntry[]> _builtIn = new(() => LoadBuiltIn(Path.Combine(root, LessonsFolder), scenarios));
+    private readonly Lazy<LessonEntry[]> _lectures = new(() => LoadBuiltIn(Path.Combine(root, LecturesFolder), scenarios));
     private IReadOnlyList<LessonEntry>? _cachedEntries;
 
     /// <summary>Creates a server's library. A null data folder selects the default location.</summary>
@@ -59,6 +61,10 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
             }
         }
     }
+
+    /// <summary>The valid lessons, followed by the built-in lectures, which are not listed as lessons.</summary>
+    public IReadOnlyList<Lesson> Presentable =>
+        [.. All.Concat(_lectures.Value).Select(entry => entry.Lesson).OfType<Lesson>()];
 
     /// <summary>Saves a lesson under its ID.</summary>
     /// <param name="replacedId">The ID of the lesson that is being edited and may be replaced, or null.</param>
@@ -105,7 +111,7 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     }
 
     public static bool IsLessonFile(string root, string file) =>
-        Path.GetRelativePath(root, file).StartsWith(LessonsFolder + Path.DirectorySeparatorChar, StringComparison.Ordinal);
+        Path.GetRelativePath(root, file).Split(Path.DirectorySeparatorChar) is [LessonsFolder or LecturesFolder, _, ..];
 
     public LessonEntry? Find(string id) => All.FirstOrDefault(entry => entry.Id == id);
 

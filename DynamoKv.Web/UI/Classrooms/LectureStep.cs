@@ -9,6 +9,21 @@ public sealed record LectureStep(Lesson Lesson, int Index)
 {
     public LessonStep Step => Lesson.Steps[Index];
 
+    /// <summary>True if the slide's picture is a list: a lecture's agenda or its recap.</summary>
+    internal bool ShowsList => Lesson.IsLecture && Step is { OpensChapter: true } or LessonStep.Recap;
+
+    internal bool ShowsRun => Step.Figure is null && !ShowsList;
+
+    /// <summary>The steps that open the chapters of the lecture.</summary>
+    internal ImmutableArray<LessonStep> Chapters => [.. Lesson.Steps.Where(step => step.OpensChapter)];
+
+    /// <summary>The one-based number of the step's chapter, or 0 if the step is in no chapter.</summary>
+    internal int ChapterNumber =>
+        Step is LessonStep.Recap ? 0 : Lesson.Steps.Take(Index + 1).Count(step => step.OpensChapter);
+
+    /// <summary>The name of the step's chapter, or else the title of its lesson.</summary>
+    internal string Section => ChapterNumber > 0 ? Chapters[ChapterNumber - 1].Chapter : Lesson.Title;
+
     /// <summary>Returns the phases through which the Next key carries the step.</summary>
     /// <param name="hasClass">True if a class votes on questions.</param>
     public ImmutableArray<SlidePhase> GetPhases(bool hasClass)

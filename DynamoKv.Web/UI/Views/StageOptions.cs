@@ -23,6 +23,9 @@ public sealed record StageOptions
     /// <summary>The ring omits a request that arrived at or before this event. 0 omits none.</summary>
     internal long RequestsHiddenThrough { get; init; }
 
+    /// <summary>The last event before a lecture's slide, whose requests share one timeline. Null elsewhere.</summary>
+    internal long? SlideStart { get; init; }
+
     /// <summary>What the current lesson step names, or null outside a lesson.</summary>
     internal StageSubject? Subject { get; init; }
 }

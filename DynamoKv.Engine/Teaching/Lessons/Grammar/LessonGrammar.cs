@@ -32,6 +32,8 @@ internal static class LessonGrammar
             x => x.Paper, (x, v) => x with { Paper = v }),
         LessonFields.Define("fast_track", "Whether the lesson is included in the short, one-hour course.", ScalarCodecs.Boolean,
             x => x.IsFastTrack, (x, v) => x with { IsFastTrack = v }),
+        LessonFields.Define("lecture", "Whether the steps are slides, with pictures at full width. A lecture needs no tasks.",
+            ScalarCodecs.Boolean, x => x.IsLecture, (x, v) => x with { IsLecture = v }),
         LessonFields.Define("scenario", "Scenario that the lesson runs. Write it inline, or name a scenario in the library.",
             new LessonScenarioCodec(), x => new LessonScenarioSource(x.ScenarioName, x.Scenario),
             (x, v) => x with { ScenarioName = v.Name, Scenario = v.File }, isRequired: true),
@@ -56,12 +58,23 @@ internal static class LessonGrammar
     private static string? Validate(Lesson lesson) =>
         lesson.Steps.Select(step => step.Speed ?? lesson.Speed).Append(lesson.Speed).Any(speed => speed is not (> 0 and <= MaxSpeed))
             ? $"'speed' must be greater than 0 and at most {MaxSpeed}."
-        : lesson.Steps is not ([LessonStep.Hook, .., LessonStep.Sandbox] or [LessonStep.Hook, .., LessonStep.Sandbox, LessonStep.Recap])
+        : (lesson.IsLecture ? ValidateSlides(lesson) : ValidateSteps(lesson)) ?? ValidateIds(lesson);
+
+    private static string? ValidateIds(Lesson lesson) =>
+        lesson.Steps.GroupBy(step => step.Id).FirstOrDefault(group => group.Count() > 1) is { } duplicate
+            ? $"More than one step has the id '{duplicate.Key}'. Step ids must be unique."
+            : null;
+
+    private static string? ValidateSlides(Lesson lesson) =>
+        lesson.Steps.All(step => step.IsOptional) ? "A lecture needs at least one step that is not optional." : null;
+
+    private static string? ValidateSteps(Lesson lesson) =>
+        lesson.Steps is not ([LessonStep.Hook, .., LessonStep.Sandbox] or [LessonStep.Hook, .., LessonStep.Sandbox, LessonStep.Recap])
             ? "The first step must have 'kind: hook', and the last step must have 'kind: sandbox'. Only a 'recap' step may follow the sandbox."
         : lesson.Steps.SkipLast(1).Any(step => step is LessonStep.Recap) ? "A 'recap' step must be the last step."
         : !lesson.Steps.Any(step => step is LessonStep.Bet) ? "A lesson needs at least one prediction. Add a step with 'kind: bet'."
         : !lesson.Steps.Any(step => step is LessonStep.Do) ? "A lesson needs at least one task. Add a step with 'kind: do'."
         : !lesson.Steps.Any(step => step is LessonStep.Point) ? "A lesson needs at least one step that explains an idea from the Dynamo paper. Add a step with 'kind: point'."
-        : lesson.Steps.GroupBy(step => step.Id).FirstOrDefault(group => group.Count() > 1) is { } duplicate ? $"More than one step has the id '{duplicate.Key}'. Step ids must be unique."
+        : lesson.Steps.Any(step => step.OpensChapter) ? "Only a lecture can have a 'chapter'. Add 'lecture: true'."
         : null;
 }

@@ -11,6 +11,7 @@ namespace DynamoKv.Engine.Lessons.Grammar;
 internal static class StepGrammar
 {
     private const int MaxOptions = 6;
+    private const int MaxFigurePosition = 255;
 
     private static readonly TimeSpan DefaultHookDuration = TimeSpan.FromSeconds(3);
     private static readonly ListCodec<LessonAct> ActionList = new(LessonActionCodec.Instance);
@@ -38,11 +39,15 @@ internal static class StepGrammar
                     FigureName, x => x.Figure, (x, v) => x with { Figure = v }),
                 fields.Define("experiment", "Scenario in the library that the step links to as an experiment.",
                     SharedLessonCodecs.Name, x => x.Experiment, (x, v) => x with { Experiment = v }),
+                fields.Define("positions",
+                    "Positions through which *Next* moves the figure on a slide. A slider counts from 0. "
+                    + "For toggles, add 1 for the first, 2 for the second, 4 for the third, and so on.",
+                    new ListCodec<int>(ScalarCodecs.Integer(0, MaxFigurePosition)),
+                    x => x.FigurePositions, (x, v) => x with { FigurePositions = v }),
+                fields.Define("chapter", "Name of the lecture's chapter that starts here. The slide shows the agenda.",
+                    ScalarCodecs.Text, x => x.Chapter, (x, v) => x with { Chapter = v }),
             ],
-            hook => (hook.Play.IsEmpty && hook.Figure is null) || hook.Lasts == DefaultHookDuration
-                ? null
-                : hook.Figure is not null ? "A step cannot have both 'figure' and 'lasts'. Remove 'lasts'."
-                : "A step cannot have both 'play' and 'lasts'. Add a 'wait' action to 'play' instead."),
+            ValidateHook),
         DefineStep("bet", "A step in which the student predicts an outcome and then sees what happens.", new LessonStep.Bet(),
             fields =>
             [
@@ -125,6 +130,8 @@ internal static class StepGrammar
                 fields.Define("picture_then",
                     "What the picture must show after the answer or solution. Requires a task.",
                     CreatePictureCodec(), x => x.PictureThen, (x, v) => (T)(x with { PictureThen = v })),
+                fields.Define("optional", "Whether the short version of a lecture skips this slide. Its actions still run.",
+                    ScalarCodecs.Boolean, x => x.IsOptional, (x, v) => (T)(x with { IsOptional = v })),
                 .. createFields(fields),
             ])
         {
@@ -183,6 +190,16 @@ internal static class StepGrammar
         !step.HasTask && !step.PictureThen.IsEmpty
             ? "Only a 'bet', 'question' or 'do' step can have 'picture_then'. Use 'picture' instead."
             : null;
+
+    private static string? ValidateHook(LessonStep.Hook hook) => hook switch
+    {
+        { Figure: null, FigurePositions.IsEmpty: false } => "A step with 'positions' needs a 'figure'.",
+        { Figure: not null, OpensChapter: true } => "A step with 'chapter' shows the agenda. Remove 'figure'.",
+        _ when hook.Lasts == DefaultHookDuration => null,
+        { Figure: not null } => "A step cannot have both 'figure' and 'lasts'. Remove 'lasts'.",
+        { Play.IsEmpty: false } => "A step cannot have both 'play' and 'lasts'. Add a 'wait' action to 'play' instead.",
+        _ => null,
+    };
 
     private static string? ValidatePrediction(LessonStep.Bet prediction) =>
         prediction.Options.Length is < 2 or > MaxOptions ? $"A prediction must have 2 to {MaxOptions} options."

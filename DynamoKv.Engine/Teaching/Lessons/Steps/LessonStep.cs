@@ -44,6 +44,17 @@ public abstract record LessonStep
     /// <summary>The figure that a hook or a prediction shows instead of the cluster.</summary>
     internal FigureKind? Figure { get; init; }
 
+    /// <summary>The positions through which a lecturer's Next key moves a hook's figure.</summary>
+    internal ImmutableArray<int> FigurePositions { get; init; } = [];
+
+    /// <summary>The name of the chapter that this hook opens with a lecture's agenda, or an empty string.</summary>
+    internal string Chapter { get; init; } = "";
+
+    internal bool OpensChapter => Chapter.Length > 0;
+
+    /// <summary>True if the short version of a lecture skips this step.</summary>
+    internal bool IsOptional { get; init; }
+
     public virtual bool HasTask => false;
 
     /// <summary>The actions that solve the step, if any.</summary>

@@ -34,13 +34,15 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
             await FollowOnPhoneAsync(phone.Page, teacher.Page, step, phase);
             await Expect(projector.Page.Locator(".slide-text"))
                 .ToHaveTextAsync((await teacher.Page.Locator(".slide-text").TextContentAsync())!);
-            await Expect(projector.Page.Locator(".slide-picture :is(svg, .compared-versions)").First).ToBeAttachedAsync();
+            await Expect(projector.Page.Locator(".slide-picture svg, .slide-list").First).ToBeAttachedAsync();
         });
 
         Assert.Equal(ListPositions(), visited);
         await teacher.Page.GetByText(LectureText.Exit, new() { Exact = true }).ClickAsync();
-        await Expect(teacher.Page.Locator(".room-code")).ToBeVisibleAsync();
+        await Expect(teacher.Page.Locator(".lesson-card").First).ToBeVisibleAsync();
         await Expect(projector.Page.Locator(".wall")).ToBeVisibleAsync();
+        await teacher.Page.GetByText(LectureText.Return).ClickAsync();
+        await Expect(new LectureDriver(teacher.Page).Title).ToHaveTextAsync(FiftyMinutes.Steps[^1].Step.Title);
         Assert.All([teacher, projector, phone], watched => watched.AssertNoErrors());
     }
 
@@ -78,6 +80,23 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         await lecture.PressAsync("ArrowRight");
 
         Assert.Equal(1, (await lecture.ReadPositionAsync()).Step);
+    }
+
+    [Fact]
+    public async Task Space_replays_the_picture_after_a_click_on_Next()
+    {
+        var address = "/" + new LectureUrl("n-r-w:still-misses", 0, SlidePhase.Asked).Format();
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, address);
+        var lecture = new LectureDriver(watched.Page);
+        await lecture.WaitForSlideAsync();
+        await watched.Page.Locator(".lecture-next").ClickAsync();
+        await Expect(lecture.Root).ToHaveAttributeAsync("data-phase", "Demonstrated");
+        await lecture.SkipAnimationAsync();
+
+        await watched.Page.Keyboard.PressAsync("Space");
+
+        await Expect(lecture.Root).ToHaveAttributeAsync("data-settled", "false");
+        Assert.Equal((0, "Demonstrated"), await lecture.ReadPositionAsync());
     }
 
     [Theory]

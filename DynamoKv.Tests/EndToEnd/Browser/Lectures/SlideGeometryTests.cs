@@ -1,9 +1,9 @@
-using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Tests.Browser.Lectures;
 
-/// <summary>Measures every slide of a lesson in a window of 1280x720 pixels.</summary>
+/// <summary>Measures every slide of a lesson, or of the 90-minute lecture, in a window of 1280x720 pixels.</summary>
 [Collection(LessonBrowserCollection.Name)]
 public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
 {
@@ -32,27 +32,32 @@ public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
               }
             }
           }
+          for (const label of document.querySelectorAll('.is-wide .slide-picture svg text')) {
+            const scale = label.getBoundingClientRect().width / label.getBBox().width;
+            const size = parseFloat(getComputedStyle(label).fontSize) * scale;
+            if (size < 17.95) problems.push(`the label "${label.textContent}" is ${size.toFixed(1)} px`);
+          }
           if (shown === 0 || frame.height === 0) problems.push(`slide ${page} of ${pages} is empty`);
           return problems;
         }
         """;
 
     public static TheoryData<string> LessonNames =>
-        [.. BrowserBreadth.SelectLessons("n-r-w", "merkle-trees", "always-writeable")];
+        [BundledLecture.Id, .. BrowserBreadth.SelectLessons("n-r-w", "merkle-trees", "always-writeable")];
 
     [Theory]
     [MemberData(nameof(LessonNames))]
     public async Task Every_step_fits_on_at_most_two_slides_with_text_of_at_least_20_pixels(string name)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/" + new LectureUrl(name).Format());
-        var (page, lecture, steps) = (watched.Page, new LectureDriver(watched.Page), LessonFiles.Load(name).Steps);
+        var (page, lecture, steps) = (watched.Page, new LectureDriver(watched.Page), LectureReaderTests.Read(name).Steps);
         var problems = new List<string>();
         await lecture.WaitForSlideAsync();
         while (true)
         {
             await lecture.SkipAnimationAsync();
             var (step, phase) = await lecture.ReadPositionAsync();
-            var slide = $"{steps[step].Id} ({phase})";
+            var slide = $"{steps[step].Step.Id} ({phase})";
             problems.AddRange(await PictureGeometry.FindProblemsAsync(page, slide));
             problems.AddRange((await page.EvaluateAsync<string[]>(FindProblemsScript)).Select(problem => $"{slide}: {problem}"));
             if (await lecture.IsAtEndAsync())

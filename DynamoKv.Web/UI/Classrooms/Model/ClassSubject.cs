@@ -56,20 +56,22 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
     /// <summary>Finds a prediction's position in its lesson, or null if no lesson scripts its outcome.</summary>
     public PredictionLocation? FindLocation(PredictionDefinition prediction)
     {
-        var lesson = lessons.Find(prediction.StepId.Split('/')[0])?.Lesson;
+        var lesson = lessons.Presentable.FirstOrDefault(one => one.Id == prediction.StepId.Split('/')[0]);
         var step = lesson?.Steps.FirstOrDefault(one => ToClassStep(lesson, one).Id == prediction.StepId);
         return lesson is null || step is not LessonStep.Bet ? null : new PredictionLocation(lesson, lesson.Steps.IndexOf(step));
     }
 
     public static ClassStep ToClassStep(Lesson lesson, LessonStep step) => new(
-        $"{lesson.Id}/{step.Id}", string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}: {step.Title}"),
+        $"{lesson.Id}/{step.Id}",
+        lesson.IsLecture ? step.Title : string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}: {step.Title}"),
         lesson.Number);
 
     private static ClassSubject CreateFrom(ScenarioEntry entry) =>
         new(entry.Id, SubjectGroup.Scenario, entry.Name, registry => registry.Create(entry.ParseResult.File!, seed: null));
 
     public static ClassSubject CreateFrom(Lesson lesson) => new(
-        LessonPrefix + lesson.Id, SubjectGroup.Lesson, string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}. {lesson.Title}"),
+        LessonPrefix + lesson.Id, SubjectGroup.Lesson,
+        lesson.IsLecture ? lesson.Title : string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}. {lesson.Title}"),
         registry => LessonRunFactory.Create(registry, lesson, lesson.Speed))
     {
         LessonId = lesson.Id,

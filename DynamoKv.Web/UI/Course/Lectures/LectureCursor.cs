@@ -13,6 +13,9 @@ internal sealed class LectureCursor(Lecture lecture)
     // Going back to a step must not reveal an answer that the audience has not seen.
     private readonly Dictionary<int, SlidePhase> _phasesWhenLeft = [];
 
+    /// <summary>The number of times that Next has moved the step's figure.</summary>
+    private int _figureMoves;
+
     /// <summary>The zero-based index of the step in the lecture.</summary>
     public int Index { get; private set; }
 
@@ -23,7 +26,7 @@ internal sealed class LectureCursor(Lecture lecture)
 
     public int PageCount { get; private set; } = 1;
 
-    /// <summary>Identifies the text whose pages are counted. It changes with every new step or phase.</summary>
+    /// <summary>Identifies the text whose pages are counted. It changes with the step, the phase and the figure.</summary>
     public int Revision { get; private set; }
 
     /// <summary>True if a class votes, which adds a phase to each question.</summary>
@@ -33,12 +36,19 @@ internal sealed class LectureCursor(Lecture lecture)
 
     public bool HasNextPage => Page < PageCount - 1;
 
+    /// <summary>The position of the step's figure, or null if the step lists none.</summary>
+    public int? FigurePosition => FigurePositions.IsEmpty ? null : FigurePositions[_figureMoves];
+
     /// <summary>The step's next phase, or null if the step is complete.</summary>
     public SlidePhase? NextPhase => Phases.Cast<SlidePhase?>().FirstOrDefault(phase => phase > Phase);
 
-    public bool IsAtStart => Index == 0 && PreviousPhase is null && !HasPreviousPage;
+    public bool IsAtStart => Index == 0 && PreviousPhase is null && !HasPreviousPage && _figureMoves == 0;
 
-    public bool IsAtEnd => Index == lecture.Steps.Length - 1 && NextPhase is null && !HasNextPage;
+    public bool IsAtEnd => Index == lecture.Steps.Length - 1 && NextPhase is null && !HasNextPage && !CanMoveFigure;
+
+    private ImmutableArray<int> FigurePositions => Current.Step.FigurePositions;
+
+    private bool CanMoveFigure => _figureMoves < FigurePositions.Length - 1;
 
     private ImmutableArray<SlidePhase> Phases => Current.GetPhases(HasClass);
 
@@ -52,6 +62,7 @@ internal sealed class LectureCursor(Lecture lecture)
     {
         _phasesWhenLeft[Index] = Phase;
         Index = Math.Clamp(index, 0, lecture.Steps.Length - 1);
+        _figureMoves = 0;
         Enter(Phases.LastOrDefault(known => known <= phase));
     }
 
@@ -60,6 +71,11 @@ internal sealed class LectureCursor(Lecture lecture)
         if (HasNextPage)
         {
             Page++;
+        }
+        else if (CanMoveFigure)
+        {
+            _figureMoves++;
+            Revision++;
         }
         else if (NextPhase is { } phase)
         {
@@ -73,7 +89,12 @@ internal sealed class LectureCursor(Lecture lecture)
 
     public void Back()
     {
-        if (HasPreviousPage)
+        if (_figureMoves > 0)
+        {
+            _figureMoves--;
+            Revision++;
+        }
+        else if (HasPreviousPage)
         {
             Page--;
         }
@@ -85,6 +106,7 @@ internal sealed class LectureCursor(Lecture lecture)
         else if (Index > 0)
         {
             GoTo(Index - 1, _phasesWhenLeft.GetValueOrDefault(Index - 1));
+            _figureMoves = Math.Max(0, FigurePositions.Length - 1);
             Page = LastPage;
         }
     }

@@ -69,6 +69,17 @@ public sealed partial class LecturePlayer
     [JSInvokable]
     public void Back() => Move(_cursor.Back);
 
+    /// <summary>Called by <c>lecture.js</c> for Space, when a click has left the focus on a button.</summary>
+    [JSInvokable]
+    public void TogglePlayback()
+    {
+        if (IsOpen)
+        {
+            _player.Playback.Toggle();
+            StateHasChanged();
+        }
+    }
+
     /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
@@ -159,6 +170,7 @@ public sealed partial class LecturePlayer
 
         change();
         ShowPicture(isAnimated);
+        _figurePosition = _cursor.FigurePosition ?? _figurePosition;
         if (IsOpen)
         {
             _player.Workspace.Url.Sync();
@@ -182,7 +194,7 @@ public sealed partial class LecturePlayer
         {
             _figurePosition = picture.Index == _shownPicture?.Index ? _figurePosition : null;
             _shownPicture = picture;
-            var plays = step.Step is { Figure: null } && (picture.ShowsOutcome || step.Step is LessonStep.Hook);
+            var plays = step.ShowsRun && (picture.ShowsOutcome || step.Step is LessonStep.Hook);
             _player.Navigator.Show(step.Lesson, step.GetProgress(_cursor.Phase), isAnimated && plays);
         }
         else if (_cursor.Phase == SlidePhase.Revealed && step.Step is LessonStep.Bet)

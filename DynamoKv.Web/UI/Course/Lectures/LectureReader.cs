@@ -1,11 +1,13 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Course.Lessons.Figures;
+using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Web.UI.Course.Lectures;
 
 /// <summary>
 /// Reads a lecture's outline, such as "the-ring,n-r-w:watch..overlap,gossip:5". Each item is a lesson, one step or a
-/// range of steps. A step is given by its ID or its number.
+/// range of steps. A step is given by its ID or its number. The range "short" omits the optional steps.
 /// </summary>
 internal static class LectureReader
 {
@@ -45,9 +47,20 @@ internal static class LectureReader
             return TextTemplate.Format(LectureText.UnknownLesson, parts[0], known);
         }
 
+        if (DescribeUnknownPosition(lesson) is { } problem)
+        {
+            return problem;
+        }
+
         if (parts is not [_, var range])
         {
             steps.AddRange(Lecture.Of(lesson).Steps);
+            return null;
+        }
+
+        if (range == LectureUrl.ShortVersion && FindStep(lesson, range) is null)
+        {
+            steps.AddRange(Lecture.Of(lesson).Steps.Where(slide => !slide.Step.IsOptional));
             return null;
         }
 
@@ -81,6 +94,13 @@ internal static class LectureReader
         var isNumber = int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
         return isNumber && number >= 1 && number <= lesson.Steps.Length ? number - 1 : null;
     }
+
+    private static string? DescribeUnknownPosition(Lesson lesson) => (
+        from step in lesson.Steps
+        from position in step.FigurePositions
+        let last = IdeaFigure.Of(step.Figure!.Value).LastPosition
+        where position > last
+        select TextTemplate.Format(LectureText.UnknownPosition, step.Id, position, last)).FirstOrDefault();
 
     private static string DescribeUnknownStep(Lesson lesson, string name) => TextTemplate.Format(
         LectureText.UnknownStep, lesson.Id, name, lesson.Steps.Length,

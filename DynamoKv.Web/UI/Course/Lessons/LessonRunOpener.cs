@@ -115,6 +115,7 @@ internal sealed class LessonRunOpener(
             ShowsTokens = focus.ShowsTokens ?? StageOptions.Default.ShowsTokens,
             ShowsBackground = focus.ShowsBackground ?? StageOptions.Default.ShowsBackground,
             RequestsHiddenThrough = focus.ShowsEarlierRequest == false ? _reference.GetStart(step).Event : 0,
+            SlideStart = lesson.Lesson.IsLecture ? _reference.GetStart(step).Event : null,
         };
         return _reference.GetStart(step);
     }

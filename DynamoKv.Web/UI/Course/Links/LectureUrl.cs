@@ -9,6 +9,9 @@ public sealed record LectureUrl(string Outline, int Step = 0, SlidePhase Phase =
     /// <summary>The value of the <c>from</c> parameter for a lesson that is not in the library.</summary>
     public const string FileSource = "file";
 
+    /// <summary>In an outline, selects the steps of a lesson that are not optional.</summary>
+    public const string ShortVersion = "short";
+
     private const string Path = "/lessons/lecture/play";
 
     public bool IsFromFile { get; init; }

@@ -50,9 +50,9 @@ internal sealed class MerklePainter
 
         var dots = places.Except(_compared.Keys)
             .Select(place => RingGeometry.BuildCirclePath(Locate(place), 4));
-        _drawing.Path(string.Concat(dots), "merkle-skipped solid ink-faint");
+        _drawing.Path(string.Concat(dots), "merkle-skipped solid ink-muted");
         _drawing.Path(string.Concat(bottom.Where(_ => IsCollapsed)
-            .Select(place => $"M{Locate(place).Offset(0, 4)}l7 22h-14z")), "solid ink-faint is-pale");
+            .Select(place => $"M{Locate(place).Offset(0, 4)}l7 22h-14z")), "solid ink-muted is-pale");
         var ends = _drawing.Group("merkle-ends");
         foreach (var cell in _compared.Values.Where(cell => cell.Level <= _levels))
         {
@@ -76,7 +76,7 @@ internal sealed class MerklePainter
     private bool Differs(int place) => _compared.GetValueOrDefault(place) is { IsEqual: false };
 
     private string GetInk(int place) =>
-        Differs(place) ? "ink-bad is-thick" : _compared.ContainsKey(place) ? "ink-quiet is-thin" : "ink-faint";
+        Differs(place) ? "ink-bad is-thick" : _compared.ContainsKey(place) ? "ink-quiet" : "ink-muted is-thin";
 
     private double GetPitch(int level) => (_size.Width - 16) / (1 << level);
 

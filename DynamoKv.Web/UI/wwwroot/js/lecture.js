@@ -12,7 +12,10 @@ export function listen(receiver) {
   const needsArrows = target => target.closest(fieldSelector) || hasTabbed && target.closest('.slide-picture');
   const onKey = event => {
     hasTabbed ||= event.key === 'Tab';
-    const move = moves[event.key];
+    // A click leaves the focus on its button, which Space would press again.
+    const replays = event.key === ' ' && !hasTabbed && event.target instanceof Element && event.target.closest('.slide-foot button');
+    if (replays) event.target.blur();
+    const move = replays ? 'TogglePlayback' : moves[event.key];
     if (!move || event.ctrlKey || event.altKey || event.metaKey || event.shiftKey) return;
     if (event.key.startsWith('Arrow') && event.target instanceof Element && needsArrows(event.target)) return;
     event.preventDefault();

@@ -2,6 +2,7 @@ using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Course.Classes;
+using DynamoKv.Tests.UI.Course.Lessons;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Classes;
@@ -40,6 +41,45 @@ public sealed class LecturePageTests : ClassroomPageTestBase
 
         Press(page, "n");
         Assert.Contains("she can still get", page.Find(".slide-question .is-right").TextContent, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "N = 1")]
+    [InlineData("n", "N = 3")]
+    [InlineData("nb", "N = 1")]
+    [InlineData("nnb", "N = 3")]
+    public void Next_and_Back_move_the_slider_of_a_figure(string keys, string expected)
+    {
+        var page = Present($"{BundledLecture.Id}:replicas..placement");
+
+        Press(page, keys);
+
+        Assert.Contains(expected, page.Find(".figure-control").TextContent, StringComparison.Ordinal);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Each_picture_of_the_bundled_lecture_shows_what_its_slide_declares()
+    {
+        var (page, problems) = (Present(BundledLecture.Id), new List<string>());
+        foreach (var slide in BundledLectureTests.ReadSlides(90).Where(slide => !slide.ShowsList))
+        {
+            var step = slide.Step;
+            GoTo(page, slide.Index);
+            Press(page, new string('n', Math.Max(0, step.FigurePositions.Length - 1)));
+            var before = await ReadPictureAsync();
+            Press(page, step.HasTask ? "nnn" : "");
+            var after = await ReadPictureAsync();
+
+            Assert.False(step.Picture.IsEmpty);
+            problems.AddRange(step.Picture.FindMismatches(before).Concat(step.PictureThen.FindMismatches(after))
+                .Select(problem => $"{step.Id}: {problem}"));
+        }
+
+        ProblemAssert.None(problems);
+
+        Task<string> ReadPictureAsync() =>
+            page.InvokeAsync(() => string.Join(' ', PictureText.ReadLines(page.FindAll(".pane"))));
     }
 
     [Fact]

@@ -1,20 +1,16 @@
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Tests.UI.Course.Lectures;
 
-/// <summary>Tests the outline in a lecture's address, and the bundled outlines.</summary>
+/// <summary>Tests the outline in a lecture's address.</summary>
 public sealed class LectureReaderTests
 {
-    private const int MinutesToBeginAndEnd = 5;
-
-    private static readonly Lesson[] Lessons = [.. LessonFiles.Names.Select(LessonFiles.Load)];
-
-    public static TheoryData<int> BundledMinutes => [50, 90];
+    private static readonly Lesson[] Lessons = [.. LessonLibrary.BuiltInOnly.Presentable];
 
     internal static Lecture Read(string outline)
     {
@@ -67,33 +63,28 @@ public sealed class LectureReaderTests
         "lessons/lecture/play?of=gossip:1..3,n-r-w&at=3&phase=asked",
         new LectureUrl("gossip:1..3,n-r-w", 2, SlidePhase.Asked).Format());
 
+    [Fact]
+    public void The_address_of_a_lecture_that_was_cut_from_the_lessons_still_opens() => Assert.Equal(
+        "siblings-and-a-final/techniques",
+        GetName(Read("two-calls:problem..replicate,the-ring:watch..homes,siblings-and-a-final:techniques").Steps[^1]));
+
     [Theory]
-    [MemberData(nameof(BundledMinutes))]
-    public void A_bundled_lecture_goes_from_the_problem_through_consistent_hashing_to_the_techniques(int minutes)
+    [InlineData("figure: cap, positions: [0, 2]", "has no position 2")]
+    [InlineData("positions: [0]", "needs a 'figure'")]
+    [InlineData("figure: cap, chapter: CAP", "Remove 'figure'")]
+    [InlineData("optional: true", "not optional")]
+    public void An_invalid_slide_names_its_mistake(string fields, string expected)
     {
-        string[] steps = [.. Read(FindBundled(minutes).Outline).Steps.Select(GetName)];
+        var (lesson, problems) = LessonFiles.Parse($$"""
+            { dynamokv_lesson: 1, id: own, number: 1, title: Own, summary: Own, lecture: true,
+              scenario: { dynamokv: 1, name: own, until: 1h },
+              steps: [ { kind: hook, id: one, title: One, text: One, {{fields}} } ] }
+            """);
 
-        Assert.Equal(("two-calls/problem", "siblings-and-a-final/techniques"), (steps[0], steps[^1]));
-        Assert.Contains("the-ring/ring", steps);
+        var problem = lesson is null ? problems[0].ToString() : LectureReader.Read("own", [lesson]).Problem;
+
+        Assert.Contains(expected, problem, StringComparison.Ordinal);
     }
-
-    [Theory]
-    [MemberData(nameof(BundledMinutes))]
-    public void A_bundled_lecture_fills_its_time(int minutes)
-    {
-        var steps = Read(FindBundled(minutes).Outline).Steps;
-        var questions = steps.Count(step => step.Step is LessonStep.Bet or LessonStep.Quiz);
-
-        Assert.InRange(MinutesToBeginAndEnd + steps.Length + questions, minutes - 3, minutes);
-    }
-
-    [Theory]
-    [MemberData(nameof(BundledMinutes))]
-    public void The_manual_links_to_a_bundled_lecture(int minutes) => Assert.Contains(
-        $"(http://localhost:8080/{FindBundled(minutes).Url})",
-        File.ReadAllText(Repository.GetPath("docs/teach/present-and-embed.md")), StringComparison.Ordinal);
-
-    private static BundledLecture FindBundled(int minutes) => BundledLecture.All.Single(lecture => lecture.Minutes == minutes);
 
     private static string GetName(LectureStep step) => $"{step.Lesson.Id}/{step.Step.Id}";
 }

@@ -1,0 +1,136 @@
+using DynamoKv.Web.UI.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Ring.Clients;
+
+namespace DynamoKv.Web.UI.Views.Flow.Request;
+
+/// <summary>Draws a slide's timeline: the first client above the nodes' lanes, and the second below them.</summary>
+internal sealed class SlideTimelinePainter
+{
+    private const double Margin = 28;
+    private const double LaneStart = 46;
+    private const double LabelOffset = 15;
+    private const double MaxValueWidth = 120;
+
+    /// <summary>A client's arrows lean outward, so that an immediate response does not cover its request.</summary>
+    private const double Lean = 16;
+
+    private readonly SlideTimeline _timeline;
+    private readonly Extent _size;
+    private readonly Drawing _drawing = new();
+    private readonly Dictionary<NodeId, double> _laneY;
+    private readonly Instant _start;
+    private readonly double _duration;
+
+    public SlideTimelinePainter(SlideTimeline timeline, Extent size)
+    {
+        (_timeline, _size, _start) = (timeline, size, timeline.Requests[0].StartedAt);
+        var gap = (size.Height - (2 * Margin)) / (timeline.Lanes.Count() + timeline.Requests.Length - 1);
+        _laneY = timeline.Lanes.Index().ToDictionary(lane => lane.Item.Node, lane => Margin + ((lane.Index + 1) * gap));
+        var end = timeline.Messages.Select(GetEnd).Append(timeline.End).Max();
+        _duration = Math.Max(1, (end - _start).TotalMilliseconds);
+    }
+
+    public Drawing Paint()
+    {
+        foreach (var message in _timeline.Messages)
+        {
+            PaintMessage(message);
+        }
+
+        foreach (var (index, flow) in _timeline.Requests.Index())
+        {
+            PaintClient(flow, isAbove: index == 0);
+        }
+
+        foreach (var lane in _timeline.Lanes)
+        {
+            PaintLane(lane);
+        }
+
+        var corner = new Point(_size.Width - PictureFont.Small.Measure(FlowText.TimeArrow) - 4, _laneY.Values.Max() + 16);
+        _drawing.Text(corner, FlowText.TimeArrow, PictureFont.Small, "ink-quiet");
+        return _drawing;
+    }
+
+    private static Instant GetEnd(FlowMessage message) => message.EndAt ?? message.ArrivesAt ?? message.SentAt;
+
+    private static double Measure(ImmutableArray<RequestValue> values) =>
+        values.IsEmpty ? 0 : Math.Min(MaxValueWidth, ValueRow.Measure(values.Select(value => value.Text)) + 4);
+
+    private Point Locate(NodeId node, Instant time)
+    {
+        var left = LaneStart + MaxValueWidth + Lean;
+        var width = (_size.Width * 0.88) - left;
+        return new Point(left + (width * (time - _start).TotalMilliseconds / _duration), _laneY[node]);
+    }
+
+    private void PaintLane(RequestFlow.Participant lane)
+    {
+        var (start, ink) = (new Point(LaneStart, _laneY[lane.Node]), "ink-hue " + lane.Style.HueClass);
+        _drawing.Badge(start with { X = 8 }, lane.Node.Value, lane.Style, lane.IsAbsent ? "is-absent" : "");
+        _drawing.Line(start, start with { X = _size.Width - 4 }, "stroke is-pale " + ink);
+        foreach (var held in _timeline.Values.Where(held => held.Node == lane.Node))
+        {
+            var point = start;
+            if (held.StoredAt is { } time)
+            {
+                point = Locate(lane.Node, time);
+                _drawing.Circle(point, 4, "solid " + ink);
+            }
+
+            var x = Math.Min(point.X + 12, _size.Width - Measure(held.Values));
+            PaintValues(_drawing, new Point(x, point.Y - 12), held.Values, held.IsStale);
+        }
+    }
+
+    private void PaintMessage(FlowMessage message)
+    {
+        var (from, to) = (Locate(message.Sender, message.SentAt), Locate(message.Receiver, GetEnd(message)));
+        var ink = message switch
+        {
+            { State: FlowMessageState.Dropped } => "ink-bad is-dashed",
+            { State: FlowMessageState.InFlight } => "ink-quiet is-dashed",
+            { Style: MessageStyle.Acknowledgement or MessageStyle.Response } => "ink-good",
+            _ => "ink-quiet",
+        };
+        _drawing.Group("request-message", FlowFormatter.FormatTooltip(message))
+            .Arrow(from, to.Toward(from, 4 / from.DistanceTo(to)), ink);
+    }
+
+    private void PaintClient(RequestFlow flow, bool isAbove)
+    {
+        var (client, entry) = (flow.Client, flow.Request.Operation.Entry);
+        var y = isAbove ? Margin : _size.Height - Margin;
+        var labelY = isAbove ? y - LabelOffset : y + LabelOffset;
+        var drawing = _drawing.Group("request-client", client.Description);
+        var name = PictureFont.Bold.Fit(ClientDisplayName.Format(client.Name), LaneStart);
+        drawing.Text(new Point(4, y), name, PictureFont.Bold, "client-name");
+        drawing.Line(new Point(LaneStart, y), new Point(_size.Width - 4, y), "stroke ink-faint");
+
+        var arrival = Locate(entry, flow.StartedAt);
+        ImmutableArray<RequestValue> written = client.Value is { } value ? [value] : [];
+        var label = new Point(arrival.X - 8 - Measure(written), labelY);
+        drawing.Arrow(new Point(arrival.X - Lean, y), arrival.Offset(-2, isAbove ? -4 : 4), "");
+        drawing.Text(label.Offset(-PictureFont.Bold.Measure(client.Verb) - 5, 0), client.Verb, PictureFont.Bold);
+        PaintValues(drawing, label, written, isStale: false);
+        if (flow.RespondedAt is { } latency)
+        {
+            var response = Locate(entry, flow.StartedAt + TimeSpan.FromMilliseconds(latency));
+            drawing.Arrow(response, new Point(response.X + Lean, y), client.OutcomeInk);
+            PaintOutcome(drawing, new Point(response.X + 8, labelY), client, latency);
+        }
+    }
+
+    private void PaintOutcome(Drawing drawing, Point start, ClientMark client, double latency)
+    {
+        var width = Measure(client.ReturnedValues);
+        var timed = latency < 1 ? client.Outcome : TextTemplate.Format(FlowText.OutcomeAfter, client.Outcome, latency);
+        var text = PictureFont.Bold.Choose((_size.Width * 0.4) - width, timed, client.Outcome, client.OutcomeSymbol);
+        start = start with { X = Math.Min(start.X, _size.Width - Margin - width - PictureFont.Bold.Measure(text)) };
+        PaintValues(drawing, start, client.ReturnedValues, client.IsStale);
+        drawing.Text(start.Offset(width, 0), text, PictureFont.Bold, "request-outcome " + client.OutcomeInk);
+    }
+
+    private static void PaintValues(Drawing drawing, Point start, ImmutableArray<RequestValue> values, bool isStale) =>
+        drawing.Values(start, MaxValueWidth, [.. values.Select(value => value.ToLabel("", isStale))]);
+}
