@@ -25,6 +25,13 @@ scenario:
   network:
     latency: 50ms
     links: [ { from: A, to: C, latency: 300ms } ]
+  background: # Other carts with the same replicas. They are written only to fill the Merkle trees.
+    rate: 0/s
+    get: 0
+    keys: [
+      "cart:3", "cart:11", "cart:12", "cart:16", "cart:20", "cart:22", "cart:25", "cart:26", "cart:27",
+      "cart:31", "cart:36", "cart:39", "cart:42", "cart:44", "cart:46", "cart:47", "cart:48", "cart:53",
+      "cart:60", "cart:61", "cart:63", "cart:68", "cart:70", "cart:71", "cart:73", "cart:74", "cart:75" ]
 steps:
   - kind: hook
     id: problem
@@ -564,6 +571,11 @@ steps:
     text: "A *Merkle tree* hashes each cart (k1 to k8), then each pair of hashes. Changing one cart changes one path to the top."
     figure: merkle_tree
     positions: [0, 4]
+    play:
+      - { load: { rate: 20/s } }
+      - { wait: 3s }
+      - { load: { rate: 0/s } }
+      - { wait: 2s }
     picture: { shows: ["4 of the 15 hashes changed"] }
 
   - kind: hook

@@ -33,8 +33,7 @@ public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
             }
           }
           for (const label of document.querySelectorAll('.is-wide .slide-picture svg text')) {
-            const scale = label.getBoundingClientRect().width / label.getBBox().width;
-            const size = parseFloat(getComputedStyle(label).fontSize) * scale;
+            const size = parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a;
             if (size < 17.95) problems.push(`the label "${label.textContent}" is ${size.toFixed(1)} px`);
           }
           if (shown === 0 || frame.height === 0) problems.push(`slide ${page} of ${pages} is empty`);

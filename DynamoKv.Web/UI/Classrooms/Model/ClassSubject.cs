@@ -64,7 +64,7 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
     public static ClassStep ToClassStep(Lesson lesson, LessonStep step) => new(
         $"{lesson.Id}/{step.Id}",
         lesson.IsLecture ? step.Title : string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}: {step.Title}"),
-        lesson.Number);
+        lesson.IsLecture ? null : lesson.Number);
 
     private static ClassSubject CreateFrom(ScenarioEntry entry) =>
         new(entry.Id, SubjectGroup.Scenario, entry.Name, registry => registry.Create(entry.ParseResult.File!, seed: null));
