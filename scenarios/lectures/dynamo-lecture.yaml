@@ -26,7 +26,6 @@ scenario:
     latency: 50ms
     links: [ { from: A, to: C, latency: 300ms } ]
   background: # Other carts with the same replicas. They are written only to fill the Merkle trees.
-    rate: 0/s
     get: 0
     keys: [
       "cart:3", "cart:11", "cart:12", "cart:16", "cart:20", "cart:22", "cart:25", "cart:26", "cart:27",
@@ -40,6 +39,7 @@ steps:
       Yet "Add to cart" must always work, because a rejected write can cost a sale.
       Amazon built the Dynamo data store for this.
     figure: outages
+    play: [ { load: { rate: 0/s } } ]
     picture: { shows: ["10,000 servers over 99.9%"] }
 
   - kind: hook
