@@ -81,33 +81,40 @@ steps:
     figure: modulo
     picture: { shows: ["hash mod 5", "hash mod 6"] }
 
-  - kind: bet
+  - kind: hook
     id: ring
-    title: "Consistent hashing puts keys and nodes on a ring"
-    text: "Nodes have positions on the *ring*, called *tokens*. The next three different nodes clockwise store a key."
-    views: [ring]
-    shows: { asks: "cart:family", tokens: true, earlier_request: false }
-    question: "Which nodes store `cart:family`?"
+    title: "Consistent hashing puts nodes and keys on a ring"
+    text: "Bend the range of hashes into a *ring*. Each node takes random positions on it, called *tokens*."
+    figure: ring
+    positions: [0, 1]
+    picture: { shows: ["cart:family"] }
+
+  - kind: bet
+    id: walk
+    title: "A key belongs to the next nodes clockwise"
+    text: "Start at the key, and walk until you have met N = 3 different nodes."
+    figure: ring
+    positions: [1, 2]
+    question: "Which nodes store the cart?"
     options:
       - { text: "C, E and D", says: "Those come before the key. Clockwise, the tokens belong to A, B and C." }
       - { text: "A, B and C", right: true, says: "Every node knows the tokens, so it finds these replicas without asking." }
       - { text: "A, C and E", says: "Those are nearest, but the walk goes only clockwise." }
-    reveal:
+    reveal: # Copies the cart from A to its other replicas.
       - { command: { node: A, exchange_with: B } }
       - { wait: 1s }
       - { command: { node: B, exchange_with: C } }
       - { wait: 1s }
-    speed: 2
     holds: { see: held_by, key: "cart:family", nodes: [A, B, C] }
-    picture: { hides: ["Replicas for"] }
-    picture_then: { shows: ["Replicas for cart:family: A, B, C"] }
+    picture: { hides: ["The replicas are"] }
+    picture_then: { shows: ["The replicas are A, B, C"] }
 
   - kind: hook
     id: few-moves
     title: "On the ring, a new node moves few keys"
-    text: "It takes over only the keys between its token and the previous one. All other keys stay where they are."
+    text: "Suppose that each node has one token. Node F takes over only the arc before its token. All other keys stay."
     figure: consistent_hashing
-    positions: [3, 4]
+    positions: [3]
     picture: { shows: ["hash ring"] }
 
   - kind: hook
@@ -115,7 +122,8 @@ steps:
     optional: true
     title: "Random tokens cut the ring unevenly"
     text: "Each node owns the arcs that end at its tokens. With two tokens each, some nodes own far more than others."
-    shows: { owners: true, earlier_request: false }
+    views: [ring]
+    shows: { tokens: true, owners: true, earlier_request: false }
     lasts: 0s
     picture: { shows: ["of the ring"] }
 
@@ -125,7 +133,7 @@ steps:
     text: "Tokens fall at random, so each node needs many, also called *virtual nodes*. Every node must keep the whole list."
     shows: { owners: false, tokens: false }
     figure: virtual_nodes
-    positions: [0, 1, 3]
+    positions: [1, 3]
     picture: { shows: ["Tokens per node: 256"] }
 
   - kind: hook
@@ -266,9 +274,11 @@ steps:
     id: fallback
     title: "A fallback node stands in for a replica"
     text: "B is back, and Ann retries. D, next on the ring, is the *fallback* for C. Its temporary copy is a *hint*."
-    speed: 0.5
+    shows: { earlier_request: false }
+    speed: 1
     play:
       - { restart: { node: B } }
+      - { wait: 2500ms }
       - { get: { key: "cart:family", as: ann, via: A, n: 1, r: 1 } }
       - { put: { key: "cart:family", value: "milk, oil", as: ann, via: A } }
       - { wait: 700ms }
@@ -313,13 +323,14 @@ steps:
     title: "Reads use a sloppy quorum too"
     text: "Only one of the cart's replicas is up, and R = 2."
     shows: { earlier_request: false }
-    speed: 0.5
+    speed: 1
     question: "What does Ann get when she reads the cart?"
     options:
       - { text: "An error", says: "Fallback nodes count toward R too." }
       - { text: "`milk, oil`", says: "Only the two crashed nodes hold that cart." }
       - { text: "`milk`", right: true, says: "The fallback nodes answer from their hints, so Ann can keep shopping." }
     reveal:
+      - { wait: 1500ms }
       - { get: { key: "cart:family", as: ann, via: A } }
     holds: { see: answered, op: get, value: milk }
     picture: { shows: ["Node B: down", "Node C: down"] }
@@ -417,7 +428,6 @@ steps:
     id: partitions-cost
     title: "The cost: the replicas disagree"
     text: "Ann and Bob were both told OK. One cart now has two *versions*, and neither includes the other's change."
-    shows: { earlier_request: false }
     lasts: 0s
     picture: { shows: ["Holds tea", "Holds milk, eggs"] }
 
@@ -431,7 +441,7 @@ steps:
   - kind: hook
     id: timestamps
     title: "Keeping the latest timestamp loses a write"
-    text: "Take any two writes. One is discarded, although its shopper saw OK. If a node's *clock* is slow, even the later write can lose."
+    text: "Suppose that one shopper adds milk, and another adds eggs. One write is discarded. If a node's clock is slow, the later one can lose."
     figure: clock_skew
     positions: [0, 3]
     picture: { shows: ["but lost"] }
@@ -474,31 +484,23 @@ steps:
     picture: { shows: ["both versions are kept"] }
 
   - kind: hook
+    id: context
+    optional: true
+    title: "A read tells the app what it has seen"
+    text: "With the siblings, Ann gets a *context*: one clock that covers both. Her next write sends it back, to say what it replaces."
+    views: [ring]
+    lasts: 0s
+    picture: { shows: ["2 siblings", "(A,9),(C,1)"] }
+
+  - kind: hook
     id: merge
     title: "The application merges the siblings"
     text: "Ann's app combines both carts, and writes the result with the clocks that it read. The new version replaces both."
+    views: [versions]
     play:
       - { put: { key: "cart:family", value: "milk, tea, eggs", as: ann, via: A } }
       - { wait: 400ms }
     picture: { shows: ["milk, tea, eggs"] }
-
-  - kind: bet
-    id: merged
-    optional: true
-    title: "Every replica compares the clocks for itself"
-    text: "C held Bob's version when Ann's merged cart arrived."
-    views_then: [ring]
-    question: "How many versions does Bob read now?"
-    options:
-      - { text: "One", right: true, says: "The merged clock is behind in no counter, so every replica dropped both siblings." }
-      - { text: "Two", says: "The merged clock includes Bob's write, so C dropped his version." }
-      - { text: "Three", says: "The merged clock includes both siblings, so they are gone." }
-    reveal:
-      - { get: { key: "cart:family", as: bob, via: C } }
-      - { wait: 300ms }
-    holds: { see: answered, op: get, versions: 1 }
-    picture: { shows: ["milk, tea, eggs"] }
-    picture_then: { shows: ["Response: milk, tea, eggs"] }
 
   - kind: hook
     id: conflicts-cost
@@ -539,7 +541,7 @@ steps:
     play:
       - { restart: { node: D } }
       - { get: { key: "cart:family", as: bob, via: B } }
-      - { wait: 60ms }
+      - { wait: 101ms }
     picture: { shows: ["Response: tea, eggs"] }
 
   - kind: bet
@@ -609,10 +611,10 @@ steps:
 
   - kind: hook
     id: repair-cost
-    title: "The cost: trees pay off only when few carts differ"
-    text: "Every write must update a tree. And if all carts differ, the hashes only add to the traffic."
+    title: "The cost: hashes add work and traffic"
+    text: "Every write must update a tree. That pays off when few carts differ. When all differ, a plain copy is cheaper."
     figure: merkle_cost
-    positions: [0, 3, 5]
+    positions: [0, 5]
     play:
       - { command: { node: B, exchange_with: C } }
       - { wait: 1500ms }
@@ -638,7 +640,7 @@ steps:
   - kind: hook
     id: gossip
     title: "News spreads like an epidemic"
-    text: "With *gossip*, each node exchanges its list with one random node every second. Even this larger cluster needs only seconds."
+    text: "With *gossip*, each node exchanges its list with one random node every second. Even a cluster of eleven would need only seconds."
     figure: gossip
     positions: [0, 1, 2, 3, 4]
     play: [ { wait: 15s } ]

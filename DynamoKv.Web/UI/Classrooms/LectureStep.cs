@@ -39,6 +39,12 @@ public sealed record LectureStep(Lesson Lesson, int Index)
         };
     }
 
+    /// <summary>Returns the positions through which the Next key moves the figure within a phase.</summary>
+    internal ImmutableArray<int> GetFigurePositions(SlidePhase phase) =>
+        Step is LessonStep.Bet { FigurePositions: [var before, var after] }
+            ? [phase == SlidePhase.Revealed ? after : before]
+            : Step.FigurePositions;
+
     /// <summary>Returns the progress at which the lesson player shows the picture of a phase.</summary>
     public LessonProgress GetProgress(SlidePhase phase)
     {

@@ -15,6 +15,7 @@ internal static class StepGrammar
 
     private static readonly TimeSpan DefaultHookDuration = TimeSpan.FromSeconds(3);
     private static readonly ListCodec<LessonAct> ActionList = new(LessonActionCodec.Instance);
+    private static readonly ListCodec<int> PositionList = new(ScalarCodecs.Integer(0, MaxFigurePosition));
     private static readonly ListCodec<string> TextList = new(ScalarCodecs.Text);
     private static readonly ScenarioValueCodec<FigureKind> FigureName = ScalarCodecs.Choice([.. Enum.GetValues<FigureKind>()
         .Select(kind => (JsonNamingPolicy.SnakeCaseLower.ConvertName($"{kind}"), kind))]);
@@ -42,8 +43,7 @@ internal static class StepGrammar
                 fields.Define("positions",
                     "Positions through which *Next* moves the figure on a slide. A slider counts from 0. "
                     + "For toggles, add 1 for the first, 2 for the second, 4 for the third, and so on.",
-                    new ListCodec<int>(ScalarCodecs.Integer(0, MaxFigurePosition)),
-                    x => x.FigurePositions, (x, v) => x with { FigurePositions = v }),
+                    PositionList, x => x.FigurePositions, (x, v) => x with { FigurePositions = v }),
                 fields.Define("chapter", "Name of the lecture's chapter that starts here. The slide shows the agenda.",
                     ScalarCodecs.Text, x => x.Chapter, (x, v) => x with { Chapter = v }),
             ],
@@ -57,6 +57,8 @@ internal static class StepGrammar
                     isRequired: true),
                 fields.DefineOptional("figure", "Interactive figure to show instead of the cluster, before and after the prediction.",
                     FigureName, x => x.Figure, (x, v) => x with { Figure = v }),
+                fields.Define("positions", "Two positions of the figure on a slide: before and after the answer.",
+                    PositionList, x => x.FigurePositions, (x, v) => x with { FigurePositions = v }),
                 fields.Define("views_then", "Views that open only after the student has made a prediction. Use this for views that would reveal the answer.",
                     SharedLessonCodecs.Views,
                     x => x.ViewsThen, (x, v) => x with { ViewsThen = v }),
@@ -203,6 +205,8 @@ internal static class StepGrammar
 
     private static string? ValidatePrediction(LessonStep.Bet prediction) =>
         prediction.Options.Length is < 2 or > MaxOptions ? $"A prediction must have 2 to {MaxOptions} options."
+        : prediction is not ({ FigurePositions.IsEmpty: true } or { Figure: not null, FigurePositions.Length: 2 })
+            ? "A prediction with 'positions' needs a 'figure' and exactly two positions."
         : prediction.Options.Count(option => option.IsRight) != 1 ? "Exactly one option of a prediction must have 'right: true'."
         : prediction.Options.FirstOrDefault(option => string.IsNullOrWhiteSpace(option.Says)) is { } unexplained ? $"The option '{unexplained.Text}' has no explanation. Add one in 'says'."
         : null;

@@ -23,4 +23,5 @@ internal enum FigureKind
     PreferenceList,
     DataCenters,
     Phi,
+    Ring,
 }

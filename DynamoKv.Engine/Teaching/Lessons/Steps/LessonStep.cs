@@ -44,7 +44,7 @@ public abstract record LessonStep
     /// <summary>The figure that a hook or a prediction shows instead of the cluster.</summary>
     internal FigureKind? Figure { get; init; }
 
-    /// <summary>The positions through which a lecturer's Next key moves a hook's figure.</summary>
+    /// <summary>The positions through which a lecturer's Next key moves the figure.</summary>
     internal ImmutableArray<int> FigurePositions { get; init; } = [];
 
     /// <summary>The name of the chapter that this hook opens with a lecture's agenda, or an empty string.</summary>

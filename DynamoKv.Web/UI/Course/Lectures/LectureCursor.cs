@@ -46,7 +46,7 @@ internal sealed class LectureCursor(Lecture lecture)
 
     public bool IsAtEnd => Index == lecture.Steps.Length - 1 && NextPhase is null && !HasNextPage && !CanMoveFigure;
 
-    private ImmutableArray<int> FigurePositions => Current.Step.FigurePositions;
+    private ImmutableArray<int> FigurePositions => Current.GetFigurePositions(Phase);
 
     private bool CanMoveFigure => _figureMoves < FigurePositions.Length - 1;
 

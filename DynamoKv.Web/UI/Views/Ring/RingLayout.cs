@@ -101,6 +101,16 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         },
     };
 
+    /// <summary>Returns a layout for a slide, without the notes that a lecture may not have explained.</summary>
+    internal RingLayout WithoutNotes() => this with
+    {
+        Nodes = [.. Nodes.Select(node => node with
+        {
+            TagLines = [],
+            Freshness = node.Freshness == ReplicaFreshness.MissingSibling ? ReplicaFreshness.Current : node.Freshness,
+        })],
+    };
+
     /// <summary>Returns a layout that hides a key's replicas while a lesson asks the user to predict them.</summary>
     public RingLayout HideReplicasOf(Key key) => this with
     {

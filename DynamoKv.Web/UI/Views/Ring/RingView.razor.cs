@@ -64,6 +64,7 @@ public sealed partial class RingView : IAnimatedView
                     ? _scene.Highlight(named, Context.Snapshot).WithoutDepartedNodes(named)
                     : _scene;
                 _scene = hasRing ? _scene : _scene.WithoutRing();
+                _scene = Context.Stage?.SlideStart is null ? _scene : _scene.WithoutNotes();
                 if (Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey })
                 {
                     _scene = _scene.HideReplicasOf(hiddenKey);

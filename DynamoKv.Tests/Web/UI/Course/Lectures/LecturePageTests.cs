@@ -66,9 +66,9 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         {
             var step = slide.Step;
             GoTo(page, slide.Index);
-            Press(page, new string('n', Math.Max(0, step.FigurePositions.Length - 1)));
+            Press(page, new string('n', Math.Max(0, slide.GetFigurePositions(SlidePhase.Introduced).Length - 1)));
             var before = await ReadPictureAsync();
-            Press(page, step.HasTask ? "nnn" : "");
+            Press(page, new string('n', slide.GetPhases(hasClass: false).Length - 1));
             var after = await ReadPictureAsync();
 
             Assert.False(step.Picture.IsEmpty);

@@ -30,6 +30,7 @@ public sealed class FigureTests
     [InlineData("DataCenters", "waits 30 ms", "nyn")]
     [InlineData("DataCenters", "(C, North data center, 80 ms, in the quorum)", "nny")]
     [InlineData("Phi", "(suspected (phi = 4), 5.5 s)(down (phi = 8), 11.1 s)", "nyn")]
+    [InlineData("Ring", "The replicas are A, B, C", "nny")]
     [InlineData("Techniques", "lesson 9", "nnnnyn")]
     public void The_slider_changes_the_outcome(string kind, string text, string pattern)
     {

@@ -34,6 +34,7 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
         FigureKind.Cap => ReplicaFigures.Cap,
         FigureKind.PreferenceList => RoutingFigures.PreferenceList,
         FigureKind.DataCenters => RoutingFigures.DataCenters,
+        FigureKind.Ring => RingWalkFigure.Figure,
         FigureKind.Phi => DetectorFigures.Phi,
         FigureKind.Techniques => SummaryFigures.Techniques,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown figure."),

@@ -47,7 +47,7 @@ internal sealed class SlideTimelinePainter
             PaintLane(lane);
         }
 
-        var corner = new Point(_size.Width - PictureFont.Small.Measure(FlowText.TimeArrow) - 4, _laneY.Values.Max() + 16);
+        var corner = new Point(_size.Width - PictureFont.Small.Measure(FlowText.TimeArrow) - 4, _laneY.Values.Max() - 10);
         _drawing.Text(corner, FlowText.TimeArrow, PictureFont.Small, "ink-quiet");
         return _drawing;
     }
@@ -78,8 +78,10 @@ internal sealed class SlideTimelinePainter
                 _drawing.Circle(point, 4, "solid " + ink);
             }
 
-            var x = Math.Min(point.X + 12, _size.Width - Measure(held.Values));
-            PaintValues(_drawing, new Point(x, point.Y - 12), held.Values, held.IsStale);
+            // Messages arrive from above, except on the first lane, which they leave downward.
+            var isAbove = held.StoredAt is null || start.Y == _laneY.Values.Min();
+            var x = Math.Min(point.X + (isAbove ? 12 : -Measure(held.Values) / 2), _size.Width - Measure(held.Values));
+            PaintValues(_drawing, new Point(x, point.Y + (isAbove ? -12 : 16)), held.Values, held.IsStale);
         }
     }
 
