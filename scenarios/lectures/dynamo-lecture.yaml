@@ -266,7 +266,6 @@ steps:
     optional: true
     title: "A failed write is not undone"
     text: "Ann saw an error, yet A keeps her new cart. She cannot know what was stored, so she must read and try again."
-    shows: { earlier_request: false }
     lasts: 0s
     picture: { shows: ["Holds milk, oil"] }
 
@@ -332,6 +331,7 @@ steps:
     reveal:
       - { wait: 1500ms }
       - { get: { key: "cart:family", as: ann, via: A } }
+      - { wait: 100ms }
     holds: { see: answered, op: get, value: milk }
     picture: { shows: ["Node B: down", "Node C: down"] }
     picture_then: { shows: ["Response: milk."] }
@@ -391,7 +391,7 @@ steps:
     title: "During a partition, a store is consistent or available, not both"
     text: >
       This is the *CAP* theorem. *Consistent*: every read sees the latest write.
-      *Available*: every running node serves requests. Here, C answers, but is wrong.
+      *Available*: every running node serves requests. C can only refuse Bob, or answer alone.
     play:
       - { get: { key: "cart:family", as: bob, via: C, r: 1, sloppy: false } }
       - { wait: 100ms }
@@ -399,15 +399,15 @@ steps:
 
   - kind: bet
     id: both-sides
-    title: "Dynamo must choose, too"
+    title: "Bob keeps shopping during the partition"
     text: "Bob will add eggs to the `milk` that he read. His write uses a sloppy quorum, with W = 2."
     shows: { earlier_request: false }
     speed: 0.5
-    question: "What happens to it?"
+    question: "What does Dynamo do?"
     options:
-      - { text: "It fails, because his cart is stale", says: "No node on his side knows about Ann's write." }
-      - { text: "It fails, with only one replica", says: "The fallback nodes D and E count toward W." }
-      - { text: "It succeeds", right: true, says: "D and E stand in for the other side. Dynamo chooses to stay available." }
+      - { text: "Rejects it: his cart is stale", says: "No node on his side knows about Ann's write." }
+      - { text: "Rejects it: too few replicas", says: "The fallback nodes D and E count toward W." }
+      - { text: "Accepts it", right: true, says: "D and E stand in for the other side. Dynamo chooses to stay available." }
     reveal:
       - { put: { key: "cart:family", value: "milk, eggs", as: bob, via: C } }
       - { wait: 100ms }
@@ -460,6 +460,8 @@ steps:
     reveal:
       - { heal: { fault: split } }
       - { wait: 6s }
+      - { command: { node: B, exchange_with: C } }
+      - { wait: 1s }
       - { get: { key: "cart:family", as: ann, via: A } }
       - { wait: 1s }
     holds: { see: answered, op: get, versions: 2 }
@@ -469,7 +471,7 @@ steps:
   - kind: hook
     id: clocks
     title: "A vector clock records which writes a version includes"
-    text: "A *vector clock* counts writes per coordinator. Ann's version is ahead at A, and Bob's at C, so neither replaces the other."
+    text: "A *vector clock* counts writes per coordinator: `(A,9)` means nine through A. Each sibling is ahead in one counter, so neither replaces the other."
     views: [versions]
     lasts: 0s
     picture: { shows: [tea, "milk, eggs"] }

@@ -1,8 +1,10 @@
 using Bunit;
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Course.Classes;
 using DynamoKv.Tests.UI.Course.Lessons;
+using DynamoKv.Tests.UI.Views.Ring;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Classes;
@@ -59,7 +61,7 @@ public sealed class LecturePageTests : ClassroomPageTestBase
 
     [Slow]
     [Fact]
-    public async Task Each_picture_of_the_bundled_lecture_shows_what_its_slide_declares()
+    public async Task Each_picture_of_the_bundled_lecture_is_legible_and_shows_what_its_slide_declares()
     {
         var (page, problems) = (Present(BundledLecture.Id), new List<string>());
         foreach (var slide in BundledLectureTests.ReadSlides(90).Where(slide => !slide.ShowsList))
@@ -67,19 +69,17 @@ public sealed class LecturePageTests : ClassroomPageTestBase
             var step = slide.Step;
             GoTo(page, slide.Index);
             Press(page, new string('n', Math.Max(0, slide.GetFigurePositions(SlidePhase.Introduced).Length - 1)));
-            var before = await ReadPictureAsync();
+            await CheckAsync(step.Id, step.Picture);
             Press(page, new string('n', slide.GetPhases(hasClass: false).Length - 1));
-            var after = await ReadPictureAsync();
-
+            await CheckAsync(step.Id, step.PictureThen);
             Assert.False(step.Picture.IsEmpty);
-            problems.AddRange(step.Picture.FindMismatches(before).Concat(step.PictureThen.FindMismatches(after))
-                .Select(problem => $"{step.Id}: {problem}"));
         }
 
-        ProblemAssert.None(problems);
+        ProblemAssert.None(problems.Distinct());
 
-        Task<string> ReadPictureAsync() =>
-            page.InvokeAsync(() => string.Join(' ', PictureText.ReadLines(page.FindAll(".pane"))));
+        Task CheckAsync(string id, ExpectedPicture expected) => page.InvokeAsync(() => problems.AddRange(
+            expected.FindMismatches(string.Join(' ', PictureText.ReadLines(page.FindAll(".pane"))))
+                .Concat(SpreadGeometry.FindProblems(page)).Select(problem => $"{id}: {problem}")));
     }
 
     [Fact]
