@@ -33,7 +33,8 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     private readonly FileTextStore? _store = savedFolder is null ? null : new FileTextStore(savedFolder);
     private readonly string _builtInFolder = Path.Combine(root, LessonsFolder);
     private readonly Lazy<LessonEntry[]> _builtIn = new(() => LoadBuiltIn(Path.Combine(root, LessonsFolder), scenarios));
-    private readonly Lazy<LessonEntry[]> _lectures = new(() => LoadBuiltIn(Path.Combine(root, LecturesFolder), scenarios));
+    private readonly Lazy<LessonEntry[]> _lectures =
+        new(() => LoadBuiltIn(Path.Combine(root, LecturesFolder), scenarios));
     private IReadOnlyList<LessonEntry>? _cachedEntries;
 
     /// <summary>Creates a server's library. A null data folder selects the default location.</summary>
@@ -110,8 +111,8 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
         }
     }
 
-    public static bool IsLessonFile(string root, string file) =>
-        Path.GetRelativePath(root, file).Split(Path.DirectorySeparatorChar) is [LessonsFolder or LecturesFolder, _, ..];
+    public static bool IsLessonFile(string root, string file) => Path.GetRelativePath(root, file)
+        .Split(Path.DirectorySeparatorChar) is [LessonsFolder or LecturesFolder, _, ..];
 
     public LessonEntry? Find(string id) => All.FirstOrDefault(entry => entry.Id == id);
 

@@ -32,7 +32,8 @@ internal static class LessonGrammar
             x => x.Paper, (x, v) => x with { Paper = v }),
         LessonFields.Define("fast_track", "Whether the lesson is included in the short, one-hour course.", ScalarCodecs.Boolean,
             x => x.IsFastTrack, (x, v) => x with { IsFastTrack = v }),
-        LessonFields.Define("lecture", "Whether the steps are slides, with pictures at full width. A lecture needs no tasks.",
+        LessonFields.Define("lecture",
+            "Whether the steps are slides, with pictures at full width. A lecture needs no tasks.",
             ScalarCodecs.Boolean, x => x.IsLecture, (x, v) => x with { IsLecture = v }),
         LessonFields.Define("scenario", "Scenario that the lesson runs. Write it inline, or name a scenario in the library.",
             new LessonScenarioCodec(), x => new LessonScenarioSource(x.ScenarioName, x.Scenario),
@@ -66,10 +67,13 @@ internal static class LessonGrammar
             : null;
 
     private static string? ValidateSlides(Lesson lesson) =>
-        lesson.Steps.All(step => step.IsOptional) ? "A lecture needs at least one step that is not optional." : null;
+        lesson.Steps.All(step => step.IsOptional) ? "A lecture needs at least one step that is not optional."
+        : !lesson.Captions.IsEmpty ? "A lecture shows no captions. Remove 'captions'."
+        : null;
 
     private static string? ValidateSteps(Lesson lesson) =>
-        lesson.Steps is not ([LessonStep.Hook, .., LessonStep.Sandbox] or [LessonStep.Hook, .., LessonStep.Sandbox, LessonStep.Recap])
+        lesson.Steps is not ([LessonStep.Hook, .., LessonStep.Sandbox]
+            or [LessonStep.Hook, .., LessonStep.Sandbox, LessonStep.Recap])
             ? "The first step must have 'kind: hook', and the last step must have 'kind: sandbox'. Only a 'recap' step may follow the sandbox."
         : lesson.Steps.SkipLast(1).Any(step => step is LessonStep.Recap) ? "A 'recap' step must be the last step."
         : !lesson.Steps.Any(step => step is LessonStep.Bet) ? "A lesson needs at least one prediction. Add a step with 'kind: bet'."

@@ -132,7 +132,8 @@ internal static class StepGrammar
                 fields.Define("picture_then",
                     "What the picture must show after the answer or solution. Requires a task.",
                     CreatePictureCodec(), x => x.PictureThen, (x, v) => (T)(x with { PictureThen = v })),
-                fields.Define("optional", "Whether the short version of a lecture skips this slide. Its actions still run.",
+                fields.Define("optional",
+                    "Whether the short version of a lecture skips this slide. Its actions still run.",
                     ScalarCodecs.Boolean, x => x.IsOptional, (x, v) => (T)(x with { IsOptional = v })),
                 .. createFields(fields),
             ])

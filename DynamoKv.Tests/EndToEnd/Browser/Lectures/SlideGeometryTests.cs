@@ -1,5 +1,6 @@
 using DynamoKv.Tests.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Links;
+using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser.Lectures;
 
@@ -41,15 +42,42 @@ public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
+    private const string MeasureTreeContrastScript =
+        """
+        () => {
+          const luminance = color => {
+            const [red, green, blue] = color.match(/[\d.]+/g).map(part => ((part / 255 + 0.055) / 1.055) ** 2.4);
+            return 0.2126 * red + 0.7152 * green + 0.0722 * blue + 0.05;
+          };
+          const ground = luminance(getComputedStyle(document.querySelector('.merkle .hollow')).fill);
+          return [...document.querySelectorAll('.merkle .stroke')]
+            .map(edges => luminance(getComputedStyle(edges).stroke) / ground).map(ratio => Math.max(ratio, 1 / ratio));
+        }
+        """;
+
     public static TheoryData<string> LessonNames =>
         [BundledLecture.Id, .. BrowserBreadth.SelectLessons("n-r-w", "merkle-trees", "always-writeable")];
+
+    [Theory]
+    [InlineData(ColorScheme.Light)]
+    [InlineData(ColorScheme.Dark)]
+    public async Task Every_edge_of_the_Merkle_tree_has_a_contrast_of_at_least_three(ColorScheme scheme)
+    {
+        var address = "/" + new LectureUrl($"{BundledLecture.Id}:descent").Format();
+        var options = new BrowserNewContextOptions { ColorScheme = scheme };
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, address, options);
+        await new LectureDriver(watched.Page).WaitForSlideAsync();
+
+        Assert.InRange((await watched.Page.EvaluateAsync<double[]>(MeasureTreeContrastScript)).Min(), 3, 21);
+    }
 
     [Theory]
     [MemberData(nameof(LessonNames))]
     public async Task Every_step_fits_on_at_most_two_slides_with_text_of_at_least_20_pixels(string name)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/" + new LectureUrl(name).Format());
-        var (page, lecture, steps) = (watched.Page, new LectureDriver(watched.Page), LectureReaderTests.Read(name).Steps);
+        var (page, lecture) = (watched.Page, new LectureDriver(watched.Page));
+        var steps = LectureReaderTests.Read(name).Steps;
         var problems = new List<string>();
         await lecture.WaitForSlideAsync();
         while (true)

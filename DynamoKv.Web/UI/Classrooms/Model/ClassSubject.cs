@@ -71,7 +71,8 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
 
     public static ClassSubject CreateFrom(Lesson lesson) => new(
         LessonPrefix + lesson.Id, SubjectGroup.Lesson,
-        lesson.IsLecture ? lesson.Title : string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}. {lesson.Title}"),
+        lesson.IsLecture ? lesson.Title
+            : string.Create(CultureInfo.InvariantCulture, $"{lesson.Number}. {lesson.Title}"),
         registry => LessonRunFactory.Create(registry, lesson, lesson.Speed))
     {
         LessonId = lesson.Id,

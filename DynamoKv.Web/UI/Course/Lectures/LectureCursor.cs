@@ -26,7 +26,7 @@ internal sealed class LectureCursor(Lecture lecture)
 
     public int PageCount { get; private set; } = 1;
 
-    /// <summary>Identifies the text whose pages are counted. It changes with the step, the phase and the figure.</summary>
+    /// <summary>Identifies the text whose pages are counted. It changes with the step, phase or figure.</summary>
     public int Revision { get; private set; }
 
     /// <summary>True if a class votes, which adds a phase to each question.</summary>

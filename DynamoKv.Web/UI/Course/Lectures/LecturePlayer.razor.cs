@@ -48,7 +48,7 @@ public sealed partial class LecturePlayer
     {
         GeneratedQuestion = _player.Quiz.Question,
         IsSolvedByHand = _player.Lesson.Progress.MarkOf(_player.Lesson.Step).IsPassed,
-        Caption = _player.LessonCaption ?? _player.Narration?.Text,
+        Caption = _player.LessonCaption ?? (_cursor.Current.Lesson.IsLecture ? null : _player.Narration?.Text),
     };
 
     private string NextLabel => _cursor switch

@@ -5,7 +5,8 @@ internal sealed record BundledLecture(int Minutes, string Outline)
 {
     public const string Id = "dynamo-lecture";
 
-    public static ImmutableArray<BundledLecture> All { get; } = [new(50, $"{Id}:{LectureUrl.ShortVersion}"), new(90, Id)];
+    public static ImmutableArray<BundledLecture> All { get; } =
+        [new(50, $"{Id}:{LectureUrl.ShortVersion}"), new(90, Id)];
 
     public string Url => new LectureUrl(Outline).Format();
 }

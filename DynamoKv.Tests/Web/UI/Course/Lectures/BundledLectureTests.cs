@@ -21,7 +21,8 @@ public sealed class BundledLectureTests
         LectureReaderTests.Read(Find(minutes).Outline).Steps;
 
     [Fact]
-    public void The_lecture_is_not_listed_as_a_lesson() => Assert.Null(LessonLibrary.BuiltInOnly.Find(BundledLecture.Id));
+    public void The_lecture_is_not_listed_as_a_lesson() =>
+        Assert.Null(LessonLibrary.BuiltInOnly.Find(BundledLecture.Id));
 
     [Fact]
     public void A_slide_has_few_words() => ProblemAssert.None(

@@ -3,7 +3,6 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Course.Classes;
-using DynamoKv.Tests.UI.Course.Lessons;
 using DynamoKv.Tests.UI.Views.Ring;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
@@ -78,7 +77,7 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         ProblemAssert.None(problems.Distinct());
 
         Task CheckAsync(string id, ExpectedPicture expected) => page.InvokeAsync(() => problems.AddRange(
-            expected.FindMismatches(string.Join(' ', PictureText.ReadLines(page.FindAll(".pane"))))
+            expected.FindMismatches(string.Join(' ', Lessons.PictureText.ReadLines(page.FindAll(".pane"))))
                 .Concat(SpreadGeometry.FindProblems(page)).Select(problem => $"{id}: {problem}")));
     }
 

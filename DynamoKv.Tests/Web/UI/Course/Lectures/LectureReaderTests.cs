@@ -76,9 +76,14 @@ public sealed class LectureReaderTests
     public void An_invalid_slide_names_its_mistake(string fields, string expected)
     {
         var (lesson, problems) = LessonFiles.Parse($$"""
-            { dynamokv_lesson: 1, id: own, number: 1, title: Own, summary: Own, lecture: true,
-              scenario: { dynamokv: 1, name: own, until: 1h },
-              steps: [ { kind: hook, id: one, title: One, text: One, {{fields}} } ] }
+            dynamokv_lesson: 1
+            id: own
+            number: 1
+            title: Own
+            summary: Own
+            lecture: true
+            scenario: { dynamokv: 1, name: own, until: 1h }
+            steps: [ { kind: hook, id: one, title: One, text: One, {{fields}} } ]
             """);
 
         var problem = lesson is null ? problems[0].ToString() : LectureReader.Read("own", [lesson]).Problem;

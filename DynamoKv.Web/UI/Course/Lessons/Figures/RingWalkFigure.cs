@@ -3,7 +3,7 @@ using DynamoKv.Web.UI.Views.Ring;
 
 namespace DynamoKv.Web.UI.Course.Lessons.Figures;
 
-/// <summary>A figure that builds up the ring of the bundled lecture: its tokens, a key, and the key's replicas.</summary>
+/// <summary>Builds up the ring of the bundled lecture: its tokens, a key, and the key's replicas.</summary>
 internal static class RingWalkFigure
 {
     private const double Radius = 100;

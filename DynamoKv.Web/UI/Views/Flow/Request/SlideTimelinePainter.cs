@@ -47,7 +47,8 @@ internal sealed class SlideTimelinePainter
             PaintLane(lane);
         }
 
-        var corner = new Point(_size.Width - PictureFont.Small.Measure(FlowText.TimeArrow) - 4, _laneY.Values.Max() - 10);
+        var width = PictureFont.Small.Measure(FlowText.TimeArrow);
+        var corner = new Point(_size.Width - width - 4, _laneY.Values.Max() - 10);
         _drawing.Text(corner, FlowText.TimeArrow, PictureFont.Small, "ink-quiet");
         return _drawing;
     }
