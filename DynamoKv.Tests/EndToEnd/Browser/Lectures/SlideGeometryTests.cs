@@ -22,7 +22,7 @@ public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
             const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
             while (texts.nextNode()) {
               const [text, element, range] = [texts.currentNode.data.trim(), texts.currentNode.parentElement, new Range()];
-              if (text === '') continue;
+              if (text === '' || !element.checkVisibility()) continue;
               const size = parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom;
               if (size < 19.95) problems.push(`"${text}" is ${size.toFixed(1)} px`);
               range.selectNode(texts.currentNode);
