@@ -241,7 +241,8 @@ class Motion {
     for (const { at: [x, y], request } of this.crosses) {
       if (occupied.some(other => other.width === width && Math.hypot(other.at[0] - x, other.at[1] - y) < width)) continue; // a nearby cross already has the label
       const candidates = [[0, 22], [0, -22], [sideOffset, 0], [-sideOffset, 0]].map(([dx, dy]) => ({ at: [x + dx, y + dy], width, height: textHeight }));
-      const position = candidates.map(candidate => arrange([candidate], [...occupied, ...ground])[0]).find(found => found);
+      const position = candidates.map(candidate => arrange([candidate], [...occupied, ...ground])[0])
+        .find(found => found && found[0] >= width / 2 && found[0] <= this.size - width / 2);
       if (!position) continue;
       context.globalAlpha = getAlpha(request);
       context.strokeText(this.undelivered, ...position); // outlined because a partition line may run behind the text

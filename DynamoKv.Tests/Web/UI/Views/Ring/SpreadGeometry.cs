@@ -11,7 +11,7 @@ internal static class SpreadGeometry
 {
     private static readonly Extent Lesson = new(780, 465);
     private static readonly Extent WideSlide = new(800, 320);
-    private static readonly Extent SlideBesideText = new(510, 290);
+    private static readonly Extent SlideBesideText = new(518, 330);
     private static readonly Extent Phone = new(350, 400);
 
     public static string[] FindProblems(IRenderedComponent<IComponent> page) =>

@@ -20,7 +20,8 @@ internal sealed class CurveRouter(RingFrame frame)
         ?? ListCurves(tail, tip).MinBy(curve => FindBlockedPoints(curve, tail, tip).Count())!;
 
     public IEnumerable<Curve> FindClearCurves(Bounds tail, Bounds tip) =>
-        ListCurves(tail, tip).Where(curve => !FindBlockedPoints(curve, tail, tip).Any());
+        ListCurves(tail, tip).Where(curve => !BendsInsideCard(curve, tail, tip)
+            && !FindBlockedPoints(curve, tail, tip).Any());
 
     /// <summary>Returns the straightest clear route with room for a value, or else a route without room.</summary>
     public MessageRoute RouteMessage(int sender, int receiver)
@@ -37,15 +38,22 @@ internal sealed class CurveRouter(RingFrame frame)
         return side.Overlaps(tip) ? route : route with { WallAt = beyondWall.DefaultIfEmpty(1).Min() };
     }
 
-    private static IEnumerable<Curve> ListCurves(Bounds tail, Bounds tip)
+    private IEnumerable<Curve> ListCurves(Bounds tail, Bounds tip)
     {
         var (start, end) = (tail.Center, tip.Center);
+
+        // Halfway between the centers of a wide card and a narrow one can be inside the wide card.
+        var (exit, entry) = frame.IsSpread ? (tail.EdgeToward(end), tip.EdgeToward(start)) : (start, end);
         return
             from place in BendPlaces
             from share in Bends.Select(offset => offset / start.DistanceTo(end))
-            let bend = start.Toward(end, place).Offset((start.Y - end.Y) * share, (end.X - start.X) * share)
+            let bend = (place == 0.5 ? exit.Toward(entry, place) : start.Toward(end, place))
+                .Offset((start.Y - end.Y) * share, (end.X - start.X) * share)
             select new Curve(tail.Grow(2).EdgeToward(bend), bend, tip.Grow(3).EdgeToward(bend));
     }
+
+    private bool BendsInsideCard(Curve curve, Bounds tail, Bounds tip) =>
+        frame.IsSpread && Math.Min(tail.DistanceTo(curve.Bend), tip.DistanceTo(curve.Bend)) < Clearance;
 
     /// <summary>A curve between two boxes on the same side of a partition must stay on that side.</summary>
     private IEnumerable<Point> FindBlockedPoints(Curve curve, Bounds tail, Bounds tip)

@@ -11,13 +11,16 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
     /// <summary>An inset moves this much farther from its node to stay out of the way of one arrow.</summary>
     private const double ObstructionCost = 250;
 
+    private const double OtherSideCost = 2 * ObstructionCost;
+
     /// <summary>Returns the frame with the inset, or null if the inset has no room.</summary>
-    public RingFrame? Add(RingInset inset)
+    /// <param name="staysNear">False to give up the place near the node, which may block a crowded picture.</param>
+    public RingFrame? Add(RingInset inset, bool staysNear)
     {
         var (home, router) = (FindCard(inset.Near), new CurveRouter(frame));
         var space = new FreeSpace(frame.Size, frame.Boxes.Select(box => box.Grow(Margin)));
         var ways = ListWays().Select(way => way.Sample().Select(way.At).ToArray()).ToArray();
-        double GetCost(Bounds box) => MeasureDetour(box, home)
+        double GetCost(Bounds box) => (staysNear ? MeasureDetour(box, home) : box.X)
             + (ObstructionCost * ways.Count(way => Crosses(way, box.Grow(2 * Margin))));
         var places = frame.Sides.SelectMany(side => ListPlaces(side.Grow(-Margin), inset.Size)).Where(space.IsFree);
         places = inset.PointsAt is not null && home is { } entry
@@ -57,7 +60,7 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
         var length = box.EdgeToward(card.Center).DistanceTo(card.EdgeToward(box.Center));
         var misalignment = Math.Min(Math.Abs(box.Center.X - card.Center.X), Math.Abs(box.Center.Y - card.Center.Y));
         return Math.Abs(length - BestArrowLength) + misalignment
-            + (frame.GetSideAround(card).Overlaps(box) ? 0 : ObstructionCost);
+            + (frame.GetSideAround(card).Overlaps(box) ? 0 : OtherSideCost);
     }
 
     private IEnumerable<Curve> ListWays()

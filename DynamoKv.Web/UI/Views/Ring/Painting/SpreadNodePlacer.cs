@@ -10,7 +10,6 @@ internal sealed class SpreadNodePlacer(RingLayout scene, Extent size, Extent car
     private const double MinGap = 3;
     private const double ValueGap = 116;
     private const double MinWallGap = 18;
-    private const double ClientRowHeight = 78;
     private const double MinWidthForCorners = 440;
     private const double MinWidthForPentagon = 700;
 
@@ -31,9 +30,18 @@ internal sealed class SpreadNodePlacer(RingLayout scene, Extent size, Extent car
     /// <summary>Lists the top row, the right edge, the bottom row and the left edge. Clients use the corners.</summary>
     private IEnumerable<Point> ListClockwise()
     {
-        var (count, left) = (scene.Nodes.Length, Margin + (card.Width / 2));
-        var top = Margin + (card.Height / 2) + (size.Width < MinWidthForCorners ? ClientRowHeight : 0);
-        var bottom = size.Height - Margin - (card.Height / 2);
+        var (count, left, top) = (scene.Nodes.Length, Margin + (card.Width / 2), Margin + (card.Height / 2));
+        var (right, bottom) = (size.Width - left, size.Height - top);
+        if (count <= 5 && size.Width < MinWidthForCorners)
+        {
+            // A phone has two columns, with the messages between them and the client at the top left.
+            return
+            [
+                new(right, top), new(right, size.Height / 2), new(right, bottom),
+                new(left, bottom), new(left, double.Lerp(top, bottom, 2.0 / 3)),
+            ];
+        }
+
         if (count <= 3)
         {
             return [.. ListRow(1, top), .. ListRow(2, bottom).Reverse()];
@@ -43,7 +51,7 @@ internal sealed class SpreadNodePlacer(RingLayout scene, Extent size, Extent car
         var middle = double.Lerp(top, bottom, count == 5 && size.Width >= MinWidthForPentagon ? 0.42 : 0.5);
         return
         [
-            .. ListRow(topCount, top), new(size.Width - left, middle),
+            .. ListRow(topCount, top), new(right, middle),
             .. ListRow(count - 2 - topCount, bottom).Reverse(), new(left, middle),
         ];
     }
@@ -68,7 +76,7 @@ internal sealed class SpreadNodePlacer(RingLayout scene, Extent size, Extent car
         var (cardLength, cardBreadth) = isStacked ? (card.Height, card.Width) : (card.Width, card.Height);
 
         // A side with an odd number of nodes has a free place for a client, so it needs less of the spare room.
-        static double Weigh(int[][] pairs) => pairs.Sum(pair => pair.Length) - (pairs[^1].Length == 1 ? 0.5 : 0);
+        static double Weigh(int[][] pairs) => pairs[^1].Length == 1 ? 2 : 3;
         var sparePerWeight = (length - (pairCount * cardLength)) / sides.Sum(Weigh);
         var (cards, start, edge) = (new Bounds[scene.Nodes.Length], 0.0, Margin + (cardBreadth / 2));
         foreach (var (number, pairs) in sides.Index())
