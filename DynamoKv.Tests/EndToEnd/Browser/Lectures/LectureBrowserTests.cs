@@ -27,7 +27,9 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         await using var phone = await MonitoredBrowserPage.OpenOnPhoneAsync(fixture, $"/class/{code}", ColorScheme.Dark);
         await phone.Page.GetByLabel(ClassroomText.Nickname).FillAsync("Ann");
         await TeacherTestActions.GetButton(phone.Page, ClassroomText.Join).ClickAsync();
-        await teacher.Page.GetByText(FiftyMinuteLink).ClickAsync();
+        await teacher.Page.Locator(".subject-acts .mud-select").First.ClickAsync();
+        await teacher.Page.GetByRole(AriaRole.Option, new() { Name = FiftyMinuteLink }).ClickAsync();
+        await teacher.Page.Locator($".subject-acts a[href='{BundledLecture.All[0].Url}']").ClickAsync();
 
         var visited = await GiveLectureAsync(teacher.Page, "ArrowRight", async (step, phase) =>
         {
