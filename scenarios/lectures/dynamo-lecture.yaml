@@ -35,7 +35,7 @@ steps:
   - kind: hook
     id: problem
     title: "At Amazon's scale, some server is always down"
-    text: >
+    text: >-
       Yet "Add to cart" must always work, because a rejected write can cost a sale.
       Amazon built the Dynamo data store for this.
     figure: outages
@@ -45,7 +45,7 @@ steps:
   - kind: hook
     id: cart
     title: "Ann and Bob share one shopping cart"
-    text: >
+    text: >-
       Ann writes it with `put`, and Bob reads it with `get`.
       One server, or *node*, stores it under a name, the *key* `cart:family`.
     views: [flow]
@@ -75,7 +75,7 @@ steps:
   - kind: hook
     id: modulo
     title: "With the obvious rule, a new node moves most keys"
-    text: >
+    text: >-
       A *hash* turns a key into a number. Its remainder, `hash mod 5`, picks one of five nodes.
       A sixth node changes most remainders.
     figure: modulo
@@ -112,7 +112,9 @@ steps:
   - kind: hook
     id: few-moves
     title: "On the ring, a new node moves few keys"
-    text: "Suppose that each node has one token. Node F takes over only the arc before its token. All other keys stay."
+    text: >-
+      Suppose one token per node, and one copy per key. Node F takes over only the arc before its token. All other
+      keys stay.
     figure: consistent_hashing
     positions: [3]
     picture: { shows: ["hash ring"] }
@@ -121,7 +123,9 @@ steps:
     id: shares
     optional: true
     title: "Random tokens cut the ring unevenly"
-    text: "Each node owns the arcs that end at its tokens. With two tokens each, some nodes own far more than others."
+    text: >-
+      Each node (inside) owns the arcs of its color, which end at its tokens. With two tokens each, some own far
+      more than others.
     views: [ring]
     shows: { tokens: true, owners: true, earlier_request: false }
     lasts: 0s
@@ -130,7 +134,9 @@ steps:
   - kind: hook
     id: placement-cost
     title: "The cost: an even load takes many tokens"
-    text: "Tokens fall at random, so each node needs many, also called *virtual nodes*. Every node must keep the whole list."
+    text: >-
+      The bars count all three copies of each key. Many tokens, or *virtual nodes*, even them out, but every node
+      must list them all.
     shows: { owners: false, tokens: false }
     figure: virtual_nodes
     positions: [1, 3]
@@ -146,7 +152,7 @@ steps:
   - kind: hook
     id: wait-for-all
     title: "Waiting for every replica is slow"
-    text: >
+    text: >-
       Ann adds jam. Node A is her *coordinator*: it sends the write on, and collects the answers.
       Its link to C is slow.
     views: [flow]
@@ -157,7 +163,8 @@ steps:
   - kind: hook
     id: write-quorum
     title: "The coordinator can answer before the slowest replica"
-    text: "Ann swaps jam for rice. A waits for a *quorum* of *W* = 2 replicas, including itself. C gets the write later."
+    text: >-
+      Ann swaps jam for rice. A waits for a *quorum* of *W* = 2 replicas, including itself. C gets the write later.
     play:
       - { put: { key: "cart:family", value: "milk, rice", as: ann, via: A, w: 2 } }
       - { wait: 250ms }
@@ -165,7 +172,7 @@ steps:
 
   - kind: bet
     id: stale
-    title: "Quorums of one are the fastest"
+    title: "With quorums of one, no node waits for another"
     text: "Reads wait for *R* replicas. With W = R = 1, Ann will swap rice for figs."
     views: [ring]
     views_then: [flow]
@@ -188,7 +195,9 @@ steps:
     id: eventually
     optional: true
     title: "Stale reads stop once the write has arrived everywhere"
-    text: "If Bob waits long enough, any replica gives him the new cart. This weak promise is called *eventual consistency*."
+    text: >-
+      If Bob waits long enough, any replica gives him the new cart. This weak promise is called *eventual
+      consistency*.
     figure: staleness
     positions: [0, 2, 4]
     picture: { shows: ["read at C: new"] }
@@ -205,7 +214,7 @@ steps:
   - kind: bet
     id: tune
     optional: true
-    title: "Each service chooses its own R and W"
+    title: "Fast writes make fresh reads slow"
     text: "Suppose that writes must be as fast as possible, so W = 1."
     views: [ring]
     views_then: [flow]
@@ -225,7 +234,9 @@ steps:
     id: data-centers
     optional: true
     title: "Distance makes large quorums slow"
-    text: "Amazon spreads replicas over data centers, so that a cart survives losing one. Each increase in W waits for a more distant site."
+    text: >-
+      Amazon spreads replicas over data centers, so that a cart survives losing one. Each increase in W waits for a
+      more distant site.
     figure: data_centers
     positions: [0, 1, 2]
     picture: { shows: ["waits 80 ms"] }
@@ -252,7 +263,9 @@ steps:
   - kind: hook
     id: strict
     title: "With two replicas down, Ann's write fails"
-    text: "She tries to swap ham for oil. A *strict quorum* counts only the cart's own replicas, although D and E are healthy."
+    text: >-
+      She swaps ham for oil. A *strict quorum* counts only the cart's replicas. The small box counts their answers:
+      one, but W = 2.
     views: [ring]
     speed: 1
     play:
@@ -272,7 +285,9 @@ steps:
   - kind: hook
     id: fallback
     title: "A fallback node stands in for a replica"
-    text: "B is back, and Ann retries. D, next on the ring, is the *fallback* for C. Its temporary copy is a *hint*."
+    text: >-
+      B is back, and Ann retries. To keep three copies, D stands in for C as a *fallback*. Its temporary copy is a
+      *hint*.
     shows: { earlier_request: false }
     speed: 1
     play:
@@ -304,7 +319,7 @@ steps:
     needs: { see: all, of: [ { see: replicas_agree }, { see: not, that: { see: hint } } ] }
     question: "What happens to her write?"
     options:
-      - { text: "It succeeds", right: true, says: "Hints count toward W, so D and E complete the quorum." }
+      - { text: "It succeeds", right: true, says: "Hints count toward W, so A and D make two. E holds the third copy." }
       - { text: "It fails, as before", says: "That quorum was strict. Now hints count toward W." }
       - { text: "It waits for a replica to return", says: "The coordinator turns to D and E instead." }
     reveal:
@@ -339,7 +354,9 @@ steps:
   - kind: hook
     id: outages-cost
     title: "The cost: reads can be stale again"
-    text: "B and C restart, and answer Bob before the hints arrive. R + W > N, yet the two quorums share no node."
+    text: >-
+      B and C restart, and answer Bob before the hints arrive. The answer from A comes too late. R + W > N no longer
+      helps.
     play:
       - { restart: { node: B } }
       - { restart: { node: C } }
@@ -360,7 +377,9 @@ steps:
   - kind: hook
     id: split
     title: "Ann's write cannot reach the other side"
-    text: "A *partition* splits the nodes into groups that cannot communicate. Ann replaces milk with tea, but C never hears of it."
+    text: >-
+      A *partition* splits the nodes into groups that cannot communicate. Ann replaces milk with tea, but C never
+      hears of it.
     speed: 0.5
     play:
       - { id: split, partition: { groups: [[A, B], [C, D, E]] } }
@@ -382,16 +401,18 @@ steps:
       - { text: "`milk`", says: "C needs a second replica before it answers." }
     reveal:
       - { get: { key: "cart:family", as: bob, via: C, sloppy: false } }
-    holds: { see: any, of: [ { see: answered, op: get, outcome: failed }, { see: answered, op: get, outcome: unknown } ] }
+    holds:
+      see: any
+      of: [ { see: answered, op: get, outcome: failed }, { see: answered, op: get, outcome: unknown } ]
     picture: { shows: ["Holds milk (old)"] }
     picture_then: { shows: ["quorum failed"] }
 
   - kind: hook
     id: cap
-    title: "During a partition, a store is consistent or available, not both"
-    text: >
-      This is the *CAP* theorem. *Consistent*: every read sees the latest write.
-      *Available*: every running node serves requests. C can only refuse Bob, or answer alone.
+    title: "CAP: during a partition, be consistent or available, not both"
+    text: >-
+      *Consistent*: reads see the latest write. *Available*: every running node answers. C must refuse Bob or, as
+      here with R = 1, answer wrongly.
     play:
       - { get: { key: "cart:family", as: bob, via: C, r: 1, sloppy: false } }
       - { wait: 100ms }
@@ -419,7 +440,9 @@ steps:
     id: choice
     optional: true
     title: "The kind of quorum makes the choice"
-    text: "A strict quorum turns Bob away, as a bank might prefer. A sloppy quorum accepts both writes, as a shop prefers."
+    text: >-
+      Imagine the same partition with an empty cart. A strict quorum turns Bob away, as a bank might prefer. A
+      sloppy quorum accepts both writes.
     figure: cap
     positions: [0, 1]
     picture: { shows: ["Both sides stay available"] }
@@ -441,7 +464,9 @@ steps:
   - kind: hook
     id: timestamps
     title: "Keeping the latest timestamp loses a write"
-    text: "Suppose that one shopper adds milk, and another adds eggs. One write is discarded. If a node's clock is slow, the later one can lose."
+    text: >-
+      In this smaller example, Ann writes `milk`, and then Bob writes `eggs`. One is discarded. If a node's clock is
+      slow, the later write can lose.
     figure: clock_skew
     positions: [0, 3]
     picture: { shows: ["but lost"] }
@@ -449,7 +474,9 @@ steps:
   - kind: bet
     id: siblings
     title: "In Dynamo, a write replaces only what its writer has read"
-    text: "Ann and Bob each read `milk` before writing. Bob wrote last. Now the network will heal."
+    text: >-
+      Ann and Bob each read `milk` before writing. The network will heal, and the replicas will exchange their
+      versions.
     shows: { earlier_request: false }
     speed: 3
     question: "What does Ann's next read return?"
@@ -471,7 +498,9 @@ steps:
   - kind: hook
     id: clocks
     title: "A vector clock records which writes a version includes"
-    text: "A *vector clock* counts writes per coordinator: `(A,9)` means nine through A. Each sibling is ahead in one counter, so neither replaces the other."
+    text: >-
+      In a *vector clock*, `(A,9)` stands for nine writes that A coordinated. Each sibling leads in one counter, so
+      neither is newer, whatever its label.
     views: [versions]
     lasts: 0s
     picture: { shows: [tea, "milk, eggs"] }
@@ -480,7 +509,7 @@ steps:
     id: compare
     optional: true
     title: "Clocks are compared counter by counter"
-    text: "Take two versions, X and V1. One replaces the other only if none of its counters is behind."
+    text: "Take any two clocks, X and V1. Each counter is ahead (▲), behind (▼) or equal. A missing counter is 0."
     figure: vector_clocks
     positions: [1, 3, 5]
     picture: { shows: ["both versions are kept"] }
@@ -489,7 +518,9 @@ steps:
     id: context
     optional: true
     title: "A read tells the app what it has seen"
-    text: "With the siblings, Ann gets a *context*: one clock that covers both. Her next write sends it back, to say what it replaces."
+    text: >-
+      With the siblings, Ann gets a *context*: the larger of each counter, `[(A,9),(C,1)]`. Her next write sends it
+      back, to say what it replaces.
     views: [ring]
     lasts: 0s
     picture: { shows: ["2 siblings", "(A,9),(C,1)"] }
@@ -497,7 +528,9 @@ steps:
   - kind: hook
     id: merge
     title: "The application merges the siblings"
-    text: "Ann's app combines both carts, and writes the result with the clocks that it read. The new version replaces both."
+    text: >-
+      Ann's app writes the combined cart. Its clock takes the larger of each counter, and A adds one. So it replaces
+      both siblings.
     views: [versions]
     play:
       - { put: { key: "cart:family", value: "milk, tea, eggs", as: ann, via: A } }
@@ -507,7 +540,9 @@ steps:
   - kind: hook
     id: conflicts-cost
     title: "The cost: a removed item can come back"
-    text: "Ann removed the milk, but Bob's version still had it. Clocks detect a conflict. They cannot tell what the shoppers meant."
+    text: >-
+      Ann had replaced milk with `tea` (left), but Bob's version kept it (right). The merged cart has milk again.
+      Clocks cannot tell what shoppers meant.
     views: [versions]
     lasts: 0s
     picture: { shows: ["milk, tea, eggs"] }
@@ -516,19 +551,21 @@ steps:
     id: repair
     chapter: "Read repair and Merkle trees"
     title: "How do replicas catch up?"
-    text: "So far, hints have delivered the missed writes. But a hint can be lost, too."
+    text: "Ann removes the milk again while C is down, so D keeps a hint. But a hint can be lost, too."
     play:
       - { crash: { node: C, lose: memory } }
+      - { put: { key: "cart:family", value: "tea, eggs", as: ann, via: A } }
+      - { wait: 1200ms }
 
   - kind: hook
     id: lost-hint
     title: "A lost hint leaves a replica stale"
-    text: "Ann removes the milk again while C is down. Then D loses its disk, with the hint. C returns with the old cart."
+    text: "D loses its disk, and the hint with it. C returns with the old cart, and no node has a hint for it."
     views: [ring]
     speed: 0.5
+    shows: { earlier_request: false }
     play:
-      - { put: { key: "cart:family", value: "tea, eggs", as: ann, via: A } }
-      - { wait: 1200ms }
+      - { wait: 700ms }
       - { crash: { node: D, lose: disk } }
       - { wait: 500ms }
       - { restart: { node: C } }
@@ -548,7 +585,7 @@ steps:
 
   - kind: bet
     id: unread
-    title: "Many carts are not read for days"
+    title: "Read repair needs a read"
     text: "Ann will remove the eggs. The message to C will be lost, with no hint."
     views: [ring]
     shows: { earlier_request: false }
@@ -572,7 +609,9 @@ steps:
   - kind: hook
     id: tree
     title: "One hash can summarize many carts"
-    text: "A *Merkle tree* hashes each cart (k1 to k8), then each pair of hashes. Changing one cart changes one path to the top."
+    text: >-
+      A *Merkle tree* hashes each cart (k1 to k8), then each pair of hashes. Changing one cart changes one path to
+      the top.
     figure: merkle_tree
     positions: [0, 4]
     play:
@@ -585,7 +624,9 @@ steps:
   - kind: hook
     id: descent
     title: "Replicas follow the differing hashes to the stale cart"
-    text: "B and C compare their trees from the top, and skip every branch that matches. This background check is *anti-entropy*."
+    text: >-
+      In the background, B and C compare trees, and skip every matching branch (=). This is *anti-entropy*. Here,
+      each bottom hash covers a range of keys.
     views: [merkle]
     shows: { node: B, with: C }
     lasts: 0s
@@ -594,7 +635,7 @@ steps:
   - kind: bet
     id: transfer
     optional: true
-    title: "The hashes show where replicas differ, but not which is right"
+    title: "Only the cart that differs is exchanged"
     text: "B holds `tea`, and C holds `tea, eggs`. They now exchange this cart."
     views_then: [ring]
     shows: { earlier_request: false }
@@ -602,7 +643,7 @@ steps:
     question: "What do they keep?"
     options:
       - { text: "Both, as siblings", says: "Ann had seen the older cart, so there is no conflict." }
-      - { text: "`tea`", right: true, says: "Its vector clock includes the other version, so C catches up." }
+      - { text: "`tea`", right: true, says: "Ann wrote it after seeing the other version, so its clock is ahead." }
       - { text: "`tea, eggs`", says: "The vector clocks decide, and that version is older." }
     reveal:
       - { command: { node: B, exchange_with: C } }
@@ -613,14 +654,14 @@ steps:
 
   - kind: hook
     id: repair-cost
-    title: "The cost: hashes add work and traffic"
-    text: "Every write must update a tree. That pays off when few carts differ. When all differ, a plain copy is cheaper."
+    title: "The cost: when all carts differ, hashes only add traffic"
+    text: "Every write must also update a tree. That work pays off in the usual case, when few carts differ."
     figure: merkle_cost
-    positions: [0, 5]
+    positions: [5, 0]
     play:
       - { command: { node: B, exchange_with: C } }
       - { wait: 1500ms }
-    picture: { shows: ["more than copying"] }
+    picture: { shows: ["The tree saves"] }
 
   - kind: hook
     id: membership
@@ -642,7 +683,9 @@ steps:
   - kind: hook
     id: gossip
     title: "News spreads like an epidemic"
-    text: "With *gossip*, each node exchanges its list with one random node every second. Even a cluster of eleven would need only seconds."
+    text: >-
+      With *gossip*, each node calls one random node per second, and answers any caller. They swap lists. Here is an
+      example with eleven nodes.
     figure: gossip
     positions: [0, 1, 2, 3, 4]
     play: [ { wait: 15s } ]
@@ -677,7 +720,9 @@ steps:
     id: phi
     optional: true
     title: "The longer the silence, the stronger the suspicion"
-    text: "Instead of a fixed timeout, a node can use *phi*, a measure of how unusual the silence is. Slower heartbeats earn more patience."
+    text: >-
+      *Phi* measures how unusual a silence is. At 4, a running node would be this late once in 10,000 times. Slower
+      heartbeats earn more patience.
     figure: phi
     positions: [0, 2]
     picture: { shows: [suspected] }
@@ -685,7 +730,9 @@ steps:
   - kind: hook
     id: membership-cost
     title: "The cost: a node's beliefs can be out of date"
-    text: "C is running again, but the others still consider it down. Until gossip reaches them, they send its writes to fallback nodes."
+    text: >-
+      C is running again, but the others still consider it down. Until gossip reaches them, they send its writes to
+      fallback nodes.
     play:
       - { restart: { node: C } }
       - { wait: 20ms }
