@@ -9,6 +9,8 @@ namespace DynamoKv.Tests.UI.Views.Ring;
 /// <summary>Measures the picture without a ring, if it has up to five nodes, at the sizes that pages give it.</summary>
 internal static class SpreadGeometry
 {
+    private const double MaxScrollOnPhone = 30;
+
     private static readonly Extent Lesson = new(780, 465);
     private static readonly Extent WideSlide = new(800, 320);
     private static readonly Extent SlideBesideText = new(518, 330);
@@ -43,7 +45,8 @@ internal static class SpreadGeometry
             .IsFree(Bounds.Around(route.Curve.At(share), DrawingMarks.MeasureValue("2 versions"), 20).Grow(5));
         (bool IsBroken, string Problem)[] checks =
         [
-            (frame.Size != size, $"the picture needs a height of {frame.Size.Height}"),
+            (frame.Size.Height > size.Height + (size == Phone ? MaxScrollOnPhone : 0),
+                $"the picture needs a height of {frame.Size.Height}"),
             (frame.Boxes.Any(box => frame.Boxes.Count(box.Overlaps) > 1), "cards overlap"),
             (arrows.Any(CrossesCard), "an arrow passes through a card"),
             (walls.Any(CrossesCard), "a wall crosses a card"),

@@ -14,13 +14,12 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
     private const double OtherSideCost = 2 * ObstructionCost;
 
     /// <summary>Returns the frame with the inset, or null if the inset has no room.</summary>
-    /// <param name="staysNear">False to give up the place near the node, which may block a crowded picture.</param>
-    public RingFrame? Add(RingInset inset, bool staysNear)
+    public RingFrame? Add(RingInset inset)
     {
         var (home, router) = (FindCard(inset.Near), new CurveRouter(frame));
         var space = new FreeSpace(frame.Size, frame.Boxes.Select(box => box.Grow(Margin)));
         var ways = ListWays().Select(way => way.Sample().Select(way.At).ToArray()).ToArray();
-        double GetCost(Bounds box) => (staysNear ? MeasureDetour(box, home) : box.X)
+        double GetCost(Bounds box) => MeasureDetour(box, home)
             + (ObstructionCost * ways.Count(way => Crosses(way, box.Grow(2 * Margin))));
         var places = frame.Sides.SelectMany(side => ListPlaces(side.Grow(-Margin), inset.Size)).Where(space.IsFree);
         places = inset.PointsAt is not null && home is { } entry

@@ -55,17 +55,16 @@ internal sealed class SpreadPacker(RingLayout scene)
             from height in Enumerable.Sequence(size.Height, size.Height + MaxExtraHeight, HeightStep)
             from detail in Enum.GetValues<Detail>().Where(detail => detail <= most).OrderDescending()
             from card in NodeCard.ListSizes(scene, isDetailed: detail != Detail.LatestClient)
-            let grown = size with { Height = height }
-            select TryPack(grown, card, detail, staysNear: true) ?? TryPack(grown, card, detail, staysNear: false);
+            select TryPack(size with { Height = height }, card, detail);
         return layouts.FirstOrDefault(layout => layout is not null);
     }
 
-    private SpreadLayout? TryPack(Extent size, Extent card, Detail detail, bool staysNear)
+    private SpreadLayout? TryPack(Extent size, Extent card, Detail detail)
     {
         var frame = new SpreadNodePlacer(scene, size, card).Place();
         foreach (var inset in CreateInsets(size, detail))
         {
-            frame = frame is null ? null : new SpreadInsetPlacer(scene, frame).Add(inset, staysNear);
+            frame = frame is null ? null : new SpreadInsetPlacer(scene, frame).Add(inset);
         }
 
         return frame is not null && TryRoute(frame) is { } routed ? new SpreadLayout(routed, detail) : null;
