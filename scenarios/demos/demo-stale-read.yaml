@@ -13,7 +13,7 @@ network:
 workload:
   script:
     - { at: 100ms, id: w1, client: ann, via: D, put: { key: "cart:home", value: milk } }
-    - { at: 1600ms, id: w2, client: ann, via: A, put: { key: "cart:home", value: eggs, context: w1.context } }
-    - { at: 3000ms, id: r1, client: bob, via: D, get: { key: "cart:home" } }
+    - { at: 1600ms, id: w2, client: ann, via: D, put: { key: "cart:home", value: eggs, context: w1.context } }
+    - { at: 3000ms, id: r1, client: bob, via: B, get: { key: "cart:home" } }
 faults:
-  - { id: split, at: 900ms, partition: { groups: [[A, C], [B, D, E]] } }
+  - { id: split, at: 900ms, partition: { groups: [[A, B, E], [C, D]] } }

@@ -27,7 +27,7 @@ public sealed class DemoTests : LabTestBase
         Assert.Equal(OperationState.Succeeded, put.State);
         Assert.True(put.EndedAt < Selected.StartedAt);
         Assert.Equal("milk", Format(Assert.IsType<ClientResponse.Read>(Selected.Response).Versions));
-        Assert.Equal(["A eggs", "B milk", "D milk"], ReadReplicas());
+        Assert.Equal(["A milk", "B milk", "D eggs"], ReadReplicas());
         Assert.Equal("C", Shown.Nodes.Values.Single(node => node.HintCount > 0).Id.Value);
     }
 
