@@ -148,6 +148,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         if (phase == "Introduced" || step is LessonStep.Do)
         {
             await Expect(phone.Locator("#slide-title")).ToHaveTextAsync(step.Title);
+            await Expect(phone.Locator(".slide-list")).ToHaveCountAsync(await teacher.Locator(".slide-list").CountAsync());
         }
         else if (phase == "Asked")
         {
