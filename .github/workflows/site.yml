@@ -28,7 +28,7 @@ jobs:
           global-json-file: global.json
       # GitHub Pages does not serve precompressed files.
       - run: dotnet publish DynamoKv.Web/Wasm -o artifacts/site -p:DYNAMOKV_COMPRESS=false
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: artifacts/site
 
@@ -44,4 +44,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
