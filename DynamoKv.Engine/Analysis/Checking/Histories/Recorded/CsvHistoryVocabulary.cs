@@ -3,7 +3,7 @@ using DynamoKv.Engine.Tables;
 
 namespace DynamoKv.Engine.Checking.Histories.Recorded;
 
-/// <summary>The column names and keywords of a generic CSV history, which docs/experiment/check-a-history.md lists.</summary>
+/// <summary>The column names and keywords of a generic CSV history. See docs/experiment/check-a-history.md.</summary>
 internal static class CsvHistoryVocabulary
 {
     private static readonly CsvColumnDefinition[] Columns =
