@@ -33,7 +33,7 @@ public sealed record Lesson
     /// <summary>The sections of the Dynamo paper that the lesson covers, such as "4.1".</summary>
     public ImmutableArray<string> Paper { get; init; } = [];
 
-    /// <summary>True if the lesson is part of the one-hour version of the course.</summary>
+    /// <summary>True if the lesson is part of the fast track, a short version of the course.</summary>
     public bool IsFastTrack { get; init; }
 
     /// <summary>The name of the library scenario to run, or null if the scenario is inline.</summary>

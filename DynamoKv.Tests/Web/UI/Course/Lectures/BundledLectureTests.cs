@@ -88,7 +88,7 @@ public sealed class BundledLectureTests
 
         Assert.Contains(
             $"(http://localhost:8080/{Find(minutes).Url}) has {slides.Length} slides with {votes} votes",
-            File.ReadAllText(Repository.GetPath("docs/teach/present-and-embed.md")), StringComparison.Ordinal);
+            File.ReadAllText(Repository.GetPath("docs/teach/run-a-class.md")), StringComparison.Ordinal);
     }
 
     private static string ReadText(LectureStep slide) => $"{slide.Step.Title} {slide.Step.Text} " + slide.Step switch
