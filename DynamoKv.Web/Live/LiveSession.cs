@@ -12,10 +12,15 @@ using DynamoKv.Web.Sessions.Registry;
 namespace DynamoKv.Web.Live;
 
 /// <summary>
-/// Exposes a real cluster to pages and endpoints from one member's point of view (docs/adr/0017). Members are polled on
+/// Exposes a real cluster to pages and endpoints from one member's point of view. Members are polled on
 /// demand, and their events are streamed only while there is a viewer. All components of the session share one lock,
 /// which is never held across an await. Thread-safe.
 /// </summary>
+/// <remarks>
+/// Each server builds its own event log, because a central collector would be another component that can fail. Two
+/// servers therefore number the same events differently. A message is logged only after both ends have reported it, and
+/// a gap in a trace is logged with its reason. Data requests bypass the log and go directly to the node's host.
+/// </remarks>
 internal sealed class LiveSession : IClusterSession, IDisposable
 {
     private readonly Lock _gate = new();

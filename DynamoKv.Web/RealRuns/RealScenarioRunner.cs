@@ -11,6 +11,12 @@ using DynamoKv.Web.RealRuns.Workloads;
 namespace DynamoKv.Web.RealRuns;
 
 /// <summary>Runs a scenario once on real processes, and evaluates what was observed.</summary>
+/// <remarks>
+/// Separate processes can be killed and paused, and unlike containers, they need neither Linux nor root privileges. The
+/// simulator resolves the faults beforehand, so both kinds of run follow one plan. Traces are evaluated after the nodes
+/// stop, so the checkers do not compete for CPU time. An overloaded run is not repeated, because that would hide that
+/// the machine is too small.
+/// </remarks>
 internal static class RealScenarioRunner
 {
     public const string CanceledMessage = "The run was interrupted.";

@@ -14,6 +14,17 @@ using Microsoft.JSInterop;
 namespace DynamoKv.Web.Wasm;
 
 /// <summary>Starts the static site, which runs the UI and the simulator in the browser without a server.</summary>
+/// <remarks>
+/// No component checks which host it runs in. If a service is not registered, the page reports that the feature is
+/// unavailable. Links must be relative, because the site can be under any path. They carry the query in the fragment,
+/// because Amazon S3 drops a query on a redirect and IIS limits its length. JSON needs source-generated metadata,
+/// because the site is trimmed.
+/// <para>
+/// The app is interpreted, because ahead-of-time compilation needs another SDK workload and a much larger download.
+/// .NET threads need headers that many static hosts cannot send, so experiments use Web Workers, and other long tasks
+/// must be split into chunks.
+/// </para>
+/// </remarks>
 internal static class StaticSiteHost
 {
     /// <summary>Limits memory: this many events take about 320 MB in a browser.</summary>

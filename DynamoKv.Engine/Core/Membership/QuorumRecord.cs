@@ -2,8 +2,13 @@ namespace DynamoKv.Engine.Membership;
 
 /// <summary>The cluster's N, R and W, stored by every node and spread by gossip.</summary>
 /// <remarks>
-/// Like a join, a change has two steps: it starts, and it completes when all members are ready
-/// (docs/adr/0029-cluster-wide-quorum-settings.md).
+/// Like a join, a change has two steps: it starts, and it completes when all members are ready.
+/// <para>
+/// The values belong to the cluster, because a member restarted with its own N = 1 would silently hand off its copies.
+/// A node's settings apply only when it founds a cluster or first opens a database that lacks the values. If two parts
+/// of a cluster began with different values, the larger N wins, because an extra copy is safer than a missing one. See
+/// docs/adr/0011 for how a change preserves quorums.
+/// </para>
 /// </remarks>
 /// <param name="Current">The active settings.</param>
 /// <param name="Next">The settings after the pending change, or null if no change is in progress.</param>

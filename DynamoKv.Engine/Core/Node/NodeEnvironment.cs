@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Node;
 /// <summary>Everything that a host decides or observes for a node, apart from its inputs and its store.</summary>
 /// <param name="IsPeerDisconnecting">
 /// Reports whether a peer is shutting down or has just disconnected. A networked host knows this before any request
-/// times out (docs/adr/0059).
+/// times out.
 /// </param>
 internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, bool> IsPeerDisconnecting)
 {

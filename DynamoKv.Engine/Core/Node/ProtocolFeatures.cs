@@ -21,13 +21,13 @@ internal enum ProtocolFeatures
     /// <summary>Requests to other nodes are sent before the sender commits (docs/adr/0036).</summary>
     SendBeforeCommit = 16,
 
-    /// <summary>Background scans read bounded pages and pause between them (docs/adr/0036).</summary>
+    /// <summary>Background scans read bounded pages and pause between them.</summary>
     ScanThrottling = 32,
 
     /// <summary>A node checks its clock against its peers before it removes old data (docs/adr/0016).</summary>
     ClockChecks = 64,
 
-    /// <summary>A node does not forward requests to a peer whose connection has closed (docs/adr/0059).</summary>
+    /// <summary>A node does not forward requests to a peer whose connection has closed.</summary>
     DisconnectDetection = 128,
 
     /// <summary>A client request that is alone in its batch is processed as if batching were disabled.</summary>

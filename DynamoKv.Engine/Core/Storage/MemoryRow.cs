@@ -14,7 +14,7 @@ internal readonly record struct MemoryRow(object? Content, RowWeight Weight, int
 
     /// <summary>
     /// Returns a row with the new bytes. A small row reuses the existing buffer if the bytes fill at least half of it,
-    /// because allocating on every write would dominate garbage collection time (docs/adr/0036).
+    /// because allocating on every write would dominate garbage collection time.
     /// </summary>
     public MemoryRow Overwrite(byte[] bytes, RowWeight weight, UndoLog undo)
     {

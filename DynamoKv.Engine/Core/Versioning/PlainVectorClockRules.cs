@@ -8,6 +8,12 @@ namespace DynamoKv.Engine.Versioning;
 /// A single clock cannot include a write without including the same actor's earlier writes, so a write with a stale
 /// context could dominate versions that the client never saw. To prevent that, the new version and its siblings all get
 /// the merged clock. The cost is sibling explosion, because earlier contexts no longer supersede them.
+/// <para>
+/// A version has no dot here, so a new clock could dominate a sibling that no client has read. A put therefore gives
+/// one merged clock to the new version and to every retained sibling, and equal clocks remain siblings. Earlier
+/// contexts do not include that clock, so siblings multiply. Reusing a put's context without a read discards unread
+/// siblings.
+/// </para>
 /// </remarks>
 /// <param name="truncateAt">The entry count at which a write drops the oldest clock entry, at least 2.</param>
 internal sealed class PlainVectorClockRules(int truncateAt) : VersionRules

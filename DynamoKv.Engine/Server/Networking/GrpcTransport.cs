@@ -9,13 +9,19 @@ using Grpc.Core;
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>
-/// Carries messages and RPCs between the nodes of a real cluster over gRPC (docs/adr/0015). Each peer gets one stream
+/// Carries messages and RPCs between the nodes of a real cluster over gRPC. Each peer gets one stream
 /// of batched messages, which starts with a handshake in which both sides prove that they know the cluster secret.
 /// Thread-safe.
 /// </summary>
 /// <remarks>
 /// A web server must host <see cref="Service"/> at the address passed to <see cref="Advertise"/>. The transport
 /// connects only to members, to seeds that a caller specifies by address, and to nodes that are connected to this one.
+/// <para>
+/// Batching matters more than the protocol: in a prototype, it gave 3.5 times the throughput of one call per message.
+/// Custom TCP frames gained less than 10% on a large durable store, and would need their own flow control, keep-alive
+/// and TLS. The encoding of wire.proto is handwritten, because generated classes would copy every key and value.
+/// Without TLS, frames after the handshake are neither encrypted nor signed.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, IAsyncDisposable

@@ -15,7 +15,7 @@ internal sealed class InboundConnections(
 {
     private readonly TaskCompletionSource _stopping = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Sends a GoAway frame on every current and future message stream (docs/adr/0059).</summary>
+    /// <summary>Sends a GoAway frame on every current and future message stream.</summary>
     public void AnnounceStop() => _stopping.TrySetResult();
 
     public async Task ServeAsync(

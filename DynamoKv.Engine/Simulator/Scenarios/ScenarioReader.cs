@@ -12,6 +12,11 @@ namespace DynamoKv.Engine.Scenarios;
 public sealed record ScenarioReading(ScenarioFile? File, ImmutableArray<ScenarioProblem> Problems);
 
 /// <summary>Parses and validates scenarios written in YAML or JSON.</summary>
+/// <remarks>
+/// Each field is defined once, in the grammar, so the parser, the writer and the schema cannot diverge. Scalars are
+/// read as text and typed by their field. YAML anchors are rejected, because they let a small file expand without
+/// limit. A sweep modifies the parsed tree and reads it again, so each cell is validated like a file.
+/// </remarks>
 public static class ScenarioReader
 {
     public static ScenarioReading Read(string text)

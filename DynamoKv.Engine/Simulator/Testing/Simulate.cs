@@ -6,6 +6,12 @@ namespace DynamoKv.Engine.Testing;
 /// <remarks>
 /// The test is called once per run, so it must create all of its state itself. It fails by throwing an exception. The
 /// runs of one call execute one after another on a dedicated thread, and concurrent calls share nothing.
+/// <para>
+/// Only the client's transport, clock and random numbers are replaced, so no build step is needed. The first run has no
+/// faults and shows when the test sends requests, and later runs place faults within that time. A failure is shrunk to
+/// a case that throws the same type of exception from the same line, and is replayed before it is reported. The case
+/// contains the faults themselves, because no seed generates a shrunk case.
+/// </para>
 /// </remarks>
 public static class Simulate
 {

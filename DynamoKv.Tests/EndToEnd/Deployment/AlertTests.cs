@@ -55,7 +55,7 @@ public sealed partial class AlertTests
         Assert.True(promtool.ExitCode == 0, errors);
     }
 
-    // Mirrors the naming rules of the Prometheus exporter (docs/adr/0019).
+    // Mirrors the naming rules of the Prometheus exporter.
     private static string GetExportedName(Instrument instrument) => instrument.Name.Replace('.', '_') + instrument.Unit switch
     {
         "s" => "_seconds",

@@ -9,6 +9,10 @@ namespace DynamoKv.Tests.Mutants;
 /// Rewrites a source file so that a runtime switch selects each method's original or mutated body. The engine then
 /// needs to be compiled only once for all mutants.
 /// </summary>
+/// <remarks>
+/// Planted bugs show that the checkers can fail. They are text replacements instead of flags, so the product contains
+/// none of them. Each one changes a single method body, and names a seed that exposes it.
+/// </remarks>
 internal static class MutantWeaver
 {
     /// <summary>The source code for the mutant switch, which is thread-static because seeds run in parallel.</summary>

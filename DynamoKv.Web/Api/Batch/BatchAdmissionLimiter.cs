@@ -4,8 +4,12 @@ namespace DynamoKv.Web.Api.Batch;
 
 /// <summary>
 /// Limits the number of batch and import operations in flight on a real node. Excess operations wait in FIFO order
-/// without timing out or blocking other clients (docs/adr/0036).
+/// without timing out or blocking other clients.
 /// </summary>
+/// <remarks>
+/// A slot is released when the node responds, not when the client reads, so a stalled client blocks only itself.
+/// <c>ConcurrencyLimiter</c> cannot release part of a lease, so one slow line would hold the slots of many.
+/// </remarks>
 /// <param name="capacity">The maximum total weight in flight, as computed by <see cref="GetWeight"/>.</param>
 internal sealed class BatchAdmissionLimiter(int capacity)
 {

@@ -13,6 +13,7 @@ namespace DynamoKv.Web.Api.Batch;
 /// </summary>
 internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
 {
+    /// <summary>The maximum number of operations in flight per batch.</summary>
     public const int MaxOperations = 1_024;
 
     /// <summary>

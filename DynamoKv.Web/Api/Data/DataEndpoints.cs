@@ -8,6 +8,11 @@ using Microsoft.AspNetCore.Http.Features;
 namespace DynamoKv.Web.Api.Data;
 
 /// <summary>Maps PUT, GET, HEAD and DELETE /data/{key}.</summary>
+/// <remarks>
+/// Simulated nodes share one port, so the <c>via</c> parameter selects the entry node. An unsupported option is
+/// rejected, so that no client relies on one that has no effect. Siblings do not return 200, because a client that does
+/// not check for them would mistake one for the value.
+/// </remarks>
 internal static class DataEndpoints
 {
     public const string ContextHeader = "X-Dynamo-Context";

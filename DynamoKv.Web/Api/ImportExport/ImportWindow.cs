@@ -13,6 +13,7 @@ internal readonly record struct InFlightImportLine(long Number, Key? Key, int By
 /// <param name="recordOutcome">Awaits a line and records its outcome. Called in line order.</param>
 internal sealed class ImportWindow(Func<InFlightImportLine, Task<ImportOutcome>, Task> recordOutcome)
 {
+    /// <summary>The maximum number of lines in flight per import.</summary>
     public const int MaxLines = 128;
 
     private readonly Queue<(InFlightImportLine Line, Task<ImportOutcome> Outcome)> _inFlight = new();

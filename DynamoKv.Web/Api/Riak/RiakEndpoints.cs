@@ -4,9 +4,15 @@ using Microsoft.AspNetCore.Authorization;
 namespace DynamoKv.Web.Api.Riak;
 
 /// <summary>
-/// Maps the key/value routes of the Riak KV 2.x HTTP API (docs/adr/0018). The route patterns contain the placeholders
+/// Maps the key/value routes of the Riak KV 2.x HTTP API. The route patterns contain the placeholders
 /// that <see cref="RiakPathParser"/> substitutes.
 /// </summary>
+/// <remarks>
+/// An object is the ordinary key <c>riak:type/bucket/key</c>. Its headers are version metadata instead of an envelope,
+/// so native clients and exports see the plain value. Bucket properties are JSON under <c>riak-props:type/bucket</c>,
+/// so they need no replication mechanism of their own. A smaller <c>n_val</c> limits the nodes that a request contacts,
+/// but the cluster still keeps N copies, so placement and repair never depend on the bucket.
+/// </remarks>
 internal static class RiakEndpoints
 {
     private static readonly string[] ReadMethods = ["GET", "HEAD"];

@@ -49,7 +49,7 @@ internal sealed partial record MemoryBudget(long Bytes, long HeapLimit)
         var (spare, divisor) = (Math.Max(0, Bytes - BaseBytes), Bytes < BaseBytes ? 2 : 1);
         var memtable = Math.Min(spare * 3 / 10, MemtableLimit);
 
-        // A larger page cache slows small commits down (docs/adr/0020).
+        // A larger page cache slows small commits down.
         options = options with { CacheKibibytes = options.CacheKibibytes / divisor };
         return memtableRows is { } rows
             ? options with { FoldAfterRows = rows, FoldAfterBytes = Math.Max(options.FoldAfterBytes, rows * 512L) }

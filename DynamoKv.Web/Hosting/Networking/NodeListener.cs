@@ -14,7 +14,7 @@ namespace DynamoKv.Web.Hosting.Networking;
 
 /// <summary>
 /// A dedicated web server for gRPC traffic between nodes. The UI and API cannot share this port, because a port without
-/// TLS cannot serve both HTTP/1.1 and HTTP/2 (docs/adr/0015).
+/// TLS cannot serve both HTTP/1.1 and HTTP/2.
 /// </summary>
 public sealed partial class NodeListener : IAsyncDisposable
 {

@@ -13,7 +13,11 @@ using OpenTelemetry.Trace;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 
-/// <summary>Serves metrics at /metrics and exports telemetry to an optional collector (docs/adr/0019).</summary>
+/// <summary>Serves metrics at /metrics and exports telemetry to an optional collector.</summary>
+/// <remarks>
+/// Labels never contain keys, values or client identities. ASP.NET Core's own traces are not collected, because request
+/// paths contain keys. Each server collects only from its own meter factory, because a process can host several.
+/// </remarks>
 internal static class TelemetryServices
 {
     public const string MetricsPath = "/metrics";

@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Checking.Histories;
 
 /// <summary>Finds the versions that a plain vector clock covers although its client never saw them.</summary>
 /// <remarks>
-/// A write that creates a sibling returns the merged clock of all siblings (docs/adr/0009), but not their values.
+/// A write that creates a sibling returns the merged clock of all siblings, but not their values.
 /// </remarks>
 internal sealed class UnreadVersionTracker
 {

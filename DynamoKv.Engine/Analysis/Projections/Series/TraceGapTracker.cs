@@ -17,6 +17,7 @@ public sealed record TraceGap(NodeId Node, Instant From, Instant? Until)
 /// </summary>
 internal sealed class TraceGapTracker
 {
+    /// <summary>The number of recent gaps that live plots show.</summary>
     private const int MaxGaps = 300;
     private readonly List<TraceGap> _gaps = [];
 

@@ -20,7 +20,7 @@ internal readonly record struct ScannedPage(IReadOnlyList<KeyValuePair<Key, Sibl
     }
 }
 
-/// <summary>Limits the size and rate of scans, because clients wait while a node scans (docs/adr/0036).</summary>
+/// <summary>Limits the size and rate of scans, because clients wait while a node scans.</summary>
 /// <remarks>
 /// Urgent scans read pages of bounded size. Routine scans for damage, orphaned rows or tombstones read small pages and
 /// pause between them.

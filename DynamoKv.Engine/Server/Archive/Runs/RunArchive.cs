@@ -7,6 +7,12 @@ using Microsoft.Data.Sqlite;
 namespace DynamoKv.Engine.Archive.Runs;
 
 /// <summary>Stores runs, each with its scenario, user actions and recorded log. Thread-safe.</summary>
+/// <remarks>
+/// A run is stored in the scenario language and restored by replay, because snapshots would be large and depend on
+/// every storage format. If the replay's log hash differs, the recorded log is shown read-only. Actions are appended
+/// before they are acknowledged, so a killed process loses none. A power failure can lose the latest ones, because the
+/// archive does not sync each commit.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RunArchive(ArchiveDatabase database)
 {

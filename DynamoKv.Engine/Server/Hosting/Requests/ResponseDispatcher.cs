@@ -4,6 +4,9 @@ namespace DynamoKv.Engine.Hosting.Requests;
 /// Delivers the responses of a batch on the thread pool, several per work item. Must be called only from the node's
 /// event loop.
 /// </summary>
+/// <remarks>
+/// Code that resumes here must not block, because one thread completes many responses.
+/// </remarks>
 /// <param name="observer">Returns the current metrics observer, if any.</param>
 internal sealed class ResponseDispatcher(TimeProvider time, Func<IHostWatch?> observer)
 {

@@ -1,6 +1,11 @@
 namespace DynamoKv.Engine.Hosting.Requests;
 
-/// <summary>Determines when a stopping node has completed all client and forwarded requests (docs/adr/0059).</summary>
+/// <summary>Determines when a stopping node has completed all client and forwarded requests.</summary>
+/// <remarks>
+/// The announcement is a GoAway frame, because gossip would take seconds. Peers then prefer another replica for
+/// forwarded requests, but do not suspect the node, which would cause rejections and needless hints. Conditional writes
+/// must all reach the same replica, so they keep using the node until it is suspected.
+/// </remarks>
 /// <param name="isAnnounced">True if the shutdown is being announced to the peers.</param>
 internal sealed class ShutdownDrain(TimeSpan startedAt, TimeSpan timeout, bool isAnnounced)
 {

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Hosting.Traces;
 /// excluded because they would displace writes. Used only by the event loop.
 /// </summary>
 /// <remarks>
-/// Avoids object references, which the garbage collector would have to scan (docs/adr/0036). Keys are identified by
+/// Avoids object references, which the garbage collector would have to scan. Keys are identified by
 /// hash, so colliding keys share one quota.
 /// </remarks>
 internal sealed class KeyEventHistory(int maxEventsPerKey, int maxEvents, long maxValueBytes)

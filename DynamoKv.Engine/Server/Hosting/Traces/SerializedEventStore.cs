@@ -11,7 +11,7 @@ internal readonly record struct StoredEventHandle(Instant At, int Location, int 
 
 /// <summary>
 /// Stores write events in serialized form and deserializes them on demand. Keeping them as objects would increase
-/// garbage collection costs under load (docs/adr/0036). Not thread-safe.
+/// garbage collection costs under load. Not thread-safe.
 /// </summary>
 internal sealed class SerializedEventStore
 {

@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
 /// Schedules SQLite WAL checkpoints. Pages of the rows table are scattered on disk, so even a few cause a long pause
-/// and are checkpointed early. Commit log pages are reused, so delaying their checkpoint saves work (docs/adr/0036).
+/// and are checkpointed early. Commit log pages are reused, so delaying their checkpoint saves work.
 /// </summary>
 internal sealed class SqliteCheckpointScheduler
 {

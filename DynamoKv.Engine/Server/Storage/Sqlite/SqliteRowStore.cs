@@ -5,9 +5,19 @@ using SQLitePCL;
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
-/// Appends writes to a commit log and serves them from memtables until they are flushed
-/// (docs/adr/0020-commit-log-and-memtable.md).
+/// Appends writes to a commit log and serves them from memtables until they are flushed.
 /// </summary>
+/// <remarks>
+/// In a table ordered by key, most rows of a commit modify a different page, whereas appended rows share pages. The log
+/// is a table instead of a file, so rows, hints and metadata commit atomically.
+/// <para>
+/// A full memtable is flushed in key order while a second one fills. Each commit flushes a share proportional to its
+/// own writes, because a whole flush would stall the node, and SQLite allows no second writer in the background. The
+/// log is truncated only from the start, and a row leaves it only after its memtable's newest row for that key has been
+/// flushed. A replay therefore gives the same result after a crash at any point. A flush that lacks space is postponed
+/// and does not fail the commit.
+/// </para>
+/// </remarks>
 internal sealed class SqliteRowStore : IDisposable
 {
     /// <summary>Values this large bypass the commit log. They fill whole pages, so logging only adds a write.</summary>

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>
 /// Writes rows to the main table. Large rows are stored in a separate table and referenced by ID, because SQLite loads
-/// each row in full as it searches for a key (docs/adr/0020).
+/// each row in full as it searches for a key.
 /// </summary>
 internal sealed class SqliteRowWriter(SqliteConnection connection, SqliteCheckpointScheduler checkpoints, bool isBounded) : IDisposable
 {

@@ -63,7 +63,7 @@ internal static class SqliteSchema
     // The tables are unchanged, but older releases cannot read multi-row log records.
     private const string EnablePackedLogRecords = "";
 
-    // Moves large values out of the B-trees that are searched by key (docs/adr/0020). Existing large rows move when
+    // Moves large values out of the B-trees that are searched by key. Existing large rows move when
     // they are next written.
     private const string AddLargeRowTable = """
         DROP INDEX hints_by_age;
@@ -92,7 +92,7 @@ internal static class SqliteSchema
         ALTER TABLE rows ADD COLUMN long_row INTEGER;
         """;
 
-    // Each block of the change buffer is a RowPack (docs/adr/0020). Existing rows stay where they are.
+    // Each block of the change buffer is a RowPack. Existing rows stay where they are.
     private const string AddChangeBuffer = """
         CREATE TABLE changes (
             id INTEGER PRIMARY KEY,

@@ -24,7 +24,7 @@ public sealed record SqliteStoreOptions
 
     /// <summary>
     /// The page size for new databases, a power of two from 512 to 65,536. Small pages suit scattered writes, and large
-    /// pages suit writes to adjacent keys (docs/adr/0036).
+    /// pages suit writes to adjacent keys.
     /// </summary>
     public int PageBytes { get; init; } = 8192;
 

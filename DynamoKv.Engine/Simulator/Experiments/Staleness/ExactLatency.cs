@@ -6,6 +6,12 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// The only error comes from the step size; for the published latency sets, a different grid gave values within 0.0003
 /// of these.
 /// </summary>
+/// <remarks>
+/// Table 4 of Bailis et al. is itself a sample, so a direct comparison could not show which side is inaccurate. Of its
+/// 48 latencies, 44 are within 2% of the exact values. Three Yammer write latencies with W = 1 agree only with the
+/// shape parameter in the authors' code (3.5) instead of the paper's (3.35). The WAN write latency with R = 2 and W = 1
+/// is published as 56.36 ms, but the exact value is 54.97 ms.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ExactLatency
 {

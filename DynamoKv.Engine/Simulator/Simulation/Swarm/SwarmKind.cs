@@ -1,6 +1,27 @@
 namespace DynamoKv.Engine.Simulation.Swarm;
 
 /// <summary>A variant of the randomized test, with its scenario generator.</summary>
+/// <remarks>
+/// These options select the variants:
+/// <list type="bullet">
+/// <item><c>--grows true</c> grows a cluster from one or two members, and <c>--loses true</c> permanently loses a
+/// machine.</item>
+/// <item><c>--bulk true</c> uses slower disks and more clients, because standard runs rarely form bulk puts. Nodes then
+/// also crash between sending requests and committing.</item>
+/// <item><c>--paced true</c> limits scan pages, anti-entropy responses and in-flight hints to between 1 and 200 bytes,
+/// instead of 4 MiB.</item>
+/// <item><c>--operators true</c> restores snapshots of one, several or all disks, or starts empty nodes with a longer
+/// founders list after the cluster has its identity. In some runs, other members stay down during the audit. After one
+/// rollback with N &gt; 1, no reaped value may return. No acknowledged write that is still on a disk may be destroyed,
+/// and a write that all its replicas hold after the restore must still be served. The members' ring must not
+/// change.</item>
+/// <item><c>--outages true</c> injects faults for five seconds. It stops or partitions nodes for longer than the hint
+/// lifetime and the grace period, often with full hint stores, and sometimes erases a disk.</item>
+/// <item><c>--procedures true</c> adds an operator who carries out up to three procedures of the manual during such
+/// faults and reaping: leave, forget, replace, rejoin with an old or empty disk, rebuild, change N, and restore a
+/// snapshot. The procedures apply to one member, and the operator waits for a healthy cluster between them.</item>
+/// </list>
+/// </remarks>
 /// <param name="CommandLineOptions">The "swarm" command options that select the variant. Empty for the default.</param>
 internal sealed record SwarmKind(string CommandLineOptions, Func<ulong, SwarmPlan> Generate)
 {

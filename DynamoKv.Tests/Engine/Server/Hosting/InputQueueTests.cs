@@ -49,7 +49,6 @@ public sealed class InputQueueTests
     }
 
     [Fact]
-    [Limit("Queued network frames")]
     public void Enforces_the_byte_limit_but_always_accepts_a_single_frame()
     {
         var queue = CreateOpenQueue(maxMessages: 100, maxBytes: 1_000);

@@ -10,7 +10,6 @@ public sealed class BatchWindowTests
     private static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    [Limit("In-flight operations per batch")]
     public async Task Limits_the_number_of_lines_in_flight()
     {
         var window = new BatchWindow(4, 1_000);

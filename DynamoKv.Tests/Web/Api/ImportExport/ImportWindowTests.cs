@@ -29,7 +29,6 @@ public sealed class ImportWindowTests
     [InlineData(100, 128)]
     [InlineData(1 << 20, 4)]
     [InlineData(5 << 20, 1)]
-    [Limit("In-flight lines per import")]
     public async Task At_most_128_lines_or_4_MiB_are_in_flight(int bytes, int expectedMaxInFlight)
     {
         await ImportAsync([.. Enumerable.Range(0, 1_000).Select(number => $"key-{number}")], bytes);

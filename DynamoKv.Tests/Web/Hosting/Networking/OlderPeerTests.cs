@@ -11,7 +11,7 @@ namespace DynamoKv.Tests.Hosting.Networking;
 
 /// <summary>
 /// Tests the node port against commit 2d42acc, which first offers a custom protocol and falls back to gRPC when that
-/// connection closes (docs/adr/0015).
+/// connection closes.
 /// </summary>
 public sealed class OlderPeerTests
 {

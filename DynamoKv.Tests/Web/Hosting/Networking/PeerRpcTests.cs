@@ -149,7 +149,6 @@ public sealed class PeerRpcTests
     }
 
     [Fact]
-    [Limit("Concurrent incoming handshakes")]
     public async Task Calls_rejected_by_the_handshake_limit_are_retried()
     {
         await using var a = await TransportTestNode.StartAsync("a");

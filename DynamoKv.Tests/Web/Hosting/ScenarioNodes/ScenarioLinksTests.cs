@@ -82,7 +82,6 @@ public sealed class ScenarioLinksTests
     }
 
     [Fact]
-    [Limit("Delayed messages per node in a real run")]
     public void Messages_past_the_limit_are_refused()
     {
         var links = Create("latency: 1ms");

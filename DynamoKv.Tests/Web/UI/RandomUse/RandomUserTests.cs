@@ -8,7 +8,13 @@ using DynamoKv.Web.UI.Course.Lessons;
 
 namespace DynamoKv.Tests.UI.RandomUse;
 
-/// <summary>Lets a seeded random user operate the main pages. See docs/contributing/testing.md.</summary>
+/// <summary>Lets a seeded random user operate the main pages.</summary>
+/// <remarks>
+/// A seed selects a sequence of ten actions on enabled controls, including double clicks and changes that change
+/// nothing. The user does not drag, press shortcuts, follow links or start hunts. bUnit delivers both clicks of a
+/// double click, so <c>DoubleClickBrowserTests</c> double-clicks random buttons in Chromium, and checks that the page
+/// receives one click.
+/// </remarks>
 [Slow]
 [Collection(RandomUserCollection.Name)]
 public sealed class RandomUserTests

@@ -2,9 +2,13 @@ namespace DynamoKv.Web.Api.Http.Bodies;
 
 /// <summary>
 /// A request body that is spooled to a temporary file until the server is ready to process it. Spooling is needed
-/// because many clients do not read the response until they have sent the whole request (docs/adr/0036). Not
+/// because many clients do not read the response until they have sent the whole request. Not
 /// thread-safe.
 /// </summary>
+/// <remarks>
+/// The files are in the data folder, because a container's temporary folder may be in memory. Buffering the responses
+/// instead would be unsafe, because a 30-byte line can produce a 1 MiB response.
+/// </remarks>
 internal sealed partial class SpooledBodyStream(Stream body, SpoolSpace space, ILogger log) : BodyStream
 {
     private const int ChunkBytes = 64 * 1024;

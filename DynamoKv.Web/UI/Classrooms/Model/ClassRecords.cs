@@ -4,9 +4,25 @@ using System.Text.Json.Serialization;
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>
-/// Converts between a class state and its records in the archive. docs/reference/formats.md describes the records. Their keys and
-/// field names are a stored format, so renaming one requires a migration.
+/// Converts between a class state and its records in the archive. Their keys and field names are a stored format, so
+/// renaming one requires a migration.
 /// </summary>
+/// <remarks>
+/// Records are small, because with one document per class, every vote would rewrite all earlier votes. Unknown keys and
+/// fields are ignored. In these keys, ID is the SHA-256 hash of the secret in a student's browser:
+/// <list type="bullet">
+/// <item><c>start_order</c>: A number that orders the open classes by when they started.</item>
+/// <item><c>topic</c>: The current topic, the tracked lesson steps, and whether students may explore.</item>
+/// <item><c>cursor</c>: The presented run, and the event and views at which the teacher last paused.</item>
+/// <item><c>member/ID</c>: The nickname, the student ID, and the order and time of joining.</item>
+/// <item><c>step/ID/LESSON/STEP</c>: The attempts, first and last answers, hints and times for a lesson step.</item>
+/// <item><c>question/NUMBER</c>: A prediction question, its answers and its voting state.</item>
+/// <item><c>question_run</c>: The run that demonstrates the latest lesson question, or the lesson's first step as
+/// question 0. It stays hidden while voting is open.</item>
+/// <item><c>vote/NUMBER/ID</c>: The chosen answer and its time.</item>
+/// <item><c>run/NUMBER</c>: The archive ID of a run, and whether the run is the teacher's.</item>
+/// </list>
+/// </remarks>
 internal static class ClassRecords
 {
     private const string TopicKey = "topic";

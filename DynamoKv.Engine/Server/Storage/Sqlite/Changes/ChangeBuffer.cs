@@ -4,9 +4,15 @@ using SQLitePCL;
 namespace DynamoKv.Engine.Storage.Sqlite.Changes;
 
 /// <summary>
-/// Stores flushed rows in sorted blocks until enough of them share the pages of the main table
-/// (docs/adr/0020). A row in this buffer supersedes the key's row in the table.
+/// Stores flushed rows in sorted blocks until enough of them share the pages of the main table.
+/// A row in this buffer supersedes the key's row in the table.
 /// </summary>
+/// <remarks>
+/// In a large store, a direct flush would change a few rows on almost every page. The buffer and the table instead form
+/// a two-level log-structured merge tree. When the buffer exceeds a third of the store's size, its oldest range is
+/// merged, so the writes per row do not grow with the store. Blocks are deleted only after all their rows are in the
+/// table, so a crash or a full disk can stop a merge at any point.
+/// </remarks>
 internal sealed class ChangeBuffer : IDisposable
 {
     private readonly SqliteConnection _connection;

@@ -24,7 +24,6 @@ public sealed class TraceGapTests
     }
 
     [Fact]
-    [Limit("Trace gaps in live plots")]
     public void Keeps_only_the_newest_300_gaps()
     {
         var facts = new RunFacts(VersionMode.Dotted);

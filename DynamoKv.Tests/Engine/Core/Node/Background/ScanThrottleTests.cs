@@ -148,7 +148,6 @@ public sealed class ScanThrottleTests
     }
 
     [Fact]
-    [Limit("Read size for anti-entropy and transfers")]
     public void Merkle_tree_construction_and_transfers_scan_in_4_MiB_pages()
     {
         using var cluster = CreateClusterWithLargeRows("AB", AntiEntropyNodeOptions);

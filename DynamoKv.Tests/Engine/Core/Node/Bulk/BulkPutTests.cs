@@ -130,7 +130,6 @@ public sealed class BulkPutTests
     [Theory]
     [InlineData(1, BulkWriteBatcher.MaxPuts + 2, BulkWriteBatcher.MaxPuts)]
     [InlineData(BulkWriteBatcher.MaxBytes / 4, 6, 4)]
-    [Limit("Puts per bulk message")]
     public void Bulk_put_is_limited_by_row_count_and_size(int bytes, int puts, int expectedInFirstMessage)
     {
         using var cluster = new TestCluster(3);

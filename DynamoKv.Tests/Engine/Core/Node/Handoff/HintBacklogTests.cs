@@ -24,7 +24,6 @@ public sealed class HintBacklogTests
     [Theory]
     [InlineData(100, 32)]
     [InlineData(Mebibyte, 4)]
-    [Limit("In-flight hints per target node")]
     public void At_most_32_hints_or_4_MiB_are_in_flight(int bytes, int inFlight)
     {
         using var cluster = CreateClusterWithHints(40, Target, bytes).RunFor(FirstDeliverySeconds);

@@ -3,9 +3,24 @@ using System.IO.Compression;
 namespace DynamoKv.Tests.Storage.Released;
 
 /// <summary>
-/// Data written by released versions. Each file is named after the commit that wrote it, and docs/contributing/testing.md describes
-/// its contents.
+/// Data written by released versions. Each file is named after the commit that wrote it.
 /// </summary>
+/// <remarks>
+/// To add a release, use its build to create these files, and compress them with gzip:
+/// <list type="bullet">
+/// <item>The <c>replica.db</c> and a <c>backup</c> of <c>node-1</c>, and an <c>export</c>, all from a three-node
+/// cluster. The cluster must contain <c>key-0</c> to <c>key-9</c>, a <c>cart</c> with two siblings, a deleted key
+/// <c>gone</c>, and a 100,000-byte value <c>large</c>. It must also have reaped one tombstone. <c>ReleasedDataTests</c>
+/// lists the values and a context of <c>cart</c>.</item>
+/// <item><c>archive.db</c> from a simulator with a <c>cart</c>, a fault <c>x</c>, a finished run of
+/// <c>figure-three</c>, the experiment <c>figure-3</c>, a second experiment that loses puts and deletes, and a class
+/// whose downloaded results are <c>class.csv</c>.</item>
+/// <item><c>recording.jsonl</c> from a real run with one passing assertion, in which the clock of node B is 250 ms
+/// behind.</item>
+/// <item>An <c>assignment.yaml</c> with every kind of item, a <c>submission.yaml</c>, and their
+/// <c>grades.csv</c>.</item>
+/// </list>
+/// </remarks>
 internal static class ReleasedFiles
 {
     private static readonly string Folder = Repository.GetPath("DynamoKv.Tests/Engine/Server/Storage/Released");

@@ -1,6 +1,12 @@
 namespace DynamoKv.Tests.Simulation.Recovery;
 
 /// <summary>Tries every small case of recovery. DYNAMOKV_RECOVERY_SEEDS sets the number of seeds per case.</summary>
+/// <remarks>
+/// The cases have two to four members, two quorum settings, one or two lost members, and every order of forget, replace
+/// and rebuild. Commands follow at once or after a wait, go to one member or two, and another member may be down
+/// meanwhile. Finally, a member rebuilds while a removed node runs again. Each case must end with healthy members,
+/// every surviving write, and no deleted key. Requests to every range must agree with what the commands said.
+/// </remarks>
 public sealed class RecoveryEnumerationTests
 {
     private static readonly Dictionary<string, RecoveryCase> Cases = RecoveryCase.All.ToDictionary(one => $"{one}");
