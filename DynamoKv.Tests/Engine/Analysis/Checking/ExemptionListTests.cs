@@ -9,13 +9,14 @@ public sealed class ExemptionListTests
     [Fact]
     public void The_manual_states_exactly_the_exemptions()
     {
+        // The page describes current real nodes. Only its exemptions are list items with a bold title.
+        var expected = Exemption.All.Remove(Exemption.UnsafeHints).Remove(Exemption.SimulatorSettings)
+            .Select(exemption => exemption.Title);
         var stated = File.ReadLines(Repository.GetPath("docs/reference/guarantees.md"))
-            .SkipWhile(line => line != "## Exceptions").Skip(1)
-            .TakeWhile(line => !line.StartsWith("## ", StringComparison.Ordinal))
             .Where(line => line.StartsWith("- **", StringComparison.Ordinal))
             .Select(line => line.Split("**")[1]);
 
-        Assert.Equal(Exemption.All.Select(exemption => exemption.Title), stated);
+        Assert.Equal(expected.Order(StringComparer.Ordinal), stated.Order(StringComparer.Ordinal));
     }
 
     [Fact]
