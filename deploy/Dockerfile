@@ -8,6 +8,7 @@ WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/reference/glossary.md docs/reference/
 COPY docs/examples/quorums-homework.yaml docs/examples/
+COPY docs/scenario.schema.json docs/
 COPY scenarios/ scenarios/
 COPY exercises/ exercises/
 COPY DynamoKv.Client/ DynamoKv.Client/

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: a-bridge-partition
 summary: "A network partition splits the cluster into two halves that can both reach one bridge node. Both sides keep serving requests, and no acknowledged write is lost."

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # At 100 requests per second, the nodes are idle most of the time. Every five seconds, the rate jumps to 1,200 per second for half a second, far more than the nodes can serve.
 dynamokv: 1
 name: a-burst-waits-in-line

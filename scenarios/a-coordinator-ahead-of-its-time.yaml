@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Ann writes through B, whose clock is five seconds ahead. One second later, Bob reads her value and writes through A, but his write gets an earlier timestamp.
 dynamokv: 1
 name: a-coordinator-ahead-of-its-time

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # The trigger waits until B has counted the first response to the write, then crashes B before it can respond to the client.
 dynamokv: 1
 name: a-coordinator-dies-before-it-answers

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # The trigger waits for the joining node to store its first batch, then crashes that node 10 ms later.
 dynamokv: 1
 name: a-crash-during-a-transfer

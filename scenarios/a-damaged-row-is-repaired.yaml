@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # The bit flips after the write has reached every replica. No client reads the key again, so only the background scrubber can detect the corruption.
 dynamokv: 1
 name: a-damaged-row-is-repaired

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. The writes and the fast clock are the same as in a-coordinator-ahead-of-its-time, but versions are ordered by causality instead of by timestamp.
 dynamokv: 1
 name: a-fast-clock-does-no-harm

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: a-full-disk
 summary: "A node with a full disk rejects the writes that it coordinates but still serves reads. The other nodes still reach their quorums, and no acknowledged write is lost."

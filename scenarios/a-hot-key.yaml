@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: a-hot-key
 summary: "In a Zipf-distributed workload, one hot key receives about a third of all operations. Concurrent writes to that key create siblings, but no acknowledged write is lost."

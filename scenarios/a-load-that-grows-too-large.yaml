@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # A node needs 5 ms per request, and each get or put takes about 3.4 requests, so five nodes can serve about 290 operations per second. Between 5 s and 15 s, the load rises from 50 to 450 operations per second.
 dynamokv: 1
 name: a-load-that-grows-too-large

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: a-node-joins-under-load
 summary: "A node joins the cluster and takes over its ranges while clients read and write. No acknowledged write is lost, and no read is stale."

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: a-node-leaves-under-load
 summary: "A node is decommissioned while clients read and write. It transfers its ranges to other nodes before it leaves, so no acknowledged write is lost."

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # A paused process keeps its connections open but does not respond, which makes this failure especially hard to detect.
 dynamokv: 1
 name: a-paused-node

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # A and B are the only nodes in the east rack.
 dynamokv: 1
 name: a-rack-is-lost

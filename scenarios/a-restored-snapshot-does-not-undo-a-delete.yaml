@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # C's snapshot still holds the value. Its peers remember a later state of its disk, so C asks them about the value and sets it aside. With the plain profile, the value returns.
 dynamokv: 1
 name: a-restored-snapshot-does-not-undo-a-delete

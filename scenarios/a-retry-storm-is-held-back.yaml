@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # The slowdown is the same as in a-retry-storm, but clients retry at most one operation in ten and back off before each retry.
 dynamokv: 1
 name: a-retry-storm-is-held-back

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # The nodes can serve nearly three times the normal load. For three seconds, each request takes four times as long. The nodes then return to normal speed, but the retries continue.
 dynamokv: 1
 name: a-retry-storm

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: a-ring-of-majorities
 title: A partition with overlapping majorities

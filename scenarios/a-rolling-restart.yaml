@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Each node is down for two seconds, then up for two seconds before the next node restarts. When a connection breaks, the client retries on the next node.
 dynamokv: 1
 name: a-rolling-restart

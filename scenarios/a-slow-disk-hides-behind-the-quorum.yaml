@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # B coordinates these keys, and C is a replica of each one.
 dynamokv: 1
 name: a-slow-disk-hides-behind-the-quorum

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # B is as slow as in a-slow-node. Here, the node that receives a request coordinates it, two of the three replicas form a quorum, and a client retries on the next node after 10 ms.
 dynamokv: 1
 name: a-slow-node-is-gone-around

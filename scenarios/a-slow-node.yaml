@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # This is a gray failure: B responds to gossip normally but is slow to serve client requests. No node suspects B, so requests are not routed around it.
 dynamokv: 1
 name: a-slow-node

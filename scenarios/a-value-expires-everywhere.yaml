@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # C is down when the value expires. Every replica already has the expiration time, because it is stored with the original write.
 dynamokv: 1
 name: a-value-expires-everywhere

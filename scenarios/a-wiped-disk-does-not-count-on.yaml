@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # In riak_kv issue 679, a coordinator that has lost its counter reuses old dots for new writes. Replicas that have already seen those dots silently discard the new writes.
 dynamokv: 1
 name: a-wiped-disk-does-not-count-on

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: all-nodes-lose-power
 summary: "All nodes lose power at the same time. Every acknowledged write was already committed to disk on W replicas, so it is still there after the nodes restart."

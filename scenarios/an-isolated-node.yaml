@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: an-isolated-node
 summary: "A network partition isolates one node. The other nodes keep serving requests, and the isolated node catches up after the partition heals."

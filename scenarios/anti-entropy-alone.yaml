@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Hinted handoff and read repair are off, and no client reads. C receives the missed writes only by comparing Merkle trees with the other replicas.
 dynamokv: 1
 name: anti-entropy-alone

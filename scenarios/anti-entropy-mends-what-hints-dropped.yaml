@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: anti-entropy-mends-what-hints-dropped
 title: Anti-entropy recovers dropped hints

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: availability-with-one-node-down
 summary: "With N = 3 and R = W = 2, the cluster stays available while one node is down. Clients retry on another node after 300 ms, and at least 99% of operations succeed."

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. D and E act as fallback nodes and store hints for the unreachable replicas.
 dynamokv: 1
 name: both-sides-of-a-partition-accept

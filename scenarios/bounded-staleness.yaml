@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # These settings match the assumptions of the PBS model: the coordinator is not a replica, there are no faults, and read repair, hinted handoff and anti-entropy are off.
 dynamokv: 1
 name: bounded-staleness

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. C is chosen to write to disk immediately, but a network partition keeps the write from reaching it. A and B acknowledge the write from memory and then crash.
 dynamokv: 1
 name: buffered-writes-lose-the-unflushed

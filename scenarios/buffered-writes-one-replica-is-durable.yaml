@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: buffered-writes-one-replica-is-durable
 title: Buffered writes with one durable replica

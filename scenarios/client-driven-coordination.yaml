@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: client-driven-coordination
 title: Client-driven coordination

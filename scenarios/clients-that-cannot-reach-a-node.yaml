@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # A firewall blocks traffic from the clients to A. The other nodes can still reach A, so nothing changes inside the cluster.
 dynamokv: 1
 name: clients-that-cannot-reach-a-node

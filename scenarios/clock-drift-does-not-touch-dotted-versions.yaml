@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: clock-drift-does-not-touch-dotted-versions
 title: Dotted versions tolerate clock drift

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Each coordinator reads from a quorum, finds no value, and performs its write.
 dynamokv: 1
 name: create-if-absent-is-no-lock

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # C is down during the delete and restarts with the old value. The grace period is only one second, but the tombstone is not reaped until C has received it.
 dynamokv: 1
 name: delete-is-not-undone-by-a-replica-that-was-down

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # A, B and C correspond to Sx, Sy and Sz in figure 3 of the Dynamo paper. D1 and D2 are written through A. D3 (through B) and D4 (through C) both use the context of D2. D5 is written through A and supersedes both.
 dynamokv: 1
 name: figure-three

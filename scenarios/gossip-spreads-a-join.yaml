@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # In each round, each of the 20 nodes gossips with one random peer. After a few rounds, every node knows about the new node and its ranges.
 dynamokv: 1
 name: gossip-spreads-a-join

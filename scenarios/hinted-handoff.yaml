@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Read repair and anti-entropy are off, so C can receive the writes that it missed only through hinted handoff.
 dynamokv: 1
 name: hinted-handoff

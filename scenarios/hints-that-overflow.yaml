@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # The limit is five hints, and older hints are dropped beyond that. With anti-entropy off, nothing repairs the missing writes.
 dynamokv: 1
 name: hints-that-overflow

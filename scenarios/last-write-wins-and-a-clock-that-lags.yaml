@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Ann's second write comes one second after her first, but it goes through A, whose clock is five seconds behind.
 dynamokv: 1
 name: last-write-wins-and-a-clock-that-lags

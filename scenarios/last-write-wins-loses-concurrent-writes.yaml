@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Five clients add elements to one set. Each client reads the set, merges any siblings, adds an element and writes the set back.
 dynamokv: 1
 name: last-write-wins-loses-concurrent-writes

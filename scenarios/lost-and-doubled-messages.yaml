@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: lost-and-doubled-messages
 title: Dropped and duplicated messages

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Messages from B to the other replicas are delayed. A read through B returns the new value, but a later read served by A and C returns the old value.
 dynamokv: 1
 name: new-old-inversion

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Ann and Bob take turns writing through A. Each client reads right after writing and uses that context for the next write, so the context includes every write except the other client's latest one.
 dynamokv: 1
 name: no-sibling-explosion

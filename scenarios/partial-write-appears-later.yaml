@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # The write needs two acknowledgements but reaches only its coordinator, B, so the client does not get a success response. After the partition heals, the write spreads to every replica.
 dynamokv: 1
 name: partial-write-appears-later

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Nodes pause briefly and often. They gossip once per second, so a timeout shorter than one second would cause every node to be suspected.
 dynamokv: 1
 name: phi-against-timeout

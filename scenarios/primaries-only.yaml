@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. With B and C down, fallback nodes could store the write, but pw: 2 requires two primary replicas.
 dynamokv: 1
 name: primaries-only

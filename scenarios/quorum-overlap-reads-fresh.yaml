@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # With strict quorums and R + W > N, every read contacts at least one replica that has the latest acknowledged write.
 dynamokv: 1
 name: quorum-overlap-reads-fresh

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Hinted handoff and anti-entropy are off, so C receives the missed write only when a client reads the key.
 dynamokv: 1
 name: read-repair-alone

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Monotonic writes need more than overlapping quorums. If a client writes twice with the context from one read, the second write does not descend from the first, so the two become siblings.
 dynamokv: 1
 name: session-guarantees-kept

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Without faults, no read is stale. To find a fault that makes one stale, run `dynamokv hunt` on this file.
 dynamokv: 1
 name: sloppy-quorum-looks-safe

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # With R = 1, a read can be served entirely by the replica that missed the write because of the network partition.
 dynamokv: 1
 name: stale-read-under-partition

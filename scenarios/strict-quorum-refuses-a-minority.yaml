@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: strict-quorum-refuses-a-minority
 title: A strict quorum rejects requests on the minority side

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: swizzle-clog
 title: A series of shifting partitions

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # This is new-old-inversion with one setting changed (read_repair: sync). The read through B writes the value that it found back to W replicas before responding.
 dynamokv: 1
 name: sync-repair-removes-inversion

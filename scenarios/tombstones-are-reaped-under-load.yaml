@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 1
 name: tombstones-are-reaped-under-load
 summary: "Tombstones are reaped once every replica has them and the grace period has passed. No deleted value reappears, even with ongoing writes, deletes and a node crash."

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # A restarts between writes, and each incarnation of A gets its own vector clock entry. Once the clock has ten entries, the oldest entry is dropped to make room.
 dynamokv: 1
 name: truncated-clocks-make-false-siblings

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # Clients read a cart, add an item and write the cart back. Both sites stay available, because a sloppy quorum does not need any node from the other site. When the partition heals, the cart with the later timestamp wins.
 dynamokv: 1
 name: two-sites-apart-for-43-seconds

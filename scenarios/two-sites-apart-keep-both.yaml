@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
 # This is two-sites-apart-for-43-seconds with dotted versions, which track causality. Writes from both sites remain as siblings until a client merges them.
 dynamokv: 1
 name: two-sites-apart-keep-both

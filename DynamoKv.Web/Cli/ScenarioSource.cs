@@ -4,7 +4,7 @@ using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.Cli;
 
-/// <summary>A parsed scenario and its original bytes, which are hashed and saved with the results.</summary>
+/// <summary>A parsed scenario and the bytes after its schema comment, which are hashed and saved with results.</summary>
 internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile File)
 {
     public string FileName => $"{File.Name}.yaml"; // JSON is also valid YAML.
@@ -60,7 +60,9 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
     public static ScenarioSource Parse(string path, byte[] bytes)
     {
         var (file, problems) = ScenarioReader.Read(bytes);
-        return new(path, bytes, file ?? throw InputFile.CreateError(problems.Select(problem => $"{path}: {problem}")));
+        return new(
+            path, SchemaComment.Remove(bytes),
+            file ?? throw InputFile.CreateError(problems.Select(problem => $"{path}: {problem}")));
     }
 
     /// <summary>Reads a scenario file. Returns null if the file is not a valid scenario.</summary>

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. Every key is stored on all three nodes. Its captions are timed in DemoCatalog.cs.
 dynamokv: 1
 name: demo-anti-entropy

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. Transfers are slowed down so that they can be watched. Its captions are timed in DemoCatalog.cs.
 dynamokv: 1
 name: demo-join

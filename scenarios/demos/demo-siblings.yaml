@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. cart:home is stored on D, A and B. Its captions are timed in DemoCatalog.cs.
 dynamokv: 1
 name: demo-siblings

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # One of the five nodes is down for half of the run.
 dynamokv: 1
 name: availability-by-quorum

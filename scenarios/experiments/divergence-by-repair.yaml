@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A network partition isolates one replica, and hinted handoff is off. Only read repair and anti-entropy can make the replicas converge.
 dynamokv: 1
 name: divergence-by-repair

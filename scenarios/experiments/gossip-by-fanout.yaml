@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A node joins, and the other nodes learn about it only through gossip. A higher fanout costs more messages but spreads the change faster.
 dynamokv: 1
 name: gossip-by-fanout

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Read repair and anti-entropy are off, so the node can receive the writes that it missed only through hinted handoff. Clients stop writing before the node comes back.
 dynamokv: 1
 name: handoff-drain

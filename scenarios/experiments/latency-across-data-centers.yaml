@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Every key has one replica in each data center. A message between east and west takes 15 ms more than a local message,
 # and a message to or from north takes 40 ms more.
 dynamokv: 1

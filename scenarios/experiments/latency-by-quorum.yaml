@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Read and write requests have long-tailed delays, like those of a disk. The coordinator waits for the fastest R or W of the three replicas.
 dynamokv: 1
 name: latency-by-quorum

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # As in the Dynamo paper (section 6.2), load balance is the mean node load divided by the load of the busiest node. The workload uses many keys, all equally popular.
 dynamokv: 1
 name: load-balance-by-strategy

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Hinted handoff and read repair are off, and no client reads. Replicas find missed writes only by comparing Merkle trees.
 dynamokv: 1
 name: merkle-cost

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Under last-write-wins, the coordinator's clock timestamps each write. A write from the node with the fast clock keeps winning until the other clocks pass its timestamp.
 dynamokv: 1
 name: stale-reads-by-clock-offset

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A node needs 20 ms per request, so it can serve 50 requests per second. Each client sends a new request as soon as it gets a response, which keeps the cluster saturated.
 dynamokv: 1
 name: throughput-by-nodes

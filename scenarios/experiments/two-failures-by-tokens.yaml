@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A range loses its strict quorum if both crashed nodes are among its three replicas. With one token per node, that
 # happens only to nodes that are close together on the ring, as A and B are in some seeds.
 dynamokv: 1

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Every cluster size gets 200 operations per second.
 dynamokv: 1
 name: work-by-nodes

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.5. The background work is the handoff to C after its outage. The controller has the paper's example settings, 50 ms and 60 s.
 dynamokv: 1
 name: admission-control

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.4. With ten nodes, a random node usually has to forward the request to a replica.
 dynamokv: 1
 name: client-or-server-coordination

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.1. The request rate rises and falls twice, as it would over two days.
 dynamokv: 1
 name: mean-and-tail-latency

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.2. As in the paper, the lowest request rate is one eighth of the highest.
 dynamokv: 1
 name: nodes-out-of-balance

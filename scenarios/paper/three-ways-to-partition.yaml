@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.2. Strategy 1 has 300 tokens, strategy 3 has 300 partitions, and strategy 2 has both.
 dynamokv: 1
 name: three-ways-to-partition

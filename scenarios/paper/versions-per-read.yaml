@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.3. Every write is a read-modify-write. With fewer keys, more writes to a key overlap.
 dynamokv: 1
 name: versions-per-read

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.1. The request rate rises and falls once, as it would over a day.
 dynamokv: 1
 name: write-buffering

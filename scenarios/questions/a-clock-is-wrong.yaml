@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Every write reads its key first, and replaces the versions that it read.
 # Real nodes have no option for timestamps or plain vector clocks, so this question uses the paper's protocol.
 dynamokv: 1

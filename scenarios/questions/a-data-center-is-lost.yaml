@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A and B share a data center.
 dynamokv: 1
 name: a-data-center-is-lost

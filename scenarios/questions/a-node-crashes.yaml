@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # The quorums are strict, so no fallback node replaces C while it is down.
 dynamokv: 1
 name: a-node-crashes

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Anti-entropy is off, so only the transfer brings older keys to F.
 dynamokv: 1
 name: a-node-joins

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Anti-entropy is off, so only hints bring C up to date.
 # Real nodes have no option for the handoff window, so this question uses the paper's protocol.
 dynamokv: 1

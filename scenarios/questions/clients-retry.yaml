@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # A budget of 100% sets no limit.
 dynamokv: 1
 name: clients-retry

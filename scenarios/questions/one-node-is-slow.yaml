@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # The workload is mostly reads, because p99.9 needs many samples.
 dynamokv: 1
 name: one-node-is-slow

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # Clients can reach both sides.
 dynamokv: 1
 name: the-network-splits

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
 # C and D return with empty disks.
 dynamokv: 1
 name: two-disks-fail

@@ -1,16 +1,14 @@
-using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Engine.Scenarios.Shapes;
 
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Writes a grammar as Markdown: fields as tables, and alternatives as nested lists.</summary>
 /// <param name="sectionLinks">The link for each YAML mapping that is documented separately, keyed by title.</param>
-/// <param name="groups">YAML mappings whose optional fields are documented once and then referenced.</param>
+/// <param name="sharedGroup">A YAML mapping whose fields are documented once and then referenced.</param>
 internal sealed class GrammarMarkdownWriter(
-    StringBuilder text, IReadOnlyDictionary<string, string> sectionLinks, IReadOnlyList<(MappingCodec Map, string Link)> groups)
+    StringBuilder text, IReadOnlyDictionary<string, string> sectionLinks, (MappingCodec Map, string Link) sharedGroup)
 {
     private const string TableHeader = "| Field | Type | Default | Description |\n|---|---|---|---|\n";
-    private const string ConstantLatencyPrefix = "{ dist: constant, value: ";
     private const string RequiredLabel = "required";
 
     /// <summary>A field shared by at least this many alternatives is documented only once.</summary>
@@ -111,7 +109,7 @@ internal sealed class GrammarMarkdownWriter(
     private (string Type, string Description, IReadOnlyList<MappingField> Fields, string[] Accepted) DescribeField(MappingField mappingField)
     {
         var type = mappingField.Codec.TypeName;
-        MappingCodec[] maps = mappingField.Codec == LatencyGrammar.Latency ? [] : [.. mappingField.Codec.Mappings];
+        MappingCodec[] maps = [.. mappingField.Codec.Mappings];
         if (maps.Length == 0)
         {
             return (type, mappingField.Summary, [], []);
@@ -122,12 +120,6 @@ internal sealed class GrammarMarkdownWriter(
             return ($"[{type}]({link})", mappingField.Summary, [], []);
         }
 
-        if (mappingField.Codec.DiscriminatorField is { } tag)
-        {
-            var kinds = maps.Select(kind => $" `{tag}: {GetCaseName(kind)}` {char.ToLowerInvariant(kind.Summary[0])}{kind.Summary[1..]}");
-            return (type, mappingField.Summary + string.Concat(kinds), [.. maps.SelectMany(kind => kind.Fields)], []);
-        }
-
         var (own, references) = ExtractGroupReferences(maps[0]);
         return (type, mappingField.Summary, own, references);
     }
@@ -135,22 +127,13 @@ internal sealed class GrammarMarkdownWriter(
     /// <summary>Replaces fields that are already documented in a shared group with a link to that group.</summary>
     private (List<MappingField> Own, string[] References) ExtractGroupReferences(MappingCodec map)
     {
-        var (own, references) = (map.Fields.ToList(), new List<string>());
-        foreach (var (group, link) in groups.TakeWhile(group => group.Map.Title != map.Title))
+        var own = map.Fields.Where(mappingField => !ContainsField(sharedGroup.Map.Fields, mappingField)).ToList();
+        if (map.Fields.Count - own.Count < sharedGroup.Map.Fields.Count)
         {
-            var same = own.FindAll(mappingField => ContainsField(group.Fields, mappingField));
-            var isWhole = same.Count == group.Fields.Count;
-            same.RemoveAll(mappingField => mappingField.IsRequired && !isWhole);
-            if (same.Count > 1)
-            {
-                own.RemoveAll(same.Contains);
-                references.Add(isWhole
-                    ? $"all [`{group.Title}`]({link}) fields"
-                    : $"{FormatKeywords(same.Select(mappingField => mappingField.Name))} from [`{group.Title}`]({link})");
-            }
+            return ([.. map.Fields], []);
         }
 
-        return (own, [.. references]);
+        return (own, [$"all [`{sharedGroup.Map.Title}`]({sharedGroup.Link}) fields"]);
     }
 
     private static string GetCaseName(MappingCodec kind) => kind.Title.Split(": ")[^1];
@@ -163,11 +146,11 @@ internal sealed class GrammarMarkdownWriter(
     private static (string, string, string, string?) GetFieldIdentity(MappingField mappingField) =>
         (mappingField.Name, mappingField.Summary, mappingField.Codec.TypeName, mappingField.Default);
 
-    private static string FormatDefault(MappingField mappingField) => mappingField.IsRequired ? RequiredLabel : mappingField.Default switch
+    private static string FormatDefault(MappingField mappingField) => mappingField switch
     {
-        null or "{}" or "[]" or "\"\"" => "",
-        var value when value.StartsWith(ConstantLatencyPrefix, StringComparison.Ordinal) => $"`{value[ConstantLatencyPrefix.Length..^2]}`",
-        var value => $"`{value}`",
+        { IsRequired: true } => RequiredLabel,
+        { DocumentedDefault: { } value } => $"`{value}`",
+        _ => "",
     };
 
     private sealed record ListItem(string Label, string Text, IReadOnlyList<MappingField> Fields, string[] AcceptedFields);

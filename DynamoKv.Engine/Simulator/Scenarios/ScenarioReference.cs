@@ -16,16 +16,37 @@ internal static class ScenarioReference
             dotnet run --project DynamoKv.Web -- run scenarios/stale-read-under-partition.yaml
 
         Field names are case-insensitive, and unknown fields are errors. Files must be UTF-8, or UTF-16 with a byte \
-        order mark ([text encodings](http-api.md#text-encodings)). This page and the \
-        [JSON Schema](../scenario.schema.json) are generated from `DynamoKv.Engine/Simulator/Scenarios/Grammar`.
+        order mark.
+
+        ## Look up a field
+
+        The [JSON Schema](../scenario.schema.json) describes every field, with its type and default. An editor that \
+        uses the YAML language server, such as VS Code with the YAML extension, completes and explains the fields if \
+        the file's first line gives the path to the schema:
+
+            # yaml-language-server: $schema=../docs/scenario.schema.json
+
+        Bundled scenarios and YAML saved in the server's data folder have such a line. The path is relative to the \
+        file, so DynamoKv omits the line from downloads, links and the copy that it hashes and saves with results. \
+        To add the line to your own file, use the schema in the `docs` folder next to the bundled `scenarios` \
+        folder. `dynamokv scenarios` prints that location.
+
+        ## Time
+
+        The examples on this page form one scenario. It runs for 20 seconds, and then lets the cluster settle for 10 \
+        more before it checks the assertions.
+
+        ```yaml
+        dynamokv: 1
+        name: example
+        seed: 42
+        until: 20s
+        settle: 10s
+        ```
 
         Times are measured from the start of the run. An interval includes its start but not its end. Simultaneous \
         events run in this order: heals, fault injections, membership changes, client requests, timers, message \
         deliveries. Events of the same kind run in the order in which the file lists them.
-
-        In tables, `ring.tokens` means the field `tokens` inside `ring`, and `links[].from` means `from` in each \
-        item of `links`. The Dynamo paper is \
-        DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
 
         ## Types
 
@@ -54,35 +75,106 @@ internal static class ScenarioReference
         - `event.node`: The node on which the triggering event occurred.
         - `clients`, `clients(ann)`: All clients, or the named clients. Only valid in `cut`.
 
+        ## cluster
+
+        The `cluster` section defines the nodes and their settings, and `network` defines how messages travel when \
+        no fault is active. The default profile, `plain`, is based on the Dynamo paper. `production` is the protocol \
+        of real nodes, and turns on everything in `features`.
+
+        ```yaml
+        cluster:
+          nodes: [A, B, C, D, E]
+          profile: production
+          quorum: { n: 3, r: 2, w: 2, sloppy: false }
+          read_repair: off
+        network:
+          latency: { dist: exponential, mean: 5ms }
+        ```
+
+        ## workload
+
+        A workload generates requests at a `rate`, or follows a `script`. Each script step sends one request, either \
+        at a fixed time or after another step. The `background` section adds unnamed clients that send requests at \
+        random (Poisson) intervals. Their writes use the context of the last read, and their requests appear in the \
+        event log only once a node has accepted them.
+
+        ```yaml
+        workload:
+          script:
+            - { at: 1s, id: w1, client: ann, put: { key: cart, value: milk } }
+            - { after: w1.ok, delay: 5ms, id: r1, client: bob, via: B, get: { key: cart, r: 1 } }
+        ```
+
+        ## faults
+
+        Each fault has one trigger: a time (`at`), an [event](#faultson) (`on`) or an interval (`every`, with \
+        `between`). It also has one action: `partition`, `cut`, `link`, `crash`, `pause`, `slow`, `clock`, `disk`, \
+        `rollback`, `join`, `leave` or `forget`.
+
+        ```yaml
+        faults:
+          - { id: split, at: 3s, for: 4s, partition: { groups: [[A, B], [C, D, E]] } }
+          - { id: wipe, at: 9s, for: 2s, crash: { node: "primary(cart)", lose: disk } }
+          - { id: stall, on: { event: versions.stored }, for: 1s, pause: { node: event.node } }
+        ```
+
+        ## by_hand
+
+        Each entry is one manual action, such as a request, a fault or an admin command. Nodes are given by name, \
+        not by selector. The [schema](../scenario.schema.json) lists the fields of each action.
+
+        ```yaml
+        by_hand:
+          - { at: 12s, crash: { node: C } }
+          - { at: 13s, restart: { node: C } }
+          - { at: 15s, command: { node: A, exchange_with: C } }
+        ```
+
+        ## assert
+
+        An assertion is a [property to check](measures.md). To demonstrate a violation, add `expect: fail`.
+
+        ```yaml
+        assert:
+          - { id: kept, kind: no_lost_acked_writes }
+          - { id: same, kind: converged, within: 5s }
+        ```
+
+        ## sweep
+
+        A sweep runs every combination of values with the same seeds. Refer to list items by ID or position.
+
+        ```yaml
+        repeat: 10
+        sweep: { cluster.quorum.w: [1, 2], faults.wipe.crash.lose: [memory, disk] }
+        ```
+
+        ## hunt
+
+        A hunt replaces the scenario's faults with generated ones. Ordinary runs ignore this section.
+
+        ```yaml
+        hunt: { faults: [crash, partition, disk_loss], max_concurrent: 2 }
+        ```
+
+        ## Distributions
+
+        A distribution is written as `{ dist: uniform, low: 1ms, high: 5ms }`. The kinds are `constant`, `uniform`, \
+        `normal`, `lognormal`, `exponential`, `pareto`, `empirical` and `mixture`.
+
         """;
 
-    private static readonly string[] SectionTitles =
-    [
-        "scenario", "cluster", "network", "workload", "workload.request", "workload.script", "background", "faults",
-        "faults.on", "by_hand", "by_hand.command", "hunt",
-    ];
-
-    private static readonly string[] SharedFieldGroups =
-    [
-        "cluster.quorum", "workload.request", "workload.script.put", "faults", "faults.link", "faults.clock",
-        "faults.disk", "faults.join",
-    ];
+    private const string RequestTitle = "workload.request";
+    private const string EventFilterTitle = "faults.on";
 
     public static string ToMarkdown()
     {
         var text = new StringBuilder(GrammarMarkdownWriter.JoinContinuedLines(Introduction));
-        var tables = CreateWriter(text, "", [(AssertionGrammar.Assertion, "#assert")]);
-        foreach (var title in SectionTitles)
-        {
-            tables.WriteMapping(title, FindMapping(title), GetActionFieldRange(title));
-        }
 
-        tables.WriteUnionCases(
-            "assert",
-            "An assertion is written as `{ id: kept, kind: no_lost_acked_writes }`. See the [exact definitions](measures.md).",
-            AssertionGrammar.Assertion);
-        tables.WriteUnionCases(
-            "Distributions", "A distribution is written as `{ dist: exponential, mean: 5ms }`.", LatencyGrammar.Latency);
+        // Lesson files use these fields and events too, and have no schema.
+        var tables = CreateWriter(text, "", []);
+        tables.WriteMapping(RequestTitle, FindMapping(RequestTitle));
+        tables.WriteMapping(EventFilterTitle, FindMapping(EventFilterTitle));
         text.Append("\n## Events\n\n");
         foreach (var kind in EventKind.All)
         {
@@ -94,28 +186,14 @@ internal static class ScenarioReference
 
     /// <summary>Creates a Markdown writer that links to the scenario reference for types documented there.</summary>
     /// <param name="page">The reference's relative URL, or empty when writing the reference itself.</param>
-    public static GrammarMarkdownWriter CreateWriter(StringBuilder text, string page, (ScenarioValueCodec Shape, string Link)[] extraSections)
+    public static GrammarMarkdownWriter CreateWriter(
+        StringBuilder text, string page, (ScenarioValueCodec Shape, string Link)[] extraSections)
     {
-        var sections = SectionTitles.ToDictionary(title => title, title => page + GetAnchor(title), StringComparer.Ordinal);
-        foreach (var (shape, link) in extraSections)
-        {
-            sections.Add(shape.Mappings.First().Title, link);
-        }
-
-        return new GrammarMarkdownWriter(text, sections, [.. SharedFieldGroups.Select(title => (FindMapping(title), page + GetAnchor(title)))]);
+        var sections = extraSections.ToDictionary(
+            section => section.Shape.Mappings.First().Title, section => section.Link, StringComparer.Ordinal);
+        sections.Add(EventFilterTitle, $"{page}#faultson");
+        return new GrammarMarkdownWriter(text, sections, (FindMapping(RequestTitle), $"{page}#workloadrequest"));
     }
-
-    private static (string, string)? GetActionFieldRange(string title) => title switch
-    {
-        "workload.script" => ("get", "delete"),
-        "faults" => ("partition", "forget"),
-        "by_hand" => ("fault", "duplicate_message"),
-        "by_hand.command" => ("stage_join", "exchange_with"),
-        _ => null,
-    };
-
-    private static string GetAnchor(string title) =>
-        "#" + SectionTitles.Last(section => title.StartsWith(section, StringComparison.Ordinal)).Replace(".", "", StringComparison.Ordinal);
 
     private static MappingCodec FindMapping(string title) => EnumerateMappings(ScenarioGrammar.File).First(map => map.Title == title);
 

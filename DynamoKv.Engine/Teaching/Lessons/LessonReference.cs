@@ -44,8 +44,9 @@ public static class LessonReference
 
         ## Types
 
-        The tables use the [notation and types](scenario-language.md#types) of the scenario reference, plus \
-        [action](#actions), [check](#checks) and view. The views are {views}.
+        The tables use the [types](scenario-language.md#types) of the scenario reference, plus \
+        [action](#actions), [check](#checks) and view. The views are {views}. In a table, `captions[].on` means \
+        the field `on` in each item of `captions`.
 
         """;
 }

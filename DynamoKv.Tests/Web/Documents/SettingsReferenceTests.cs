@@ -21,7 +21,7 @@ public sealed class SettingsReferenceTests
         | `appsettings.json` in the program's folder | `{ "DynamoKv": { "Quorum": { "N": 2 } } }` |
         | An environment variable | `DynamoKv__Quorum__N=2` |
         | A file in the folder that `DYNAMOKV_SECRETS` names | A file named `DynamoKv__Security__ClusterSecret` |
-        | The command line | `--DynamoKv:Quorum:N=2`, or the setting's [option](commands.md) |
+        | The command line | `--DynamoKv:Quorum:N=2`, or the setting's option in `--help` |
 
         The settings of ASP.NET Core, such as `Logging` and `Kestrel`, also apply. [Limits](limits.md) also lists the limits that have no setting.
         """;

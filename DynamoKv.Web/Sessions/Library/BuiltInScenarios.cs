@@ -44,7 +44,7 @@ public sealed class BuiltInScenarios(string root)
 
     private static ScenarioEntry LoadEntry(string root, string file)
     {
-        var bytes = File.ReadAllBytes(file);
+        var bytes = SchemaComment.Remove(File.ReadAllBytes(file));
         var folder = Path.GetRelativePath(root, Path.GetDirectoryName(file)!).Replace('\\', '/');
         return new ScenarioEntry(Path.GetFileNameWithoutExtension(file), ScenarioOrigin.BuiltIn, folder == "." ? "" : folder, TextDecoding.Show(bytes), ScenarioReader.Read(bytes));
     }

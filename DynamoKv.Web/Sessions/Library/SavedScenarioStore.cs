@@ -17,7 +17,7 @@ public sealed class SavedScenarioStore
 
     /// <summary>Stores each scenario as a file in the given folder, which is created on the first save.</summary>
     public SavedScenarioStore(string root)
-        : this(new FileTextStore(root))
+        : this(new ScenarioFileStore(root))
     {
     }
 

@@ -16,7 +16,7 @@ public enum Expected
     Any,
 }
 
-/// <summary>A property to check for a run. The kinds are documented in docs/reference/scenario-language.md.</summary>
+/// <summary>A property to check for a run. The kinds are documented in docs/reference/measures.md.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record Assertion
 {

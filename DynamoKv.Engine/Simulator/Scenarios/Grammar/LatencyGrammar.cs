@@ -109,8 +109,6 @@ internal static class LatencyGrammar
     {
         public override string ExpectedInput => DistributionCodec.ExpectedInput;
 
-        public override string TypeName => "distribution";
-
         public override string? DiscriminatorField => DistributionCodec.DiscriminatorField;
 
         public override IEnumerable<MappingCodec> Mappings => DistributionCodec.Mappings;
@@ -135,7 +133,15 @@ internal static class LatencyGrammar
         public override JsonObject BuildJsonSchema() => new()
         {
             ["type"] = "object",
-            ["properties"] = new JsonObject { [WeightField] = new JsonObject { ["type"] = "number", ["exclusiveMinimum"] = 0 } },
+            ["properties"] = new JsonObject
+            {
+                [WeightField] = new JsonObject
+                {
+                    ["type"] = "number",
+                    ["exclusiveMinimum"] = 0,
+                    ["description"] = "Weight of this component in the mixture.",
+                },
+            },
             ["required"] = new JsonArray(WeightField),
         };
 

@@ -11,8 +11,6 @@ internal sealed class FeatureToggleCodec<T>(MappingCodec<T> inner) : ScenarioVal
 
     public override string ExpectedInput => $"'on', 'off' or {inner.ExpectedInput}";
 
-    public override string TypeName => "switch";
-
     public override bool WritesNull => true;
 
     public override IEnumerable<MappingCodec> Mappings => inner.Mappings;
@@ -20,7 +18,8 @@ internal sealed class FeatureToggleCodec<T>(MappingCodec<T> inner) : ScenarioVal
     public override JsonObject BuildJsonSchema()
     {
         var mapping = inner.BuildJsonSchema();
-        mapping["properties"]!.AsObject().Insert(0, EnabledField, new JsonObject { ["type"] = "boolean" });
+        var enabled = new JsonObject { ["type"] = "boolean", ["description"] = "Use false to turn the feature off." };
+        mapping["properties"]!.AsObject().Insert(0, EnabledField, enabled);
         return ScalarCodecs.CreateAnyOfSchema(new JsonObject { ["enum"] = new JsonArray("on", "off") }, mapping);
     }
 

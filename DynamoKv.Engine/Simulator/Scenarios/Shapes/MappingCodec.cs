@@ -18,12 +18,23 @@ internal abstract class MappingCodec : ScenarioValueCodec
 /// <summary>Describes a mapping field for the JSON Schema and the reference documentation.</summary>
 internal abstract record MappingField(string Name, string Summary)
 {
+    private const string ConstantLatencyPrefix = "{ dist: constant, value: ";
+
     public abstract ScenarioValueCodec Codec { get; }
 
     public bool IsRequired { get; init; }
 
     /// <summary>The default value as text, or null if the field has no printable default.</summary>
     public abstract string? Default { get; }
+
+    /// <summary>The default value as a user would write it, or null if it is absent or empty.</summary>
+    public string? DocumentedDefault => Default switch
+    {
+        null or "{}" or "[]" or "\"\"" => null,
+        var value when value.StartsWith(ConstantLatencyPrefix, StringComparison.Ordinal) =>
+            value[ConstantLatencyPrefix.Length..^2],
+        var value => value,
+    };
 }
 
 /// <summary>A field in a YAML mapping that is parsed into an object of type T.</summary>

@@ -37,7 +37,9 @@ internal static class MappingSchema
         foreach (var definition in fields)
         {
             var schema = definition.Codec.BuildJsonSchema();
-            schema["description"] = definition.Summary;
+            schema["description"] = definition.DocumentedDefault is { } value
+                ? $"{definition.Summary} Default: {value}."
+                : definition.Summary;
             properties[definition.Name] = schema;
         }
 

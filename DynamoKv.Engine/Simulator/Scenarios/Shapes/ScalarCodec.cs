@@ -136,7 +136,7 @@ internal static class ScalarCodecs
         typeName, FormatAlternatives([.. keywords.Select(word => $"'{word.Word}'")]),
         text => Array.Find(keywords, word => MatchesKeyword(text, word.Word)) is { Word: not null } found ? (true, found.Value) : (false, default!),
         value => Array.Find(keywords, word => Equals(word.Value, value)).Word ?? throw new InvalidOperationException($"The value '{value}' has no keyword in the scenario language."),
-        () => new JsonObject { ["enum"] = new JsonArray([.. keywords.Select(word => JsonValue.Create(word.Word))]) })
+        () => new JsonObject { ["enum"] = new JsonArray([.. keywords.SelectMany(word => GetJsonForms(word.Word))]) })
     {
         Keywords = [.. keywords.Select(word => word.Word)],
     };
@@ -209,4 +209,8 @@ internal static class ScalarCodecs
 
     private static (bool, double) ParseNumber(string text) =>
         (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value), value);
+
+    // An editor reads an unquoted keyword such as 3 as a number.
+    private static JsonNode[] GetJsonForms(string keyword) =>
+        int.TryParse(keyword, CultureInfo.InvariantCulture, out var number) ? [number, keyword] : [keyword];
 }

@@ -71,7 +71,8 @@ internal sealed class TaggedUnionCodec<T>(string hint, string tag, params Tagged
     private JsonObject BuildCaseSchema(TaggedUnionCase<T> kind)
     {
         var schema = kind.Codec.BuildJsonSchema();
-        var properties = new JsonObject { [tag] = new JsonObject { ["const"] = kind.Name } };
+        var summary = kind.Codec.Mappings.First().Summary;
+        var properties = new JsonObject { [tag] = new JsonObject { ["const"] = kind.Name, ["description"] = summary } };
         foreach (var (name, value) in schema["properties"]?.AsObject().ToArray() ?? [])
         {
             properties[name] = value!.DeepClone();

@@ -28,25 +28,30 @@ public sealed class ScenarioSchemaTests
     }
 
     [Fact]
-    public void Language_reference_mentions_every_schema_keyword()
+    public void Schema_describes_every_field_with_its_default()
     {
-        var documented = Regex.Matches(ScenarioSchema.ToMarkdown(), "`[^`]+`")
-            .SelectMany(span => Regex.Split(span.Value, @"[^\w.]+"))
-            .SelectMany(name => name.Split('.').Append(name));
+        var fields = CollectFields(JsonNode.Parse(ScenarioSchema.ToJson()))
+            .ToDictionary(one => one.GetPath(), one => (string?)one["description"]);
 
-        Assert.Empty(CollectKeywords(JsonNode.Parse(ScenarioSchema.ToJson())).Except(documented));
+        Assert.All(fields, one => Assert.False(string.IsNullOrEmpty(one.Value), one.Key));
+        Assert.EndsWith("Default: 10s.", fields["$.properties.settle"], StringComparison.Ordinal);
     }
 
-    private static IEnumerable<string> CollectKeywords(JsonNode? node) => node switch
+    [Fact]
+    public void Examples_in_the_language_reference_form_a_valid_scenario()
     {
-        JsonArray items => items.SelectMany(CollectKeywords),
-        JsonObject schema => schema.SelectMany(entry => entry switch
-        {
-            ("properties", JsonObject fields) => fields.SelectMany(field => CollectKeywords(field.Value).Append(field.Key)),
-            ("enum", JsonArray values) => values.Select(value => value!.ToString()),
-            ("const", { } value) => [value.ToString()],
-            _ => CollectKeywords(entry.Value),
-        }),
+        var examples = Regex.Matches(ScenarioSchema.ToMarkdown(), "```yaml\n([^`]+)```")
+            .Select(block => block.Groups[1].Value);
+
+        Assert.Equal("example", ScenarioReader.Require(string.Concat(examples)).Name);
+    }
+
+    private static IEnumerable<JsonNode> CollectFields(JsonNode? node) => node switch
+    {
+        JsonArray items => items.SelectMany(CollectFields),
+        JsonObject schema => schema.SelectMany(entry => entry is ("properties", JsonObject fields)
+            ? fields.SelectMany(one => CollectFields(one.Value).Append(one.Value!))
+            : CollectFields(entry.Value)),
         _ => [],
     };
 

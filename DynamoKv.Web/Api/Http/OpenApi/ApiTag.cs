@@ -3,8 +3,8 @@ namespace DynamoKv.Web.Api.Http.OpenApi;
 /// <summary>An area of the API. Many generators create one class per tag, so the names must not change.</summary>
 internal sealed record ApiTag(string Name, string Description)
 {
-    public static readonly ApiTag Data = new("Data", "Read, write, delete and list keys, individually or in batches.");
-    public static readonly ApiTag Backup = new("Backup", "Export and import live data, and back up a node.");
+    public static readonly ApiTag Data = new("Data", ApiDescriptions.Data);
+    public static readonly ApiTag Backup = new("Backup", ApiDescriptions.Backup);
     public static readonly ApiTag Cluster = new("Cluster", "Get the state of the server, the nodes and the ring.");
     public static readonly ApiTag Health = new("Health", "Liveness and readiness probes, which need no access token.");
     public static readonly ApiTag Membership = new(
@@ -14,10 +14,9 @@ internal sealed record ApiTag(string Name, string Description)
     public static readonly ApiTag Repair = new("Repair", "Inspect and start hinted handoff and anti-entropy.");
     public static readonly ApiTag Diagnostics = new(
         "Diagnostics", "Inspect key placement, replicas, vector clocks and recent events.");
-    public static readonly ApiTag Faults = new("Faults", "Inject and heal faults, such as network partitions.");
-    public static readonly ApiTag Runs = new("Runs", "Start, control, compare and export simulated runs.");
-    public static readonly ApiTag Experiments = new(
-        "Experiments", "Run parameter sweeps and reproduce published results in the simulator.");
+    public static readonly ApiTag Faults = new("Faults", ApiDescriptions.Faults);
+    public static readonly ApiTag Runs = new("Runs", ApiDescriptions.Runs);
+    public static readonly ApiTag Experiments = new("Experiments", ApiDescriptions.Experiments);
 
     /// <summary>All tags, in the order in which the API reference lists them.</summary>
     public static readonly IReadOnlyList<ApiTag> All =

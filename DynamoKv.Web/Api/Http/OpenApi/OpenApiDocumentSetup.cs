@@ -32,7 +32,7 @@ internal static partial class OpenApiDocumentSetup
         {
             document.Info.Title = "DynamoKv";
             document.Info.Version = BuildInfo.Current.Version;
-            document.Info.Description = DocumentDescription;
+            document.Info.Description = $"{DocumentDescription}\n\n{ApiDescriptions.General}";
             document.Servers = GetRelativeServers(document);
             return Task.CompletedTask;
         });

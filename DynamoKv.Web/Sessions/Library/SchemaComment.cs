@@ -1,0 +1,25 @@
+namespace DynamoKv.Web.Sessions.Library;
+
+/// <summary>
+/// The first line of a bundled or saved scenario file, which tells editors where the JSON Schema is. Its path is valid
+/// only in the file's folder, so the line is not part of the text that is shown, shared, hashed or copied.
+/// </summary>
+public static class SchemaComment
+{
+    // The schema is in a subfolder, because 'dynamokv run <folder>' treats every JSON file as a scenario.
+    internal const string SavedSchemaPath = "schema/scenario.schema.json";
+
+    internal const string SavedLine = Prefix + SavedSchemaPath;
+
+    private const string Prefix = "# yaml-language-server: $schema=";
+
+    private static readonly string[] KnownLines =
+        [SavedLine, Prefix + "../docs/scenario.schema.json", Prefix + "../../docs/scenario.schema.json"];
+
+    /// <summary>Returns a file's contents without the line. A comment that names another path is kept.</summary>
+    public static byte[] Remove(byte[] bytes)
+    {
+        var length = Array.IndexOf(bytes, (byte)'\n') + 1;
+        return KnownLines.Contains(Encoding.UTF8.GetString(bytes, 0, length).TrimEnd()) ? bytes[length..] : bytes;
+    }
+}
