@@ -4,7 +4,7 @@ using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.Cli;
 
-/// <summary>A parsed scenario and the bytes after its schema comment, which are hashed and saved with results.</summary>
+/// <summary>A scenario and the bytes after its schema comment, which are hashed and saved with results.</summary>
 internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile File)
 {
     public string FileName => $"{File.Name}.yaml"; // JSON is also valid YAML.

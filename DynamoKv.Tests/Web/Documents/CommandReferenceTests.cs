@@ -11,7 +11,7 @@ public sealed class CommandReferenceTests
     private const string Introduction = """
         # Commands
 
-        Add `--help` to any command to see its arguments and options. Without a command, `dynamokv` starts the simulator.
+        Add `--help` to any command to see its options. Without a command, `dynamokv` starts the simulator.
 
         The simulator, `node` and `cluster` also accept every [setting](settings.md).
 
