@@ -30,7 +30,7 @@ internal static class LessonGrammar
             x => x.Minutes, (x, v) => x with { Minutes = v }),
         LessonFields.Define("paper", "Related sections of the Dynamo paper.", SharedLessonCodecs.PaperSections,
             x => x.Paper, (x, v) => x with { Paper = v }),
-        LessonFields.Define("fast_track", "Whether the lesson is included in the short, one-hour course.", ScalarCodecs.Boolean,
+        LessonFields.Define("fast_track", "Whether the lesson is included in the short course.", ScalarCodecs.Boolean,
             x => x.IsFastTrack, (x, v) => x with { IsFastTrack = v }),
         LessonFields.Define("lecture",
             "Whether the steps are slides, with pictures at full width. A lecture needs no tasks.",

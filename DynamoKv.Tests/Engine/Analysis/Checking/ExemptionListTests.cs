@@ -9,10 +9,12 @@ public sealed class ExemptionListTests
     [Fact]
     public void The_manual_states_exactly_the_exemptions()
     {
-        // The page describes current real nodes. Only its exemptions are list items with a bold title.
-        var expected = Exemption.All.Remove(Exemption.UnsafeHints).Remove(Exemption.SimulatorSettings)
-            .Select(exemption => exemption.Title);
-        var stated = File.ReadLines(Repository.GetPath("docs/reference/guarantees.md"))
+        // The guarantees link to the exceptions that current real nodes do not have.
+        var expected = Exemption.All.Select(exemption => exemption.Title);
+        var simulated = File.ReadLines(Repository.GetPath("docs/reference/measures.md"))
+            .SkipWhile(line => line != "### Exceptions in simulations").Skip(1)
+            .TakeWhile(line => !line.StartsWith('#'));
+        var stated = File.ReadLines(Repository.GetPath("docs/reference/guarantees.md")).Concat(simulated)
             .Where(line => line.StartsWith("- **", StringComparison.Ordinal))
             .Select(line => line.Split("**")[1]);
 
