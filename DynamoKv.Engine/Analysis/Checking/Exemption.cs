@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Checking;
 
 /// <summary>
 /// A reason for which a checker accepts harm, a generator avoids a fault, or the impact table does not rule harm out.
-/// There are no other reasons. A test compares those that apply to real nodes with docs/reference/guarantees.md.
+/// There are no other reasons, and a test compares this list with the exceptions in docs/reference/guarantees.md.
 /// </summary>
 /// <param name="Title">The bold sentence that introduces the exception on that page.</param>
 internal sealed record Exemption(string Title)
@@ -17,16 +17,10 @@ internal sealed record Exemption(string Title)
     public static Exemption WrongClock { get; } =
         new("A node that loses its disk needs a correct clock or a running peer.");
 
-    /// <summary>
-    /// Never applies to the production profile. Other nodes drop hints at their age and size limits, can leave without
-    /// handing them off, and count both a slow replica and the hint for it toward W.
-    /// </summary>
+    /// <summary>Never applies to the production profile.</summary>
     public static Exemption UnsafeHints { get; } = new("Older releases and the plain profile can lose hints.");
 
-    /// <summary>
-    /// Buffered writes are acknowledged before they reach a disk, last-write-wins discards concurrent writes, and plain
-    /// vector clocks cause false siblings. Real nodes have none of these settings.
-    /// </summary>
+    /// <summary>Real nodes have none of these settings.</summary>
     public static Exemption SimulatorSettings { get; } = new("Some simulator settings give up the guarantees.");
 
     public static Exemption WeakQuorums { get; } = new("The quorums are sloppy or do not overlap.");
