@@ -89,7 +89,7 @@ internal static partial class HomePageDriver
         await GetButton(form, "Put").ClickAsync();
     }
 
-    [GeneratedRegex("^Ring with 5 nodes")]
+    [GeneratedRegex("^(Ring|Cluster) with 5 nodes")]
     private static partial Regex RingLabelRegex();
 
     [GeneratedRegex("event ([0-9]+) of ([0-9]+)")]
