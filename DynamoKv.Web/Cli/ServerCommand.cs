@@ -21,7 +21,7 @@ internal abstract class ServerCommand : CliCommand
         Exit codes:
           0   Stopped normally.
           1   A node could not start or did not stop cleanly.
-          2   An option or setting is invalid, a port is unavailable, or the data folder is an unsafe old copy.
+          2   An option or setting is invalid, or a port is unavailable.
         """;
 
     /// <summary>Finds an option by its name, or by the name that another database uses for the option.</summary>
