@@ -1,5 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.MembershipChanges;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Sessions.Monitoring;

@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.MembershipChanges;
 
 namespace DynamoKv.Web.Sessions.Monitoring;
 

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Node.AntiEntropy;
 using DynamoKv.Engine.Node.FailureDetection;
 using DynamoKv.Engine.Node.Handoff;
+using DynamoKv.Engine.Node.MembershipChanges;
 using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Node.Transfers;
 

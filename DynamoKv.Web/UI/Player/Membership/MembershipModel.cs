@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.MembershipChanges;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Player.Health;
 

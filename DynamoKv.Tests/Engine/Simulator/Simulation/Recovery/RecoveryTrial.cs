@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.MembershipChanges;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation.Recovery;

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Node.Coordination;
+using DynamoKv.Engine.Node.Gossiping;
 
-namespace DynamoKv.Engine.Node.Gossiping;
+namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>What a membership change means for data and requests while some members are down.</summary>
 /// <remarks>The forecast applies the coordinator's own rules to every range, with the default quorums.</remarks>

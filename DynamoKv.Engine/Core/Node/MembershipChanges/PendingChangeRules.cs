@@ -1,4 +1,4 @@
-namespace DynamoKv.Engine.Node.Gossiping;
+namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>Decides when a membership change that is in progress may be canceled or amended.</summary>
 /// <remarks>This keeps a lost member from blocking the change forever (docs/adr/0011).</remarks>

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Node.Handoff;
 
-namespace DynamoKv.Engine.Node.Gossiping;
+namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>Delays a membership change until each leaving member has handed off its hints (docs/adr/0070).</summary>
 /// <remarks>

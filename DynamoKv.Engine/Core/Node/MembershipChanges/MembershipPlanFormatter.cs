@@ -1,4 +1,4 @@
-namespace DynamoKv.Engine.Node.Gossiping;
+namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>Formats the summaries and warnings for a membership plan.</summary>
 internal static class MembershipPlanFormatter

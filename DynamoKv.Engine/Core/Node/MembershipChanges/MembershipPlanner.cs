@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Node.Replicas;
 
-namespace DynamoKv.Engine.Node.Gossiping;
+namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>Stages joins, leaves and quorum changes until an administrator commits them atomically.</summary>
 /// <remarks>The plan is stored on this node's disk and is not gossiped.</remarks>

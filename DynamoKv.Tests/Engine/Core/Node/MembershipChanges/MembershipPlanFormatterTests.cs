@@ -1,6 +1,6 @@
-using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.MembershipChanges;
 
-namespace DynamoKv.Tests.Node.Gossiping;
+namespace DynamoKv.Tests.Node.MembershipChanges;
 
 /// <summary>Tests the English summary of a cluster change plan.</summary>
 public sealed class MembershipPlanFormatterTests
