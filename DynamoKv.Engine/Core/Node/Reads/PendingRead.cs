@@ -3,7 +3,8 @@ using DynamoKv.Engine.Node.Coordination;
 namespace DynamoKv.Engine.Node.Reads;
 
 /// <summary>Tracks and merges the replica responses for one read.</summary>
-internal sealed class PendingRead(CoordinatedOperation operation)
+/// <param name="doubtsFutureReplicas">See <see cref="ProtocolProfile.DoubtsFutureReplicas"/>.</param>
+internal sealed class PendingRead(CoordinatedOperation operation, bool doubtsFutureReplicas)
 {
     private readonly SiblingSet?[] _responses = new SiblingSet?[operation.Replicas.Nodes.Length];
     private List<(NodeId, SiblingSet?)>? _deferredResponses;
@@ -70,7 +71,7 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     {
         var obsolete = Silent.Except(_staleRingRejections ?? []).Where(node => retry.Quorum != Operation.Quorum
             || (retry.Replicas.Primaries.Contains(node) && !Operation.Replicas.Primaries.Contains(node)));
-        return new PendingRead(retry) { _obsoleteResponders = [.. _obsoleteResponders ?? [], .. obsolete] };
+        return new(retry, doubtsFutureReplicas) { _obsoleteResponders = [.. _obsoleteResponders ?? [], .. obsolete] };
     }
 
     /// <summary>Discards a replica's response if it belongs to an earlier attempt. Returns true if discarded.</summary>
@@ -78,8 +79,8 @@ internal sealed class PendingRead(CoordinatedOperation operation)
 
     public void RecordStaleRingRejection(NodeId replica) => (_staleRingRejections ??= []).Add(replica);
 
-    public bool IsPrimary(NodeId replica) =>
-        Operation.Replicas.IntendedOf(replica) is null && !Operation.Replicas.SubstituteOwners.Contains(replica);
+    /// <summary>Returns true if a node's empty response is evidence that the key is absent.</summary>
+    public bool IsPrimary(NodeId replica) => Operation.Replicas.IntendedOf(replica) is null && !MayAwaitKey(replica);
 
     public void RecordWithheld(NodeId replica)
     {
@@ -134,9 +135,14 @@ internal sealed class PendingRead(CoordinatedOperation operation)
     private bool CountResponse(NodeId replica, SiblingSet? versions) => versions switch
     {
         null => QuorumCounter.Fail(replica),
-        { IsEmpty: true } when !Operation.Request.Options.NotFoundCounts => QuorumCounter.FailAsAbsent(replica),
+        { IsEmpty: true } when !Operation.Request.Options.NotFoundCounts && !MayAwaitKey(replica) =>
+            QuorumCounter.FailAsAbsent(replica),
         _ => QuorumCounter.Succeed(replica),
     };
+
+    // A future replica may not have received the key yet.
+    private bool MayAwaitKey(NodeId replica) => doubtsFutureReplicas && Operation.Replicas is { IsMoving: true } replicas
+        && replicas.Next.Contains(replica) && !replicas.Primaries.Contains(replica);
 
     /// <summary>Defers a response until the synchronous repair ends. Returns false if none is in progress.</summary>
     public bool TryDeferResponse(NodeId replica, SiblingSet? versions)

@@ -31,7 +31,8 @@ internal sealed class ReadCoordinator(
     private AbsenceConfirmation Absence => field ??= new(scope, FanOut, rebuild);
 
     /// <summary>Requests the key's versions from the other replicas, and counts this node's own copy.</summary>
-    public void Start(CoordinatedOperation operation) => Start(new PendingRead(operation));
+    public void Start(CoordinatedOperation operation) =>
+        Start(new PendingRead(operation, scope.Environment.Profile.DoubtsFutureReplicas));
 
     private void Start(PendingRead read)
     {
