@@ -20,6 +20,9 @@ public sealed record MembershipPlan(
 
     public ImmutableArray<NodeId> Leaving => GetNodesInPhase(MemberPhase.Leaving);
 
+    /// <summary>The member whose data 'forget' or 'replace' gives up, if the plan previews such a command.</summary>
+    internal NodeId? Forgotten { get; init; }
+
     /// <inheritdoc cref="MembershipPlanId"/>
     internal string Id => MembershipPlanId.Compute(this);
 

@@ -342,6 +342,10 @@ public sealed class DynamoNode : INodeRoles
 
     bool INodeRoles.HasSentAllRanges => _transfers.HasSentAllRanges;
 
+    TransferPlan? INodeRoles.TransferPlan => _transfers.Plan;
+
+    bool INodeRoles.MaySkip(NodeId member) => _membership.Departures.MaySkip(member);
+
     void INodeRoles.RequestMembership(NodeId peer) => _membership.GossipOnDemand(peer);
 
     void INodeRoles.OnPeerRecovered(NodeId peer) => _handoff.OnPeerRecovered(peer);

@@ -9,6 +9,12 @@ internal interface INodeRoles
     /// <inheritdoc cref="Transfers.TransferRole.HasSentAllRanges"/>
     bool HasSentAllRanges { get; }
 
+    /// <summary>The transfers of the pending membership change, or null if there is none.</summary>
+    Transfers.TransferPlan? TransferPlan { get; }
+
+    /// <inheritdoc cref="MembershipChanges.DepartureGate.MaySkip"/>
+    bool MaySkip(NodeId member);
+
     /// <summary>Requests the latest membership from a peer, unless gossip is disabled.</summary>
     void RequestMembership(NodeId peer);
 

@@ -86,6 +86,10 @@ internal sealed class NodeScope(
         Environment.Profile.Has(ProtocolFeatures.DisconnectDetection) && Environment.IsPeerDisconnecting(peer);
 
     /// <summary>Returns true if a peer has been silent long enough to be presumed lost. Requires gossip.</summary>
+    /// <remarks>
+    /// This is a timeout, so it can be wrong, and it must never decide that data is gone. Each caller says why a wrong
+    /// answer is harmless. To skip a member's data, ask <see cref="INodeRoles.MaySkip"/>.
+    /// </remarks>
     public bool IsPresumedLost(NodeId node) => Options.Gossip is not null && FailureDetector.IsPresumedLost(node);
 
     public bool IsFormerMember(NodeId node) => Placement?.Former.Contains(node) == true;

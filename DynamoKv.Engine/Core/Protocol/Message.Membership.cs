@@ -17,6 +17,9 @@ public abstract partial record Message
 
         /// <summary>Null if the sender does not detect rollbacks or runs an older release.</summary>
         internal ReapHorizon? Horizon { get; init; }
+
+        /// <summary>Null if the sender knows of no such decision, or runs an older release.</summary>
+        internal GivenUpMembers? GivenUp { get; init; }
     }
 
     /// <summary>Sends the sender's membership view and requests the receiver's view.</summary>

@@ -23,8 +23,9 @@ internal sealed class ReplicaRebuild(
     public bool IsActive { get; private set; }
 
     /// <summary>The peers that may still hold data that this node lacks, sorted by ID.</summary>
+    /// <remarks>A forgotten member is skipped, because its removal waits for transfers that wait for the rebuild.</remarks>
     public IEnumerable<NodeId> RemainingSources => IsActive && scope.Placement is { } placement && placement.Current.HasMember(scope.Self)
-        ? trees.Peers.Where(peer => !_synchronizedPeers.Contains(peer) && placement.Current.HasMember(peer) && !IsLostAndLeaving(placement, peer))
+        ? trees.Peers.Where(peer => !_synchronizedPeers.Contains(peer) && placement.Current.HasMember(peer) && !scope.Roles.MaySkip(peer))
         : []; // A joining node receives its data through transfers instead.
 
     /// <summary>The remaining sources and the peers that may still hand off restored rows, sorted by ID.</summary>
@@ -38,10 +39,10 @@ internal sealed class ReplicaRebuild(
     private bool IsRestoring => scope.HasRestoredRows || RestoringPeers.Any();
 
     // A member without a known heartbeat may have been restored too.
-    private IEnumerable<NodeId> RestoringPeers => IsActive && scope.Placement is { } placement
+    private IEnumerable<NodeId> RestoringPeers => IsActive && scope.Placement is not null
         ? from member in membership.View.Members
           let peer = member.Record.Id
-          where peer != scope.Self && member.Record.IsInCurrentRing && !IsLostAndLeaving(placement, peer)
+          where peer != scope.Self && member.Record.IsInCurrentRing && !scope.Roles.MaySkip(peer)
               && (member.Pulse.HasRestoredRows
                   || (member.Pulse.Life == 0 && !(DiskRegistry.MayBeFirstDisk && IsMissingFounder(peer))))
           select peer
@@ -128,14 +129,13 @@ internal sealed class ReplicaRebuild(
         _synchronizedPeers.Clear();
     }
 
-    // A silent peer that has run before may be the only one that remembers this node's earlier disk.
+    // A silent peer that has run before may be the only one that remembers this node's earlier disk. A founder that no
+    // peer has heard from is skipped, so that a new cluster can serve strict reads. If that presumption is wrong, see
+    // "A node has lost data without detecting it" in guarantees.md.
     private bool IsMissingFounder(NodeId peer) =>
         !DiskRegistry.HasRecordOf(peer) && (scope.IsPeerDisconnecting(peer) || scope.IsPresumedLost(peer));
 
     // A node with an outdated ring does not know which peers hold the key.
     private bool IsRebuilt(Key key, long epoch) => scope.Placement is not null && epoch <= scope.RingEpoch
         && !IsRestoring && !RemainingSources.Intersect(scope.GetPrimaryReplicas(key)).Any();
-
-    // Skip a lost member to avoid a deadlock. Its removal waits for this node's transfers, which wait for the rebuild.
-    private bool IsLostAndLeaving(Placement placement, NodeId peer) => placement.Next is { } next && !next.HasMember(peer) && scope.IsPresumedLost(peer);
 }

@@ -87,6 +87,7 @@ internal sealed class StartupCatchUp(NodeScope scope, MerkleForestManager trees,
         return next;
     }
 
+    // A wrong presumption only postpones the peer, which the catch-up still waits for.
     private bool CanTry(NodeId peer) => !_triedInPass.Contains(peer)
         && scope.IsReachable(peer) && !scope.IsPeerDisconnecting(peer) && !scope.IsPresumedLost(peer);
 

@@ -34,7 +34,6 @@ internal sealed class MembershipRole
     private readonly Dictionary<NodeId, Instant> _lastOnDemandGossipAt = [];
     private readonly RoundTripTimeTracker _roundTripTracker = new();
     private readonly MembershipPlanner _planner;
-    private readonly DepartureGate _departures;
     private long _heartbeatCounter;
     private bool _hasUnsavedView;
     private bool _hasSharedRollback;
@@ -45,13 +44,15 @@ internal sealed class MembershipRole
         _options = scope.Options.Gossip ?? new GossipOptions();
         _peerSelector = new GossipPeerSelector(scope, _options);
         DiskRegistry = new DiskRegistryTracker(scope, local);
-        _departures = new DepartureGate(scope, local.Store, hintPolicy);
-        _planner = new MembershipPlanner(scope, local, _departures, () => View, MergeView);
+        Departures = new DepartureGate(scope, local.Store, hintPolicy);
+        _planner = new MembershipPlanner(scope, local, Departures, () => View, MergeView);
     }
 
     public MembershipView View { get; private set; } = MembershipView.Empty;
 
     public DiskRegistryTracker DiskRegistry { get; }
+
+    public DepartureGate Departures { get; }
 
     private FailureDetector FailureDetector => _scope.FailureDetector;
 
@@ -73,7 +74,7 @@ internal sealed class MembershipRole
     private void SendGossip(NodeId peer)
     {
         _roundTripTracker.RecordRequest(peer, _scope.Now);
-        _scope.Outbox.Send(peer, WithDiskRegistry(new Message.Gossip(View)));
+        _scope.Outbox.Send(peer, WithStoredFacts(new Message.Gossip(View)));
     }
 
     /// <summary>Returns false if gossip is disabled, or if a message is from another cluster.</summary>
@@ -87,7 +88,7 @@ internal sealed class MembershipRole
         FailureDetector.RecordDirectContact(sender);
         if (message is Message.Gossip)
         {
-            _scope.Outbox.Send(sender, WithDiskRegistry(new Message.GossipReply(View)));
+            _scope.Outbox.Send(sender, WithStoredFacts(new Message.GossipReply(View)));
         }
         else
         {
@@ -104,7 +105,9 @@ internal sealed class MembershipRole
         _scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
         SupersedeEarlierIncarnation(message.View);
         var (own, theirs) = AgreeOnFounders(message, hadIdentity);
-        SetView(own.Merge(theirs));
+        var merged = own.Merge(theirs);
+        Departures.Merge(message.GivenUp, merged);
+        SetView(merged);
         DiskRegistry.CreateIdentityIfAgreed(View);
     }
 
@@ -151,6 +154,7 @@ internal sealed class MembershipRole
     private void ApplyViewChange(MembershipView before)
     {
         Save();
+        Departures.Merge(reported: null, View);
         foreach (var (record, _) in View.Members)
         {
             if (before.Find(record.Id) is not { } known || known.Record.Step != record.Step)
@@ -236,8 +240,8 @@ internal sealed class MembershipRole
     }
 
     // A member that stays does not report readiness until it has saved the membership to disk.
-    private bool IsReadyForChange() => _departures.AwaitsThisNode
-        ? _departures.HasHandedOffHints() && _scope.Roles.HasSentAllRanges
+    private bool IsReadyForChange() => Departures.AwaitsThisNode
+        ? Departures.HasHandedOffHints() && _scope.Roles.HasSentAllRanges
         : !_hasUnsavedView && _scope.Roles.HasReceivedAllRanges;
 
     /// <summary>Handles an operator's command, such as a join or a leave (section 4.8.1).</summary>
@@ -268,8 +272,7 @@ internal sealed class MembershipRole
             AdvanceHeartbeat();
         }
 
-        // An operator may stop a member as soon as it reports its removal, so a member that stays must know first.
-        if (!_departures.AwaitsThisNode && _departures.GetAwaitedMembers(View).IsEmpty)
+        if (Departures.CanComplete(View))
         {
             var before = View;
             View = View.Completed();
@@ -289,6 +292,7 @@ internal sealed class MembershipRole
         View = WithDefaultQuorum(LoadStoredView(), QuorumRecord.Founded(_scope.Options.Quorum));
         _scope.HasRestoredRows = _localReplica.Store.ReadNote(TransferStateStore.RestoredMetadataKey) is not null;
         _planner.OnStarted();
+        Departures.OnStarted(View);
         DiskRegistry.OnStarted(View, previousIncarnation);
         UpdatePlacement(View);
         DiskRegistry.CreateIdentityIfAgreed(View);
@@ -325,8 +329,12 @@ internal sealed class MembershipRole
     }
 
     // The registry lets the receiver recognize another cluster, or an old copy of its own disk (docs/adr/0068).
-    private Message.OfMembership WithDiskRegistry(Message.OfMembership message) =>
-        message with { DiskRegistry = DiskRegistry.Current, Horizon = DiskRegistry.Horizon.Current };
+    private Message.OfMembership WithStoredFacts(Message.OfMembership message) => message with
+    {
+        DiskRegistry = DiskRegistry.Current,
+        Horizon = DiskRegistry.Horizon.Current,
+        GivenUp = Departures.GivenUp.Members.IsEmpty ? null : Departures.GivenUp,
+    };
 
     // The founders are fixed once a cluster has an identity. Any other list is only a node's configuration.
     private (MembershipView Own, MembershipView Theirs) AgreeOnFounders(Message.OfMembership message, bool hadIdentity)
@@ -393,10 +401,11 @@ internal sealed class MembershipRole
         [.. View.Members.Select(member => DescribeMember(member.Record, member.Pulse))],
         View.Epoch,
         View.Digest,
-        View.IsChanging ? _departures.GetAwaitedMembers(View) : [],
+        View.IsChanging ? Departures.GetAwaitedMembers(View) : [],
         _planner.BuildPlan())
     {
         Numbers = View.Numbers,
+        Wait = Departures.GetWait(View),
     };
 
     private MemberView DescribeMember(MemberRecord record, Pulse pulse)

@@ -1,4 +1,6 @@
 // Snapshots of one node's view of the cluster membership.
+using System.Text.Json.Serialization;
+using DynamoKv.Engine.Node.MembershipChanges;
 
 namespace DynamoKv.Engine.Node.Gossiping;
 
@@ -6,7 +8,7 @@ namespace DynamoKv.Engine.Node.Gossiping;
 /// <param name="Members">All current and former members, sorted.</param>
 /// <param name="Epoch">A counter that increases with every membership change.</param>
 /// <param name="Digest">The hash of the durable membership state.</param>
-/// <param name="WaitingFor">The members that are not yet ready for the pending change.</param>
+/// <param name="WaitingFor">The members that the pending change is waiting for.</param>
 /// <param name="Plan">The changes staged on this node, or null if there are none.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MembershipSnapshot(
@@ -17,6 +19,10 @@ public sealed record MembershipSnapshot(
 
     /// <summary>The cluster's N, R and W, or null if they are unknown or not reported.</summary>
     public QuorumRecord? Numbers { get; init; }
+
+    /// <summary>The facts that decide whom a change waits for, or null if the node is too old to report them.</summary>
+    [JsonInclude]
+    internal ChangeWait? Wait { get; init; }
 
     /// <summary>
     /// Returns the ring that the staged plan would produce, or null if nothing is staged. The result is the same in

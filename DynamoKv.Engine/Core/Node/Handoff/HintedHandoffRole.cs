@@ -264,7 +264,8 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         }
     }
 
-    // The target has left the cluster, so its hints go to each key's current replicas.
+    // The target has left the cluster, so its hints go to each key's current replicas. A wrong presumption is harmless,
+    // because those replicas own the keys whether the target is running or not.
     private void RedirectHintsOfFormerMember(NodeId target, bool canSend)
     {
         if (canSend || scope.IsPresumedLost(target))

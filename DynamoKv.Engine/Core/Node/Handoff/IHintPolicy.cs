@@ -15,8 +15,8 @@ internal interface IHintPolicy
     /// <summary>True if the pending membership change waits until this node has no hints left.</summary>
     bool IsHandingOffAllHints { get; }
 
-    /// <summary>Returns true if the pending membership change waits until a member has no hints left.</summary>
-    bool MustHandOffAllHints(MemberRecord member);
+    /// <summary>True if a membership change waits until each leaving member has no hints left.</summary>
+    bool AwaitsLeavingMembers { get; }
 
     /// <summary>Returns the reason to refuse a hint from a write or a read repair, or null to store it.</summary>
     /// <param name="known">The stored hint that <paramref name="hint"/> would replace, if any.</param>

@@ -12,7 +12,7 @@ internal sealed class PlainHintPolicy(NodeScope scope, IReplicaStore store, Hint
 
     public bool IsHandingOffAllHints => false;
 
-    public bool MustHandOffAllHints(MemberRecord member) => false;
+    public bool AwaitsLeavingMembers => false;
 
     public string? FindRefusalReason(Hint? known, Hint hint) => null;
 

@@ -14,7 +14,7 @@ internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHint
 
     public bool IsHandingOffAllHints => scope.IsLeaving;
 
-    public bool MustHandOffAllHints(MemberRecord member) => member.Phase == MemberPhase.Leaving;
+    public bool AwaitsLeavingMembers => true;
 
     public string? FindRefusalReason(Hint? known, Hint hint)
     {

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.Transfers;
 
 namespace DynamoKv.Engine.Node.MembershipChanges;
 
@@ -10,11 +11,14 @@ internal sealed record ChangeForecast
     /// <summary>The members of either ring that are down.</summary>
     public required ImmutableArray<NodeId> Down { get; init; }
 
-    /// <summary>The members that are down and stay in the cluster, so the change cannot finish without them.</summary>
-    public required ImmutableArray<NodeId> Awaited { get; init; }
+    /// <summary>The members that are down, and without which the change cannot finish.</summary>
+    public required ImmutableArray<AwaitedMember> Awaited { get; init; }
 
-    /// <summary>The members that are down and that this change removes, together with their hints.</summary>
-    public required ImmutableArray<NodeId> GivenUp { get; init; }
+    /// <summary>The member whose rows and hints the command gives up, if any.</summary>
+    public required NodeId? Forgotten { get; init; }
+
+    /// <summary>The silent members whose hints the commit of the plan gives up.</summary>
+    public required ImmutableArray<NodeId> HintsGivenUp { get; init; }
 
     /// <summary>The number of running replicas of the worst-affected key.</summary>
     public required int MinReplicas { get; init; }
@@ -29,7 +33,9 @@ internal sealed record ChangeForecast
         MembershipSnapshot known, MembershipPlan change, RingCatalogue rings, NodeOptions options,
         ProtocolProfile profile, IReadOnlySet<NodeId> down)
     {
-        var placement = Apply(change, known, options.Quorum).Place(rings, options.Quorum)!;
+        var view = Apply(change, known, options.Quorum);
+        var placement = view.Place(rings, options.Quorum)!;
+        var wait = PredictWait(known, change, down);
         var (current, next) = (placement.Current, placement.Next ?? placement.Current);
         var rules = options.IsSloppy(RequestOptions.None) ? new FallbackRules(current, profile, IsUp) : null;
         var (quorum, nextQuorum) = ReplicaSelector.GetQuorums(RequestOptions.None, placement);
@@ -38,8 +44,10 @@ internal sealed record ChangeForecast
         return new()
         {
             Down = [.. down.Where(placement.HasMember).Order()],
-            Awaited = [.. down.Where(next.HasMember).Order()],
-            GivenUp = [.. change.Leaving.Where(down.Contains).Where(current.HasMember)],
+            Awaited = wait.FindAwaited(view, TransferPlan.FromPlacement(default, placement))
+                .RemoveAll(awaited => IsUp(awaited.Node)),
+            Forgotten = change.Forgotten,
+            HintsGivenUp = [.. change.Leaving.Where(node => !IsUp(node) && wait.HintsGivenUp.Contains(node))],
             MinReplicas = minReplicas,
             ReadsFail = minReplicas == 0 || Fails(quorum.R, nextQuorum.R, quorum.PrimariesRead),
             WritesFail = Fails(quorum.W, nextQuorum.W, quorum.PrimariesWrite),
@@ -76,39 +84,70 @@ internal sealed record ChangeForecast
             staged.Add(new(join.Node, join.Address, join.Tokens, join.Rack, 0, MemberPhase.Joining, time, stays));
         }
 
-        return new([.. staged], [], []);
+        return new([.. staged], [], []) { Forgotten = command.Node };
     }
 
-    /// <summary>Returns sentences about the members that are down, or none if every member is up.</summary>
+    /// <summary>Returns lines about the members that are down, or none if every member is up.</summary>
+    /// <remarks>If the operator has to act, the last line is the next step.</remarks>
     public IEnumerable<string> Describe()
     {
         if (Down.IsEmpty)
         {
-            yield break;
+            return [];
         }
 
-        yield return $"{MembershipPlanFormatter.FormatNodesWithVerb(Down, "is", "are")} down.";
-        yield return (ReadsFail, WritesFail) switch
+        var requests = (ReadsFail, WritesFail) switch
         {
             (false, false) => "Reads and writes will continue during the change.",
             (true, false) => "Reads of some or all keys will fail during the change.",
             (false, true) => "Writes of some or all keys will fail during the change.",
             (true, true) => "Reads and writes of some or all keys will fail during the change.",
         };
-        if (!GivenUp.IsEmpty)
-        {
-            yield return $"Removing {string.Join(", ", GivenUp)} gives up the rows and hints that are stored there, "
-                + "and any write that has no other copy.";
-        }
-
-        yield return MinReplicas == 0
+        var replicas = MinReplicas == 0
             ? "Some keys have no replica on a running member."
             : $"Every key still has at least {CountedNoun.Format(MinReplicas, "replica")} on running members.";
-        yield return Awaited.IsEmpty
-            ? "Every member that stays is up, so the change can finish."
-            : $"The change will wait for {string.Join(", ", Awaited)}. "
-                + $"Start {MembershipPlanFormatter.GetPronoun(Awaited.Length)}, "
-                + "or use 'replace' or 'forget' for a node that is permanently lost.";
+        return
+        [
+            $"{MembershipPlanFormatter.FormatNodesWithVerb(Down, "is", "are")} down. {requests} {replicas}",
+            .. DescribeLoss(),
+            .. Awaited.IsEmpty
+                ? ["No member that is down is needed, so the change can finish."]
+                : MembershipPlanFormatter.DescribeWait(Awaited, "will wait"),
+        ];
+    }
+
+    private IEnumerable<string> DescribeLoss() => (Forgotten, HintsGivenUp) switch
+    {
+        ({ } lost, _) =>
+            [$"Removing {lost} gives up the rows and hints that are stored there, and any write that has no other copy."],
+        (_, [_, ..]) =>
+            [$"Removing {string.Join(", ", HintsGivenUp)} gives up the hints that are stored there, which may be the only copies of writes."],
+        _ => [],
+    };
+
+    // Applies the decisions that MembershipPlanner would store. After any new record, no member is ready.
+    private static ChangeWait PredictWait(MembershipSnapshot known, MembershipPlan change, IReadOnlySet<NodeId> down)
+    {
+        var present = known.Present.Select(member => member.Record).ToList();
+        var wait = known.Wait ?? new()
+        {
+            Unready = known.WaitingFor,
+            Silent = [.. down],
+            Forgotten = [],
+            HintsGivenUp = [],
+            AwaitsLeavingMembers = true,
+        };
+        var isNewView = change.Quorum is not null || !change.Staged.All(present.Contains);
+        NodeId[] forgotten = change.Forgotten is { } lost ? [lost] : [];
+        var withoutHints = change.Leaving.Where(node => wait.Silent.Contains(node)
+            || present.Exists(record => record.Id == node && record.Phase == MemberPhase.Joining));
+        return wait with
+        {
+            Unready = isNewView ? [.. present.Concat(change.Staged).Select(record => record.Id)] : wait.Unready,
+            Silent = [.. down],
+            Forgotten = [.. wait.Forgotten, .. forgotten],
+            HintsGivenUp = [.. wait.HintsGivenUp, .. forgotten, .. withoutHints],
+        };
     }
 
     private static MembershipView Apply(MembershipPlan change, MembershipSnapshot known, Quorum defaultQuorum)

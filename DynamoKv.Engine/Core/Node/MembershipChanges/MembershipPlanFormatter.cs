@@ -27,6 +27,28 @@ internal static class MembershipPlanFormatter
         }
     }
 
+    /// <summary>Returns one line per reason to wait for members that are down, and then the next step.</summary>
+    /// <param name="verb">Either "will wait" or "is waiting".</param>
+    public static IEnumerable<string> DescribeWait(ImmutableArray<AwaitedMember> awaited, string verb)
+    {
+        foreach (var same in awaited.GroupBy(one => one.Reason, one => one.Node))
+        {
+            var (subject, possessive) = same.Count() == 1 ? ("it has", "its") : ("they have", "their");
+            var reason = same.Key switch
+            {
+                WaitReason.HasUnsuppliedKeys => $"the other replicas cannot supply all of {possessive} keys",
+                WaitReason.HasNotHandedOff => $"{subject} not handed off {possessive} keys and hints",
+                _ => $"{subject} not confirmed the change",
+            };
+            yield return $"The change {verb} for {string.Join(", ", same)}, because {reason}.";
+        }
+
+        yield return awaited is [var only]
+            ? $"Start {only.Node}. If it is permanently lost, run 'admin forget {only.Node}' or 'admin replace'."
+            : $"Start {string.Join(", ", awaited.Select(one => one.Node))}. "
+                + "For each one that is permanently lost, run 'admin forget' or 'admin replace'.";
+    }
+
     /// <summary>Formats a node list with a matching verb, such as "Node a is" or "Nodes a, b are".</summary>
     public static string FormatNodesWithVerb(IReadOnlyCollection<NodeId> nodes, string singularVerb, string pluralVerb) =>
         $"{FormatNodes(nodes)} {(nodes.Count == 1 ? singularVerb : pluralVerb)}";

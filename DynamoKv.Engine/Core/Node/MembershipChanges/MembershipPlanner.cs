@@ -74,7 +74,7 @@ internal sealed class MembershipPlanner(
             show.Number, IsEmpty ? $"No changes are staged on node {scope.Self}." : FormatSummary(), BuildPlan()),
         NodeCommand.ClearPlan clear => Clear(clear),
         NodeCommand.CommitPlan commitCommand =>
-            commitCommand.RefuseOtherPlan(scope.Self, BuildPlan()) ?? Commit(commitCommand.Number, isLost: false),
+            commitCommand.RefuseOtherPlan(scope.Self, BuildPlan()) ?? Commit(commitCommand.Number, lost: null),
         NodeCommand.ForgetMember lost => RemoveLostMember(lost),
         _ => throw new InvalidOperationException($"Node {scope.Self} cannot handle the command type {command.GetType().Name}."),
     };
@@ -143,7 +143,6 @@ internal sealed class MembershipPlanner(
             return new CommandAnswer.Refused(lost.Number, problem);
         }
 
-        var isLeaving = departures.GiveUp([view().Find(lost.Node)!.Value.Record]);
         MemberRecord?[] records = [CreateLeaveRecord(lost.Node), replacement is null ? null : CreateJoinRecord(replacement)];
         foreach (var record in records.OfType<MemberRecord>())
         {
@@ -152,22 +151,30 @@ internal sealed class MembershipPlanner(
 
         if (IsEmpty)
         {
-            var others = _pendingChangeRules.FormatAwaitedLostMembers();
-            return new CommandAnswer.Done(lost.Number, isLeaving
-                ? $"Node {lost.Node} was already leaving, and the change will now finish without it.{others}"
+            var known = view().Find(lost.Node)!.Value.Record;
+            departures.GiveUp([new(known.Id, known.Generation, GivenUpData.RowsAndHints)], view());
+            return new CommandAnswer.Done(lost.Number, departures.UsesDecisions && known.Phase == MemberPhase.Leaving
+                ? $"Node {lost.Node} was already leaving, and the change no longer waits for it."
                 : $"Node {lost.Node} is no longer a member, and no membership change is waiting for it.");
         }
 
-        var answer = Commit(lost.Number, isLost: true);
-        _stagedRecords.Clear();
-        return answer;
+        try
+        {
+            return Commit(lost.Number, lost);
+        }
+        finally
+        {
+            _stagedRecords.Clear();
+        }
     }
 
-    private CommandAnswer Commit(long number, bool isLost)
+    /// <param name="lost">The command that staged the changes, or null if an operator has planned them.</param>
+    private CommandAnswer Commit(long number, NodeCommand.ForgetMember? lost)
     {
+        var isLost = lost is not null;
         var isAmending = view().IsChanging && !(_stagedQuorum is null && _pendingChangeRules.CancelsPendingJoins(_stagedRecords));
         var problem = IsEmpty ? $"No changes are staged on node {scope.Self}. Stage a join, a leave, or a change to N, R and W first."
-            : isAmending && !(_stagedQuorum is null && _pendingChangeRules.CanAmendWith(_stagedRecords.Values)) ? _pendingChangeRules.FormatBlockedMessage(retryVerb: isLost ? "Try" : "Commit")
+            : isAmending && !(_stagedQuorum is null && _pendingChangeRules.CanAmendWith(_stagedRecords.Values, isLost)) ? _pendingChangeRules.FormatBlockedMessage(retryVerb: isLost ? "Try" : "Commit")
             : MembershipRules.Problem(view(), [.. _stagedRecords.Values], scope.RingCatalog.Options, isLost ? 1 : PlannedReplicationFactor) ?? ValidateQuorumChange();
         if (problem is not null)
         {
@@ -179,16 +186,21 @@ internal sealed class MembershipPlanner(
         var planned = ApplyStagedQuorum(
             view().With(isAmending ? _pendingChangeRules.GetAmendedRecords(records) : records),
             new Instant(Math.Max(scope.WallTime.Microseconds, (view().Numbers?.ChangedAt.Microseconds ?? 0) + 1)));
-        departures.GiveUp(_stagedRecords.Values.Where(IsRemovedAsLost));
+        departures.GiveUp(GetDecisions(lost), planned);
         ResetPlan(isCommitted: true);
         commit(planned);
-        var others = _pendingChangeRules.FormatAwaitedLostMembers();
         return new CommandAnswer.Done(
-            number, $"{summary} Gossip will spread the change to all members, and key transfers will begin.{others}");
+            number, $"{summary} Gossip will spread the change to all members, and key transfers will begin.");
     }
 
+    // A 'replace' of a member that is already leaving stages only the join, so the decision names the member itself.
+    private IEnumerable<GivenUpMember> GetDecisions(NodeCommand.ForgetMember? lost) => lost is not null
+        ? [new(lost.Node, view().Find(lost.Node)!.Value.Record.Generation, GivenUpData.RowsAndHints)]
+        : _stagedRecords.Values.Where(GivesUpHints).Select(record => new GivenUpMember(record.Id, record.Generation, GivenUpData.Hints));
+
+    // The plan shows the operator which members are down. See "Removing an unreachable member" in guarantees.md.
     // A node that never finished joining was not a fallback node, so it has no hints that counted toward W.
-    private bool IsRemovedAsLost(MemberRecord staged) => staged.Phase == MemberPhase.Leaving
+    private bool GivesUpHints(MemberRecord staged) => staged.Phase == MemberPhase.Leaving
         && (scope.IsPresumedLost(staged.Id) || view().Find(staged.Id)?.Record.Phase == MemberPhase.Joining);
 
     private void ResetPlan(bool isCommitted)
@@ -247,6 +259,7 @@ internal sealed class MembershipPlanner(
 
     private ImmutableArray<NodeId> GetStagedNodes(MemberPhase phase) => [.. _stagedRecords.Values.Where(record => record.Phase == phase).Select(record => record.Id)];
 
+    // The test for a former member only reports a mistake early. Peers reject a second process with the same ID.
     private string? ValidateJoin(NodeCommand.StageJoin join) =>
         view().Members.IsEmpty ? $"Node {scope.Self} does not belong to a cluster. Send the command to a cluster member."
         : join.Tokens is < 1 or > RingMember.MaxTokens ? $"Node {join.Node} cannot join with {join.Tokens} tokens. Use 1 to {RingMember.MaxTokens}."

@@ -12,6 +12,7 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
     }
 
     /// <summary>Suggests how to handle unresponsive nodes. Returns an empty string if all nodes respond.</summary>
+    /// <remarks>A wrong presumption changes only this advice.</remarks>
     public string FormatUnresponsiveAdvice(ImmutableArray<NodeId> nodes)
     {
         var unresponsive = nodes.RemoveAll(node => scope.IsReachable(node) && !scope.PeerReachability.IsSuspect(node) && !scope.IsPresumedLost(node));
@@ -20,12 +21,8 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
                 + "or use 'replace' or 'forget' for a node that is permanently lost.";
     }
 
-    /// <summary>Names the lost members that only another member was told to give up, if there are any.</summary>
-    public string FormatAwaitedLostMembers() => string.Concat(departures.GetAwaitedLostMembers(view()).Select(node =>
-        $" The change also waits for {node}, which is leaving and is not responding. Start it, or if it is "
-        + $"permanently lost, send 'forget {node}' to {scope.Self}."));
-
     /// <summary>Returns the reason a member cannot be removed as lost, or null if it can.</summary>
+    /// <remarks>The presumption only guards against a mistake. The operator decides that the member is lost.</remarks>
     public string? ValidateLostMember(NodeCommand.ForgetMember lost) =>
         view().Find(lost.Node) is null ? $"Cannot remove node {lost.Node} because it is not a member of the cluster."
         : lost.Node == scope.Self ? $"Node {lost.Node} cannot remove itself as a lost node because it is still running."
@@ -51,14 +48,25 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
             && view().NotReady().All(staged.ContainsKey);
     }
 
-    /// <summary>
-    /// Returns true if the pending change is blocked by a lost member and the plan removes only lost members. This is
-    /// safe because no node can have completed the change, so all quorums still overlap.
-    /// </summary>
-    public bool CanAmendWith(IEnumerable<MemberRecord> staged)
+    /// <summary>Returns true if a plan removes only silent members, and may amend the pending change.</summary>
+    /// <remarks>
+    /// A change that waits for a silent member cannot have completed elsewhere, so all quorums still overlap. A wrong
+    /// presumption only lets an operator remove a member whose data the amended change still waits for.
+    /// </remarks>
+    /// <param name="isLost">True for 'forget' and 'replace'.</param>
+    public bool CanAmendWith(IReadOnlyCollection<MemberRecord> staged, bool isLost)
     {
         var leaving = staged.Where(record => record.Phase == MemberPhase.Leaving).ToList();
-        return leaving.Count > 0 && leaving.TrueForAll(record => scope.IsPresumedLost(record.Id)) && view().NotReady().Any(scope.IsPresumedLost);
+        var givesUpMember = isLost && departures.UsesDecisions; // It may already be leaving, and so not be staged.
+        if ((leaving.Count == 0 && !givesUpMember) || !leaving.TrueForAll(record => scope.IsPresumedLost(record.Id)))
+        {
+            return false;
+        }
+
+        // A rebuild, an audit or a hint may wait for any member, which other nodes cannot see. So 'forget' is always
+        // accepted. It adds no replica, so its quorums overlap those of a change that has just completed elsewhere.
+        var isForget = givesUpMember && leaving.Count == staged.Count;
+        return isForget || departures.GetAwaitedMembers(view()).Any(scope.IsPresumedLost);
     }
 
     /// <summary>Adjusts the staged records to remove a joining node immediately, as it owns no keys yet.</summary>

@@ -225,8 +225,8 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         }
     }
 
-    // Former members vote because they may still hold hints or rows. Members that were declared lost do not vote,
-    // because ResurrectionGuard rejects their old data.
+    // Former members vote because they may still hold hints or rows. A silent one must not block reaping. A wrong
+    // presumption is harmless, because the members reject a former member's old data (ResurrectionGuard).
     private ImmutableArray<NodeId> GetVoters(Placement placement) =>
         [.. placement.Current.Members.Concat(placement.Next?.Members ?? []).Select(member => member.Id)
             .Concat(placement.Former.Where(node => !scope.IsPresumedLost(node)))

@@ -64,6 +64,7 @@ internal sealed class AuditPage(
     private bool AwaitsResponse(AuditedKey audited) =>
         !audited.IsDecided(scope) && audited.Pending.Any(IsExpectedToRespond);
 
+    // A wrong presumption only ends the page early. Its undecided keys are asked about again.
     private bool IsExpectedToRespond(NodeId replica) =>
         !scope.IsPresumedLost(replica) && !unresponsive.Contains(replica);
 }

@@ -48,12 +48,12 @@ internal sealed class AuditedKey(
     {
         if (_hasWitness)
         {
-            // Anti-entropy returns any version that the absent replica holds.
+            // A wrong presumption is harmless, because repair returns any version that the absent replica holds.
             return !scope.IsReachable(replica) || scope.IsPresumedLost(replica);
         }
 
-        var isLeaving = scope.Placement!.Next?.HasMember(replica) == false;
-        return scope.IsPresumedLost(replica) && (isLeaving || doubtful.TrueForAll(IsHeldElsewhere));
+        // A wrong presumption only keeps versions. See "Disk snapshots can restore deleted keys" in guarantees.md.
+        return scope.Roles.MaySkip(replica) || (scope.IsPresumedLost(replica) && doubtful.TrueForAll(IsHeldElsewhere));
     }
 
     // After a single rollback, no other replica can hold a reaped version, because every member voted to reap it.

@@ -14,7 +14,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     /// <summary>True if all incoming transfers are complete or no membership change is in progress.</summary>
     public bool HasReceivedAllRanges => _incoming.All(incoming => incoming.IsDone);
 
-    /// <summary>True if the only data that is still missing is on lost members that the change removes.</summary>
+    /// <summary>True if the only data that is still missing is on silent members that an operator has forgotten.</summary>
     /// <remarks>The transfers from those members stay open, and continue if one of them returns in time.</remarks>
     public bool HasReceivedSurvivingData => _incoming.All(incoming => incoming.IsDone || AwaitsOnlyLostData(incoming));
 
@@ -41,11 +41,11 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
         var stream = incoming.SourceStream;
         stream.RecordResponse(isPaused: false);
         stream.KeysTotal = offer.Keys;
-        if (incoming.IsDone)
+        if (!NeedsMoreRows(incoming, stream))
         {
             scope.Outbox.Send(sender, new Message.TransferFinished(offer.Epoch, offer.Move));
         }
-        else if (!stream.Progress.IsDone)
+        else
         {
             // Resend the request, which the source may have ignored before it saw the membership change.
             RequestNextBatch(incoming, stream);
@@ -67,6 +67,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
 
         // A source that is replaced still hands off its intact rows later, as orphaned rows.
         stream.Error = $"{sender} has corrupt rows. Run 'admin repair', and rebuild {sender} if that does not help";
+        incoming.IsSourceCorrupt |= sender == incoming.Move.Source;
         if (sender == incoming.Move.Source && !incoming.IsDone && _plan!.CanReplaceSource(sender))
         {
             ReplaceSource(incoming);
@@ -98,7 +99,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
         {
             CompleteTransfer(incoming);
         }
-        else if (!stream.Progress.IsDone && !incoming.IsDone)
+        else if (NeedsMoreRows(incoming, stream))
         {
             RequestNextBatch(incoming, stream);
         }
@@ -125,6 +126,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
                 RequestNextBatch(incoming, stream);
             }
 
+            // A wrong presumption only asks all the other replicas as well. For W = 1, see "A key moved while every node
+            // that acknowledged a write was unreachable" in guarantees.md.
             var source = incoming.Move.Source;
             var isLost = scope.IsPresumedLost(source) || (incoming.SourceStream.ConsecutiveTimeouts > Options.PatienceRetries && IsUnavailable(source));
             if (!incoming.IsDone && isLost && _plan!.CanReplaceSource(source))
@@ -167,12 +170,17 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
         }
     }
 
-    private bool AwaitsOnlyLostData(IncomingTransfer incoming) => IsLostAndLeaving(incoming.Move.Source)
-        && incoming.Move.Others.All(
-            other => IsLostAndLeaving(other) || incoming.FindStream(other) is { Progress.IsDone: true });
+    // A leaving source may hold writes that the other replicas lack, and its disk may be discarded after the change.
+    // If it returns in time, its offer restarts its stream, and it is not ready until that stream has ended.
+    private bool NeedsMoreRows(IncomingTransfer incoming, IncomingTransferStream stream) => !stream.Progress.IsDone
+        && (!incoming.IsDone || (stream == incoming.SourceStream && MustDrainSource(incoming)));
 
-    private bool IsLostAndLeaving(NodeId member) =>
-        scope.RebuildsReplicas && _plan!.Removes(member) && scope.IsPresumedLost(member);
+    private bool MustDrainSource(IncomingTransfer incoming) =>
+        scope.RebuildsReplicas && _plan!.Removes(incoming.Move.Source) && !incoming.IsSourceCorrupt;
+
+    private bool AwaitsOnlyLostData(IncomingTransfer incoming) => scope.Roles.MaySkip(incoming.Move.Source)
+        && incoming.Move.Others.All(
+            other => scope.Roles.MaySkip(other) || incoming.FindStream(other) is { Progress.IsDone: true });
 
     // A peer that never sent a heartbeat is never marked down, so it needs a separate check.
     private bool IsUnavailable(NodeId source) =>
@@ -235,7 +243,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     {
         scope.Counters.TransfersCompleted++;
         scope.Outbox.Trace(new TraceEvent.TransferCompleted(incoming.Move.Source, incoming.ReceivedKeyCount, _plan!.FormatReason(incoming.Move)));
-        foreach (var stream in incoming.Streams)
+        foreach (var stream in incoming.Streams.Where(stream => !NeedsMoreRows(incoming, stream)))
         {
             scope.Outbox.Send(stream.Sender, new Message.TransferFinished(_plan!.Epoch, incoming.Move.Digest));
         }

@@ -17,7 +17,6 @@ internal sealed class TransferRole
     private readonly OrphanedRowCleanup _orphanCleanup;
     private readonly OrphanedRowReceiver _orphanReceiver;
     private Placement? _plannedPlacement;
-    private TransferPlan? _plan;
     private bool _isRetryScheduled;
 
     public TransferRole(NodeScope scope, LocalReplica local, ReplicaRebuild rebuild)
@@ -35,10 +34,12 @@ internal sealed class TransferRole
     public bool HasReceivedAllRanges =>
         _scope.Placement?.Next is null || (IsPlanCurrent && _receiver.HasReceivedSurvivingData);
 
-    /// <summary>True if no target that responds still needs data from this node.</summary>
-    /// <remarks>A target that presumed this node lost reports that it is ready without the data.</remarks>
-    public bool HasSentAllRanges =>
-        !_scope.RebuildsReplicas || (IsPlanCurrent && _sender.UnfinishedTargets.All(_scope.IsPresumedLost));
+    /// <summary>True once every target has confirmed that it has this node's rows.</summary>
+    /// <remarks>A target's readiness does not show that, because the other replicas may have supplied its ranges.</remarks>
+    public bool HasSentAllRanges => !_scope.RebuildsReplicas || (IsPlanCurrent && _sender.IsDone);
+
+    /// <summary>The transfers of the pending membership change, or null if there is none.</summary>
+    public TransferPlan? Plan { get; private set; }
 
     private bool IsPlanCurrent => ReferenceEquals(_plannedPlacement, _scope.Placement);
 
@@ -46,9 +47,9 @@ internal sealed class TransferRole
     public void UpdatePlan()
     {
         _plannedPlacement = _scope.Placement;
-        _plan = TransferPlan.FromPlacement(_scope.Self, _scope.Placement);
-        _sender.ApplyPlan(_plan);
-        _receiver.ApplyPlan(_plan);
+        Plan = TransferPlan.FromPlacement(_scope.Self, _scope.Placement);
+        _sender.ApplyPlan(Plan);
+        _receiver.ApplyPlan(Plan);
         _orphanCleanup.OnPlacementChanged();
         ScheduleRetry();
     }
@@ -154,7 +155,7 @@ internal sealed class TransferRole
     public void RestartCleanup() => _orphanCleanup.OnPlacementChanged();
 
     public TransferSnapshot Snapshot() => new(
-        _throttle.IsPaused, [.. _sender.GetViews(_plan), .. _receiver.GetViews(_plan)], _orphanCleanup.RemainingCount)
+        _throttle.IsPaused, [.. _sender.GetViews(Plan), .. _receiver.GetViews(Plan)], _orphanCleanup.RemainingCount)
     {
         HasRestoredRows = _scope.HasRestoredRows,
     };

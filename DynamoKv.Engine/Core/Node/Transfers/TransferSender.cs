@@ -14,10 +14,7 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
 
     private TransferOptions Options => scope.Options.Transfers;
 
-    public bool IsDone => !UnfinishedTargets.Any();
-
-    public IEnumerable<NodeId> UnfinishedTargets => _outgoing
-        .Where(outgoing => outgoing.IsPlannedSource && !outgoing.IsDone).Select(outgoing => outgoing.Move.Target);
+    public bool IsDone => _outgoing.TrueForAll(outgoing => outgoing.IsDone || !outgoing.IsPlannedSource);
 
     /// <summary>Replaces the plan and offers this node's ranges to their targets.</summary>
     public void ApplyPlan(TransferPlan? plan)

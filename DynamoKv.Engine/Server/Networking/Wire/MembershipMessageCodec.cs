@@ -23,6 +23,11 @@ internal static class MembershipMessageCodec
         writer.WriteInstant(3, message.SenderWallTime);
         WriteDiskRegistry(writer, 4, message.DiskRegistry);
         WriteHorizon(writer, 5, message.Horizon);
+        if (message.GivenUp is { } givenUp)
+        {
+            writer.WriteBytes(6, givenUp.Encode());
+        }
+
         writer.EndMessage(mark);
     }
 
@@ -34,6 +39,7 @@ internal static class MembershipMessageCodec
             SenderWallTime = reader.ReadInstant(3),
             DiskRegistry = ReadDiskRegistry(ref reader, 4),
             Horizon = ReadHorizon(ref reader, 5),
+            GivenUp = ReadGivenUp(ref reader, 6),
         },
         EnvelopeField.GossipReply => new Message.GossipReply(ReadView(reader.ReadMessage(1)))
         {
@@ -41,6 +47,7 @@ internal static class MembershipMessageCodec
             SenderWallTime = reader.ReadInstant(3),
             DiskRegistry = ReadDiskRegistry(ref reader, 4),
             Horizon = ReadHorizon(ref reader, 5),
+            GivenUp = ReadGivenUp(ref reader, 6),
         },
         _ => null,
     };
@@ -66,6 +73,9 @@ internal static class MembershipMessageCodec
 
     public static ReapHorizon? ReadHorizon(ref WireReader reader, int field) =>
         reader.TrySeekField(field) ? ReapHorizon.Decode(reader.ReadBytes(field)) : null;
+
+    private static GivenUpMembers? ReadGivenUp(ref WireReader reader, int field) =>
+        reader.TrySeekField(field) ? GivenUpMembers.Decode(reader.ReadBytes(field)) : null;
 
     private static int GetFieldNumber(Message.OfMembership message) => message switch
     {
