@@ -18,8 +18,8 @@ internal static class LostMemberEndpoints
                 "Set both \"node_id\" and \"confirm\" to the name of the lost member. To replace the member, also "
                 + "set \"by\" and \"address\" to the name and address of the new node, and optionally set \"tokens\" "
                 + "and \"rack\". The removal or replacement is committed immediately, even if another membership "
-                + "change is in progress and is blocked by the lost member. The request is rejected if the member is "
-                + "still responding.",
+                + "change is in progress. A replacement then requires that the change is waiting for a lost member. "
+                + "The request is rejected if the member is still responding.",
                 400, 404, 409, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Required(
                 ("node_id", ApiValueKind.Text), ("confirm", ApiValueKind.Text), ("by", ApiValueKind.Text),
@@ -49,8 +49,9 @@ internal static class LostMemberEndpoints
         var before = call.Session.GetNodeStatus(planner);
         var command = new NodeCommand.ForgetMember(default, lost, ParseReplacementNode(call, planner, lost, body));
         var response = await AdminCommandSender.SendAsync(call, planner, command);
-        var message = $"{AdminCommandSender.FormatMessage(response)} {DescribeEffects(call.Session, before, command)}";
-        return JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, planner, message.TrimEnd()));
+        var message = MembershipEndpoints.JoinLines(
+            AdminCommandSender.FormatMessage(response), DescribeEffects(call.Session, before, command));
+        return JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, planner, message));
     }
 
     // Only a newer heartbeat proves that the member is alive, because a node that joined later may mistake an old
@@ -73,7 +74,7 @@ internal static class LostMemberEndpoints
         var keys = (long)Math.Round(FewCopies.Share(placement, down) * session.KeyCount);
         return keys == 0 ? forecast : string.Create(
             CultureInfo.InvariantCulture,
-            $"{forecast} About {keys:N0} keys now have fewer than {CountedNoun.Format(copies, "replica")}.");
+            $"About {keys:N0} keys now have fewer than {CountedNoun.Format(copies, "replica")}.\n{forecast}");
     }
 
     private static NodeCommand.StageJoin? ParseReplacementNode(ApiRequestContext call, NodeId planner, NodeId lost, JsonElement body)

@@ -111,8 +111,8 @@ internal static class MembershipEndpoints
                 $"Another membership change is in progress and is waiting for {string.Join(", ", waiting)}. Retry "
                 + "after it completes."
                 + (unresponsive.Count == 0 ? "" :
-                    $" Node {unresponsive[0].Record.Id} is not responding. Start it, or replace or remove it if it is "
-                    + "permanently lost."));
+                    $" Node {unresponsive[0].Record.Id} is not responding. Start it, or use 'replace' or 'forget' if "
+                    + "it is permanently lost."));
         }
     }
 
@@ -139,7 +139,7 @@ internal static class MembershipEndpoints
         var shortage = plan?.Quorum?.GetShortageWarning(
             call.Session.Ring.Members.Length + plan.Staged.Sum(record => record.Phase == MemberPhase.Joining ? 1 : -1));
         return JsonBodyResult.Create(new PlanAnswer(
-            Join(AdminCommandSender.FormatMessage(response), shortage, DescribeDownMembers(call, planner, plan)),
+            JoinLines(AdminCommandSender.FormatMessage(response), shortage, DescribeDownMembers(call, planner, plan)),
             MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount), call.UnixTimeNow));
     }
 
@@ -157,7 +157,7 @@ internal static class MembershipEndpoints
         var commit = new NodeCommand.CommitPlan(default) { PlanId = planId };
         var warning = DescribeDownMembers(call, planner, call.Session.GetNodeStatus(planner)?.Membership.Plan);
         var response = await AdminCommandSender.SendAsync(call, planner, commit);
-        var message = Join(AdminCommandSender.FormatMessage(response), warning);
+        var message = JoinLines(AdminCommandSender.FormatMessage(response), warning);
         return JsonBodyResult.Create(BuildResponse(call, planner, message));
     }
 
@@ -166,8 +166,8 @@ internal static class MembershipEndpoints
             ? ChangeWarnings.Describe(call.Session, status, plan, ChangeWarnings.FindDownMembers(call.Session, status))
             : null;
 
-    private static string Join(params string?[] sentences) =>
-        string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));
+    public static string JoinLines(params string?[] lines) =>
+        string.Join('\n', lines.Where(line => !string.IsNullOrEmpty(line)));
 
     private static async Task<IResult> ClearAsync(ApiRequestContext call)
     {

@@ -27,7 +27,7 @@ internal static class AdminTables
         if (response.TryGetProperty("stop_blockers", out var blockers) && blockers.GetArrayLength() > 0)
         {
             var reasons = blockers.EnumerateArray()
-                .GroupBy(blocker => GetText(blocker, "reason").Replace('_', ' '), blocker => GetText(blocker, "node"))
+                .GroupBy(blocker => DescribeStopReason(GetText(blocker, "reason")), blocker => GetText(blocker, "node"))
                 .Select(nodes => $"{string.Join(", ", nodes)} {(nodes.Count() == 1 ? "is" : "are")} {nodes.Key}");
             output.WriteLine($"Do not stop a member yet: {string.Join("; ", reasons)}.");
         }
@@ -197,6 +197,10 @@ internal static class AdminTables
 
         table.Write(output);
     }
+
+    // A member reports "transferring" for the whole change, even after its own transfers have finished.
+    private static string DescribeStopReason(string reason) =>
+        reason == "transferring" ? "in a membership change" : reason.Replace('_', ' ');
 
     /// <summary>Returns a property as text. Control characters are escaped, because the text is untrusted.</summary>
     private static string GetText(JsonElement json, string name) =>

@@ -19,22 +19,32 @@ internal static class ChangeWarnings
         ];
     }
 
-    /// <summary>Returns the <see cref="ChangeForecast"/> as text, which is empty if no member is down.</summary>
+    /// <summary>Returns the <see cref="ChangeForecast"/> as lines, or an empty string if no member is down.</summary>
     /// <param name="plan">The planned changes, or null for the change that is in progress.</param>
     public static string Describe(
+        IClusterMembers session, NodeSnapshot planner, MembershipPlan? plan, IReadOnlySet<NodeId> down) =>
+        string.Join('\n', Forecast(session, planner, plan, down)?.Describe() ?? []);
+
+    /// <summary>Says why the change in progress waits for members that are down, if it does, and what to do.</summary>
+    public static IEnumerable<string> DescribeWait(IClusterMembers session, NodeSnapshot? member) =>
+        member?.Placement?.Next is not null
+        && Forecast(session, member, plan: null, FindDownMembers(session, member)) is { Awaited: [_, ..] awaited }
+            ? MembershipPlanFormatter.DescribeWait(awaited, "is waiting")
+            : [];
+
+    private static ChangeForecast? Forecast(
         IClusterMembers session, NodeSnapshot planner, MembershipPlan? plan, IReadOnlySet<NodeId> down)
     {
         if (down.Count == 0 || planner.Placement is not { } placement)
         {
-            return "";
+            return null;
         }
 
         var profile = (session as IRunInfo)?.Scenario?.Cluster is { } cluster
             ? cluster.Features.ApplyTo(cluster.Profile)
             : ProtocolProfile.Production;
-        var forecast = ChangeForecast.Create(
+        return ChangeForecast.Create(
             planner.Membership, plan ?? new([], [], []), RingCatalogue.With(placement.Current.Options),
             session.Options, profile, down);
-        return string.Join(' ', forecast.Describe());
     }
 }

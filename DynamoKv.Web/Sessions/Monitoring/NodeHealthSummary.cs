@@ -169,11 +169,11 @@ public static class NodeHealthSummary
             problems.Add("was restored from a backup and is handing off the keys that belong on other members");
         }
 
-        AddMembershipChanges(problems, reported, MemberPhase.Joining, "joining", "join");
-        AddMembershipChanges(problems, reported, MemberPhase.Leaving, "leaving", "leave");
+        AddMembershipChanges(problems, reported, MemberPhase.Joining, "joining");
+        AddMembershipChanges(problems, reported, MemberPhase.Leaving, "leaving");
     }
 
-    private static void AddMembershipChanges(List<string> problems, NodeSnapshot reported, MemberPhase phase, string participle, string verb)
+    private static void AddMembershipChanges(List<string> problems, NodeSnapshot reported, MemberPhase phase, string participle)
     {
         var changing = reported.Membership.Members.Where(member => member.Record.Phase == phase).Select(member => member.Record.Id).ToList();
         if (changing.Remove(reported.Self))
@@ -183,7 +183,7 @@ public static class NodeHealthSummary
 
         if (changing.Count > 0)
         {
-            problems.Add($"is waiting for {JoinNames(changing)} to {verb}");
+            problems.Add($"reports that {JoinNames(changing)} {(changing.Count == 1 ? "is" : "are")} {participle}");
         }
     }
 

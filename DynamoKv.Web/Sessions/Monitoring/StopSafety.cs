@@ -76,7 +76,7 @@ internal static class StopSafety
         var isChanging = member.Placement?.Next is not null || member.Membership.Numbers is { IsChanging: true };
         return isChanging || member.Placement?.Epoch != newestEpoch
             ? new(member.Self, StopBlockerKind.Transferring, member.Membership.WaitingFor,
-                $"{member.Self} is waiting for a membership change and its transfers to finish.")
+                $"{member.Self} is waiting for a membership change to finish.")
             : null;
     }
 
