@@ -30,6 +30,20 @@ public sealed class EnvelopeCodecTests
     }
 
     [Fact]
+    public void Gossip_carries_the_members_that_are_given_up()
+    {
+        var givenUp = new GivenUpMembers(
+            [new(new NodeId("a"), 0, GivenUpData.Hints), new(new NodeId("b"), 2, GivenUpData.RowsAndHints)]);
+
+        var (read, _) = DecodeFrame(EncodeFrame(
+            new Message.Gossip(MembershipView.Empty) { GivenUp = givenUp },
+            new Message.GossipReply(MembershipView.Empty) { GivenUp = givenUp },
+            new Message.Gossip(MembershipView.Empty)));
+
+        Assert.Equal([givenUp, givenUp, null], read.Cast<Message.OfMembership>().Select(gossip => gossip.GivenUp));
+    }
+
+    [Fact]
     public void Every_message_type_has_a_sample() => Assert.Empty(FindTypesWithoutSample<Message>(MessageSamples.All));
 
     [Fact]

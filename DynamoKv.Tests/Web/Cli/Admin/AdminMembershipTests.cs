@@ -52,6 +52,25 @@ public sealed class AdminMembershipTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_status_names_the_member_that_a_change_waits_for_and_the_next_step()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2]);
+        await _nodes.StopAsync(1, 2);
+        await _nodes.WaitAsync(0, node => node.MembershipSnapshot().Wait!.Silent.Length == 2);
+        var nextStep = "\nStart node-3. If it is permanently lost, run 'admin forget node-3'";
+
+        await AssertAdminAsync(0, nextStep, "forget", "node-2", "--confirm", "node-2");
+
+        await Eventually.AssertAsync(
+            async () => (await _nodes.SendAsync(0, "GET", "status")).Body.Contains(
+                "The change is waiting for node-3", StringComparison.Ordinal),
+            "the status names node-3");
+        await AssertAdminAsync(0, nextStep, "status");
+        await AssertAdminAsync(0, "the change can finish", "forget", "node-3", "--confirm", "node-3");
+        await _nodes.WaitAsync(0, node => node.Scope.Placement is { Next: null, Current.Members.Length: 1 });
+    }
+
+    [Fact]
     public async Task The_command_that_a_plan_prints_commits_only_that_plan()
     {
         await _nodes.StartAsync(0, "a/node-1");

@@ -29,8 +29,8 @@ public sealed class MembershipModelTests : IDisposable
         _session.Controls!.Apply(new CrashAction(new NodeId("B"), CrashLoss.Memory));
         Advance(12);
 
-        Assert.Matches("^Node B is down.*will wait for B", _model.DescribeDownMembers());
-        Assert.Matches("Removing B gives up.*the change can finish", _model.DescribeRemoval(new NodeId("B")));
+        Assert.Matches("^Node B is down.*\n.*will wait for B", _model.DescribeDownMembers());
+        Assert.Matches("Removing B gives up.*\n.*the change can finish", _model.DescribeRemoval(new NodeId("B")));
     }
 
     [Slow]
