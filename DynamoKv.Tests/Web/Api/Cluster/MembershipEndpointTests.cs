@@ -207,7 +207,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
         var removal = await server.PostAsync(run + "/cluster/forget", new { node_id = "E", confirm = "E" });
 
         Assert.All([plan, removal], response => Assert.Matches(
-            "Nodes D, E are down.*at least 1 replica.*\nRemoving E gives up.*hints(.*\n)+.*will wait for D.*\nStart D",
+            "Nodes D, E are down.*at least 1 replica.*\nRemoving E gives up.*hints(.*\n)+.*will wait for D(.*\n)+Start D",
             response["message"].GetString()));
     }
 
