@@ -55,4 +55,22 @@ public sealed class ReleasedArchiveTests
         Assert.Equal(1, impact.MostSiblings);
         Assert.All(cell.Runs, one => Assert.Contains(one.Run.Impact!.PlannedPeriods!, part => part.Id.Fault == "f"));
     }
+
+    [Fact]
+    public void Reads_the_periods_of_a_row_written_by_a_released_version()
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack("2d9e573f", "archive.db", folder.Path);
+        using var archive = ArchiveDatabase.Open(folder.Path);
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
+
+        var cell = Assert.Single(scheduler.GetResults(scheduler.Find(2)!)!.Cells);
+
+        (string?, int)[] periods = [(null, 0), ("f", 1), ("f + g", 2), ("g", 3), (null, 0)];
+        Assert.All(cell.Runs.Select(one => one.Run.Impact!), impact =>
+        {
+            Assert.Equal(periods, impact.PlannedPeriods!.Select(part => (part.Id.Fault, part.Id.Stage)));
+            Assert.True(impact.MayHideLosses);
+        });
+    }
 }

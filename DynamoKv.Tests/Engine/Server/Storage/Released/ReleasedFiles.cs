@@ -13,8 +13,8 @@ namespace DynamoKv.Tests.Storage.Released;
 /// <c>gone</c>, and a 100,000-byte value <c>large</c>. It must also have reaped one tombstone. <c>ReleasedDataTests</c>
 /// lists the values and a context of <c>cart</c>.</item>
 /// <item><c>archive.db</c> from a simulator with a <c>cart</c>, a fault <c>x</c>, a finished run of
-/// <c>figure-three</c>, the experiment <c>figure-3</c>, a second experiment that loses puts and deletes, and a class
-/// whose downloaded results are <c>class.csv</c>.</item>
+/// <c>figure-three</c>, the experiment <c>figure-3</c>, a second experiment that loses puts and deletes under two
+/// overlapping faults, and a class whose downloaded results are <c>class.csv</c>.</item>
 /// <item><c>recording.jsonl</c> from a real run with one passing assertion, in which the clock of node B is 250 ms
 /// behind.</item>
 /// <item>An <c>assignment.yaml</c> with every kind of item, a <c>submission.yaml</c>, and their
