@@ -102,7 +102,12 @@ internal sealed record WaitInfo(string What, IReadOnlyList<string> For, double S
 internal sealed record RingAnswer(RingInfo Ring, IReadOnlyList<NodeInfo> Nodes);
 
 /// <summary>The cluster's ring, nodes, pending membership changes and transfers.</summary>
-internal sealed record ClusterAnswer(ClusterInfo Cluster, string CurrentNode, PendingMembers Pending, IReadOnlyList<TransferInfo> Transfers);
+internal sealed record ClusterAnswer(ClusterInfo Cluster, string CurrentNode, PendingMembers Pending, IReadOnlyList<TransferInfo> Transfers)
+{
+    /// <summary>The members that did not report their transfers. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Unresponsive { get; init; }
+}
 
 /// <summary>The cluster's ring and nodes.</summary>
 internal sealed record ClusterInfo(RingInfo Ring, IReadOnlyList<NodeInfo> Nodes);

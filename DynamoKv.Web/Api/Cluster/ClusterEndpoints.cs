@@ -32,9 +32,10 @@ internal static class ClusterEndpoints
                 "Returns the node's storage statistics and its first 1,000 live keys. On a node with more than "
                 + "1,000 keys, key_count can be too high, because it also counts expired values that have not been "
                 + "reaped yet.", 400, 404);
-        routes.MapApi("GET", "/cluster", call => JsonBodyResult.Create(GetCluster(call)), ApiQueryParameters.QueriedNode)
+        routes.MapApi("GET", "/cluster", GetReportedCluster, ApiQueryParameters.QueriedNode)
             .Describe<ClusterAnswer>(ApiTag.Cluster, "getCluster", "Get cluster state",
-                "Returns the ring, the nodes, the members that are joining or leaving, and the transfers in progress.", 400, 404);
+                "Returns the ring, the nodes, the members that are joining or leaving, and the transfers in progress.",
+                400, 404, 503);
         routes.MapApi("GET", "/info", call => JsonBodyResult.Create(GetInfo(call)))
             .Describe<InfoAnswer>(ApiTag.Cluster, "getServerInfo", "Get server information",
                 "Returns the server's version and features. No access token is required, because a joining node uses "
@@ -133,12 +134,26 @@ internal static class ClusterEndpoints
         return JsonBodyResult.Create(new StorageAnswer(stats with { KeyCount = live.Count, TombstoneCount = dead }, live, isTruncated: false));
     }
 
+    private static JsonBodyResult GetReportedCluster(ApiRequestContext call)
+    {
+        var cluster = GetCluster(call);
+        return cluster.Unresponsive?.Contains(cluster.CurrentNode) == true
+            ? throw ApiException.NoResponse(call.GetReportingNode())
+            : JsonBodyResult.Create(cluster);
+    }
+
     public static ClusterAnswer GetCluster(ApiRequestContext call)
     {
         var (ring, viewer) = (GetRing(call), call.GetReportingNode());
+        var snapshots = MembershipDtoMapper.GetNodeSnapshots(call.Session);
+        var unresponsive = call.LatestSnapshot.Nodes.Keys.Except(snapshots.Select(snapshot => snapshot.Self))
+            .Select(node => node.Value).ToList();
         return new ClusterAnswer(
             new ClusterInfo(ring.Ring, ring.Nodes), viewer.Value, MembershipDtoMapper.BuildPendingMembers(call.Session.GetNodeStatus(viewer)),
-            MembershipDtoMapper.BuildTransferInfos(MembershipDtoMapper.GetNodeSnapshots(call.Session)));
+            MembershipDtoMapper.BuildTransferInfos(snapshots))
+        {
+            Unresponsive = call.Session.Mode == SessionMode.Live && unresponsive.Count > 0 ? unresponsive : null,
+        };
     }
 
     private static InfoAnswer GetInfo(ApiRequestContext call) => new(

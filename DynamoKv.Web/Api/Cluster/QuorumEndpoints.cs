@@ -14,7 +14,7 @@ internal static class QuorumEndpoints
         routes.MapApi("GET", "/cluster/quorum", call => JsonBodyResult.Create(GetQuorum(call)), ApiQueryParameters.QueriedNode)
             .Describe<QuorumAnswer>(ApiTag.Membership, "getQuorum", "Get N, R and W",
                 "Returns the replication factor and quorums, which are cluster-wide settings. The values in a "
-                + "node's own configuration are used only when that node creates a new cluster.", 400, 404);
+                + "node's own configuration are used only when that node creates a new cluster.", 400, 404, 503);
         routes.MapApi("POST", "/cluster/quorum", StageChangeAsync, ApiQueryParameters.PlannerNode)
             .Describe<MembershipAnswer>(ApiTag.Membership, "planQuorumChange", "Plan a change to N, R and W",
                 "Send any of the fields \"n\", \"r\", \"w\", \"pr\" and \"pw\". Omitted fields keep their current "
@@ -27,6 +27,11 @@ internal static class QuorumEndpoints
     private static QuorumAnswer GetQuorum(ApiRequestContext call)
     {
         var snapshot = call.Session.GetNodeStatus(call.GetReportingNode());
+        if (snapshot is null && call.Session.Mode == SessionMode.Live)
+        {
+            throw ApiException.NoResponse(call.GetReportingNode());
+        }
+
         var (quorum, members) = (call.Session.Options.Quorum, Math.Max(1, call.Session.Ring.Members.Length));
         return new QuorumAnswer(
             ToDto(quorum), snapshot?.Membership.Numbers?.Next is { } next ? ToDto(next) : null, quorum.LimitTo(members).N, members,

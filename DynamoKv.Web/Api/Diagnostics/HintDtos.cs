@@ -1,5 +1,6 @@
 // Response types for hinted handoff. Property names are serialized in snake_case.
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace DynamoKv.Web.Api.Diagnostics;
 
@@ -18,8 +19,13 @@ internal sealed record KeptHints(
 [Description(
     "The 'overflowed' and 'expired' fields count the hints that running nodes have dropped since they last started, "
     + "because a node had too many hints or the hints were too old. The affected keys must be repaired by "
-    + "anti-entropy instead.")]
-internal sealed record HintsAnswer(IReadOnlyList<KeptHints> Hints, long TotalHints, long Overflowed, long Expired, double Timestamp);
+    + "anti-entropy instead. The 'unresponsive' field lists the nodes whose hints are unknown.")]
+internal sealed record HintsAnswer(IReadOnlyList<KeptHints> Hints, long TotalHints, long Overflowed, long Expired, double Timestamp)
+{
+    /// <summary>The nodes that did not list their hints. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Unresponsive { get; init; }
+}
 
 /// <summary>One node's response to an admin command.</summary>
 [Description("The 'done' field is null if the node did not respond in time, in which case the outcome is unknown.")]

@@ -14,7 +14,7 @@ internal static class HintEndpoints
             .Describe<HintsAnswer>(ApiTag.Repair, "listHints", "List hints",
                 "Returns hints, grouped by the node that stores them and by the node that they are intended for. "
                 + "Includes all nodes unless you specify 'via'. Hinted handoff is described in the Dynamo paper "
-                + "(section 4.6).", 400, 404);
+                + "(section 4.6).", 400, 404, 503);
         routes.MapApi("POST", "/hints/deliver", DeliverAsync).Describe<DeliverAnswer>(
             ApiTag.Repair, "deliverHints", "Deliver hints now",
             "Starts hint delivery. The optional field \"node_id\" selects the node that stores the hints, and "
@@ -29,17 +29,27 @@ internal static class HintEndpoints
         var nodeFilter = call.GetViaNode();
         var rows = call.Session.Rows;
         var groups = new List<KeptHints>();
+        var unresponsive = new List<string>();
         long overflowed = 0, expired = 0;
         foreach (var node in tick.Head.Nodes.Values.Where(node => nodeFilter is null || node.Id == nodeFilter))
         {
             var handoff = call.Session.GetNodeStatus(node.Id)?.Handoff;
             overflowed += handoff?.Overflowed ?? 0;
             expired += handoff?.Expired ?? 0;
-            var all = await rows.GetHintsAsync(node.Id, call.CancellationToken) ?? [];
+            if (await rows.GetHintsAsync(node.Id, call.CancellationToken) is not { } all)
+            {
+                unresponsive.Add(nodeFilter is null ? node.Id.Value : throw ApiException.NoResponse(node.Id));
+                continue;
+            }
+
             groups.AddRange(all.Select(hints => ToDto(node.Id, hints, tick.Playback.Now, FindTarget(handoff, hints.Target))));
         }
 
-        return JsonBodyResult.Create(new HintsAnswer(groups, groups.Sum(hints => hints.Count), overflowed, expired, call.UnixTimeNow));
+        var total = groups.Sum(hints => hints.Count);
+        return JsonBodyResult.Create(new HintsAnswer(groups, total, overflowed, expired, call.UnixTimeNow)
+        {
+            Unresponsive = unresponsive.Count > 0 ? unresponsive : null,
+        });
     }
 
     private static HintTargetView? FindTarget(HandoffSnapshot? handoff, NodeId target) =>
@@ -61,6 +71,8 @@ internal static class HintEndpoints
             replies, call.UnixTimeNow));
     }
 
-    private static IEnumerable<NodeId> GetNodesWithHints(ApiRequestContext call) =>
-        call.LatestSnapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Up && node.HintCount > 0).Select(node => node.Id);
+    // A silent node may only be busy, and its number of hints is unknown.
+    private static IEnumerable<NodeId> GetNodesWithHints(ApiRequestContext call) => call.LatestSnapshot.Nodes.Values
+        .Where(node => node is { Condition: NodeCondition.Up, HintCount: > 0 } or { Condition: NodeCondition.Silent })
+        .Select(node => node.Id);
 }

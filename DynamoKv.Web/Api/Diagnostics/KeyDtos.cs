@@ -29,8 +29,14 @@ internal sealed record PreferredNode(string NodeId, int Position, string Role, s
 /// <summary>The versions of a key on each node, including hints.</summary>
 [Description(
     "Lists the key's primary replicas in preference order, then any other nodes that store a version, then hints "
-    + "(marked with hint_for). For a crashed node, the versions on its disk are shown.")]
-internal sealed record ReplicasAnswer(string Key, IReadOnlyList<ReplicaInfo> Replicas);
+    + "(marked with hint_for). For a crashed node, the versions on its disk are shown. The 'unresponsive' field "
+    + "lists the nodes whose versions are unknown.")]
+internal sealed record ReplicasAnswer(string Key, IReadOnlyList<ReplicaInfo> Replicas)
+{
+    /// <summary>The nodes that did not report their versions. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Unresponsive { get; init; }
+}
 
 /// <summary>The versions that one replica currently stores.</summary>
 internal sealed record ReplicaInfo(

@@ -61,7 +61,11 @@ internal static class KeyPlacementEndpoints
             .Select(one => ToReplicaInfo(one.Node, one.Holding?.Versions.AsOf(now) ?? SiblingSet.Empty));
         var hints = held.OrderBy(one => one.Node.Id).SelectMany(one => (one.Holding?.Hints ?? [])
             .Select(hint => ToReplicaInfo(one.Node, hint.Versions.AsOf(now)) with { HintFor = hint.Target.Value }));
-        return JsonBodyResult.Create(new ReplicasAnswer(call.Key.Text, [.. replicas, .. hints]));
+        var unresponsive = held.Where(one => one.Holding is null).Select(one => one.Node.Id.Value).ToList();
+        return JsonBodyResult.Create(new ReplicasAnswer(call.Key.Text, [.. replicas, .. hints])
+        {
+            Unresponsive = unresponsive.Count > 0 ? unresponsive : null,
+        });
     }
 
     private static ReplicaInfo ToReplicaInfo(NodeView node, SiblingSet versions) =>

@@ -9,7 +9,7 @@ internal static class MerkleDtoMapper
     /// </summary>
     public static async Task<MerkleTreeInfo> BuildTreeInfoAsync(ApiRequestContext call, NodeId node, RingPosition? position, int levels)
     {
-        var antiEntropy = call.Session.GetNodeStatus(node)?.AntiEntropy;
+        var antiEntropy = (call.Session.GetNodeStatus(node) ?? throw ApiException.NoResponse(node)).AntiEntropy;
         if (antiEntropy is not { IsReady: true } || antiEntropy.Trees.IsEmpty)
         {
             return new MerkleTreeInfo(null, node.Value, 0, 0, null, antiEntropy is null ? "off" : "building");
@@ -18,7 +18,8 @@ internal static class MerkleDtoMapper
         var at = position ?? antiEntropy.Trees.MaxBy(tree => tree.KeyCount)!.Range.End;
         if (await call.Session.GetMerkleTreeAsync(node, at, levels, call.CancellationToken) is not { } root)
         {
-            throw new ApiException(StatusCodes.Status404NotFound,
+            var isReplica = antiEntropy.Trees.Any(tree => tree.Range.Contains(at));
+            throw isReplica ? ApiException.NoResponse(node) : new ApiException(StatusCodes.Status404NotFound,
                 $"Node {node} is not a replica for the range at position {at.Value}. Omit 'range', or query another node.");
         }
 

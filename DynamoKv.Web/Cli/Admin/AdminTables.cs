@@ -108,6 +108,7 @@ internal static class AdminTables
         output.WriteLine(
             $"Pending hints: {GetText(response, "total_hints")}. Dropped because the hint limit "
             + $"was reached: {GetText(response, "overflowed")}. Expired: {GetText(response, "expired")}.");
+        WriteUnresponsive(response, "hints", output);
         var hints = response.GetProperty("hints").EnumerateArray().ToList();
 
         // An older release does not report overdue hints.
@@ -133,6 +134,7 @@ internal static class AdminTables
 
     public static void WriteTransfers(JsonElement response, TextWriter output)
     {
+        WriteUnresponsive(response, "transfers", output);
         var table = new TextTable("FROM", "TO", "STATE", "KEYS DONE", "KEYS TOTAL", "BYTES/S", "REASON", "ERROR");
         foreach (var transfer in response.GetProperty("transfers").EnumerateArray())
         {
@@ -231,4 +233,13 @@ internal static class AdminTables
 
     private static string FormatDecimal(JsonElement json, string name) =>
         json.GetProperty(name) is { ValueKind: JsonValueKind.Number } number ? number.GetDouble().ToString("0.00", CultureInfo.InvariantCulture) : "";
+
+    private static void WriteUnresponsive(JsonElement response, string subject, TextWriter output)
+    {
+        if (response.TryGetProperty("unresponsive", out var nodes))
+        {
+            output.WriteLine(
+                $"{string.Join(", ", nodes.EnumerateArray())} did not respond, so {subject} may be missing.");
+        }
+    }
 }

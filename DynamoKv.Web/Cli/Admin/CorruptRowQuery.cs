@@ -6,10 +6,15 @@ namespace DynamoKv.Web.Cli.Admin;
 /// <summary>Finds out whether a member has corrupt rows, which scans skip.</summary>
 internal static class CorruptRowQuery
 {
-    /// <summary>Describes the member's corrupt rows, or returns null if it reports none.</summary>
+    /// <summary>Describes the member's corrupt rows, or returns null if it reports that it has none.</summary>
     public static async Task<string?> DescribeAsync(AdminClient client, string node)
     {
         var storage = (await client.GetAsync($"/api/v1/status?via={node}")).GetProperty("storage");
+        if (storage.TryGetProperty("stale", out _))
+        {
+            return $"{node} did not respond, so it is not known whether it has corrupt rows.";
+        }
+
         return storage.TryGetProperty("corrupt_rows", out var count)
             ? CorruptRowText.Describe(new NodeId(node), count.GetInt32()) + FormatKeys(storage).TrimEnd()
             : null;

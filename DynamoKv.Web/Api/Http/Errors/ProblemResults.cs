@@ -11,6 +11,10 @@ internal sealed class ApiException(int status, string error) : Exception(error)
     public int Status => status;
 
     public static ApiException BadRequest(string error) => new(StatusCodes.Status400BadRequest, error);
+
+    /// <summary>Creates the error for a node whose missing response must not be reported as an empty result.</summary>
+    public static ApiException NoResponse(NodeId node) => new(
+        StatusCodes.Status503ServiceUnavailable, $"Node {node} is busy or is not responding. Retry in a moment.");
 }
 
 /// <summary>Creates RFC 9457 error responses with an actionable message and no stack trace.</summary>

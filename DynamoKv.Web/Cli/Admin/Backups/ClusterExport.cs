@@ -64,7 +64,10 @@ internal static class ClusterExport
     private static async Task WarnAboutCorruptRowsAsync(AdminCommandContext call)
     {
         var membership = await call.Client.GetAsync("/gossip/members");
-        foreach (var member in membership.GetProperty("cluster_members").EnumerateObject())
+
+        // The coverage warning reports the members that are down.
+        foreach (var member in membership.GetProperty("cluster_members").EnumerateObject()
+            .Where(member => member.Value.GetProperty("status").GetString() != "dead"))
         {
             try
             {
@@ -73,9 +76,9 @@ internal static class ClusterExport
                     await call.WarnAsync($"The export may be incomplete. {damage}");
                 }
             }
-            catch (RequestRejectedException)
+            catch (RequestRejectedException error)
             {
-                // The coverage warning reports members that do not respond.
+                await call.WarnAsync($"It is not known whether {member.Name} has corrupt rows. {error.Message}");
             }
         }
     }
