@@ -42,6 +42,8 @@ internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarn
     public string? Cluster { get; init; }
 
     public string? Ring { get; init; }
+
+    public int? ReplicationFactor { get; init; }
 }
 
 /// <summary>A stored row in a backup. The versions are in the node's binary format, encoded as base64.</summary>
@@ -51,6 +53,8 @@ internal sealed record BackupRowLine(string Key, string Versions, string Checksu
 internal sealed record BackupFooterLine(long Rows, string Digest)
 {
     public int? CorruptRows { get; init; }
+
+    public bool? RingChanged { get; init; }
 }
 
 /// <summary>Streams a backup one page at a time to bound memory use. Pages are read on the node's event loop.</summary>
@@ -63,7 +67,7 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
     {
         var (response, cancellation) = (httpContext.Response, httpContext.RequestAborted);
         var createdAt = Instant.Zero + (time.GetUtcNow() - DateTimeOffset.UnixEpoch);
-        var (incarnation, keys, origin) = await ReadHeaderFieldsAsync(cancellation);
+        var (incarnation, keys, origin, placement) = await ReadHeaderFieldsAsync(cancellation);
         response.ContentType = ImportExportEndpoints.NdjsonContentType;
         response.Headers.CacheControl = "no-store";
         response.Headers.ContentDisposition = $"attachment; filename=\"{host.Id}.backup\"";
@@ -76,7 +80,7 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
         await WriteLineAsync(response, text.Header(keys, createdAt), cancellation);
         try
         {
-            await WriteRowsAsync(response, text, cancellation);
+            await WriteRowsAsync(response, text, placement, cancellation);
         }
         catch (Exception error) when (error is StoreFailedException or NodeBusyException or NodeStoppedException)
         {
@@ -92,13 +96,15 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
         }
     }
 
-    private async Task WriteRowsAsync(HttpResponse response, BackupText text, CancellationToken cancellation)
+    private async Task WriteRowsAsync(
+        HttpResponse response, BackupText text, Placement? initialPlacement, CancellationToken cancellation)
     {
         Key? last = null;
         for (var isDone = false; !isDone;)
         {
-            var (page, corrupt) = await host.LookAsync(
-                node => (node.Disk.ScanAudited(this, last, MaxPageRows, MaxPageBytes), node.Disk.CorruptRowCount),
+            var (page, corrupt, placement) = await host.LookAsync(
+                node => (node.Disk.ScanAudited(this, last, MaxPageRows, MaxPageBytes), node.Disk.CorruptRowCount,
+                    node.Scope.Placement),
                 cancellation);
             if (text.IsComplete && CorruptRowText.Describe(host.Id, corrupt) is { } damage)
             {
@@ -107,6 +113,7 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
 
             // A row that was skipped stays missing from the backup even if the node repairs it meanwhile.
             text.CorruptRows = text.IsComplete ? null : Math.Max(text.CorruptRows ?? 0, corrupt);
+            text.HasRingChanged |= RingChangeDetector.HasChanged(initialPlacement, placement);
             foreach (var (key, versions) in page ?? [])
             {
                 await WriteLineAsync(response, text.Row(key, versions), cancellation);
@@ -117,13 +124,14 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
         }
     }
 
-    private async Task<(long Incarnation, long Keys, BackupOrigin Origin)> ReadHeaderFieldsAsync(
+    private async Task<(long Incarnation, long Keys, BackupOrigin Origin, Placement? Placement)> ReadHeaderFieldsAsync(
         CancellationToken cancellation)
     {
         try
         {
             return await host.LookAsync(
-                node => (node.Snapshot().Incarnation, node.Disk.Statistics.Keys, BackupOrigin.FromNode(node)),
+                node => (node.Snapshot().Incarnation, node.Disk.Statistics.Keys, BackupOrigin.FromNode(node),
+                    node.Scope.Placement),
                 cancellation);
         }
         catch (Exception exception) when (exception is NodeBusyException or NodeStoppedException)

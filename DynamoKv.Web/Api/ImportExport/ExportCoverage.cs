@@ -8,6 +8,7 @@ internal sealed class ExportCoverage
 {
     private readonly HashRing _ring;
     private readonly Quorum _quorum;
+    private readonly Placement? _placement;
 
     // These are from the start of the export, because a rebuild that ends later does not help the earlier keys.
     private readonly Dictionary<NodeId, NodeSnapshot?> _statusBySource;
@@ -19,6 +20,7 @@ internal sealed class ExportCoverage
             .Select(node => (node.Id, Status: session.GetNodeStatus(node.Id)))
             .Where(node => node.Status?.Audit is null)
             .ToDictionary();
+        _placement = _statusBySource.Values.Select(status => status?.Placement).MaxBy(placement => placement?.Epoch);
     }
 
     /// <summary>The nodes that are still being read, including former members with untransferred data.</summary>
@@ -31,6 +33,10 @@ internal sealed class ExportCoverage
 
     public bool IsComplete => Missing.Count == 0 || KeyListingCoverage.OverlapsWriteQuorums(
         _ring, _quorum, [.. _statusBySource.Values.OfType<NodeSnapshot>()]);
+
+    /// <summary>Returns true if a node may have dropped rows that moved after the export started.</summary>
+    public bool HasRingChanged(NodeSnapshot status) => _placement is not null
+        && status.Placement?.Epoch > _placement.Epoch && RingChangeDetector.HasChanged(_placement, status.Placement);
 
     public void Remove(IEnumerable<NodeId> nodes)
     {

@@ -7,7 +7,7 @@ namespace DynamoKv.Web.Api.ImportExport;
 /// Streams an export with one line per live key. The export is a point-in-time snapshot only in a simulation. If too
 /// few members respond, the export fails instead of silently omitting keys.
 /// </summary>
-internal sealed class ExportStreamResult(IClusterStorage session, ExportCoverage coverage) : IResult
+internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverage coverage) : IResult
 {
     /// <summary>The header that reports how many members responded, such as "2 of 3".</summary>
     public const string CoverageHeader = "X-Dynamo-Coverage";
@@ -125,21 +125,30 @@ internal sealed class ExportStreamResult(IClusterStorage session, ExportCoverage
 
     private async Task<string?> FindProblemAsync(HttpContext http, List<NodeId> lost)
     {
+        var isPartial = http.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name);
+        var statuses = session.Mode == SessionMode.Live && !isPartial
+            ? await QuerySourcesAsync(lost, http.RequestAborted)
+            : [];
         if (!TryContinueWithout(lost, http.Response))
         {
             return $"{string.Join(", ", coverage.Missing.Union(lost))} stopped responding, so keys could be missing. "
                 + $"Run the export again, and use ?{AllowPartialQuery} if a member is still down.";
         }
 
-        foreach (var node in http.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name) ? [] : coverage.Sources)
-        {
-            if (await session.Rows.GetStorageInfoAsync(node, http.RequestAborted) is { CorruptRows: > 0 } storage)
-            {
-                return CorruptRowText.Describe(node, storage.CorruptRows);
-            }
-        }
+        return statuses.Exists(coverage.HasRingChanged)
+            ? "A change of the members or of N finished during the export, so the keys that it moved could be missing. "
+                + "Run the export again."
+            : statuses.Select(status => CorruptRowText.Describe(status.Self, status.CorruptRows))
+                .FirstOrDefault(damage => damage is not null);
+    }
 
-        return null;
+    // Only a status from after the scan shows that a node skipped no rows, so a node without one counts as lost.
+    private async Task<List<NodeSnapshot>> QuerySourcesAsync(List<NodeId> lost, CancellationToken cancellation)
+    {
+        var sources = coverage.Sources.Except(lost).ToList();
+        var statuses = await Task.WhenAll(sources.Select(node => session.QueryNodeStatusAsync(node, cancellation)));
+        lost.AddRange(sources.Where((_, index) => statuses[index] is null));
+        return [.. statuses.OfType<NodeSnapshot>()];
     }
 
     // If the status code has already been sent, write the error as the last line and throw to close the connection.

@@ -18,6 +18,7 @@ internal sealed class BackupLineFormatter
     public const string CompleteField = "complete";
     public const string ClusterField = "cluster";
     public const string RingField = "ring";
+    public const string ReplicationFactorField = "replication_factor";
     public const string SetAsideField = "set_aside";
     public const string RebuildingField = "rebuilding";
     public const string KeyField = "key";
@@ -26,6 +27,7 @@ internal sealed class BackupLineFormatter
     public const string RowsField = "rows";
     public const string DigestField = "digest";
     public const string CorruptRowsField = "corrupt_rows";
+    public const string RingChangedField = "ring_changed";
 
     public const long MicrosecondsPerSecond = 1_000_000;
 
@@ -78,6 +80,11 @@ internal sealed class BackupLineFormatter
         {
             json.WriteString(RingField, ring);
         }
+
+        if (origin?.ReplicationFactor is { } replicationFactor)
+        {
+            json.WriteNumber(ReplicationFactorField, replicationFactor);
+        }
     });
 
     public static string FormatRow(Key key, byte[] versions) => FormatJsonObject(json =>
@@ -87,13 +94,19 @@ internal sealed class BackupLineFormatter
         json.WriteString(ChecksumField, ComputeChecksum(key, versions));
     });
 
-    public static string FormatFooter(long rows, string digest, int? corruptRows) => FormatJsonObject(json =>
+    public static string FormatFooter(
+        long rows, string digest, int? corruptRows, bool hasRingChanged) => FormatJsonObject(json =>
     {
         json.WriteNumber(RowsField, rows);
         json.WriteString(DigestField, digest);
         if (corruptRows is { } count)
         {
             json.WriteNumber(CorruptRowsField, count);
+        }
+
+        if (hasRingChanged)
+        {
+            json.WriteBoolean(RingChangedField, true);
         }
     });
 

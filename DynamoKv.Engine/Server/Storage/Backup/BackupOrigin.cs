@@ -7,8 +7,11 @@ namespace DynamoKv.Engine.Storage.Backup;
 /// <param name="Ring">The members in the syntax of a founders list without addresses, or null if unknown.</param>
 internal sealed record BackupOrigin(string? Cluster, string? Ring)
 {
-    /// <summary>True if the node was rebuilding, so that it may have lacked some of its keys.</summary>
+    /// <summary>True if the node may have lacked keys, because it was rebuilding or had no ring yet.</summary>
     public bool IsRebuilding { get; private init; }
+
+    /// <summary>The cluster's N, or null if it is unknown.</summary>
+    public int? ReplicationFactor { get; private init; }
 
     public static BackupOrigin FromStore(IReplicaStore store) => Create(
         store.ReadNote(DiskRegistryTracker.StorageKey) is { } registry ? DiskRegistry.Decode(registry) : null,
@@ -17,8 +20,12 @@ internal sealed record BackupOrigin(string? Cluster, string? Ring)
     public static BackupOrigin FromNode(DynamoNode node) =>
         Create(node.DiskRegistry.Current, node.MembershipSnapshot().Members.Select(member => member.Record)) with
         {
-            IsRebuilding = node.Snapshot().IsRebuilding,
+            IsRebuilding = node.Scope.Placement is null || node.Snapshot().IsRebuilding,
+            ReplicationFactor = node.Scope.Placement?.Quorum.N,
         };
+
+    /// <summary>Returns the names of the members in a <see cref="Ring"/>.</summary>
+    public static IEnumerable<string> ListMembers(string ring) => ring.Split(',').Select(entry => entry.Split('+')[0]);
 
     private static BackupOrigin Create(DiskRegistry? registry, IEnumerable<MemberRecord> members)
     {

@@ -33,6 +33,15 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
 
     public bool WasRebuilding { get; private set; }
 
+    /// <summary>The node's <see cref="BackupOrigin.Ring"/>, or null if the header does not state it.</summary>
+    public string? Ring { get; private set; }
+
+    /// <summary>The cluster's N, or null if the header does not state it.</summary>
+    public long? ReplicationFactor { get; private set; }
+
+    /// <summary>True if the footer reports that the ring or N changed after the header was written.</summary>
+    public bool HasRingChanged { get; private set; }
+
     /// <summary>Enumerates the rows in order. The backup is fully verified only when enumeration completes.</summary>
     /// <exception cref="BackupRefusedException">A line is invalid or missing.</exception>
     public IEnumerable<KeyValuePair<Key, SiblingSet>> ReadRows(IEnumerable<string> lines)
@@ -57,6 +66,7 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
                 var isCounted = line.RootElement.TryGetProperty(BackupLineFormatter.CorruptRowsField, out _);
                 CorruptRows = isCounted ? ReadNumberField(line.RootElement, BackupLineFormatter.CorruptRowsField) : 0;
                 MissingRows = isCounted ? 0 : Math.Max(0, _expectedRows - rows);
+                HasRingChanged = line.RootElement.TryGetProperty(BackupLineFormatter.RingChangedField, out _);
                 hasFooter = true;
                 continue;
             }
@@ -121,6 +131,7 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         IsSetAside = header.TryGetProperty(BackupLineFormatter.SetAsideField, out _);
         WasRebuilding = header.TryGetProperty(BackupLineFormatter.RebuildingField, out var rebuilding)
             && rebuilding.ValueKind == JsonValueKind.True;
+        ReadPlacement(header);
         if (header.TryGetProperty(BackupLineFormatter.KeysField, out _)
             && !header.TryGetProperty(BackupLineFormatter.CompleteField, out _))
         {
@@ -135,6 +146,19 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         if (header.TryGetProperty(BackupLineFormatter.TimestampField, out _))
         {
             CreatedAt = Instant.Zero + TimeSpan.FromSeconds(Math.Min(ReadNumberField(header, BackupLineFormatter.TimestampField), MaxUnixSeconds));
+        }
+    }
+
+    private void ReadPlacement(JsonElement header)
+    {
+        if (header.TryGetProperty(BackupLineFormatter.RingField, out _))
+        {
+            Ring = ReadStringField(header, BackupLineFormatter.RingField);
+        }
+
+        if (header.TryGetProperty(BackupLineFormatter.ReplicationFactorField, out _))
+        {
+            ReplicationFactor = ReadNumberField(header, BackupLineFormatter.ReplicationFactorField);
         }
     }
 

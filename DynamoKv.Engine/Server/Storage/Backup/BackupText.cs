@@ -24,6 +24,9 @@ public sealed class BackupText(NodeId node, long incarnation)
     /// <summary>The number of corrupt rows that a partial backup skipped, or null if they were not counted.</summary>
     internal int? CorruptRows { get; set; }
 
+    /// <summary>True if a page was read under another ring or N than the header states.</summary>
+    internal bool HasRingChanged { get; set; }
+
     /// <summary>Returns the header line.</summary>
     /// <param name="keys">The approximate number of rows that follow.</param>
     /// <param name="madeAt">The time at which the first row is read, or null to omit the timestamp.</param>
@@ -39,5 +42,6 @@ public sealed class BackupText(NodeId node, long incarnation)
     }
 
     /// <summary>Returns the footer line. A backup without a footer is treated as truncated.</summary>
-    public string Footer() => BackupLineFormatter.FormatFooter(_rowCount, _formatter.CurrentDigest, CorruptRows);
+    public string Footer() =>
+        BackupLineFormatter.FormatFooter(_rowCount, _formatter.CurrentDigest, CorruptRows, HasRingChanged);
 }

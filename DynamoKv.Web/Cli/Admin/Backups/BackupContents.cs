@@ -9,8 +9,22 @@ internal readonly record struct BackupContents(long Rows, bool MayLackWrites)
     // Reaping and handoff can remove some rows while a backup runs.
     private const double MaxMissingShare = 0.01;
 
+    /// <inheritdoc cref="BackupReader.Ring"/>
+    public string? Ring { get; init; }
+
+    /// <inheritdoc cref="BackupReader.ReplicationFactor"/>
+    public long? ReplicationFactor { get; init; }
+
+    /// <inheritdoc cref="BackupReader.HasRingChanged"/>
+    public bool HasRingChanged { get; init; }
+
     public static BackupContents From(BackupReader reader, long rows) =>
-        new(rows, reader.WasRebuilding || HasSkippedRows(reader, rows));
+        new(rows, reader.WasRebuilding || HasSkippedRows(reader, rows))
+        {
+            Ring = reader.Ring,
+            ReplicationFactor = reader.ReplicationFactor,
+            HasRingChanged = reader.HasRingChanged,
+        };
 
     /// <summary>Returns true if the file lacks rows that the node had.</summary>
     public static bool HasSkippedRows(BackupReader reader, long rows) =>

@@ -47,13 +47,13 @@ internal static class BackupVerifier
     private static async Task<int> VerifyFolderAsync(AdminCommandContext call, string folder)
     {
         var manifest = BackupManifest.Read(folder);
-        var (rows, problems, incomplete) = (new List<long>(), new List<string>(), new List<string>());
+        var (files, problems, incomplete) = (new List<BackupContents>(), new List<string>(), new List<string>());
         foreach (var part in manifest.Members)
         {
             try
             {
                 var contents = Verify(call, Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256);
-                rows.Add(contents.Rows);
+                files.Add(contents);
                 if (contents.MayLackWrites)
                 {
                     incomplete.Add(part.Node);
@@ -65,7 +65,7 @@ internal static class BackupVerifier
             }
         }
 
-        var coverage = new BackupCoverage(manifest, incomplete, hintTargets: []);
+        var coverage = new BackupCoverage(manifest, files, incomplete, hintTargets: []);
         if (problems.Count == 0 && coverage.MayLackWrites && !call.HasOption("partial"))
         {
             throw new RequestRejectedException(
@@ -75,10 +75,10 @@ internal static class BackupVerifier
 
         await call.WarnAsync(coverage.Describe());
         return problems.Count == 0
-            ? await ClusterBackup.PrintSummaryAsync(call, "whole", [.. rows], folder)
+            ? await ClusterBackup.PrintSummaryAsync(call, "whole", [.. files.Select(file => file.Rows)], folder)
             : throw new RequestRejectedException(string.Join(
                 Environment.NewLine, [.. problems,
-                    $"Intact files: {rows.Count} of {rows.Count + problems.Count}. "
+                    $"Intact files: {files.Count} of {files.Count + problems.Count}. "
                     + "Make a new backup, or keep an older one."]));
     }
 

@@ -21,7 +21,7 @@ internal static class ClusterBackup
         WritableFolder.Prepare(folder, "--out");
         // Every server version has this endpoint.
         var quorum = (await call.Client.GetAsync("/api/v1/status")).GetProperty("replication");
-        var (parts, missing, incomplete, hintTargets) = await SaveMembersAsync(call, folder);
+        var (parts, files, missing, incomplete, hintTargets) = await SaveMembersAsync(call, folder);
         if (parts.Count == 0)
         {
             throw new RequestRejectedException(
@@ -32,15 +32,17 @@ internal static class ClusterBackup
             BackupManifest.FormatVersion, DateTimeOffset.UtcNow, quorum.GetProperty("replication_factor").GetInt32(),
             quorum.GetProperty("read_quorum").GetInt32(), quorum.GetProperty("write_quorum").GetInt32(),
             parts, missing);
-        var coverage = new BackupCoverage(manifest, incomplete, hintTargets);
+        var coverage = new BackupCoverage(manifest, files, incomplete, hintTargets);
         manifest = manifest with { Failed = coverage.MayLackWrites && !call.HasOption("partial") };
         manifest.Write(folder);
         if (manifest.Failed)
         {
+            var condition = coverage.SpansRings
+                ? "every member has finished the change"
+                : "those members are running, are rebuilt and have received their hints";
             throw new RequestRejectedException(
-                $"{coverage.Describe()} The saved files were kept in {folder}. Run the command again when those "
-                + "members are running, are rebuilt and have received their hints (see 'admin status'), or add "
-                + "--partial to accept an incomplete backup.");
+                $"{coverage.Describe()} The saved files were kept in {folder}. Run the command again when {condition} "
+                + "(see 'admin status'), or add --partial to accept an incomplete backup.");
         }
 
         await call.WarnAsync(coverage.Describe());
@@ -67,18 +69,20 @@ internal static class ClusterBackup
         var hints = await Task.WhenAll(
             members.Select(member => PendingHintQuery.FindTargetsAsync(call.Client, member.Node, member.Url)));
         var saved = new SavedMembers(
-            [], [], [], [.. hints.SelectMany(targets => targets ?? []).Distinct().Order(StringComparer.Ordinal)]);
+            [], [], [], [], [.. hints.SelectMany(targets => targets ?? []).Distinct().Order(StringComparer.Ordinal)]);
         foreach (var (index, (node, url)) in members.Index())
         {
             var file = Path.Combine(folder, $"{node}.backup");
             try
             {
                 using var client = call.Client.WithUrl(url);
-                var (rows, mayLackWrites) = await DownloadAsync(call, client, new NodeId(node), file);
+                var contents = await DownloadAsync(call, client, new NodeId(node), file);
+                var rows = contents.Rows;
                 await call.ErrorOutput.WriteLineAsync($"{node}: {RowCountFormatter.FormatWithVerb(rows)} written");
                 var sha256 = BackupManifestEntry.ComputeSha256(file);
                 saved.Parts.Add(new BackupManifestEntry(node, client.Url, Path.GetFileName(file), rows, sha256));
-                if (mayLackWrites || hints[index] is null)
+                saved.Files.Add(contents);
+                if (contents.MayLackWrites || hints[index] is null)
                 {
                     saved.Incomplete.Add(node);
                 }
@@ -127,5 +131,6 @@ internal static class ClusterBackup
     }
 
     private sealed record SavedMembers(
-        List<BackupManifestEntry> Parts, List<string> Missing, List<string> Incomplete, List<string> HintTargets);
+        List<BackupManifestEntry> Parts, List<BackupContents> Files, List<string> Missing, List<string> Incomplete,
+        List<string> HintTargets);
 }
