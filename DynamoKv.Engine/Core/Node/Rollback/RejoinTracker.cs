@@ -11,6 +11,9 @@ namespace DynamoKv.Engine.Node.Rollback;
 /// <param name="startAudit">Starts the <see cref="RollbackAudit"/>, and throws if the disk is full.</param>
 internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, MembershipRole membership, Action startAudit)
 {
+    // Unlike the flag for restored rows, this marker outlasts their handoff, which can end before any peer responds.
+    private const string RestoredMarkerName = "rejoin/restored";
+
     // The generation that each peer has reported for itself. Never enumerated.
     private readonly Dictionary<NodeId, int> _reportedGenerations = [];
 
@@ -21,6 +24,9 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
     public bool MayCopyFromRemovedNode => scope.AuditsRejoins && !membership.DiskRegistry.MayBeFirstDisk;
 
     private bool HasData => local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0;
+
+    /// <summary>Marks an empty store that receives a backup, before its node starts.</summary>
+    public static void MarkRestored(IReplicaStore store) => store.WriteNote(RestoredMarkerName, new byte[] { 1 });
 
     /// <summary>
     /// Starts an audit if a peer's view shows that this node has rejoined with old data, or may have copied old data
@@ -83,7 +89,14 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
     private bool HasMissedRemoval(MembershipView reported) =>
         reported.Epoch > membership.View.Epoch
         && reported.Find(scope.Self)?.Record.IsInCurrentRing == true
-        && membership.View.Members.Any(known => WasRemoved(known.Record, reported.Find(known.Record.Id)?.Record));
+        && membership.View.Members.Any(known =>
+            WasRemoved(known.Record, reported.Find(known.Record.Id)?.Record) && MayHaveCopiedFrom(known.Record.Id));
+
+    // An audit would undo a restore. A restored node requests no data from a peer before that peer has gossiped, and
+    // the gossip carries a revision of the peer's disk, also through other nodes. An empty disk does not wait.
+    private bool MayHaveCopiedFrom(NodeId removed) =>
+        local.Store.ReadNote(RestoredMarkerName) is null
+        || membership.DiskRegistry.Current?.Find(removed).Revision != 0;
 
     private static bool WasRemoved(MemberRecord known, MemberRecord? reported) => known.Phase == MemberPhase.Joined
         && reported?.Step >= (known with { Phase = MemberPhase.Removed }).Step;

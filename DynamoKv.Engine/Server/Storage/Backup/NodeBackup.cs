@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.Rollback;
 using DynamoKv.Engine.Node.Transfers;
 
 namespace DynamoKv.Engine.Storage.Backup;
@@ -93,6 +94,7 @@ public static class NodeBackup
             if (wasEmpty)
             {
                 ReplicaRebuild.Mark(store);
+                RejoinTracker.MarkRestored(store);
             }
 
             store.BeginIncarnation(atLeast: Math.Max(maxIncarnation, reader.Incarnation) + 1);
