@@ -37,7 +37,12 @@ internal sealed class BackupCoverage(
     // Any W members can form a sloppy quorum, so their positions on the ring do not matter.
     private bool LacksQuorum => manifest.Missing.Union(incomplete).Union(hintTargets).Count() >= WriteQuorum;
 
-    private int WriteQuorum => Math.Min(manifest.W, manifest.Members.Count + manifest.Missing.Count);
+    private int WriteQuorum => Math.Min(manifest.W, RingSize);
+
+    // A joining member has a file, but the earlier writes did not count it.
+    private int RingSize => files.Select(file => file.Ring).OfType<string>()
+        .Select(ring => BackupOrigin.ListMembers(ring).Count())
+        .Append(manifest.Members.Count + manifest.Missing.Count).Min();
 
     /// <summary>Says which members' data is absent and what that means, or returns null if none is.</summary>
     public string? Describe()
