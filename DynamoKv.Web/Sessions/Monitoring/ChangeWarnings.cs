@@ -32,6 +32,14 @@ internal static class ChangeWarnings
             ? MembershipPlanFormatter.DescribeWait(awaited, "is waiting")
             : [];
 
+    /// <summary>Adds the members that other members' rebuilds and audits wait for, which gossip does not show.</summary>
+    public static ChangeWait? GetWait(IClusterMembers session, NodeSnapshot planner)
+    {
+        var needed = StopSafety.GetStatuses(session, session.Current.Head).Values.OfType<NodeSnapshot>()
+            .SelectMany(status => (status.AntiEntropy?.FilledFrom ?? []).Concat(status.Audit?.WaitingFor ?? []));
+        return planner.Membership.Wait is { } wait ? wait with { NeededForRecovery = [.. needed.Distinct().Order()] } : null;
+    }
+
     private static ChangeForecast? Forecast(
         IClusterMembers session, NodeSnapshot planner, MembershipPlan? plan, IReadOnlySet<NodeId> down)
     {
@@ -44,7 +52,7 @@ internal static class ChangeWarnings
             ? cluster.Features.ApplyTo(cluster.Profile)
             : ProtocolProfile.Production;
         return ChangeForecast.Create(
-            planner.Membership, plan ?? new([], [], []), RingCatalogue.With(placement.Current.Options),
-            session.Options, profile, down);
+            planner.Membership with { Wait = GetWait(session, planner) }, plan ?? new([], [], []),
+            RingCatalogue.With(placement.Current.Options), session.Options, profile, down);
     }
 }

@@ -40,7 +40,9 @@ internal sealed class HintRedirector(NodeScope scope, LocalReplica local, HintMa
     // Returns false, and keeps the hint, if the disk is full.
     private bool TryRedirect(Hint hint)
     {
-        var owners = scope.GetReplicaGroup(hint.Key).Primaries;
+        // A leaving replica may have transferred its rows already, so the future replicas need the hint too.
+        var group = scope.GetReplicaGroup(hint.Key);
+        var owners = hints.Policy.AwaitsLeavingMembers ? [.. group.Primaries.Union(group.Next)] : group.Primaries;
         foreach (var owner in owners)
         {
             var isStored = owner == scope.Self

@@ -34,6 +34,9 @@ internal sealed record ChangeWait
     /// <summary>The leaving members whose hints are given up, which includes the forgotten ones.</summary>
     public required ImmutableArray<NodeId> HintsGivenUp { get; init; }
 
+    /// <summary>The members that a rebuild or an audit waits for, if known. Both delay the transfers.</summary>
+    public ImmutableArray<NodeId> NeededForRecovery { get; init; } = [];
+
     /// <summary>False in the plain profile, in which a leaving member does not report that it is ready.</summary>
     public required bool AwaitsLeavingMembers { get; init; }
 
@@ -57,6 +60,9 @@ internal sealed record ChangeWait
             .. from node in leaving
                where unconfirmed.Count == 0 || Silent.Contains(node)
                select new AwaitedMember(node, WaitReason.HasNotHandedOff),
+            .. from node in NeededForRecovery.Intersect(Silent).Except(Forgotten)
+               where unconfirmed.Count > 0
+               select new AwaitedMember(node, WaitReason.HasUnsuppliedKeys),
             .. plan?.Moves.SelectMany(move => FindAwaitedBy(move, plan, leaving)) ?? [],
         ];
         return [.. awaited.OrderBy(one => one.Node).ThenBy(one => one.Reason).DistinctBy(one => one.Node)];
@@ -64,7 +70,8 @@ internal sealed record ChangeWait
 
     public bool Equals(ChangeWait? other) => other is not null && AwaitsLeavingMembers == other.AwaitsLeavingMembers
         && Unready.SequenceEqual(other.Unready) && Silent.SequenceEqual(other.Silent)
-        && Forgotten.SequenceEqual(other.Forgotten) && HintsGivenUp.SequenceEqual(other.HintsGivenUp);
+        && Forgotten.SequenceEqual(other.Forgotten) && HintsGivenUp.SequenceEqual(other.HintsGivenUp)
+        && NeededForRecovery.SequenceEqual(other.NeededForRecovery);
 
     public override int GetHashCode() => Unready.Length;
 

@@ -178,7 +178,8 @@ internal sealed class MembershipPlanner(
             : MembershipRules.Problem(view(), [.. _stagedRecords.Values], scope.RingCatalog.Options, isLost ? 1 : PlannedReplicationFactor) ?? ValidateQuorumChange();
         if (problem is not null)
         {
-            return new CommandAnswer.Refused(number, problem);
+            var isLastMember = lost is { By: null } && departures.UsesDecisions && CountNextRingMembers() == 1;
+            return new CommandAnswer.Refused(number, isLastMember ? $"{problem} Use 'replace' to name a new node." : problem);
         }
 
         var summary = FormatSummary();

@@ -50,8 +50,8 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
 
     /// <summary>Returns true if a plan removes only silent members, and may amend the pending change.</summary>
     /// <remarks>
-    /// A change that waits for a silent member cannot have completed elsewhere, so all quorums still overlap. A wrong
-    /// presumption only lets an operator remove a member whose data the amended change still waits for.
+    /// A change that waits for a lost member cannot have completed elsewhere, so all quorums still overlap. If that
+    /// presumption is wrong, see "A member was removed while it was unreachable" in guarantees.md.
     /// </remarks>
     /// <param name="isLost">True for 'forget' and 'replace'.</param>
     public bool CanAmendWith(IReadOnlyCollection<MemberRecord> staged, bool isLost)
@@ -63,8 +63,15 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
             return false;
         }
 
+        // A member that is given up may be a canceled join, whose keys only its former replicas hold. Those replicas are
+        // not the sources of any transfer, so a planned leave would drop their keys without an operator's decision.
+        if (!isLost && !departures.GivenUp.Members.IsEmpty)
+        {
+            return false;
+        }
+
         // A rebuild, an audit or a hint may wait for any member, which other nodes cannot see. So 'forget' is always
-        // accepted. It adds no replica, so its quorums overlap those of a change that has just completed elsewhere.
+        // accepted. If the change has just completed elsewhere, the removal follows it as a change of its own.
         var isForget = givesUpMember && leaving.Count == staged.Count;
         return isForget || departures.GetAwaitedMembers(view()).Any(scope.IsPresumedLost);
     }

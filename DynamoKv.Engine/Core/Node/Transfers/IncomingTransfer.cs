@@ -16,9 +16,6 @@ internal sealed class IncomingTransfer(RangeMove move, IncomingTransferStream so
     /// <summary>True once all rows have arrived from the source, or from all the other replicas.</summary>
     public bool IsDone => SourceStream.Progress.IsDone || (IsSourceReplaced && Array.TrueForAll(_replacementStreams, stream => stream.Progress.IsDone));
 
-    /// <summary>True once the source has reported corrupt rows, so that it cannot send the whole range.</summary>
-    public bool IsSourceCorrupt { get; set; }
-
     public long ReceivedKeyCount => Streams.Sum(stream => stream.Progress.KeyCount);
 
     /// <summary>Returns the stream from a sender, or null if there is none.</summary>

@@ -45,12 +45,14 @@ internal sealed class IncomingTransferStream(NodeId sender, NodeId? replacedSour
 
     public void RecordTimeout() => ConsecutiveTimeouts++;
 
-    public TransferView ToView(NodeScope scope, TransferPlan plan, IncomingTransfer incoming, bool isPausedHere)
+    /// <param name="isDraining">True if a leaving source still sends ranges that other replicas have supplied.</param>
+    public TransferView ToView(
+        NodeScope scope, TransferPlan plan, IncomingTransfer incoming, bool isPausedHere, bool isDraining)
     {
         var (keys, bytes) = Meter.GetRates(scope.Now);
         var problem = Progress.IsDone ? null
             : Error ?? (scope.IsReachable(Sender) ? null : $"{Sender} is unreachable");
-        var state = incoming.IsDone || Progress.IsDone ? TransferState.Done
+        var state = (incoming.IsDone && !isDraining) || Progress.IsDone ? TransferState.Done
             : isPausedHere || IsSenderPaused ? TransferState.Paused
             : problem is not null || ConsecutiveTimeouts > 0 ? TransferState.Waiting
             : HasSentRequest ? TransferState.Running

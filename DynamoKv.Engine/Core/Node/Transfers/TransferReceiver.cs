@@ -65,9 +65,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
             return;
         }
 
-        // A source that is replaced still hands off its intact rows later, as orphaned rows.
+        // A source that stays hands off its intact rows later, as orphaned rows. One that leaves waits for a repair.
         stream.Error = $"{sender} has corrupt rows. Run 'admin repair', and rebuild {sender} if that does not help";
-        incoming.IsSourceCorrupt |= sender == incoming.Move.Source;
         if (sender == incoming.Move.Source && !incoming.IsDone && _plan!.CanReplaceSource(sender))
         {
             ReplaceSource(incoming);
@@ -151,7 +150,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     public IEnumerable<TransferView> GetViews(TransferPlan? plan) => plan is null ? [] :
         from incoming in _incoming
         from stream in incoming.Streams
-        select stream.ToView(scope, plan, incoming, throttle.IsPaused);
+        let isDraining = incoming.IsDone && NeedsMoreRows(incoming, stream) && scope.IsReachable(stream.Sender)
+        select stream.ToView(scope, plan, incoming, throttle.IsPaused, isDraining);
 
     private static IncomingTransferStream[] GetUnfinishedStreams(IncomingTransfer incoming) =>
         incoming.IsDone ? [] : [.. incoming.Streams.Where(stream => !stream.Progress.IsDone)];
@@ -175,8 +175,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     private bool NeedsMoreRows(IncomingTransfer incoming, IncomingTransferStream stream) => !stream.Progress.IsDone
         && (!incoming.IsDone || (stream == incoming.SourceStream && MustDrainSource(incoming)));
 
-    private bool MustDrainSource(IncomingTransfer incoming) =>
-        scope.RebuildsReplicas && _plan!.Removes(incoming.Move.Source) && !incoming.IsSourceCorrupt;
+    private bool MustDrainSource(IncomingTransfer incoming) => scope.RebuildsReplicas && _plan!.Removes(incoming.Move.Source);
 
     private bool AwaitsOnlyLostData(IncomingTransfer incoming) => scope.Roles.MaySkip(incoming.Move.Source)
         && incoming.Move.Others.All(

@@ -102,7 +102,8 @@ internal sealed class MembershipModel
     private string Describe(LastResult<string> cache, NodeSnapshot planner, MembershipPlan? plan)
     {
         var down = ChangeWarnings.FindDownMembers(_session, planner);
-        var inputs = (planner.Membership.Digest, plan?.Id, string.Join(' ', down), planner.Membership.Wait);
+        var wait = ChangeWarnings.GetWait(_session, planner);
+        var inputs = (planner.Membership.Digest, plan?.Id, string.Join(' ', down), wait);
         return cache.Get(inputs, () => ChangeWarnings.Describe(_session, planner, plan, down));
     }
 

@@ -72,8 +72,7 @@ public sealed class GivenUpMemberTests
         using var run = Start(size: 3, new Quorum(2, 1, 1), repairs: false);
         var key = FindKey(run, replicas => replicas.Contains(C));
         run.Apply(new PartitionAction("split", [[A, B], [C]]));
-        var strict = RequestOptions.None with { IsSloppy = false };
-        Send(run, new ClientRequest.Put(run.NextOperation(C), key, strict, WriteContent.Text("x"), null, false));
+        Send(run, CreatePut(run, C, key) with { Options = RequestOptions.None with { IsSloppy = false } });
         run.ExecuteCommand(C, new NodeCommand.StageLeave(default, C), 10);
         run.ExecuteCommand(C, new NodeCommand.PauseTransfers(default), 10);
         run.ExecuteCommand(C, new NodeCommand.CommitPlan(default), 10);
@@ -88,6 +87,53 @@ public sealed class GivenUpMemberTests
 
         Assert.False(run.Ring.HasMember(C));
         Assert.Contains(run.Rows(A).Concat(run.Rows(B)), row => row.Key == key);
+    }
+
+    [Fact]
+    public void A_leaving_member_with_a_corrupt_row_is_not_removed_without_its_other_rows()
+    {
+        using var run = Start(size: 3, new Quorum(2, 1, 1), repairs: false);
+        var key = FindKey(run, replicas => replicas.Contains(C));
+        Send(run, CreatePut(run, C, key));
+        run.Apply(new BitFlipAction(C, key));
+
+        Leave(run, C);
+        run.RunFor(4_000);
+
+        Assert.Equal([C], run.Inspect(A)!.Membership.WaitingFor);
+    }
+
+    [Fact]
+    public void A_leaving_member_passes_on_its_hints_for_a_former_member()
+    {
+        using var run = Start(size: 3, OneCopy, repairs: false, handoffInterval: Ms(20_000));
+        var key = FindKey(run, replicas => replicas.Contains(C));
+        var heir = run.Ring.PreferenceListOf(key, 2)[1];
+        var other = heir == A ? B : A;
+        Stop(run, C);
+        Assert.IsType<ClientResponse.Written>(Send(run, CreatePut(run, heir, key)));
+        Forget(run, A, C);
+
+        Leave(run, heir);
+        run.RunFor(45_000);
+
+        Assert.False(run.Ring.HasMember(heir));
+        Assert.Contains(run.Rows(other), row => row.Key == key);
+    }
+
+    [Fact]
+    public void A_planned_leave_cannot_amend_a_canceled_join()
+    {
+        using var run = Start(size: 3, OneCopy);
+        run.ExecuteCommand(A, new NodeCommand.StageJoin(default, D, "", 4, null), 10);
+        run.ExecuteCommand(A, new NodeCommand.CommitPlan(default), 2_000);
+        Stop(run, C);
+        Forget(run, A, D);
+        run.ExecuteCommand(A, new NodeCommand.StageLeave(default, C), 10);
+
+        var refusal = Assert.IsType<CommandAnswer.Refused>(run.ExecuteCommand(A, new NodeCommand.CommitPlan(default), 10));
+
+        Assert.Contains("'forget'", refusal.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -114,7 +160,8 @@ public sealed class GivenUpMemberTests
         run.Apply(new RestartAction(B));
         Leave(run, D);
         run.RunFor(4_000);
-        Assert.Equal([D], run.Inspect(B)!.AntiEntropy!.FilledFrom);
+        var needed = run.Inspect(B)!.AntiEntropy!.FilledFrom;
+        Assert.Equal([new(D, WaitReason.HasUnsuppliedKeys)], Forecast(run, A, needed).Awaited);
 
         Forget(run, A, D);
 
@@ -142,10 +189,15 @@ public sealed class GivenUpMemberTests
         Assert.True(Assert.IsType<ClientResponse.Read>(response).Versions.HasLiveValue);
     }
 
-    private static SimulationRun Start(int size, Quorum quorum, bool repairs = true)
+    private static SimulationRun Start(int size, Quorum quorum, bool repairs = true, TimeSpan? handoffInterval = null)
     {
         var scenario = RecoveryTrial.CreateScenario(size, quorum, seed: 1);
-        var run = StartRun(repairs ? scenario : scenario with { Node = scenario.Node with { AntiEntropy = null } });
+        var node = scenario.Node with
+        {
+            AntiEntropy = repairs ? scenario.Node.AntiEntropy : null,
+            Handoff = handoffInterval is { } every ? new() { DeliverEvery = every } : scenario.Node.Handoff,
+        };
+        var run = StartRun(scenario with { Node = node });
         run.RunFor(1_000);
         return run;
     }
@@ -165,9 +217,17 @@ public sealed class GivenUpMemberTests
     private static void Forget(SimulationRun run, NodeId via, NodeId lost) =>
         Assert.IsType<CommandAnswer.Done>(run.ExecuteCommand(via, new NodeCommand.ForgetMember(default, lost, null), 3_000));
 
-    private static ChangeForecast Forecast(SimulationRun run, NodeId via) => ChangeForecast.Create(
-        run.Inspect(via)!.Membership, new([], [], []), RingCatalogue.With(run.Ring.Options), run.Scenario.Node,
-        ProtocolProfile.Production, run.Nodes.Where(node => !run.IsUp(node)).ToHashSet());
+    private static ChangeForecast Forecast(SimulationRun run, NodeId via, params ImmutableArray<NodeId> neededForRecovery)
+    {
+        var known = run.Inspect(via)!.Membership;
+        return ChangeForecast.Create(
+            known with { Wait = known.Wait! with { NeededForRecovery = neededForRecovery } }, new([], [], []),
+            RingCatalogue.With(run.Ring.Options), run.Scenario.Node, ProtocolProfile.Production,
+            run.Nodes.Where(node => !run.IsUp(node)).ToHashSet());
+    }
+
+    private static ClientRequest.Put CreatePut(SimulationRun run, NodeId via, Key key) =>
+        new(run.NextOperation(via), key, RequestOptions.None, WriteContent.Text("x"), null, false);
 
     private static Key FindKey(SimulationRun run, Func<ImmutableArray<NodeId>, bool> hasReplicas) => Enumerable
         .Range(0, 1_000).Select(number => Key.Of($"k{number}"))
