@@ -11,7 +11,7 @@ public sealed class RecoveryEnumerationTests
 {
     private static readonly Dictionary<string, RecoveryCase> Cases = RecoveryCase.All.ToDictionary(one => $"{one}");
 
-    private static readonly int SeedCount = int.Parse(
+    internal static readonly int SeedCount = int.Parse(
         Environment.GetEnvironmentVariable("DYNAMOKV_RECOVERY_SEEDS") ?? "1", CultureInfo.InvariantCulture);
 
     public static TheoryData<string> Names => Cases.Keys.SlowExcept(

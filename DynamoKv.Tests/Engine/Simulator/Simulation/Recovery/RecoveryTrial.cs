@@ -31,13 +31,6 @@ internal sealed class RecoveryTrial(RecoveryCase plan, ulong seed) : IDisposable
         Delete(during);
         Write(12);
         ApplyRemedies();
-        if (plan is { UsesTwoMembers: true, Waits: false, Remedies: [not Remedy.Rebuild, not Remedy.Rebuild] })
-        {
-            // Neither member knew of the other's command. The manual says to repeat a removal that is still awaited.
-            _run.RunFor(1_000);
-            _run.ExecuteCommand(A, new NodeCommand.ForgetMember(default, _lost[1], null), 10);
-        }
-
         if (plan.HasAbsentMember)
         {
             _run.RunFor(2_000);
@@ -115,7 +108,7 @@ internal sealed class RecoveryTrial(RecoveryCase plan, ulong seed) : IDisposable
         }
     }
 
-    // The operator does what the responses say, which is to try again or to repeat a removal on this member.
+    // The operator repeats a command only if it was refused with the advice to try again.
     private void Remove(NodeId via, NodeCommand.ForgetMember command)
     {
         var succeededBefore = plan.Waits && Probe(via) is (false, false);
@@ -127,13 +120,7 @@ internal sealed class RecoveryTrial(RecoveryCase plan, ulong seed) : IDisposable
                 case CommandAnswer.Refused refused when refused.Reason.Contains("Try again", StringComparison.Ordinal):
                     _run.RunFor(500);
                     continue;
-                case CommandAnswer.Done done:
-                    foreach (var other in _lost.Where(
-                        node => done.Message.Contains($"'forget {node}'", StringComparison.Ordinal)))
-                    {
-                        _run.ExecuteCommand(via, new NodeCommand.ForgetMember(default, other, null), 10);
-                    }
-
+                case CommandAnswer.Done:
                     CheckForecast(via, forecast, succeededBefore);
                     return;
                 case var other:
@@ -217,9 +204,12 @@ internal sealed class RecoveryTrial(RecoveryCase plan, ulong seed) : IDisposable
         }
 
         var missing = Send(A, _acknowledged, CreateGet).Where(read => !HasValue(read.Value)).Select(read => read.Key);
-        var returned = Send(A, _deleted, CreateGet).Where(read => HasValue(read.Value)).Select(read => read.Key);
+        var deleted = Send(A, _deleted, CreateGet);
+        var returned = deleted.Where(read => HasValue(read.Value)).Select(read => read.Key);
+        var failed = deleted.Where(read => read.Value is not ClientResponse.Read).Select(read => read.Key);
         _problems.AddRange(missing.Take(1).Select(key => $"The write of {key} is unreadable {moment}."));
         _problems.AddRange(returned.Take(1).Select(key => $"The deleted key {key} is back {moment}."));
+        _problems.AddRange(failed.Take(1).Select(key => $"The read of the deleted key {key} fails {moment}."));
         _problems.AddRange(Probe(A) is (false, false) ? [] : [$"Requests fail {moment}."]);
         return true;
     }
