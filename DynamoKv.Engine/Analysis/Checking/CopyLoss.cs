@@ -11,6 +11,6 @@ internal enum CopyLoss
 
     SetAside,
 
-    /// <summary>The node was removed from the cluster while it was unreachable.</summary>
+    /// <summary>The node was removed from the cluster, and an operator gave up the copy.</summary>
     Forgotten,
 }

@@ -1,18 +1,28 @@
 namespace DynamoKv.Engine.Checking;
 
-/// <summary>Tracks the former members that were removed while they were unreachable.</summary>
-internal sealed class ForgottenMemberTracker
+/// <summary>Tracks the former members whose disks or hints an operator gave up.</summary>
+/// <param name="waitsForLeavingMembers">
+/// False for the plain protocol, in which every leave gives up a member that is unreachable when the change completes.
+/// </param>
+internal sealed class ForgottenMemberTracker(bool waitsForLeavingMembers)
 {
     private readonly HashSet<NodeId> _stopped = [];
     private readonly HashSet<(NodeId Observer, NodeId Peer)> _presumedDown = [];
     private readonly HashSet<(NodeId Member, int Generation)> _removals = [];
     private readonly HashSet<(NodeId Member, int Generation)> _knownDepartures = [];
-    private readonly Dictionary<NodeId, int> _forgottenGenerations = [];
+    private readonly HashSet<(OperatorDecision Decision, int Generation)> _decisions = [];
+    private readonly Dictionary<NodeId, int> _generations = [];
+    private readonly Dictionary<NodeId, (OperatorDecision Decision, int Generation)> _givenUp = [];
 
-    public bool Contains(NodeId node) => _forgottenGenerations.ContainsKey(node);
+    /// <summary>Returns the decision under which a former member was removed, or null if there was none.</summary>
+    public OperatorDecision? Find(NodeId node) => _givenUp.GetValueOrDefault(node).Decision;
 
-    /// <summary>Returns the member that the event removed while it was unreachable, or null if there is none.</summary>
-    public NodeId? ProcessEvent(TraceEvent what, NodeId node)
+    /// <summary>Records a decision, which takes effect when the member's current generation is removed.</summary>
+    public void Record(OperatorDecision decision) =>
+        _decisions.Add((decision, _generations.GetValueOrDefault(decision.Member)));
+
+    /// <summary>Returns the decision that takes effect with the event, or null if there is none.</summary>
+    public OperatorDecision? ProcessEvent(TraceEvent what, NodeId node)
     {
         switch (what)
         {
@@ -29,29 +39,38 @@ internal sealed class ForgottenMemberTracker
         return null;
     }
 
-    private NodeId? ProcessChange(TraceEvent.MemberChanged changed, NodeId observer)
+    private OperatorDecision? ProcessChange(TraceEvent.MemberChanged changed, NodeId observer)
     {
         var (member, generation) = (changed.Member, changed.Generation);
+        _generations[member] = Math.Max(generation, _generations.GetValueOrDefault(member));
         if (member == observer && changed.Phase == MemberPhase.Leaving)
         {
             _knownDepartures.Add((member, generation));
         }
 
-        if (changed.Phase == MemberPhase.Joined && generation > _forgottenGenerations.GetValueOrDefault(member))
+        if (changed.Phase == MemberPhase.Joined && generation > _givenUp.GetValueOrDefault(member).Generation)
         {
-            _forgottenGenerations.Remove(member);
+            _givenUp.Remove(member);
         }
 
         var isFirstReport = changed.Phase == MemberPhase.Removed && _removals.Add((member, generation));
-        var isUnreachable = _stopped.Contains(member)
-            || _presumedDown.Contains((observer, member))
-            || !_knownDepartures.Contains((member, generation));
-        if (!isFirstReport || !isUnreachable)
+        if (!isFirstReport || FindDecision(member, generation, observer) is not { } decision)
         {
             return null;
         }
 
-        _forgottenGenerations[member] = generation;
-        return member;
+        _givenUp[member] = (decision, generation);
+        return decision;
+    }
+
+    private OperatorDecision? FindDecision(NodeId member, int generation, NodeId observer)
+    {
+        OperatorDecision disk = new(member, IsForgotten: true), hints = new(member, IsForgotten: false);
+        var isUnreachable = _stopped.Contains(member)
+            || _presumedDown.Contains((observer, member))
+            || !_knownDepartures.Contains((member, generation));
+        return _decisions.Contains((disk, generation)) || (isUnreachable && !waitsForLeavingMembers) ? disk
+            : _decisions.Contains((hints, generation)) ? hints
+            : null;
     }
 }

@@ -6,16 +6,19 @@ namespace DynamoKv.Engine.Checking;
 /// </summary>
 internal sealed class LostCopyTracker(CausalLedger ledger)
 {
-    private readonly ForgottenMemberTracker _forgotten = new();
+    private readonly ForgottenMemberTracker _forgotten = new(ledger.Expectations.KeepsUnsafeHints);
     private bool _hasLosses;
     private bool _isRestoring;
+
+    /// <inheritdoc cref="ForgottenMemberTracker.Record"/>
+    public void Record(OperatorDecision decision) => _forgotten.Record(decision);
 
     /// <summary>Records the copies that an event takes away. The ledger must not have processed it yet.</summary>
     public void BeforeEvent(TraceEvent what, NodeId node)
     {
-        if (_forgotten.ProcessEvent(what, node) is { } forgotten)
+        if (_forgotten.ProcessEvent(what, node) is { } decision)
         {
-            LoseDisk(forgotten, CopyLoss.Forgotten);
+            GiveUp(decision);
         }
 
         switch (what)
@@ -41,7 +44,8 @@ internal sealed class LostCopyTracker(CausalLedger ledger)
             return;
         }
 
-        if (ledger.LastStorageChange is { } change && _forgotten.Contains(node))
+        if (ledger.LastStorageChange is { } change && _forgotten.Find(node) is { } decision
+            && (decision.IsForgotten || what is TraceEvent.HintKept))
         {
             Lose(change.History, change.History.GetCausalClosure(change.After), node, CopyLoss.Forgotten);
         }
@@ -73,6 +77,24 @@ internal sealed class LostCopyTracker(CausalLedger ledger)
         TraceEvent.HintDropped { Loss: not HintLoss.Reaped } hint => [ledger.GetKeyHistory(hint.Key)],
         _ => [],
     };
+
+    private void GiveUp(OperatorDecision decision)
+    {
+        if (decision.IsForgotten)
+        {
+            LoseDisk(decision.Member, CopyLoss.Forgotten);
+            return;
+        }
+
+        _hasLosses = true;
+        foreach (var history in ledger.KeyHistories)
+        {
+            foreach (var hint in history.GetReplicaState(decision.Member).Hints.Values)
+            {
+                Lose(history, history.GetCausalClosure(hint), decision.Member, CopyLoss.Forgotten);
+            }
+        }
+    }
 
     private void LoseDisk(NodeId node, CopyLoss loss)
     {

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Checking;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Engine.Simulation.Planning;
@@ -103,6 +104,9 @@ public sealed class SimulationRun : IDisposable
 
     /// <inheritdoc cref="ClientRouter.RecordLimitWarning"/>
     internal string? RecordLimitWarning => _world.Clients.RecordLimitWarning;
+
+    /// <inheritdoc cref="CommandRouter.Decisions"/>
+    internal IReadOnlyList<OperatorDecision> OperatorDecisions => _world.Commands.Decisions;
 
     internal IEnumerable<string> UnstartedFaults => _world.FaultScheduler.UnstartedFaultNames;
 

@@ -21,6 +21,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
     private readonly RunChecker _checker = new(plan.Expectations);
     private readonly Coverage _coverage = new();
     private int _processedEventCount;
+    private int _processedDecisionCount;
     private Instant _calm = plan.Calm;
 
     private CatchUpCheck CatchUp => field ??= new CatchUpCheck(_run, _checker.Verdict);
@@ -78,6 +79,11 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
 
     private void ProcessNewEvents()
     {
+        for (; _processedDecisionCount < _run.OperatorDecisions.Count; _processedDecisionCount++)
+        {
+            _checker.Ledger.LostCopies.Record(_run.OperatorDecisions[_processedDecisionCount]);
+        }
+
         for (; _processedEventCount < _run.Log.Count; _processedEventCount++)
         {
             var entry = _run.Log[_processedEventCount];

@@ -17,6 +17,8 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
 
     public int StepCount => _stepBoundaries.Count;
 
+    public CommandAnswer? LastAnswer => _outbox.Answers is [.., var last] ? last : null;
+
     /// <summary>The request messages that a real node would send before the commit.</summary>
     public IEnumerable<OutgoingMessage> OutgoingRequests => _outbox.Messages.Where(outgoing => CommitFence.IsRequest(outgoing.Message));
 

@@ -271,6 +271,10 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     {
         BackgroundRows?.Remove(queued.Input);
         _batch.AddInput(_node!, ConvertToLocalTime(queued), now);
+        if (queued.Input.What is NodeCommand command && _batch.LastAnswer is CommandAnswer.Done)
+        {
+            world.Commands.OnAccepted(command, _node!.Scope);
+        }
     }
 
     // Node clocks can differ, so a forwarded request carries its arrival time in simulated time, and each node converts
