@@ -46,7 +46,8 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
                         + "--bulk true (queue requests behind slow disks), --paced true (use small page sizes), "
                         + "--operators true (restore snapshots and start nodes with other founders), "
                         + "--outages true (outlast the hint lifetime and fill the hint stores), "
-                        + "--procedures true (remove, replace, rejoin and restore a member, and change N).\n"
+                        + "--procedures true (remove, replace, rejoin and restore a member, and change N), "
+                        + "--presumptions true (presume healthy peers lost during a membership change).\n"
                         + "--profile selects the protocol features: mixed (default), production or plain.");
             }
         }
@@ -75,6 +76,7 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
         "--operators" => SelectKindIfEnabled(value, SwarmKind.Operators),
         "--outages" => SelectKindIfEnabled(value, SwarmKind.Outages),
         "--procedures" => SelectKindIfEnabled(value, SwarmKind.Procedures),
+        "--presumptions" => SelectKindIfEnabled(value, SwarmKind.Presumptions),
         "--paced" => SelectKindIfEnabled(value, SwarmKind.PacedScans),
         _ => null,
     };

@@ -26,6 +26,9 @@ internal sealed record Expectations
 
     public bool HasWrongClocks { get; init; }
 
+    /// <summary>True if nothing in the run excuses harm, apart from <see cref="Exemption.WeakQuorums"/>.</summary>
+    public bool RefusesExemptions { get; init; }
+
     /// <summary>The members of a run without joins and leaves, whose ring must not change. Otherwise empty.</summary>
     public ImmutableArray<NodeId> FixedMembers { get; init; } = [];
 

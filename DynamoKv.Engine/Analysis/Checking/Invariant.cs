@@ -25,7 +25,7 @@ internal abstract class Invariant(CausalLedger ledger, RunVerdict verdict)
     /// <summary>Reports a violation, or records the exemption that allows the harm.</summary>
     protected void ReportUnlessExempt(Exemption? exemption, string message, params ReadOnlySpan<long> eventNumbers)
     {
-        if (exemption is null)
+        if (exemption is null || (Expectations.RefusesExemptions && exemption != Exemption.WeakQuorums))
         {
             ReportViolation(message, eventNumbers);
         }

@@ -19,4 +19,7 @@ internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, boo
 
     /// <summary>Null on real nodes, and in simulations in which background rows take no service time.</summary>
     public IQueuedRows? QueuedRows { get; init; }
+
+    /// <summary>Reports the healthy peers that a random run makes this node presume lost. Null on real nodes.</summary>
+    public Func<NodeId, bool>? IsWronglyPresumedLost { get; init; }
 }

@@ -23,6 +23,9 @@ public sealed record Scenario
 
     internal ProtocolProfile Profile { get; init; } = ProtocolProfile.Plain;
 
+    /// <summary>Only random runs use this.</summary>
+    internal ImmutableArray<WrongPresumption> WrongPresumptions { get; init; } = [];
+
     public NetworkOptions Network { get; init; } = new();
 
     public DiskOptions Disk { get; init; } = new();

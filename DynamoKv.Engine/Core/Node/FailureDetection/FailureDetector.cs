@@ -59,7 +59,8 @@ internal sealed class FailureDetector(NodeScope scope, GossipOptions options)
     public bool IsPresumedLost(NodeId peer)
     {
         var since = _statesByPeer.TryGetValue(peer, out var state) ? state.Detector.LastHeard!.Value : scope.StartedAt;
-        return peer != scope.Self && scope.Now - since >= options.Every * RoundsUntilPresumedLost;
+        return (peer != scope.Self && scope.Now - since >= options.Every * RoundsUntilPresumedLost)
+            || scope.Environment.IsWronglyPresumedLost?.Invoke(peer) == true;
     }
 
     public bool HasReceivedHeartbeat(NodeId peer) => _statesByPeer.ContainsKey(peer);

@@ -17,7 +17,7 @@ internal sealed class LongRunGenerator
     private readonly SwarmCluster _cluster;
     private long _lastOperationNumber;
 
-    private LongRunGenerator(ulong seed, string stream)
+    private LongRunGenerator(ulong seed, string stream, ImmutableArray<Quorum> quorums)
     {
         _seed = seed;
         _random = new SwarmRandom(new DeterministicRandom(seed).Stream(stream));
@@ -25,14 +25,20 @@ internal sealed class LongRunGenerator
         var members = Enumerable.Range(1, _random.NextInRange(4, 6))
             .Select(number => new RingMember(new NodeId($"n{number}"), tokens));
         var ring = new RingOptions((PartitionStrategy)_random.NextInRange(1, 3), Partitions: 32);
-        _cluster = new SwarmCluster([.. members], ring, _random.Pick(SimulatedOperator.Quorums), []);
+        _cluster = new SwarmCluster([.. members], ring, _random.Pick(quorums), []);
     }
 
     /// <summary>Generates long outages, often with full hint stores, and sometimes with one lost disk.</summary>
-    public static SwarmPlan GenerateOutages(ulong seed) => new LongRunGenerator(seed, "outages").PlanOutages();
+    public static SwarmPlan GenerateOutages(ulong seed) =>
+        new LongRunGenerator(seed, "outages", SimulatedOperator.Quorums).PlanOutages();
 
     /// <summary>Generates up to three of the manual's procedures, with faults on the other members.</summary>
-    public static SwarmPlan GenerateProcedures(ulong seed) => new LongRunGenerator(seed, "procedures").PlanProcedures();
+    public static SwarmPlan GenerateProcedures(ulong seed) =>
+        new LongRunGenerator(seed, "procedures", SimulatedOperator.Quorums).PlanProcedures();
+
+    /// <summary>Generates only a cluster with one of the given quorums, and its requests.</summary>
+    public static SwarmPlan GenerateWithoutFaults(ulong seed, ImmutableArray<Quorum> quorums) =>
+        new LongRunGenerator(seed, "without faults", quorums).CreatePlan(faults: []);
 
     private SwarmPlan PlanOutages()
     {

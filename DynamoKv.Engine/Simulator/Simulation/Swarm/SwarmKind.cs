@@ -20,6 +20,8 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 /// <item><c>--procedures true</c> adds an operator who carries out up to three procedures of the manual during such
 /// faults and reaping: leave, forget, replace, rejoin with an old or empty disk, rebuild, change N, and restore a
 /// snapshot. The procedures apply to one member, and the operator waits for a healthy cluster between them.</item>
+/// <item><c>--presumptions true</c> commits a plan of joins and leaves, and makes nodes wrongly presume healthy peers
+/// lost while the keys move. No operator gives up any data, so no write may be lost.</item>
 /// </list>
 /// </remarks>
 /// <param name="CommandLineOptions">The "swarm" command options that select the variant. Empty for the default.</param>
@@ -45,12 +47,15 @@ internal sealed record SwarmKind(string CommandLineOptions, Func<ulong, SwarmPla
 
     public static SwarmKind Procedures { get; } = new("--procedures true", LongRunGenerator.GenerateProcedures);
 
+    public static SwarmKind Presumptions { get; } = new("--presumptions true", PresumptionScenarioGenerator.Generate);
+
     /// <summary>Returns the kind of a production seed if none is requested.</summary>
     public static SwarmKind ForProductionSeed(ulong seed) => (seed % 8) switch
     {
         0 or 4 => Operators,
         2 => Outages,
         3 or 6 => Procedures,
+        7 => Presumptions,
         _ => Default,
     };
 

@@ -19,6 +19,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private long _incarnation;
     private bool _isCommitting;
     private bool _isCommitDue;
+    private bool _isHandlingCommand;
     private bool _hasSentBeforeCommit; // True if a real node would already have sent this batch's requests.
     private TimeSpan _clockOffset; // The local clock's offset from simulated time when the batch was processed.
 
@@ -63,7 +64,11 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
         (_disk, IsDiskErased) = (new SimulatedDisk(store, DiskFaults, Profile.Has(ProtocolFeatures.EncodedRows)), false);
         var nodeRandom = world.RootRandom.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_incarnation}"));
-        var environment = new NodeEnvironment(Profile, IsPeerDisconnected) { QueuedRows = BackgroundRows is null ? null : BackgroundRows.Observe(world) };
+        var environment = new NodeEnvironment(Profile, IsPeerDisconnected)
+        {
+            QueuedRows = BackgroundRows is null ? null : BackgroundRows.Observe(world),
+            IsWronglyPresumedLost = world.Scenario.WrongPresumptions.IsEmpty ? null : IsWronglyPresumedLost,
+        };
         _node = new DynamoNode(id, world.Scenario.Node, world.GetInitialRings(id), _disk, nodeRandom, environment);
         Receive(NodeInput.Started, cause);
     }
@@ -217,6 +222,10 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         world.Nodes.TryFind(peer, out var other) && !world.Processes[other].IsUp
         && !world.Network.IsCut(other, position);
 
+    // An operator who gives up a member has checked that it is really silent, so a command sees no wrong presumption.
+    private bool IsWronglyPresumedLost(NodeId peer) =>
+        !_isHandlingCommand && world.Scenario.WrongPresumptions.Any(wrong => wrong.AppliesTo(id, peer, world.Now));
+
     private void ProcessQueuedInputs()
     {
         while (_inputQueue.Count > 0 && IsIdle)
@@ -270,11 +279,14 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private void AddToBatch(in QueuedNodeInput queued, Instant now)
     {
         BackgroundRows?.Remove(queued.Input);
+        _isHandlingCommand = queued.Input.What is NodeCommand;
         _batch.AddInput(_node!, ConvertToLocalTime(queued), now);
         if (queued.Input.What is NodeCommand command && _batch.LastAnswer is CommandAnswer.Done)
         {
             world.Commands.OnAccepted(command, _node!.Scope);
         }
+
+        _isHandlingCommand = false;
     }
 
     // Node clocks can differ, so a forwarded request carries its arrival time in simulated time, and each node converts

@@ -50,7 +50,7 @@ public sealed class LongRunSwarmTests
 
     [Fact]
     public void Production_seeds_include_the_long_runs() => Assert.Equal(
-        [SwarmKind.Default, SwarmKind.Outages, SwarmKind.Procedures, SwarmKind.Operators],
+        [SwarmKind.Default, SwarmKind.Outages, SwarmKind.Procedures, SwarmKind.Operators, SwarmKind.Presumptions],
         GetSeeds(8).Select(SwarmKind.ForProductionSeed).Distinct());
 
     private static IEnumerable<ulong> GetSeeds(int count) => Enumerable.Range(1, count).Select(seed => (ulong)seed);
