@@ -23,7 +23,16 @@ internal sealed record ChangeCase(
     ChangeProcedure Procedure, int N, ChangeFault Fault, ChangeRole Target, bool IsGroup, FaultTiming Timing,
     ChangeRole? ForgetVia)
 {
-    public static IEnumerable<ChangeCase> All =>
+    public static IEnumerable<ChangeCase> All => Combinations.Concat(
+        from one in Combinations
+        where one is { N: 2, Target: ChangeRole.Leaving, Fault: not ChangeFault.Loss }
+        where one.Timing != FaultTiming.BeforeCommit
+        select one with { HasSingleCopies = true });
+
+    /// <summary>True for W = 1 with N = 2. A leaving member then has writes that no other replica can supply.</summary>
+    public bool HasSingleCopies { get; init; }
+
+    private static IEnumerable<ChangeCase> Combinations =>
         from procedure in Enum.GetValues<ChangeProcedure>()
         from n in Enumerable.Range(1, 3)
         where (procedure, n) is not ((ChangeProcedure.LeaveN, < 3) or (ChangeProcedure.LowerN, 1))
@@ -95,10 +104,10 @@ internal sealed record ChangeCase(
     /// <remarks>The test runner truncates a name that is longer than 50 characters.</remarks>
     public override string ToString() =>
         $"{Procedure}-N{N}-{Fault}-{Target}{(IsGroup ? "Group" : "")}-{Timing}"
-        + (ForgetVia is null ? "" : $"-Via{ForgetVia}");
+        + (ForgetVia is null ? "" : $"-Via{ForgetVia}") + (HasSingleCopies ? "-W1" : "");
 
-    // Each quorum has R + W > N, and W > 1 if N allows it.
-    private static Quorum GetQuorum(int n) => new(n, Math.Max(1, n - 1), Math.Min(n, 2));
+    // Each quorum has R + W > N.
+    private Quorum GetQuorum(int n) => n == 1 || HasSingleCopies ? new(n, n, 1) : new(n, n - 1, 2);
 
     private static ImmutableArray<NodeId> Name(string prefix, int count) =>
         [.. Enumerable.Range(1, count).Select(number => new NodeId($"{prefix}{number}"))];
