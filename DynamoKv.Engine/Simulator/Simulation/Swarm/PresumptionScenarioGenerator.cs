@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 
 /// <summary>
 /// Generates a planned membership change during which nodes wrongly presume healthy peers lost. A timeout may affect
-/// speed but never safety, so the run may not lose a write for any reason.
+/// speed but never safety, so the run may not lose any write.
 /// </summary>
 /// <remarks>Transfers and anti-entropy are slow, so a change that finishes too early leaves keys behind.</remarks>
 internal sealed class PresumptionScenarioGenerator(SwarmRandom random, Scenario scenario, Instant calm)
@@ -19,10 +19,12 @@ internal sealed class PresumptionScenarioGenerator(SwarmRandom random, Scenario 
     {
         var plan = LongRunGenerator.GenerateWithoutFaults(seed, Quorums);
         var random = new SwarmRandom(new DeterministicRandom(seed).Stream("presumptions"));
+        var changed = new PresumptionScenarioGenerator(random, plan.Scenario, plan.Calm).AddChange();
+        var expectations = SwarmPlan.GetExpectations(changed.Node);
         return plan with
         {
-            Scenario = new PresumptionScenarioGenerator(random, plan.Scenario, plan.Calm).AddChange(),
-            Expectations = plan.Expectations with { HasVariableQuorum = true, RefusesExemptions = true },
+            Scenario = changed,
+            Expectations = expectations with { HasVariableQuorum = true, RefusesExemptions = true },
             RequiredFeatures = ProtocolProfile.Production.Features,
         };
     }
@@ -33,10 +35,14 @@ internal sealed class PresumptionScenarioGenerator(SwarmRandom random, Scenario 
             .Select(number => new NodeId($"x{number}")).ToImmutableArray();
         var maxLeaving = Math.Min(_members.Length, _members.Length + joining.Length - scenario.Node.Quorum.N);
         var leaving = _members[^random.NextInRange(joining.IsEmpty ? 1 : 0, maxLeaving)..];
+        var isCommittedInSilence = !leaving.Contains(_members[0]) && random.NextBool(0.3);
+        var faults = isCommittedInSilence ? GenerateOutage(leaving) : GeneratePartition(leaving);
+        var node = SlowDownRepair(scenario.Node);
         return scenario with
         {
-            Node = SlowDownRepair(scenario.Node),
-            Timeline = [.. scenario.Timeline, .. GenerateChange(joining, leaving), .. GeneratePartition(leaving)],
+            // The commit gives up the hints of a silent member, so they must not count toward W.
+            Node = isCommittedInSilence ? node with { Handoff = node.Handoff! with { IsSloppy = false } } : node,
+            Timeline = [.. scenario.Timeline, .. GenerateChange(joining, leaving), .. faults],
             WrongPresumptions = [.. GeneratePresumptions(_members.AddRange(joining))],
         };
     }
@@ -60,7 +66,15 @@ internal sealed class PresumptionScenarioGenerator(SwarmRandom random, Scenario 
             .Concat(commands.Select(command => new TimedAction(_commit, new CommandAction(_members[0], command))));
     }
 
-    // In some runs, the leaving members really are silent for a while, but only after the commit.
+    // The leaving members are presumed lost at the commit, but return with their disks.
+    private IEnumerable<TimedAction> GenerateOutage(ImmutableArray<NodeId> leaving) =>
+        leaving.SelectMany(node => new TimedAction[]
+        {
+            new(_commit + random.NextMilliseconds(-1400, -1200), new CrashAction(node, CrashLoss.Unsynced)),
+            new(calm, new RestartAction(node)),
+        });
+
+    // In some runs, the leaving members really are silent for a while after the commit.
     private IEnumerable<TimedAction> GeneratePartition(ImmutableArray<NodeId> leaving)
     {
         if (leaving.IsEmpty || leaving.Length == _members.Length || random.NextBool(0.7))

@@ -21,7 +21,8 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 /// faults and reaping: leave, forget, replace, rejoin with an old or empty disk, rebuild, change N, and restore a
 /// snapshot. The procedures apply to one member, and the operator waits for a healthy cluster between them.</item>
 /// <item><c>--presumptions true</c> commits a plan of joins and leaves, and makes nodes wrongly presume healthy peers
-/// lost while the keys move. No operator gives up any data, so no write may be lost.</item>
+/// lost while the keys move. In some runs, the leaving members are also down or partitioned for a while. No operator
+/// gives up a copy that counted toward W, so no write may be lost.</item>
 /// </list>
 /// </remarks>
 /// <param name="CommandLineOptions">The "swarm" command options that select the variant. Empty for the default.</param>

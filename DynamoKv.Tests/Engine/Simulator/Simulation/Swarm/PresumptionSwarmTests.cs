@@ -19,11 +19,11 @@ public sealed class PresumptionSwarmTests
     }
 
     [Fact]
-    public void A_node_bypasses_a_healthy_source_only_if_it_presumes_the_source_lost()
+    public void Wrong_presumptions_make_a_node_replace_a_healthy_source()
     {
         var scenarios = Enumerable.Range(1, SeedCount)
             .Select(seed => SwarmKind.Presumptions.CreatePlan((ulong)seed, SwarmProfile.Production).Scenario)
-            .Where(scenario => !scenario.Timeline.Any(one => one.Action is PartitionAction));
+            .Where(scenario => !scenario.Timeline.Any(one => one.Action is PartitionAction or CrashAction));
 
         Assert.Contains(scenarios, one => ReplacesSource(one) && !ReplacesSource(one with { WrongPresumptions = [] }));
     }
