@@ -7,7 +7,8 @@ internal static class MutantList
         [.. DurabilityMutants(), .. VersioningMutants(), .. QuorumMutants(), .. HintedHandoffMutants(),
             .. RepairAndTransferMutants(), .. ReapingAndBufferingMutants(),
             .. BulkWriteMutants().Select(mutant => mutant with { SwarmOptions = "--bulk true" }),
-            .. RollbackMutants().Select(mutant => mutant with { SwarmOptions = "--operators true" })];
+            .. RollbackMutants().Select(mutant => mutant with { SwarmOptions = "--operators true" }),
+            .. PresumptionMutants().Select(mutant => mutant with { SwarmOptions = "--presumptions true" })];
 
     private static Mutant[] DurabilityMutants() =>
     [
@@ -127,8 +128,15 @@ internal static class MutantList
         new("A rolled-back node sets a value aside although no complete replica lacks it", "Core/Node/Rollback/AuditedKey.cs",
             "_hasWitness ? doubtful : doubtful.Where(IsUnconfirmed)", "doubtful", 33),
         new("A rolled-back node trusts its own copy while the other replicas are down", "Core/Node/Rollback/AuditedKey.cs",
-            "isLeaving || doubtful.TrueForAll(IsHeldElsewhere)", "doubtful.RemoveAll(_ => true) >= 0", 57),
+            "doubtful.TrueForAll(IsHeldElsewhere)", "doubtful.RemoveAll(_ => true) >= 0", 57),
         new("A rolled-back node serves its undecided keys", "Core/Node/Rollback/RollbackAudit.cs",
             "scope.Recovery.MarkUndecided(audited.Key);", "", 40),
+    ];
+
+    private static Mutant[] PresumptionMutants() =>
+    [
+        new("A transfer skips a leaving source that is merely presumed lost", "Core/Node/Transfers/TransferReceiver.cs",
+            "scope.Roles.MaySkip(incoming.Move.Source)",
+            "_plan!.Removes(incoming.Move.Source) && scope.IsPresumedLost(incoming.Move.Source)", 14),
     ];
 }

@@ -25,7 +25,8 @@ internal static class MutantWeaver
             public static string? Run(ulong seed, string options, int number)
             {
                 On = number;
-                SwarmKind[] kinds = [SwarmKind.Default, SwarmKind.BulkWrites, SwarmKind.Operators, SwarmKind.Presumptions];
+                SwarmKind[] kinds =
+                    [SwarmKind.Default, SwarmKind.BulkWrites, SwarmKind.Operators, SwarmKind.Presumptions];
                 try { return kinds.Single(kind => kind.CommandLineOptions == options).RunSeed(seed).FailureReport; }
                 finally { On = 0; }
             }
