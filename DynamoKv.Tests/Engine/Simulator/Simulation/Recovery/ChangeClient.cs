@@ -61,9 +61,11 @@ internal sealed class ChangeClient(SimulationRun run, List<string> problems)
     {
         foreach (var (index, write) in _latest.Values.Where(IsOwed).Index())
         {
-            if (write.Value is not null && !GetReplicaRows(write.Key).Any(write.IsIn))
+            // Once a tombstone has been reaped, every replica's row is empty.
+            var rows = GetReplicaRows(write.Key).Where(row => !row.IsEmpty).ToList();
+            if (!rows.Exists(write.IsIn) && (write.Value is not null || rows.Count > 0))
             {
-                Report("Lost", write, "is on none of its replicas");
+                Report(write.Value is null ? "Revived" : "Lost", write, "is on none of its replicas");
                 continue;
             }
 
@@ -99,13 +101,11 @@ internal sealed class ChangeClient(SimulationRun run, List<string> problems)
             var answered = string.Join(", ", response.Replicas.Succeeded);
             Report("Unreadable", write, $"got {response.GetType().Name} on {response.Coordinator} with [{answered}]");
         }
-        else if (write.Value is null && read.Versions.HasLiveValue)
-        {
-            Report("Revived", write, $"was undone: {Describe(read)}");
-        }
         else if (write.IsStrict && !write.IsIn(read.Versions))
         {
-            Report("Stale", write, $"was missed by a strict read after the change: {Describe(read)}");
+            // A sloppy write may reach some replicas only through anti-entropy, which does not run here.
+            var harm = write.Value is null ? "Revived" : "Stale";
+            Report(harm, write, $"was missed by a strict read after the change: {Describe(read)}");
         }
     }
 
