@@ -158,7 +158,7 @@ public static class DynamoKvClientExtensions
         ArgumentNullException.ThrowIfNull(merge);
         return client.UpdateAsync(
             key,
-            current => current is null ? codec.Write(change(default)) : Update([current], values => change(values[0])),
+            current => Update(current is null ? [] : [current], values => change(values is [var only] ? only : default)),
             siblings => Update(siblings, merge),
             options,
             cancellationToken);

@@ -32,6 +32,20 @@ internal static class JsonContracts
         return (property, property is { CustomConverter: null } ? Find(property.Options, property.PropertyType) : null);
     }
 
+    /// <summary>Returns a contract that reads a property's value with the property's own converter.</summary>
+    public static JsonTypeInfo? FindConverted(JsonPropertyInfo? property)
+    {
+        if (property?.CustomConverter is not { } converter)
+        {
+            return null;
+        }
+
+        var options = new JsonSerializerOptions(property.Options);
+        options.Converters.Insert(0, converter);
+        options.MakeReadOnly();
+        return options.TryGetTypeInfo(property.PropertyType, out var contract) ? contract : null;
+    }
+
     public static JsonTypeInfo? FindElementType(JsonTypeInfo? collection) =>
         collection is not null
         && (collection.ElementType ?? StackOrderReader.FindElementType(collection)) is { } element
@@ -64,6 +78,9 @@ internal static class JsonContracts
             && !property.PropertyType.IsValueType && property.PropertyType != typeof(string);
         return property is { Get: not null, Set: null, AssociatedParameter: null } && !isPopulated;
     }
+
+    public static bool IsNeverWritten(JsonPropertyInfo property) =>
+        property.Get is null || PublicDataContract.IsIgnored(property.AttributeProvider, JsonIgnoreCondition.WhenWriting);
 
     /// <summary>Returns true if the serializer does not read a property that has a setter or its own field.</summary>
     public static bool IsUnreadData(JsonTypeInfo type, JsonPropertyInfo property) =>

@@ -7,8 +7,8 @@ namespace DynamoKv.Client.Json;
 
 /// <summary>Converts values to and from stored JSON.</summary>
 /// <remarks>
-/// A read only deserializes. An update applies a difference to the stored document. With the default options, a write
-/// must read back as the same JSON.
+/// A read only deserializes. With the default options, a write must read back as the same JSON. An update applies a
+/// difference to the stored document, which must then read back as the application's result, with any options.
 /// </remarks>
 internal readonly struct JsonValueCodec<T>
 {
@@ -40,19 +40,14 @@ internal readonly struct JsonValueCodec<T>
         MaxDepth = _type.Options.MaxDepth,
     };
 
+    private bool ChecksWrites => DefaultConverters.AreIn(_type.Options);
+
     public BinaryData Write(T value)
     {
         var json = Serialize(value);
-        if (DefaultConverters.AreIn(_type.Options) && TryReadBack(json) is { } copy && !json.SequenceEqual(copy))
+        if (ChecksWrites && TryReadBack(json) is { } copy)
         {
-            var differences = JsonDifferences.Find(Parse(json), Parse(Serialize(value)), Parse(copy), _type);
-            if (differences.FirstOrDefault() is { } path)
-            {
-                throw new JsonDataLossException(
-                    $"The value at {path} of {typeof(T).Name} would not be read back as it was written. Give its "
-                    + "property a setter, which can be private, or a constructor parameter, and a type that can be "
-                    + "deserialized. If it need not be stored, mark it with [JsonIgnore].");
-            }
+            RequireSameJson(value, json, copy);
         }
 
         return new BinaryData(json, MediaType);
@@ -61,6 +56,7 @@ internal readonly struct JsonValueCodec<T>
     public T Read(BinaryData stored) => Deserialize(TrimByteOrderMark(stored));
 
     /// <summary>Reads one value per sibling, and writes their replacement with all that it leaves unchanged.</summary>
+    /// <param name="siblings">The stored values, or none for a new key.</param>
     public BinaryData Update(IReadOnlyList<BinaryData> siblings, Func<IReadOnlyList<T>, T> update, bool discardsUnknown)
     {
         var values = new T[siblings.Count];
@@ -76,8 +72,22 @@ internal readonly struct JsonValueCodec<T>
             isReproduced &= stored.Span.SequenceEqual(versions[index].Baseline);
         }
 
-        var changed = Write(update(values));
-        return isReproduced ? changed : KeepUnchanged(versions, changed, discardsUnknown);
+        var result = update(values);
+        var changed = Serialize(result);
+        var expected = TryReadBack(changed);
+        if (expected is null && siblings.Count == 0 && UnreadableTypes.AreIn(_type))
+        {
+            return new BinaryData(changed, MediaType); // As for a put, a type that can never be read is not checked.
+        }
+
+        expected ??= ReadBack(changed); // Reports why the value cannot be read.
+        if (ChecksWrites)
+        {
+            RequireSameJson(result, changed, expected);
+        }
+
+        return new BinaryData(
+            isReproduced ? changed : KeepUnchanged(versions, changed, expected, discardsUnknown), MediaType);
     }
 
     private static ReadOnlyMemory<byte> TrimByteOrderMark(ReadOnlyMemory<byte> json) =>
@@ -111,8 +121,8 @@ internal readonly struct JsonValueCodec<T>
 
     private T Deserialize(ReadOnlyMemory<byte> json) => (T)TolerantReader.Read(json.Span, _type)!;
 
-    // Returns null if the type cannot be deserialized at all. It is stored, and a read as this type fails visibly.
-    private byte[]? TryReadBack(byte[] json)
+    // Returns null if the JSON cannot be deserialized. A put stores it, and a read as this type fails visibly.
+    private byte[]? TryReadBack(ReadOnlyMemory<byte> json)
     {
         try
         {
@@ -124,10 +134,40 @@ internal readonly struct JsonValueCodec<T>
         }
     }
 
+    private byte[] ReadBack(ReadOnlyMemory<byte> json)
+    {
+        try
+        {
+            return Serialize(Deserialize(json));
+        }
+        catch (Exception error) when (JsonReadBack.IsReadFailure(error))
+        {
+            throw new JsonDataLossException(
+                $"The update was refused, because {typeof(T).Name} could not read the value at "
+                + $"{(error as JsonException)?.Path ?? "$"} afterward. Return a value that its constructor, setters "
+                + $"and converters accept. The error was: {error.Message}", error);
+        }
+    }
+
+    private void RequireSameJson(T value, byte[] json, byte[] copy)
+    {
+        var differences = json.SequenceEqual(copy)
+            ? []
+            : JsonDifferences.Find(Parse(json), Parse(Serialize(value)), Parse(copy), _type);
+        if (differences.FirstOrDefault() is { } path)
+        {
+            throw new JsonDataLossException(
+                $"The value at {path} of {typeof(T).Name} would not be read back as it was written. Give its "
+                + "property a setter, which can be private, or a constructor parameter, and a type that can be "
+                + "deserialized. If it need not be stored, mark it with [JsonIgnore].");
+        }
+    }
+
     private JsonElement Parse(ReadOnlyMemory<byte> json) => JsonElement.Parse(json.Span, DocumentOptions);
 
-    private BinaryData KeepUnchanged(
-        (ReadOnlyMemory<byte> Stored, byte[] Baseline)[] versions, BinaryData changed, bool discardsUnknown)
+    /// <param name="expected">How the changed JSON reads back on its own, as it would with the plain serializer.</param>
+    private ReadOnlyMemory<byte> KeepUnchanged(
+        (ReadOnlyMemory<byte> Stored, byte[] Baseline)[] versions, byte[] changed, byte[] expected, bool discardsUnknown)
     {
         var parsed = new List<StoredJson>();
         foreach (var (stored, baseline) in versions)
@@ -135,6 +175,28 @@ internal readonly struct JsonValueCodec<T>
             parsed.Add(new StoredJson(Parse(stored), Parse(baseline), Parse(Serialize(Deserialize(stored)))));
         }
 
+        var merged = Merge(parsed, changed, discardsUnknown, readsAlone: false);
+        if (TryReadBack(merged) is { } copy && FindDifference(changed, expected, copy) is null)
+        {
+            return merged;
+        }
+
+        // The type migrates what it reads, so the stored form of an unchanged value gives the others another meaning.
+        merged = Merge(parsed, changed, discardsUnknown, readsAlone: true);
+        return FindDifference(changed, expected, ReadBack(merged)) is { } path
+            ? throw new JsonDataLossException(
+                $"The update was refused, because the value at {path} of {typeof(T).Name} would not be read back as "
+                + "the function returned it. The type reads it differently beside the stored properties that it "
+                + "does not write. Set UpdateOptions.DiscardUnknownProperties, or replace the value with PutJsonAsync.")
+            : merged;
+    }
+
+    private string? FindDifference(byte[] changed, byte[] expected, byte[] actual) => expected.SequenceEqual(actual)
+        ? null
+        : JsonDifferences.Find(Parse(expected), Parse(ReadBack(changed)), Parse(actual)).FirstOrDefault();
+
+    private ReadOnlyMemory<byte> Merge(List<StoredJson> versions, byte[] changed, bool discardsUnknown, bool readsAlone)
+    {
         // Reference IDs are numbered across the whole document, so its parts cannot be combined.
         var type = _type.Options.ReferenceHandler == ReferenceHandler.Preserve ? null
             : Nullable.GetUnderlyingType(typeof(T)) is { } underlying ? JsonContracts.Find(_type.Options, underlying)
@@ -142,9 +204,10 @@ internal readonly struct JsonValueCodec<T>
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, new() { Encoder = _type.Options.Encoder }))
         {
-            new UnchangedJsonWriter(writer, typeof(T).Name, discardsUnknown).Write(type, parsed, Parse(changed), "$");
+            new UnchangedJsonWriter(writer, typeof(T).Name, discardsUnknown, readsAlone)
+                .Write(type, versions, Parse(changed), "$");
         }
 
-        return new BinaryData(buffer.WrittenMemory, MediaType);
+        return buffer.WrittenMemory;
     }
 }

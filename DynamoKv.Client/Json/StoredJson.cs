@@ -12,6 +12,9 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
     /// <summary>True if the type reproduces the stored text exactly, so there is nothing to preserve.</summary>
     public bool IsReproduced => IsBaseline(Stored);
 
+    /// <summary>The stored data. A null holds none, so the baseline stands for it.</summary>
+    public JsonElement StoredOrBaseline => Stored.ValueKind == JsonValueKind.Null ? Baseline : Stored;
+
     public bool IsBaseline(JsonElement value) =>
         JsonMarshal.GetRawUtf8Value(Baseline).SequenceEqual(JsonMarshal.GetRawUtf8Value(value));
 
@@ -31,6 +34,10 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
         _ => null,
     };
 
+    /// <summary>Returns true if the type moves a member of this object, which it does not write, to another one.</summary>
+    public bool IsMigrated(JsonTypeInfo? type, JsonProperty member) => type?.Kind == JsonTypeInfoKind.Object
+        && JsonReadBack.IsAffectedBy(Stored, type, member.Name, member.Value);
+
     private string? FindInObject(JsonTypeInfo? type)
     {
         var exact = new Dictionary<string, JsonElement>();
@@ -46,7 +53,8 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
             var isUnread = exact.TryGetValue(member.Name, out var read) || ignoringCase.TryGetValue(member.Name, out read)
                 ? property is not null && JsonContracts.IsUnreadData(type!, property)
                     && !JsonElement.DeepEquals(member.Value, read)
-                : member.Value.ValueKind != JsonValueKind.Null; // A type can omit a null that it knows.
+                : member.Value.ValueKind != JsonValueKind.Null // A type can omit a null that it knows.
+                    && !IsMigrated(type, member);
             if (isUnread)
             {
                 return $".{member.Name}";

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -21,7 +20,7 @@ internal sealed class StoredListElements
         _type = elementType;
         foreach (var stored in storedList.EnumerateArray())
         {
-            var (first, second) = (RoundTrip(stored), RoundTrip(stored));
+            var (first, second) = (JsonReadBack.Of(stored, _type), JsonReadBack.Of(stored, _type));
             _elements.Add(new StoredJson(stored, first, second));
             var isStable = _elements[^1].IsBaseline(second);
             _volatilePaths.UnionWith(isStable ? [] : JsonDifferences.Find(first, first, second));
@@ -66,9 +65,6 @@ internal sealed class StoredListElements
 
     private static bool IsContainer(JsonElement value) =>
         value.ValueKind is JsonValueKind.Object or JsonValueKind.Array;
-
-    private JsonElement RoundTrip(JsonElement stored) =>
-        JsonSerializer.SerializeToElement(TolerantReader.Read(JsonMarshal.GetRawUtf8Value(stored), _type), _type);
 
     // A missing element was removed, unless a new one may be its edited form, or a look-alike was removed instead.
     private bool IsAmbiguous(EqualElements group)

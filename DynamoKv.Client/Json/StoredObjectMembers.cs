@@ -6,6 +6,8 @@ namespace DynamoKv.Client.Json;
 /// <summary>Sorts the members of a stored object or dictionary into those that a type knows and the others.</summary>
 internal sealed class StoredObjectMembers
 {
+    private static readonly JsonElement Null = JsonElement.Parse("null");
+
     public StoredObjectMembers(JsonTypeInfo type, StoredJson version)
     {
         var isObject = type.Kind == JsonTypeInfoKind.Object;
@@ -27,11 +29,15 @@ internal sealed class StoredObjectMembers
             {
                 Known[name] = (member.Name, new StoredJson(member.Value, value, repeat.GetValueOrDefault(name, value)));
             }
+            else if (version.IsMigrated(type, member))
+            {
+                continue; // The value is now in a member that the type writes.
+            }
             else if (isObject && property is null)
             {
                 Unknown[member.Name] = member.Value;
             }
-            else if (property is not null && (property.Get is null || JsonContracts.IsUnreadData(type, property)))
+            else if (property is not null && (JsonContracts.IsNeverWritten(property) || JsonContracts.IsUnreadData(type, property)))
             {
                 Unknown[property.Name] = member.Value; // The type knows the name, but cannot pass the value on.
             }
@@ -43,6 +49,9 @@ internal sealed class StoredObjectMembers
 
     /// <summary>The members that the type does not read, in their stored order.</summary>
     public OrderedDictionary<string, JsonElement> Unknown { get; } = [];
+
+    /// <summary>Returns the value of an unknown member. A missing member holds no more data than a null.</summary>
+    public JsonElement GetUnknown(string name) => Unknown.GetValueOrDefault(name, Null);
 
     private static Dictionary<string, JsonElement> ByName(JsonElement value) => value.EnumerateObject()
         .Reverse().DistinctBy(member => member.Name).ToDictionary(member => member.Name, member => member.Value);

@@ -5,7 +5,8 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace DynamoKv.Client.Json;
 
-/// <summary>Keeps a value readable if a member that only the default options restore cannot be deserialized.</summary>
+/// <summary>Keeps a value readable if the type of a member that only the default options restore is unreadable.</summary>
+/// <remarks>A stored value that does not fit a readable type throws, or an update would act on a default instead.</remarks>
 internal static class TolerantReader
 {
     private static readonly ConditionalWeakTable<JsonSerializerOptions, JsonSerializerOptions> TolerantOptions = [];
@@ -20,18 +21,23 @@ internal static class TolerantReader
         {
             var tolerant = TolerantOptions.GetValue(type.Options, static options => new(options)
             {
-                TypeInfoResolver = options.TypeInfoResolver!.WithAddedModifier(SkipUnreadableMembers),
+                TypeInfoResolver = options.TypeInfoResolver!.WithAddedModifier(
+                    contract => SkipUnreadableMembers(contract, options)),
             });
             return JsonSerializer.Deserialize(json, tolerant.GetTypeInfo(type.Type));
         }
     }
 
-    private static bool IsUnreadable(Exception error) =>
-        error is (JsonException or NotSupportedException or InvalidOperationException) and not JsonDataLossException;
+    /// <summary>Returns true if a read may leave a property at its initial value.</summary>
+    public static bool MaySkip(JsonPropertyInfo property, JsonSerializerOptions options) =>
+        IsRestoredProperty(property) && UnreadableTypes.AreIn(JsonContracts.Find(options, property.PropertyType));
 
-    private static void SkipUnreadableMembers(JsonTypeInfo type)
+    private static bool IsUnreadable(Exception error) =>
+        error is DroppedMemberGuard.AbstractTypeException or NotSupportedException or InvalidOperationException;
+
+    private static void SkipUnreadableMembers(JsonTypeInfo type, JsonSerializerOptions strict)
     {
-        foreach (var property in type.Properties.Where(IsRestoredProperty).ToList())
+        foreach (var property in type.Properties.Where(property => MaySkip(property, strict)).ToList())
         {
             var tolerant = type.CreateJsonPropertyInfo(typeof(JsonElement), property.Name);
             tolerant.Set = (owner, stored) =>

@@ -9,8 +9,14 @@ namespace DynamoKv.Client.Json;
 /// This is a three-way merge of the stored JSON, its baseline, and the serializer's output after the change. There is
 /// one stored version per sibling.
 /// </remarks>
-internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName, bool discardsUnknown)
+/// <param name="readsAlone">
+/// True to keep only the stored values that, read alone, equal the changed ones. A type that migrates a document while
+/// reading it needs this, because its baseline of one value depends on other values.
+/// </param>
+internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName, bool discardsUnknown, bool readsAlone)
 {
+    private const string SiblingsDisagree = "the key's siblings disagree about it";
+
     /// <param name="type">The contract of this part, or null if a converter hides its structure.</param>
     /// <param name="path">The part's location, for error messages.</param>
     /// <exception cref="JsonDataLossException">An unknown property can be neither kept nor discarded.</exception>
@@ -34,7 +40,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         }
         else
         {
-            WriteWhole(versions, changed, path);
+            WriteWhole(type, versions, changed, path);
         }
     }
 
@@ -45,6 +51,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         var stored = versions.Where(version => JsonContracts.ResolveDerivedType(declared, version.Baseline) == type)
             .Select(version => new StoredObjectMembers(type, version)).ToList();
         var unknown = discardsUnknown ? [] : GetAgreedUnknownMembers(stored, changed, path);
+        unknown.RemoveAll(member => JsonReadBack.IsAffectedBy(changed, type, member.Key, member.Value));
 
         // The serializer accepts metadata, such as a type discriminator, only at the start of an object.
         writer.WriteStartObject();
@@ -65,10 +72,15 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         var known = stored.Where(one => one.Known.ContainsKey(name)).Select(one => one.Known[name]).ToList();
         var versions = known.ConvertAll(version => version.Value);
         var (property, type) = JsonContracts.FindMember(owner, changed, name);
+        if (!discardsUnknown && property is not null && IsDisputedAndUnread(owner, property, versions, member.Value))
+        {
+            throw CreateLossError($"{path}.{name}", SiblingsDisagree);
+        }
+
         writer.WritePropertyName(known.Count > 0 ? known[0].StoredName : name);
         if (property is null || !JsonContracts.IsComputed(owner, property))
         {
-            Write(type, versions, member.Value, $"{path}.{name}");
+            WriteReadMember(property, type, versions, member.Value, $"{path}.{name}");
         }
         else if (versions.FindIndex(version => version.IsUnchangedIn(member.Value)) is >= 0 and var unchanged)
         {
@@ -76,7 +88,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         }
         else if (!discardsUnknown && JsonContracts.IsUnreadData(owner, property)
             && member.Value.ValueKind is JsonValueKind.Object or JsonValueKind.Array
-            && versions.Exists(version => !JsonElement.DeepEquals(version.Stored, version.Baseline)))
+            && versions.Exists(version => !JsonElement.DeepEquals(version.StoredOrBaseline, version.Baseline)))
         {
             throw new JsonDataLossException(
                 $"The update would overwrite the stored value at {path}.{name}, which {typeName} cannot read with "
@@ -85,6 +97,29 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         else
         {
             WriteText(member.Value);
+        }
+    }
+
+    // The merge function saw the same initial value in each sibling, so it cannot have chosen between them.
+    private static bool IsDisputedAndUnread(
+        JsonTypeInfo owner, JsonPropertyInfo property, List<StoredJson> versions, JsonElement changed) =>
+        versions is [var first, _, ..] && first.IsBaseline(changed)
+        && versions.Exists(other => !JsonElement.DeepEquals(other.StoredOrBaseline, first.StoredOrBaseline))
+        && versions.TrueForAll(other => first.IsBaseline(other.Baseline) && first.IsBaseline(other.Repeat))
+        && (JsonContracts.IsUnreadData(owner, property) || TolerantReader.MaySkip(property, property.Options));
+
+    private void WriteReadMember(
+        JsonPropertyInfo? property, JsonTypeInfo? type, List<StoredJson> versions, JsonElement changed, string path)
+    {
+        if (readsAlone && property is not null && TolerantReader.MaySkip(property, property.Options))
+        {
+            // The function may have seen the initial value, so only the baseline shows whether it changed anything.
+            new UnchangedJsonWriter(writer, typeName, discardsUnknown, readsAlone: false)
+                .Write(type, versions, changed, path);
+        }
+        else
+        {
+            Write(readsAlone ? type ?? JsonContracts.FindConverted(property) : type, versions, changed, path);
         }
     }
 
@@ -100,12 +135,11 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
     {
         foreach (var (left, right) in siblings.Zip(siblings.Skip(1)))
         {
-            var disputed = left.Unknown.Keys.Union(right.Unknown.Keys).FirstOrDefault(name =>
-                !left.Unknown.TryGetValue(name, out var one) || !right.Unknown.TryGetValue(name, out var other)
-                || !JsonElement.DeepEquals(one, other));
+            var disputed = left.Unknown.Keys.Union(right.Unknown.Keys)
+                .FirstOrDefault(name => !JsonElement.DeepEquals(left.GetUnknown(name), right.GetUnknown(name)));
             if (disputed is not null)
             {
-                throw CreateLossError($"{path}.{disputed}", "the key's siblings disagree about it");
+                throw CreateLossError($"{path}.{disputed}", SiblingsDisagree);
             }
         }
 
@@ -115,7 +149,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
 
     private void WriteList(JsonTypeInfo elementType, List<StoredJson> versions, JsonElement changed, string path)
     {
-        if (!discardsUnknown && versions is [var only] && only.IsBaseline(changed))
+        if (!discardsUnknown && !readsAlone && versions is [var only] && only.IsBaseline(changed))
         {
             WriteText(only.Stored);
             return;
@@ -139,10 +173,10 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
     }
 
     // Handles a scalar, or a value with a custom converter, whose parts cannot be merged.
-    private void WriteWhole(List<StoredJson> versions, JsonElement changed, string path)
+    private void WriteWhole(JsonTypeInfo? type, List<StoredJson> versions, JsonElement changed, string path)
     {
-        var unchanged = versions.FindAll(version =>
-            version.IsUnchangedIn(changed) && !(discardsUnknown && version.FindUnreadProperty() is not null));
+        var unchanged = versions.FindAll(version => IsKept(version, type, changed)
+            && !(discardsUnknown && version.FindUnreadProperty() is not null));
         var result = unchanged.Count > 0 ? unchanged[0].Stored : changed;
         var mayLoseUnknown = !discardsUnknown && changed.ValueKind != JsonValueKind.Null;
         foreach (var version in mayLoseUnknown ? versions : [])
@@ -155,6 +189,10 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
 
         WriteText(result);
     }
+
+    private bool IsKept(StoredJson version, JsonTypeInfo? type, JsonElement changed) => readsAlone
+        ? type is not null && JsonReadBack.ReadsAs(version.Stored, type, changed)
+        : version.IsUnchangedIn(changed);
 
     private void WriteText(JsonElement value) =>
         writer.WriteRawValue(JsonMarshal.GetRawUtf8Value(value), skipInputValidation: true);

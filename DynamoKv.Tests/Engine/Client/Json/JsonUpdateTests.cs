@@ -126,6 +126,27 @@ public sealed partial class JsonUpdateTests : IDisposable
         Assert.Equal("""{"id":1,"x":1}""", _key.Update<Ticket>(ticket => ticket));
     }
 
+    [Theory]
+    [InlineData]
+    [InlineData("""{"level":1}""")]
+    [InlineData("""{"level":1}""", """{"level":2}""")]
+    public void A_result_that_the_type_cannot_read_is_refused(params string[] siblings)
+    {
+        _key.Store(siblings);
+
+        AssertRefused("could not read the value at $", () => _key.Update<Laws.GuardedSample>(_ => new(0) { Level = -1 }));
+    }
+
+    [Fact]
+    public void A_migrated_document_keeps_its_unknown_properties_and_untouched_digits()
+    {
+        _key.Store("""{"version":1,"price":1250,"weight":0.12345678901234567890123,"x":1}""");
+
+        var json = _key.Update<Laws.PriceSample>(item => new() { Price = 20, Weight = item.Weight });
+
+        Assert.Equal("""{"version":2,"price":20,"weight":0.12345678901234567890123,"title":null,"x":1}""", json);
+    }
+
     [Fact]
     public void A_mergeable_type_is_not_overwritten()
     {

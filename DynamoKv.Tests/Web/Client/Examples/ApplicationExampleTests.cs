@@ -55,6 +55,19 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
     }
 
     [Fact]
+    public async Task An_update_stores_the_migrated_form_of_a_product()
+    {
+        using var client = server.Connect();
+        await client.PutJsonAsync(KeyContext.Blind("product"), new { Version = 1, Price = 1250 }, null, Cancellation);
+
+        await client.UpdateAsync<ApplicationExamples.Migration.Product>(
+            "product", product => new() { Price = product!.Price + 1 }, all => all[0], null, Cancellation);
+
+        var stored = Assert.Single((await client.GetAsync("product", cancellationToken: Cancellation)).Siblings);
+        Assert.Equal("""{"version":2,"price":13.5}""", stored.Value.ToString());
+    }
+
+    [Fact]
     public async Task Quick_start_adds_an_item()
     {
         using var reader = server.Connect();
