@@ -21,6 +21,7 @@ public sealed class RealRunSupportTests
             "a-crash-during-a-transfer",
             "a-damaged-row-is-repaired",
             "a-load-that-grows-too-large",
+            "a-power-cut-loses-unsynced-writes",
             "a-restored-snapshot-does-not-undo-a-delete",
             "a-retry-storm",
             "a-retry-storm-is-held-back",
