@@ -1,3 +1,4 @@
+// Generates the inputs of the property test of updates, and checks their results.
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DynamoKv.Client.Json;
