@@ -68,9 +68,10 @@ public static class ReportText
     {
         ArgumentNullException.ThrowIfNull(experiment);
         ArgumentNullException.ThrowIfNull(report);
+        var (title, claim) = (MarkdownText.Escape(experiment.Title), MarkdownText.Escape(experiment.Claim));
         var text = new StringBuilder()
-            .Append(CultureInfo.InvariantCulture, $"## {experiment.Title}\n\n`{experiment.Name}`{(experiment.Claim.Length > 0 ? $": {experiment.Claim}" : ".")}")
-            .Append(experiment.Source.Length > 0 ? $" Source: {experiment.Source}.\n\n" : "\n\n")
+            .Append(CultureInfo.InvariantCulture, $"## {title}\n\n`{experiment.Name}`{(claim.Length > 0 ? $": {claim}" : ".")}")
+            .Append(experiment.Source.Length > 0 ? $" Source: {MarkdownText.Escape(experiment.Source)}.\n\n" : "\n\n")
             .Append(CultureInfo.InvariantCulture, $"Seeds: {report.Seeds}. Parts completed: {report.Done:N0} of {report.Parts:N0}. ");
         if (!report.Cells.IsEmpty)
         {

@@ -30,7 +30,7 @@ internal static class SweepMarkdownTable
         text.Append('\n');
         foreach (var verdict in verdicts.Where(verdict => verdict.Agrees != Agreement.Yes))
         {
-            text.Append(CultureInfo.InvariantCulture, $"- {verdict.What}: {verdict.Reason}\n");
+            text.Append(CultureInfo.InvariantCulture, $"- {MarkdownText.Escape($"{verdict.What}: {verdict.Reason}")}\n");
         }
 
         return text.Append('\n').ToString();
@@ -40,5 +40,5 @@ internal static class SweepMarkdownTable
         ? string.Create(CultureInfo.InvariantCulture, $"{cell.AsExpected:N0} of {cell.Runs:N0}")
         : ReportText.NothingAsserted;
 
-    private static string FormatRow(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |\n";
+    private static string FormatRow(IEnumerable<string> cells) => $"| {string.Join(" | ", cells.Select(MarkdownText.Escape))} |\n";
 }
