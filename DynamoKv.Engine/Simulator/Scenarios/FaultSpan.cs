@@ -1,4 +1,5 @@
 // When the faults of a scenario are planned to be active.
+using System.Text.Json.Serialization;
 using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;
@@ -12,6 +13,11 @@ namespace DynamoKv.Engine.Scenarios;
 /// <param name="Repeats">The pattern of a repeating or rolling fault, or null if it is active throughout.</param>
 internal sealed record FaultSpan(string Fault, long From, long Until, FaultRepetition? Repeats = null)
 {
+    /// <summary>True if the scenario does not state the fault's duration.</summary>
+    /// <remarks>It is not public, so that it stays out of the text that identifies stored baselines.</remarks>
+    [JsonInclude]
+    internal bool IsOpenEnded { get; init; }
+
     /// <summary>Returns the spans of the faults that start at a given time.</summary>
     public static ImmutableArray<FaultSpan> Plan(ScenarioFile file)
     {
@@ -50,7 +56,7 @@ internal sealed record FaultSpan(string Fault, long From, long Until, FaultRepet
     {
         var until = faults.Select(GetStart).Where(start => start > GetStart(fault))
             .Append(FaultPeriod.GetWorkloadEnd(file)).Min();
-        return new FaultSpan(fault.Id, GetStart(fault), until);
+        return new FaultSpan(fault.Id, GetStart(fault), until) { IsOpenEnded = true };
     }
 
     private static FaultSpan PlanLasting(PlannedFault fault, ScenarioFile file)
@@ -58,7 +64,7 @@ internal sealed record FaultSpan(string Fault, long From, long Until, FaultRepet
         var until = FaultPeriod.Plan(fault, file).Until;
         if (fault is { InTurn: null, Start: FaultStart.At })
         {
-            return new FaultSpan(fault.Id, GetStart(fault), until);
+            return new FaultSpan(fault.Id, GetStart(fault), until) { IsOpenEnded = fault.For is null };
         }
 
         var every = fault.Start as FaultStart.Every;

@@ -110,6 +110,11 @@ public sealed class SimulationRun : IDisposable
 
     internal IEnumerable<string> UnstartedFaults => _world.FaultScheduler.UnstartedFaultNames;
 
+    /// <inheritdoc cref="CommandRouter.Refusals"/>
+    internal IReadOnlyList<(NodeId Node, NodeCommand Command, string Reason)> RefusedCommands => _world.Commands.Refusals;
+
+    internal ImmutableArray<NodeId> NodesRestartedAtEnd => _world.FaultScheduler.RestartedNodes;
+
     /// <summary>Returns an error message, or null if the scenario is valid.</summary>
     public static string? Validate(Scenario scenario)
     {

@@ -16,7 +16,7 @@ internal static class ImpactReport
         using var text = new StringWriter(CultureInfo.InvariantCulture) { NewLine = "\n" };
         text.WriteLine();
         WriteWrapped(text, $"Impact in {scenario}{ImpactWording.DescribePeriod(rows)}:", maxWidth);
-        CreateTable(rows).Write(text, maxWidth);
+        CreateTable(conclusion.Table).Write(text, maxWidth);
         foreach (var note in ImpactWording.ListNotes(rows))
         {
             WriteWrapped(text, note, maxWidth);
@@ -24,10 +24,15 @@ internal static class ImpactReport
 
         text.WriteLine();
         WriteWrapped(text, $"Conclusion: {conclusion.Text}", maxWidth);
+        foreach (var warning in conclusion.Warnings)
+        {
+            WriteWrapped(text, $"Warning: {warning}", maxWidth);
+        }
+
         if (rows.Any(row => row is { HasFaults: true, Baseline: null, BaselineOmission: null }
             && row.Values.Any(value => value.LacksEarlierLatency)))
         {
-            WriteWrapped(text, "To compare a p99 that has no value before the faults, use 'run --baseline'.", maxWidth);
+            WriteWrapped(text, "To compare a latency that has no value before the faults, use 'run --baseline'.", maxWidth);
         }
 
         return text.ToString();
@@ -35,18 +40,23 @@ internal static class ImpactReport
 
     /// <summary>Returns one line per scenario. With several scenarios, each line starts with the name.</summary>
     public static string FormatConclusions(ImmutableArray<(string Scenario, Conclusion Conclusion)> all) =>
-        string.Concat(all.Select(one => $"{(all.Length > 1 ? $"{one.Scenario}: " : "")}{one.Conclusion.Text}\n"));
+        string.Concat(
+            from one in all
+            let warnings = string.Concat(one.Conclusion.Warnings.Select(warning => $" Warning: {warning}"))
+            select $"{(all.Length > 1 ? $"{one.Scenario}: " : "")}{one.Conclusion.Text}{warnings}\n");
 
-    private static TextTable CreateTable(ImmutableArray<ImpactRow> rows)
+    private static TextTable CreateTable(ImpactTable impact)
     {
-        var table = new TextTable(["Cell", .. ImpactColumns.All.Select(harm => harm.GetHeading())]);
-        foreach (var row in rows)
+        var table = new TextTable(["Cell", .. impact.Columns.Select(ImpactWording.GetHeading)]);
+        foreach (var row in impact.Rows)
         {
+            ImpactCell[] cells = [.. impact.Columns.Select(column => new ImpactCell(row, column))];
             var label = row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label;
-            table.Add([label, .. row.Values.Select(value => ImpactWording.FormatValue(row, value))]);
-            AddDetails("failures per run", [.. row.Values.Select(value => value.FailedPerRunText)]);
-            AddDetails("p99 before", [.. row.Values.Select(value => value.BeforeText)]);
-            AddDetails(row.BaselineLabel, [.. row.Values.Select(value => value.BaselineText)]);
+            table.Add([label, .. cells.Select(ImpactWording.Format)]);
+            AddDetails("failures per run", [.. cells.Select(cell => cell.Main.FailedPerRunText)]);
+            AddDetails("omitted, as they fail", [.. cells.Select(cell => cell.OmittedText)]);
+            AddDetails("latency before", [.. cells.Select(cell => cell.BeforeText)]);
+            AddDetails(row.BaselineLabel, [.. cells.Select(cell => cell.BaselineText)]);
         }
 
         return table;

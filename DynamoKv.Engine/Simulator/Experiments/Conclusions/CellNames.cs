@@ -18,6 +18,13 @@ internal sealed class CellNames
     public string GetName(int cell) =>
         string.Join(", ", _axes.Select((words, axis) => words.GetName(GetValue(cell, axis))));
 
+    /// <summary>Names a row inside a sentence, such as "R = 1 and a timeout of 5 ms".</summary>
+    public string GetPhrase(int cell)
+    {
+        string[] phrases = [.. _axes.Select((words, axis) => words.GetPhrase(GetValue(cell, axis)))];
+        return phrases.Length < 2 ? string.Concat(phrases) : $"{string.Join(", ", phrases[..^1])} and {phrases[^1]}";
+    }
+
     private string GetValue(int cell, int axis) => _cells[cell].Values[axis].Value;
 
     // The usual words can hide a difference, such as that between two layouts of three racks.

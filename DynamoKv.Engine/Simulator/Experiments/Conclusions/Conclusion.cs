@@ -24,9 +24,11 @@ internal sealed class Conclusion
             return;
         }
 
-        Headline = HeadlineWriter.Write(Table);
-        string?[] notes = [UnmeasuredHarm.Describe(Table), DescribeMissingPrecondition(), DescribeSimilarRows()];
+        Headline = new HeadlineWriter(Table, Names).Write();
+        string?[] notes =
+            [DescribeRestarts(), UnmeasuredHarm.Describe(Table), DescribeMissingPrecondition(), DescribeSimilarRows()];
         Notes = [.. notes.OfType<string>()];
+        Warnings = [.. SkippedActionWarnings.Describe(Table)];
     }
 
     public ImpactTable Table { get; }
@@ -36,9 +38,12 @@ internal sealed class Conclusion
     public string Headline { get; }
 
     /// <summary>
-    /// Sentences on what was not measured, on a missing precondition, and on rows that do not differ.
+    /// Sentences on a restart, on what was not measured, on a missing precondition, and on rows that do not differ.
     /// </summary>
     public ImmutableArray<string> Notes { get; } = [];
+
+    /// <summary>Sentences on the actions that did not happen. Show them wherever the table is shown.</summary>
+    public ImmutableArray<string> Warnings { get; } = [];
 
     /// <summary>The headline, followed by the notes.</summary>
     public string Text => string.Join(' ', Notes.Prepend(Headline));
@@ -49,6 +54,15 @@ internal sealed class Conclusion
         report.Cells.Any(cell => cell.Impact is { HasWorkload: true })
             ? new(report.Cells, hasAllCells && report.Done >= report.Parts)
             : null;
+
+    private string? DescribeRestarts()
+    {
+        string[] nodes = [.. Table.Rows.SelectMany(row => row.Impact!.RestartedNodes).Distinct().Order(StringComparer.Ordinal)];
+        var (subject, pronoun) = nodes is [var only] ? ($"Node {only} was", "it") : ($"Nodes {string.Join(", ", nodes)} were", "them");
+        return nodes.Length == 0
+            ? null
+            : $"{subject} restarted when the workload ended, so \"{Harm.Recovery.GetHeading()}\" does not show a recovery without {pronoun}.";
+    }
 
     private string? DescribeSimilarRows()
     {

@@ -34,10 +34,11 @@ internal static class UnmeasuredHarm
             }
         }
 
-        var main = periods.Where(period => period.Id.Kind is RunPeriod.During or RunPeriod.All).ToList();
+        var main = periods.Where(period => period.Id is { Kind: RunPeriod.During or RunPeriod.All, Piece: <= 1 }).ToList();
         foreach (var harm in (Harm[])[Harm.WriteLatency, Harm.ReadLatency])
         {
-            if (main.Exists(period => period[harm] is null && HasSuccesses(period, harm)))
+            var extended = main.Select(period => PeriodPieces.Extend(period, periods, harm.GetMetric()));
+            if (extended.Any(period => period[harm] is null && HasSuccesses(period, harm)))
             {
                 yield return (GetName(harm), IsPartial: row[harm].Value is not null);
             }
@@ -50,8 +51,7 @@ internal static class UnmeasuredHarm
 
     private static bool HasSuccesses(PeriodImpact period, Harm harm)
     {
-        var failures = period.Counts[
-            harm is Harm.LostWrites or Harm.WriteLatency ? Harm.FailedWrites : Harm.FailedReads];
+        var failures = period.Counts[harm.GetFailures()];
         return failures.Hits < failures.Trials;
     }
 

@@ -40,9 +40,19 @@ internal sealed record CellImpact
     /// <summary>The values of single runs, in seed order, for paired comparisons.</summary>
     public ImmutableArray<SeedImpact> Seeds { get; init; } = [];
 
+    /// <summary>The number of runs in which each action did not happen.</summary>
+    public ImmutableDictionary<SkippedAction, int> SkippedActions { get; init; } = [];
+
+    /// <summary>The nodes that were still down when the workload of any run ended, and were then restarted.</summary>
+    public ImmutableSortedSet<string> RestartedNodes { get; init; } = ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
+
     public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
 
-    public int FaultPeriodCount => Periods.Count(period => period.Id.Kind == RunPeriod.During);
+    public int FaultPeriodCount => Periods.Count(period => period.Id is { HasFault: true, Piece: <= 1 });
+
+    /// <summary>Returns a period, or a piece together with the following ones up to a given piece.</summary>
+    public PeriodImpact? Find(PeriodId id, int lastPiece = 0) =>
+        Periods.FirstOrDefault(period => period.Id == id) is { } found ? PeriodPieces.ExtendTo(found, Periods, lastPiece) : null;
 }
 
 /// <summary>The estimates of one period, and the counts behind those that are fractions.</summary>
@@ -53,6 +63,15 @@ internal sealed record PeriodImpact(
 {
     /// <summary>The mean length per run in seconds, or null if an older version stored any of the runs.</summary>
     public double? Seconds { get; init; }
+
+    /// <summary>The last piece that is included, which is a later one if the first had too few requests.</summary>
+    public int LastPiece { get; init; } = Id.Piece;
+
+    public required PooledLatencies Gets { get; init; }
+
+    public required PooledLatencies Puts { get; init; }
+
+    public PooledLatencies GetLatencies(bool isPut) => isPut ? Puts : Gets;
 
     /// <summary>
     /// Returns the estimate of one of <see cref="ImpactColumns.OverTime"/>, or null if there is none.

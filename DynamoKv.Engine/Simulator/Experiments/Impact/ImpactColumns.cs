@@ -11,7 +11,13 @@ internal enum Harm
     FailedReads,
     StaleReads,
     Siblings,
+    WriteMedian,
+
+    /// <summary>The p99 of writes.</summary>
     WriteLatency,
+    ReadMedian,
+
+    /// <summary>The p99 of reads.</summary>
     ReadLatency,
     Recovery,
 }
@@ -38,19 +44,49 @@ internal static class ImpactColumns
         Harm.FailedReads => MetricCatalog.FailedReads,
         Harm.StaleReads => MetricCatalog.StaleReads,
         Harm.Siblings => Siblings,
+        Harm.WriteMedian => MetricCatalog.PutP50,
         Harm.WriteLatency => MetricCatalog.PutP99,
+        Harm.ReadMedian => MetricCatalog.GetP50,
         Harm.ReadLatency => MetricCatalog.GetP99,
         _ => MetricCatalog.InSyncAfter,
     };
 
     public static string GetHeading(this Harm harm) => harm switch
     {
+        Harm.WriteMedian => "Write median",
         Harm.WriteLatency => "Write p99",
+        Harm.ReadMedian => "Read median",
         Harm.ReadLatency => "Read p99",
         _ => harm.GetMetric().Label,
     };
 
+    /// <summary>Returns the heading of one of <see cref="ImpactTable.Columns"/>.</summary>
+    public static string GetColumnHeading(this Harm column) => column switch
+    {
+        Harm.WriteLatency => "Write latency",
+        Harm.ReadLatency => "Read latency",
+        _ => column.GetHeading(),
+    };
+
+    /// <summary>Returns the median that shares a column with a p99, or null for any other harm.</summary>
+    public static Harm? GetMedian(this Harm harm) => harm switch
+    {
+        Harm.WriteLatency => Harm.WriteMedian,
+        Harm.ReadLatency => Harm.ReadMedian,
+        _ => null,
+    };
+
+    /// <summary>Returns the failures among the requests that a harm concerns.</summary>
+    public static Harm GetFailures(this Harm harm) =>
+        harm is Harm.LostWrites or Harm.FailedWrites or Harm.WriteMedian or Harm.WriteLatency
+            ? Harm.FailedWrites
+            : Harm.FailedReads;
+
+    public static bool IsShare(this Harm harm) => harm.IsFailure() || harm == Harm.StaleReads;
+
+    public static bool IsMedian(this Harm harm) => harm is Harm.WriteMedian or Harm.ReadMedian;
+
     public static bool IsFailure(this Harm harm) => harm is Harm.FailedWrites or Harm.FailedReads;
 
-    public static bool IsLatency(this Harm harm) => harm is Harm.WriteLatency or Harm.ReadLatency;
+    public static bool IsLatency(this Harm harm) => harm is Harm.WriteLatency or Harm.ReadLatency || harm.IsMedian();
 }

@@ -12,22 +12,22 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
 
     /// <summary>Estimates a harm in its worst period.</summary>
     public ImpactValue Estimate(Harm harm) => Estimate(
-        harm, ImpactColumns.OverTime.Contains(harm) ? WorstPeriod.Find(cell.Periods, harm.GetMetric())?.Id : null);
+        harm, ImpactColumns.OverTime.Contains(harm) ? WorstPeriod.Find(cell.Periods, harm.GetMetric()) : null);
 
     /// <summary>Estimates a harm in a given period. Lost writes, siblings and recovery cover the whole run.</summary>
-    public ImpactValue Estimate(Harm harm, PeriodId? period) => harm switch
+    public ImpactValue Estimate(Harm harm, PeriodImpact? period) => harm switch
     {
         Harm.LostWrites => EstimateLostWrites(),
         Harm.Siblings => EstimateSiblings(),
         Harm.Recovery => EstimateRecovery(),
-        _ => EstimateInPeriod(harm, cell.Periods.FirstOrDefault(one => one.Id == period)),
+        _ => EstimateInPeriod(harm, period),
     };
 
     private ImpactValue EstimateInPeriod(Harm harm, PeriodImpact? period)
     {
         var value = period is null
             ? new ImpactValue(harm)
-            : new ImpactValue(harm) { Period = period.Id, PeriodName = GetName(period.Id) };
+            : new ImpactValue(harm) { Period = period.Id, LastPiece = period.LastPiece, PeriodName = GetName(period) };
         if (period?[harm] is not { } found)
         {
             return value with { Note = ExplainMissingValue(harm, period) };
@@ -39,7 +39,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
             Value = found.Value,
             Interval = found.Interval,
             Seconds = period.Id.Kind == RunPeriod.All ? null : period.Seconds,
-            FailedPerRun = harm.IsFailure() ? (double)cell.Periods.Sum(one => one.Counts[harm].Hits) / cell.Runs : null,
+            PerRun = harm.IsShare() ? (double)cell.Periods.Sum(one => one.Counts[harm].Hits) / cell.Runs : null,
             Before = cell.Before?[harm]?.Value,
             Guarantee = isUnseen ? HarmGuarantee.ForStaleReads(file) : null,
             Causes =
@@ -52,14 +52,24 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
         };
     }
 
-    private string? GetName(PeriodId period) => period.Kind switch
+    private string? GetName(PeriodImpact period)
     {
-        RunPeriod.Before => "before",
-        RunPeriod.During when cell.FaultPeriodCount > 1 => $"during {period.Fault}".TrimEnd(),
-        RunPeriod.Between => "between faults",
-        RunPeriod.After => "after",
-        _ => null,
-    };
+        var id = period.Id;
+        if (id.Piece > 0)
+        {
+            return PeriodPieces.GetName(period);
+        }
+
+        var faults = id.Kind switch
+        {
+            RunPeriod.Before => "before",
+            RunPeriod.During when id.HasFault && cell.FaultPeriodCount > 1 => $"during {id.Fault}".TrimEnd(),
+            RunPeriod.Between => "between faults",
+            RunPeriod.After => "after",
+            _ => null,
+        };
+        return faults is null || id.Rate is null ? faults ?? id.Rate : $"{faults}, {id.Rate}";
+    }
 
     private ImpactValue EstimateLostWrites()
     {
@@ -122,9 +132,8 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
 
     private static string ExplainMissingValue(Harm harm, PeriodImpact? period)
     {
-        var isWrite = harm is Harm.FailedWrites or Harm.WriteLatency;
-        var requests = period?.Counts[isWrite ? Harm.FailedWrites : Harm.FailedReads] ?? default;
-        return requests.Trials == 0 ? (isWrite ? "no writes" : "no reads")
+        var requests = period?.Counts[harm.GetFailures()] ?? default;
+        return requests.Trials == 0 ? (harm.GetFailures() == Harm.FailedWrites ? "no writes" : "no reads")
             : requests.Hits == requests.Trials ? "all failed"
             : harm.IsLatency() ? "too few"
             : "unknown";

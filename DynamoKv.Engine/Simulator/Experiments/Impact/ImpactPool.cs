@@ -72,6 +72,9 @@ internal sealed class ImpactPool
         InSyncAfter = run.InSyncAfter is { } time ? _sums.InSyncAfter.Add(time, 1) : _sums.InSyncAfter,
         RecoveryLimit = Math.Min(_sums.RecoveryLimit, run.InSyncAfter is null ? run.RecoveryLimit : long.MaxValue),
         Clients = new[] { _sums.Clients, (run.Clients, run.InitialClients) }.Max(),
+        SkippedActions = _sums.SkippedActions.SetItems((run.SkippedActions ?? []).Select(
+            action => KeyValuePair.Create(action, _sums.SkippedActions.GetValueOrDefault(action) + 1))),
+        RestartedNodes = _sums.RestartedNodes.Union(run.RestartedNodes ?? []),
     };
 
     private sealed class PeriodPool
@@ -94,6 +97,8 @@ internal sealed class ImpactPool
             new(id, _slices.Estimate(), _counts.ToDictionary(), _causes.ToDictionary())
             {
                 Seconds = _length / 1e6 / _slices.Runs,
+                Gets = PooledLatencies.Combine([_slices.GetLatencies(isPut: false)]), // The pool keeps changing.
+                Puts = PooledLatencies.Combine([_slices.GetLatencies(isPut: true)]),
             };
 
         private void AddRequests(Harm harm, RequestCounts requests)

@@ -1,4 +1,5 @@
 // The impact table, which shows the same kinds of harm for every cell of a sweep.
+using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Experiments.Impact;
@@ -24,6 +25,9 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
 
     public bool HasFaults => impact?.FaultPeriodCount > 0;
 
+    /// <summary>True if faults or changes of the request rate divide the run.</summary>
+    public bool HasPeriods => impact?.Periods.Any(period => period.Id.Kind != RunPeriod.All) == true;
+
     /// <summary>True if the row has a number of lost writes, including zero, that may be too low.</summary>
     public bool MayHideLosses =>
         impact is { MayHideLosses: true } && this[Harm.LostWrites] is { Size: not null, IsRuledOut: false };
@@ -37,28 +41,7 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
 
     /// <summary>Returns a value in a given period, which may not be the period that the table shows.</summary>
     public ImpactValue this[Harm harm, PeriodId period] =>
-        impact is null ? this[harm] : new ImpactEstimator(cell.File, impact).Estimate(harm, period);
-
-    /// <summary>Returns the small lines that a table shows under a value.</summary>
-    /// <param name="isBrief">True to omit the baseline, unless the cell's mark depends on it.</param>
-    public IEnumerable<string> ListDetails(Harm harm, bool isBrief = false)
-    {
-        var value = this[harm];
-        if (value.FailedPerRunText is { } count)
-        {
-            yield return $"{count} per run";
-        }
-
-        if (value.BeforeText is { } before)
-        {
-            yield return $"{before} before";
-        }
-
-        if (value.BaselineText is { } baseline && (!isBrief || value.OccursWithoutFaults || value.LacksEarlierLatency))
-        {
-            yield return $"{baseline} {BaselineLabel}";
-        }
-    }
+        impact is null ? this[harm] : new ImpactEstimator(cell.File, impact).Estimate(harm, impact.Find(period));
 
     // Stored runs of older versions have other IDs, so periods are matched by their faults and times.
     private static bool IsSamePeriod(PeriodImpact one, PeriodImpact other) =>
@@ -78,16 +61,16 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
             return value;
         }
 
-        var period = value.Period;
-        if (ImpactColumns.OverTime.Contains(harm))
+        var estimator = new ImpactEstimator(cell.File, Baseline);
+        if (!ImpactColumns.OverTime.Contains(harm))
         {
-            var own = impact.Periods.First(one => one.Id == value.Period);
-            period = Baseline.Periods.FirstOrDefault(other => IsSamePeriod(own, other))?.Id;
+            return value with { WithoutFaults = estimator.Estimate(harm) };
         }
 
-        return period is null
-            ? value
-            : value with { WithoutFaults = new ImpactEstimator(cell.File, Baseline).Estimate(harm, period) };
+        var own = impact.Find(value.Period)!;
+        return Baseline.Periods.FirstOrDefault(other => IsSamePeriod(own, other)) is { } same
+            ? value with { WithoutFaults = estimator.Estimate(harm, Baseline.Find(same.Id, value.LastPiece)) }
+            : value;
     }
 }
 
@@ -101,7 +84,15 @@ internal sealed record ImpactTable(ImmutableArray<ImpactRow> Rows, bool IsComple
 
     public bool HasFaults => Rows.Any(row => row.HasFaults);
 
+    /// <summary>The columns to show. Each p99 stands for a column that also has the median.</summary>
+    public ImmutableArray<Harm> Columns =>
+        ImpactColumns.All.RemoveAll(harm => harm.IsMedian() || (harm == Harm.Siblings && !ShowsSiblings));
+
+    private bool ShowsSiblings => Rows.Any(row =>
+        row.Cell.File.Charts.Any(chart => chart == MetricCatalog.SingleVersionReads.Word || chart == MetricCatalog.MostSiblings.Word)
+        || row.Cell.File.Cluster.Node.VersionMode != Rows[0].Cell.File.Cluster.Node.VersionMode);
+
     /// <summary>Returns the worst marked value of a column, or null if it has none.</summary>
     public ImpactValue? FindWorstMarked(Harm harm) =>
-        Rows.Select(row => row[harm]).Where(value => value.IsMarked).MaxBy(value => value.RecoveryLimit ?? value.Size);
+        Rows.Select(row => row[harm]).Where(value => value.IsMarked).MaxBy(value => value.Magnitude);
 }

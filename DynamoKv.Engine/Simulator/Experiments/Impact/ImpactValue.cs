@@ -8,10 +8,15 @@ namespace DynamoKv.Engine.Experiments.Impact;
 internal sealed record ImpactValue(Harm Harm)
 {
     private const double SlightShare = 0.01;
+    private const double MinMarkedShare = 0.001;
     private const double MatchingBaselineShare = 0.8;
+    private const double MinSimilarShare = 0.5;
 
     /// <summary>The period that the value covers. Lost writes, siblings and recovery belong to the whole run.</summary>
     public PeriodId Period { get; init; } = PeriodId.WholeRun;
+
+    /// <inheritdoc cref="PeriodImpact.LastPiece"/>
+    public int LastPiece { get; init; }
 
     /// <summary>A name such as "after" or "during crash". Null for the whole run and for the only fault.</summary>
     public string? PeriodName { get; init; }
@@ -19,8 +24,8 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>The period's length per run. Null for the whole run, and if it is unknown.</summary>
     public double? Seconds { get; init; }
 
-    /// <summary>For a share of failures, the mean number of failed requests in all periods of a run.</summary>
-    public double? FailedPerRun { get; init; }
+    /// <summary>For a share, the mean number of failed or stale requests in all periods of a run.</summary>
+    public double? PerRun { get; init; }
 
     /// <summary>True if more writes may have been lost than were counted.</summary>
     public bool IsLowerBound { get; init; }
@@ -60,35 +65,49 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>The estimate or its lower bound.</summary>
     public double? Size => Value ?? AtLeast;
 
+    /// <summary>The number by which the cells of a column are compared.</summary>
+    public double? Magnitude => RecoveryLimit ?? Size;
+
+    /// <summary>True for a share below 0.1% or below one request per run, which is shown as a count.</summary>
+    public bool IsRare => Harm.IsShare() && Value > 0 && (Value < MinMarkedShare || PerRun < 1);
+
     public bool IsRuledOut => Guarantee is { IsRuledOut: true };
 
-    /// <summary>True for any lost, failed or stale request, a doubled latency, and an unfinished recovery.</summary>
+    /// <summary>True for lost data, a share that is not rare, a doubled latency, and an unfinished recovery.</summary>
     public bool IsMarked => Harm switch
     {
-        Harm.WriteLatency or Harm.ReadLatency => Value > 0 && Value >= 2 * (Before ?? Baseline),
+        _ when Harm.IsLatency() => Value > 0 && Value >= 2 * (Before ?? Baseline),
         Harm.Siblings => false,
         Harm.Recovery => AtLeast is not null,
-        _ => Size > 0,
+        _ => Size > 0 && !IsRare,
     };
 
-    /// <summary>True for a p99 that only a baseline can be compared with.</summary>
+    /// <summary>True for a latency that only a baseline can be compared with.</summary>
     public bool LacksEarlierLatency => Harm.IsLatency() && this is { Value: not null, Before: null };
 
     public bool NeedsBaseline => IsMarked || LacksEarlierLatency;
 
-    /// <summary>True for a marked cell if at least 80% of its harm also occurs without the faults.</summary>
+    /// <summary>
+    /// True for a marked cell if at least 80% of its harm also occurs without the faults, or at least half of it and
+    /// the confidence intervals overlap.
+    /// </summary>
     public bool OccursWithoutFaults => IsMarked && (Harm == Harm.Recovery
         ? WithoutFaults?.UnrecoveredRuns >= MatchingBaselineShare * UnrecoveredRuns
-        : WithoutFaults?.Size >= MatchingBaselineShare * Size);
+        : WithoutFaults?.Size >= MatchingBaselineShare * Size || WithoutFaults?.Resembles(this) == true);
 
     /// <summary>True for a marked cell that is shown in gray. Lost data never is, whatever its cause.</summary>
     public bool MatchesBaseline => OccursWithoutFaults && Harm != Harm.LostWrites;
 
+    public bool IsRed => IsMarked && !MatchesBaseline;
+
     /// <summary>True for a marked fraction below 1%.</summary>
-    public bool IsSlight => IsMarked && (Harm.IsFailure() || Harm == Harm.StaleReads) && Value < SlightShare;
+    public bool IsSlight => IsMarked && Harm.IsShare() && Value < SlightShare;
 
     /// <summary>The value as a table shows it, such as "1.5% for 10 s after" or "none seen".</summary>
-    public string Text => string.Join(' ', Phrases);
+    public string Text => string.Join(PhraseSeparator, Phrases);
+
+    /// <summary>A comma keeps a value apart from the numbers in the name of a piece.</summary>
+    public string PhraseSeparator => Period.Piece > 0 ? ", " : " ";
 
     /// <summary>The parts of <see cref="Text"/>, between which a line may break.</summary>
     public ImmutableArray<string> Phrases => this switch
@@ -96,6 +115,7 @@ internal sealed record ImpactValue(Harm Harm)
         { Value: null } => [Note ?? ""],
         { IsRuledOut: true } => ["ruled out"],
         { Guarantee: not null } => ["none seen"],
+        { IsRare: true } => [$"{PerRunText} per run"],
         { IsMarked: true } => [.. new[] { Amount, LengthText, PeriodName }.OfType<string>()],
         _ => [Format(Value.Value)],
     };
@@ -103,18 +123,27 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>The baseline of a marked cell as a table shows it, or null if there is none.</summary>
     public string? BaselineText => IsMarked ? WithoutFaults?.Amount : null;
 
-    /// <summary>The number of failed requests as a table shows it, or null if there are none.</summary>
-    public string? FailedPerRunText =>
-        FailedPerRun is { } count and > 0 ? ImpactNumbers.Format(MetricUnit.Count, count) : null;
+    public string? PerRunText => PerRun is { } count and > 0 ? ImpactNumbers.Format(MetricUnit.Count, count) : null;
 
-    /// <summary>For a marked p99, the earlier value that it is compared with. Otherwise null.</summary>
+    /// <summary>The number of failed requests that a table shows beside a marked share. Otherwise null.</summary>
+    public string? FailedPerRunText => Harm.IsFailure() && IsMarked ? PerRunText : null;
+
+    /// <summary>For a marked latency, the earlier value that it is compared with. Otherwise null.</summary>
     public string? BeforeText => Harm.IsLatency() && IsMarked && Before is { } before ? Format(before) : null;
 
     /// <summary>The value without its period, or the reason why there is none.</summary>
     public string? Amount => Value is { } number ? (IsLowerBound ? "at least " : "") + Format(number) : Note;
 
+    // The length of a piece says nothing about the harm's duration.
     private string? LengthText =>
-        Seconds is { } seconds ? $"for {ImpactNumbers.Format(MetricUnit.Seconds, seconds)}" : null;
+        Period.Piece == 0 && Seconds is { } seconds ? $"for {ImpactNumbers.Format(MetricUnit.Seconds, seconds)}" : null;
+
+    /// <summary>
+    /// Returns true if this value reads like a larger one, or is at least half of it and their confidence intervals
+    /// overlap. Wide intervals alone do not show that two values are alike.
+    /// </summary>
+    public bool Resembles(ImpactValue larger) =>
+        Amount == larger.Amount || (Size >= MinSimilarShare * larger.Size && Interval?.High >= larger.Interval?.Low);
 
     public string Format(double number) => ImpactNumbers.Format(Harm.GetMetric().Unit, number);
 }

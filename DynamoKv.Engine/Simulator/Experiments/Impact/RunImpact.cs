@@ -1,4 +1,5 @@
 // What one run contributes to the impact table.
+using System.Text.Json.Serialization;
 using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Impact;
@@ -40,10 +41,21 @@ internal sealed record RunImpact(ulong Seed)
 
     public int Clients { get; init; }
 
+    /// <summary>The scenario's actions that did not happen. Null if there are none, or they were not recorded.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<SkippedAction>? SkippedActions { get; init; }
+
+    /// <summary>The nodes that the end of the workload restarted. Null as for <see cref="SkippedActions"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? RestartedNodes { get; init; }
+
     /// <summary>Returns the periods that the impact table chooses from.</summary>
     public IEnumerable<PeriodSlice> ListPeriods(RunTimeline timeline) => PlannedPeriods
         ?? (Periods ?? timeline.Periods).Select(slice => new PeriodSlice(new PeriodId(slice.Period!.Value), slice));
 }
+
+/// <summary>An action that did not happen, as the start and the end of a sentence.</summary>
+internal sealed record SkippedAction(string What, string Why);
 
 /// <summary>The counts of one period of one run.</summary>
 internal sealed record PeriodSlice(PeriodId Id, RunSlice Slice);

@@ -9,7 +9,10 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// <summary>Exports impact tables as CSV, in the conventions of <see cref="SweepTables"/>.</summary>
 internal static class ImpactCsv
 {
-    private static readonly ImmutableArray<Harm> Markable = ImpactColumns.All.Remove(Harm.Siblings);
+    // The medians have only the last two columns.
+    private static readonly ImmutableArray<Harm> OverTime = ImpactColumns.OverTime.RemoveAll(harm => harm.IsMedian());
+
+    private static readonly ImmutableArray<Harm> Markable = [Harm.LostWrites, .. OverTime, Harm.Recovery];
 
     private static readonly (string Name, Func<ImpactRow, string> Read)[] Columns =
     [
@@ -21,7 +24,7 @@ internal static class ImpactCsv
         .. GetColumns(Harm.Siblings),
         ("most_siblings", row =>
             row[Harm.Siblings].Value is null ? "" : SweepTables.FormatNumber(row.Impact!.MostSiblings)),
-        .. ImpactColumns.OverTime.Select(GetFaultColumn),
+        .. OverTime.Select(GetFaultColumn),
     ];
 
     private static readonly (string Name, Func<ImpactRow, string> Read)[] BaselineColumns =
@@ -33,10 +36,12 @@ internal static class ImpactCsv
     // Programs may read columns by position, so new ones go at the end of this list.
     private static readonly (string Name, Func<ImpactRow, string> Read)[] LastColumns =
     [
-        ("failed_writes_per_run", row => SweepTables.FormatNumber(row[Harm.FailedWrites].FailedPerRun)),
-        ("failed_reads_per_run", row => SweepTables.FormatNumber(row[Harm.FailedReads].FailedPerRun)),
-        .. ImpactColumns.OverTime.Select(GetLengthColumn),
+        ("failed_writes_per_run", row => SweepTables.FormatNumber(row[Harm.FailedWrites].PerRun)),
+        ("failed_reads_per_run", row => SweepTables.FormatNumber(row[Harm.FailedReads].PerRun)),
+        .. OverTime.Select(GetLengthColumn),
         ("lost_writes_is_lower_bound", IfMeasured(row => row.MayHideLosses ? "true" : "false")),
+        (MetricCatalog.PutP50.Column, row => SweepTables.FormatNumber(row[Harm.WriteMedian].Value)),
+        (MetricCatalog.GetP50.Column, row => SweepTables.FormatNumber(row[Harm.ReadMedian].Value)),
     ];
 
     /// <summary>Returns a table with one row per cell.</summary>
@@ -119,6 +124,6 @@ internal static class ImpactCsv
 
     private static string FormatNotes(ImpactRow row) => row.Impact is null
         ? ImpactRow.NotMeasured
-        : string.Join("; ", row.Values.Where(value => value.Note is not null)
+        : string.Join("; ", row.Values.Where(value => value.Note is not null && !value.Harm.IsMedian())
             .Select(value => $"{value.Harm.GetMetric().Column}: {value.Note}"));
 }

@@ -83,7 +83,7 @@ public sealed class MetricsOnlyTests : IDisposable
 
         var printed = await RunAsync("run", "old", "--metrics-only", "--resume", "--repeat", "3");
 
-        Assert.Matches("out.for = 1s( +not measured){8}", printed);
+        Assert.Matches("out.for = 1s( +not measured){7}", printed);
         Assert.Matches(",3,+false,+false,+not measured,+\n$", Read("old", "impact.csv"));
     }
 

@@ -17,6 +17,6 @@ public sealed class ExperimentExampleTests : ExperimentTestBase
             sweep: { cluster.quorum.w: [2, 3] }
             """);
 
-        Assert.StartsWith("Up to 100% of writes fail", page.Summary());
+        Assert.StartsWith("With W = 3, 100% of writes fail", page.Summary());
     }
 }

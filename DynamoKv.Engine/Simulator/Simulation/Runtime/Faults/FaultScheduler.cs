@@ -42,6 +42,9 @@ internal sealed class FaultScheduler : IScheduledTask
 
     public IEnumerable<string> UnstartedFaultNames => _scenarioFaults.Where(runner => !runner.HasStarted).Select(runner => runner.Name);
 
+    /// <summary>The nodes that were still down when all faults were healed.</summary>
+    public ImmutableArray<NodeId> RestartedNodes { get; private set; } = [];
+
     public static bool RequiresEventListener(Scenario scenario) =>
         scenario.Faults.Concat(scenario.ManualActions.Select(line => line.Action).OfType<PlanFaultAction>().Select(plan => plan.Fault))
             .Any(fault => fault.IsBoundToEvents);
@@ -63,6 +66,7 @@ internal sealed class FaultScheduler : IScheduledTask
         {
             if (!process.IsUp)
             {
+                RestartedNodes = RestartedNodes.Add(process.Id);
                 _world.Apply(new RestartAction(process.Id));
             }
             else if (process.IsPaused)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Checking;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
@@ -5,7 +6,13 @@ namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
 /// <summary>Delivers administrative commands to nodes and buffers the responses.</summary>
 internal sealed class CommandRouter(SimulationWorld world)
 {
+    private const int MaxRefusals = 20;
+
     private readonly List<OperatorDecision> _decisions = [];
+    private readonly List<(NodeId Node, NodeCommand Command, string Reason)> _refusals = [];
+
+    // The simulator repeats its own commands until a node accepts them, so their refusals mean nothing.
+    private readonly ConditionalWeakTable<NodeCommand, object?> _repeatedCommands = [];
     private List<CommandAnswer> _responses = [];
     private long _lastCommandNumber;
 
@@ -14,14 +21,37 @@ internal sealed class CommandRouter(SimulationWorld world)
     /// <summary>The data that accepted commands have given up, in order.</summary>
     public IReadOnlyList<OperatorDecision> Decisions => _decisions;
 
+    /// <summary>The first commands of the scenario or the user that were refused.</summary>
+    public IReadOnlyList<(NodeId Node, NodeCommand Command, string Reason)> Refusals => _refusals;
+
+    /// <summary>Submits a command that the caller repeats if it is refused.</summary>
+    public void SubmitAttempt(CommandAction action)
+    {
+        _repeatedCommands.AddOrUpdate(action.Command, null);
+        Submit(action);
+    }
+
     public void Submit(CommandAction action)
     {
         _lastCommandNumber = Math.Max(_lastCommandNumber, action.Command.Number);
         world.GetProcess(action.Node).Receive(NodeInput.CommandReceived(action.Command), 0);
     }
 
-    /// <summary>Records what a command gives up, just after a node has accepted it.</summary>
-    public void OnAccepted(NodeCommand command, NodeScope node)
+    /// <summary>Records the outcome of a command, just after a node has handled it.</summary>
+    public void OnHandled(NodeCommand command, CommandAnswer? answer, NodeScope node)
+    {
+        if (answer is CommandAnswer.Done)
+        {
+            RecordDecisions(command, node);
+        }
+        else if (answer is CommandAnswer.Refused refused && _refusals.Count < MaxRefusals
+            && !_repeatedCommands.TryGetValue(command, out _))
+        {
+            _refusals.Add((node.Self, command, refused.Reason));
+        }
+    }
+
+    private void RecordDecisions(NodeCommand command, NodeScope node)
     {
         if (command is NodeCommand.ForgetMember forget)
         {

@@ -128,7 +128,7 @@ internal sealed class SimulatedMembership
         return null;
     }
 
-    private void SendCommand(NodeId member, NodeCommand command) => _world.Commands.Submit(new CommandAction(member, command));
+    private void SendCommand(NodeId member, NodeCommand command) => _world.Commands.SubmitAttempt(new CommandAction(member, command));
 
     private bool IsInitialMember(NodeId node)
     {

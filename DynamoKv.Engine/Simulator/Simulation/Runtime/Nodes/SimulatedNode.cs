@@ -280,10 +280,11 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     {
         BackgroundRows?.Remove(queued.Input);
         _isHandlingCommand = queued.Input.What is NodeCommand;
+        var earlierAnswer = _isHandlingCommand ? _batch.LastAnswer : null;
         _batch.AddInput(_node!, ConvertToLocalTime(queued), now);
-        if (queued.Input.What is NodeCommand command && _batch.LastAnswer is CommandAnswer.Done)
+        if (queued.Input.What is NodeCommand command && !ReferenceEquals(_batch.LastAnswer, earlierAnswer))
         {
-            world.Commands.OnAccepted(command, _node!.Scope);
+            world.Commands.OnHandled(command, _batch.LastAnswer, _node!.Scope);
         }
 
         _isHandlingCommand = false;

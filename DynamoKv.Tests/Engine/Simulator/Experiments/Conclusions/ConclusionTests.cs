@@ -11,44 +11,90 @@ public sealed class ConclusionTests
 {
     private static readonly (Harm Harm, string Pattern)[] Phrases =
     [
-        (Harm.LostWrites, "(?:up to|at least) (.+) (?:write is|writes are) lost per run"),
-        (Harm.FailedWrites, "up to (.+) of writes fail"),
-        (Harm.FailedReads, "up to (.+) of reads fail"),
-        (Harm.StaleReads, "up to (.+) of reads are stale"),
+        (Harm.LostWrites, "(?:at least )?(.+) (?:write is|writes are) lost per run"),
+        (Harm.FailedWrites, "(.+) of writes fail"),
+        (Harm.FailedReads, "(.+) of reads fail"),
+        (Harm.StaleReads, "(.+) of reads are stale"),
+        (Harm.WriteMedian, "the median write takes (.+)"),
         (Harm.WriteLatency, "write p99 reaches (.+)"),
+        (Harm.ReadMedian, "the median read takes (.+)"),
         (Harm.ReadLatency, "read p99 reaches (.+)"),
         (Harm.Recovery, "a run ends with replicas still out of sync after (.+)"),
     ];
 
     [Fact]
-    public void The_phrases_of_a_headline_are_exactly_the_marked_columns_with_their_worst_values()
+    public void Each_sentence_of_a_headline_restates_a_cell_of_the_row_that_it_names()
     {
-        HashSet<(Harm, bool IsMarked)> seen = [];
+        HashSet<Harm> seen = [];
         for (var seed = 0UL; seed < 16; seed++)
         {
             var conclusion = Run(Generate(new DeterministicRandom(seed))).Conclude();
+            var rows = conclusion.Table.Rows;
+            var marked = ImpactColumns.All.Where(harm => rows.Any(row => row[harm].IsMarked)).ToList();
 
-            var phrases = new Queue<string>(conclusion.Headline == HeadlineWriter.NothingMarked
-                ? []
-                : conclusion.Headline.TrimEnd('.').Split([", and ", ", "], StringSplitOptions.None));
-            foreach (var (harm, pattern) in Phrases)
-            {
-                var marked = conclusion.Table.Rows.Select(row => row[harm]).Where(value => value.IsMarked).ToList();
-                seen.Add((harm, marked.Count > 0));
-                if (marked.Count > 0)
-                {
-                    var worst = marked.Max(value => harm == Harm.Recovery ? value.RecoveryLimit : value.Size);
-                    var match = Regex.Match(phrases.Dequeue(), $"^{pattern}$", RegexOptions.IgnoreCase);
-                    Assert.Equal(marked[0].Format(worst!.Value), match.Groups[1].Value);
-                }
-            }
+            var stated = marked.Count == 0 ? [] : conclusion.Headline[..^1].Split(". ").Select(Parse).ToList();
 
-            Assert.Empty(phrases);
+            Assert.All(stated, sentence => Assert.Contains(
+                sentence.Amount,
+                rows.Where(row => sentence.W is null || row.Cell.File.Cluster.Node.Quorum.W == sentence.W)
+                    .Select(row => Format(row[sentence.Harm]))));
+            var columns = stated.DistinctBy(sentence => sentence.Harm).ToList();
+            Assert.All(columns, first => Assert.Equal(
+                Format(rows.Select(row => row[first.Harm]).MaxBy(value => (!value.IsRare, value.Magnitude))!), first.Amount));
+            Assert.Equal(Math.Min(3, marked.Count), columns.Count);
+            Assert.Equal(marked.Contains(Harm.LostWrites), columns is [{ Harm: Harm.LostWrites }, ..]);
+            seen.UnionWith(columns.Select(sentence => sentence.Harm));
         }
 
-        // Every column was both marked and unmarked in some experiment.
-        Assert.Equal(2 * Phrases.Length, seen.Count);
+        Assert.InRange(seen.Count, 5, Phrases.Length);
+
+        static string? Format(ImpactValue value) => value.Magnitude is { } size ? value.Format(size) : null;
     }
+
+    [Fact]
+    public void The_headline_states_the_largest_cell_even_if_it_is_gray_and_then_the_largest_red_one()
+    {
+        var conclusion = ConcludeWithBaseline(
+            Cluster("n: 3, r: 1, w: 3", "service: { time: 10ms, queue: 5 }"), Crash, "repeat: 2",
+            Workload(keys: 100, "rate: { open: 20/s }, mix: { put: 1 }"), "sweep: { workload.rate.open: [20/s, 900/s] }");
+
+        Assert.Matches(
+            @"^With a load of 900 per second, \S+ of writes fail, even without the fault\. "
+            + @"With a load of 20 per second, \S+ of writes fail\.",
+            conclusion.Headline);
+    }
+
+    [Fact]
+    public void Rows_that_do_not_differ_in_a_column_are_not_singled_out() => Assert.StartsWith(
+        "In every row, ",
+        Run(Cluster("n: 3, r: 1, w: 3"), Crash, "sweep: { cluster.quorum.r: [1, 2] }").Conclude().Headline,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void A_refused_command_and_a_fault_that_never_starts_are_reported_with_their_runs()
+    {
+        var conclusion = Run(
+            "repeat: 2", "by_hand: [ { at: 1s, command: { node: A, plan: commit } } ]",
+            "faults: [ { id: retire, on: { event: change.completed }, crash: { node: B } } ]").Conclude();
+
+        Assert.Collection(
+            conclusion.Warnings,
+            text => Assert.StartsWith("Node A refused the command 'plan: commit' in 2 of 2 runs. No changes", text),
+            text => Assert.Equal("The fault 'retire' did not start in 2 of 2 runs, because its event did not occur.", text));
+    }
+
+    [Fact]
+    public void The_simulator_does_not_warn_about_the_commands_that_it_repeats_itself() => Assert.Empty(Run(
+        "repeat: 1", "settle: 20s",
+        "faults: [ { id: a, at: 1s, join: { node: F } }, { id: b, at: 1001ms, leave: { node: C } } ]").Conclude().Warnings);
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("for: 1s,", false)]
+    public void A_crash_without_a_duration_is_said_to_end_with_a_restart(string duration, bool isRestarted) => Assert.Equal(
+        isRestarted,
+        Run("repeat: 1", $"faults: [ {{ id: f, at: 1s, {duration} crash: {{ node: C }} }} ]").Conclude().Notes
+            .Any(note => note.StartsWith("Node C was restarted", StringComparison.Ordinal)));
 
     [Fact]
     public void Without_a_marked_cell_the_headline_says_what_was_not_seen() => Assert.Equal(
@@ -93,6 +139,14 @@ public sealed class ConclusionTests
         var cells = Run($"sweep: {{ {sweep} }}", $"repeat: {seeds}", "until: 2s").Reports;
 
         Assert.Equal(expected, new Conclusion(cells, isComplete).Notes.Contains(Conclusion.NoDifference));
+    }
+
+    private static (int? W, Harm Harm, string Amount) Parse(string sentence)
+    {
+        var parts = Regex.Match(sentence, @"^(?:With W = (\d)|In every row), (.+)$").Groups;
+        var (harm, match) = Phrases.Select(phrase => (phrase.Harm, Regex.Match(parts[2].Value.Replace("up to ", ""), $"^{phrase.Pattern}$")))
+            .Single(phrase => phrase.Item2.Success);
+        return (parts[1].Success ? parts[1].Value[0] - '0' : null, harm, match.Groups[1].Value);
     }
 
     private static string[] Generate(DeterministicRandom random)

@@ -1,5 +1,5 @@
-using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Statistics;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
 namespace DynamoKv.Tests.Experiments.Impact;
@@ -21,8 +21,61 @@ public sealed class ImpactMarkTests
         ImpactValue Create(Harm harm) => new(harm) { Value = 0.5, WithoutFaults = new(harm) { Value = baseline } };
     }
 
+    [Theory]
+    [InlineData(0.25, 0.4, true)]
+    [InlineData(0.25, 0.39, false)]
+    [InlineData(0.24, 0.4, false)]
+    public void A_cell_is_also_gray_if_its_baseline_is_half_of_it_and_the_intervals_overlap(
+        double baseline, double high, bool isGray)
+    {
+        var without = new ImpactValue(Harm.StaleReads) { Value = baseline, Interval = new Interval(0.1, high) };
+
+        var value = without with { Value = 0.5, Interval = new Interval(0.4, 0.6), WithoutFaults = without };
+
+        Assert.Equal(isGray, value.MatchesBaseline);
+    }
+
+    [Theory]
+    [InlineData(0.0009, 5, "5 per run")]
+    [InlineData(0.02, 0.7, "0.7 per run")]
+    [InlineData(0.001, 1, "0.1%")]
+    public void A_rare_failure_is_an_unmarked_count(double share, double perRun, string expected)
+    {
+        var value = new ImpactValue(Harm.FailedWrites) { Value = share, PerRun = perRun };
+
+        Assert.Equal((expected, expected.EndsWith('%')), (value.Text, value.IsMarked));
+    }
+
     [Fact, Slow]
-    public void Harm_that_the_fault_does_not_cause_gets_its_own_sentence_and_always_shows_its_baseline()
+    public void The_median_shows_the_cost_of_a_slow_disk_that_the_p99_hides()
+    {
+        var rows = Run(
+            Cluster("n: 3, r: 2, w: 2").Replace("200ms", "2s", StringComparison.Ordinal), "until: 5s",
+            "faults: [ { id: f, at: 1s, for: 3s, disk: { node: C, slow: 100ms } } ]", "sweep: { cluster.quorum.w: [2, 3] }")
+            .Conclude().Table.Rows;
+
+        Assert.All(rows, row => Assert.True(row[Harm.WriteLatency].IsMarked));
+        Assert.True(rows[1][Harm.WriteMedian].IsMarked);
+        Assert.InRange(rows[1][Harm.WriteMedian].Value!.Value, 5 * rows[0][Harm.WriteMedian].Value!.Value, 1_000);
+    }
+
+    [Fact, Slow]
+    public void A_latency_says_that_it_omits_most_requests()
+    {
+        var row = Run("faults: [ { id: f, at: 1s, for: 1s, crash: { node: all } } ]").Reports[0].Impact!;
+
+        Assert.Equal(["omits 100% that fail"], new ImpactCell(row, Harm.WriteLatency).ListDetails());
+    }
+
+    [Theory, Slow]
+    [InlineData("repeat: 1", false)]
+    [InlineData("charts: [reads_with_one_version]", true)]
+    [InlineData("sweep: { cluster.versions.mode: [dotted, last_write_wins] }", true)]
+    public void Siblings_are_shown_only_for_a_chart_or_for_kinds_of_versions(string field, bool isShown) =>
+        Assert.Equal(isShown, Run("repeat: 1", field).Conclude().Table.Columns.Contains(Harm.Siblings));
+
+    [Fact, Slow]
+    public void Harm_that_the_fault_does_not_cause_is_said_to_occur_without_it_and_always_shows_its_baseline()
     {
         var conclusion = ConcludeWithBaseline(
             Cluster("n: 3, r: 1, w: 1"), Workload(keys: 2), "network: { latency: { dist: exponential, mean: 10ms } }",
@@ -30,10 +83,8 @@ public sealed class ImpactMarkTests
 
         var row = conclusion.Table.Rows[0];
         var baseline = row[Harm.StaleReads].BaselineText;
-        Assert.Equal(
-            $"{HeadlineWriter.LittleAdded} Even without the faults, up to {baseline} of reads are stale.",
-            conclusion.Headline);
-        Assert.Equal([$"{baseline} without the fault"], row.ListDetails(Harm.StaleReads, isBrief: true));
+        Assert.Equal($"{row[Harm.StaleReads].Amount} of reads are stale, even without the fault.", conclusion.Headline);
+        Assert.Equal([$"{baseline} without the fault"], new ImpactCell(row, Harm.StaleReads).ListDetails(isBrief: true));
     }
 
     [Theory, Slow]
@@ -43,9 +94,9 @@ public sealed class ImpactMarkTests
     {
         var conclusion = ConcludeWithBaseline($"faults: [ {{ id: f, at: {start}, link: {{ delay: 30ms }} }} ]");
 
-        var details = conclusion.Table.Rows[0].ListDetails(Harm.ReadLatency, isBrief: true);
+        var details = new ImpactCell(conclusion.Table.Rows[0], Harm.ReadLatency).ListDetails(isBrief: true);
         Assert.EndsWith(expected, Assert.Single(details), StringComparison.Ordinal);
-        Assert.Contains("read p99 reaches", conclusion.Headline, StringComparison.Ordinal);
+        Assert.Contains("Read p99 reaches", conclusion.Headline, StringComparison.Ordinal);
         Assert.Empty(conclusion.Notes);
     }
 

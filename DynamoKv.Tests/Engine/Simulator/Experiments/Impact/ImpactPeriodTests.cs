@@ -16,12 +16,12 @@ public sealed class ImpactPeriodTests
             + "for: 1ms, pause: { node: C } } ]";
 
     [Theory]
-    [InlineData($"{FirstCrash}, {LaterPause}", "0 Before, 1 During a, 2 Between a, 8 During b, 8.1 After")]
+    [InlineData($"{FirstCrash}, {LaterPause}", "0 Before, 1 During a, 2 Between a, 7 Between a, 8 During b, 8.1 After")]
     [InlineData(
         $"{FirstCrash}, {{ id: b, at: 1500ms, for: 2s, pause: {{ node: C }} }}",
-        "0 Before, 1 During a, 1.5 During a + b, 2 During b, 3.5 After")]
+        "0 Before, 1 During a, 1.5 During a + b, 2 During b, 3.5 After, 8.5 After")]
     [InlineData(
-        $"{{ id: a, at: 1s, join: {{ node: F }} }}, {LaterPause}", "0 Before, 1 During a, 8 During b, 8.1 After")]
+        $"{{ id: a, at: 1s, join: {{ node: F }} }}, {LaterPause}", "0 Before, 1 During a, 6 During a, 8 During b, 8.1 After")]
     [InlineData(
         $"{FirstCrash}, {{ id: b, at: 5s, leave: {{ node: C }} }}", "0 Before, 1 During a, 2 Between a, 5 During b")]
     [InlineData(
@@ -38,6 +38,45 @@ public sealed class ImpactPeriodTests
         Assert.Equal(expected, string.Join(", ", texts));
         Assert.Equal(
             windows.Skip(1).Select(window => window.From).Append(10_000_000), windows.Select(window => window.Until));
+    }
+
+    [Theory]
+    [InlineData("", "faults: [ { id: j, at: 2s, join: { node: F } } ]", "0, 2 of j, 7 of j, 17 of j, 37 of j")]
+    [InlineData("", "faults: [ { id: c, at: 2s, for: 20s, crash: { node: C } } ]", "0, 2, 22 after, 27 after, 37 after")]
+    [InlineData(", changes: [ { at: 10s, to: 99/s }, { at: 30s, to: 9/s } ]", "", "0, 10, 30 at 9/s, 35 at 9/s")]
+    [InlineData(", bursts: { every: 15s, for: 1s, to: 99/s }", "", "0, 15, 16, 30, 31")]
+    public void Only_a_period_without_a_stated_duration_is_split_into_pieces(string rate, string faults, string expected)
+    {
+        var file = Read("until: 40s", Workload(keys: 5, $"rate: {{ open: 9/s{rate} }}"), faults);
+
+        var windows = PeriodPlan.Divide(
+            PeriodRecorder.ListPlannedTimes(FaultPeriod.Plan(file), seed: 1), 40_000_000, RatePlan.List(file, 40_000_000));
+
+        Assert.Equal(expected, string.Join(", ", windows.Select(window => $"{window.From / 1_000_000} {window.Period.Origin}".TrimEnd())));
+    }
+
+    [Fact, Slow]
+    public void A_traffic_spike_is_a_period_that_is_compared_with_the_time_before_it()
+    {
+        var row = Run(
+            Cluster("n: 3, r: 2, w: 2", "service: { time: 5ms }").Replace("200ms", "5s", StringComparison.Ordinal),
+            Workload(keys: 100, "rate: { open: 100/s, changes: [ { at: 2s, to: 500/s }, { at: 3s, to: 30/s } ] }"),
+            "until: 6s", "repeat: 2")
+            .Reports[0].Impact!;
+
+        Assert.EndsWith(" for 1 s at 500/s", row[Harm.WriteLatency].Text, StringComparison.Ordinal);
+        Assert.True(row[Harm.WriteLatency].IsRed);
+        Assert.False(row.HasFaults);
+    }
+
+    [Fact, Slow]
+    public void A_piece_with_too_few_requests_for_a_p99_is_extended_and_so_is_its_baseline()
+    {
+        var value = ConcludeWithBaseline(
+            "until: 16s", "repeat: 1", Workload(keys: 100, "rate: { open: 10/s }, mix: { put: 1 }"),
+            "faults: [ { id: lag, at: 0s, link: { delay: 30ms } } ]").Table.Rows[0][Harm.WriteLatency];
+
+        Assert.Equal(("first 15 s of lag", 2), (value.PeriodName, value.WithoutFaults!.LastPiece));
     }
 
     [Fact, Slow]
@@ -80,7 +119,7 @@ public sealed class ImpactPeriodTests
             "faults: [ { id: f, at: 2s, for: 500ms, slow: { node: C, by: 1ms } } ]").Reports[0].Impact!;
 
         Assert.True(row[Harm.FailedWrites].IsMarked);
-        Assert.EndsWith("% for 2 s before", row[Harm.FailedWrites].Text, StringComparison.Ordinal);
+        Assert.EndsWith("% for 0.5 s before", row[Harm.FailedWrites].Text, StringComparison.Ordinal);
     }
 
     [Theory, Slow]

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Conclusions;
+using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 
@@ -31,11 +32,14 @@ internal static class ImpactScenario
 
     public static Conclusion ConcludeWithBaseline(params string[] fields)
     {
-        var cell = Assert.Single(Run(fields).Cells);
-        var file = BaselinePlan.Create(cell.Cell.File).File!;
-        var runs = cell.Runs.Select(one => SweepCellRunner.Run(file, one.Seed, TestContext.Current.CancellationToken));
-        var baseline = CellBaseline.Pool(runs.Select(run => (run.Impact!, run.Timeline!)));
-        return new Conclusion([baseline.AddTo(cell.Report)], isComplete: true);
+        return new Conclusion([.. Run(fields).Cells.Select(AddBaseline)], isComplete: true);
+
+        static SweepCellReport AddBaseline(CellResults cell)
+        {
+            var file = BaselinePlan.Create(cell.Cell.File).File!;
+            var runs = cell.Runs.Select(one => SweepCellRunner.Run(file, one.Seed, TestContext.Current.CancellationToken));
+            return CellBaseline.Pool(runs.Select(run => (run.Impact!, run.Timeline!))).AddTo(cell.Report);
+        }
     }
 
     public static List<Dictionary<string, string>> ReadCsv(SweepResults results)

@@ -66,7 +66,7 @@ public sealed class ImpactTableTests
 
         Assert.Equal(
             (RunPeriod.During, RunPeriod.After), (row[Harm.FailedReads].Period.Kind, row[Harm.StaleReads].Period.Kind));
-        Assert.EndsWith("% for 1 s after", row[Harm.StaleReads].Text, StringComparison.Ordinal);
+        Assert.EndsWith("%, first 1 s after", row[Harm.StaleReads].Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
 namespace DynamoKv.Tests.Experiments.Impact;
 
-/// <summary>Tests on ten fixed scenarios that neither other rows nor harmless faults dilute a row's harm.</summary>
+/// <summary>Tests on ten fixed scenarios that other rows, harmless faults and longer runs do not dilute a row's harm.</summary>
 [Slow]
 public sealed class PeriodPropertyTests
 {
@@ -43,7 +43,7 @@ public sealed class PeriodPropertyTests
         Assert.Equal(Describe(alone), Describe(compared));
 
         static List<(string, double?, double?)> Describe(ImpactRow row) =>
-            [.. row.Values.Select(value => (value.Text, value.Value, value.FailedPerRun))];
+            [.. row.Values.Select(value => (value.Text, value.Value, value.PerRun))];
     }
 
     [Theory]
@@ -59,6 +59,33 @@ public sealed class PeriodPropertyTests
 
             Assert.All(Shares, harm => Assert.InRange(row[harm].Value!.Value, alone[harm].Interval!.Value.Low, 1));
         }
+    }
+
+    [Theory]
+    [InlineData("faults: [ { id: f, at: 1s, join: { node: F } } ]", "")]
+    [InlineData("faults: [ { id: f, at: 1s, leave: { node: C } } ]", "")]
+    [InlineData("faults: [ { id: f, at: 1s, crash: { node: C } } ]", "")]
+    [InlineData("faults: [ { id: f, at: 500ms, for: 1s, crash: { node: C, lose: disk } } ]", "")]
+    [InlineData("faults: [ { id: f, on: { event: request.entered, nth: 60 }, for: 500ms, pause: { node: C } } ]", "")]
+    [InlineData("", ", changes: [ { at: 500ms, to: 900/s }, { at: 1500ms, to: 60/s } ]")]
+    public void A_longer_run_does_not_lower_a_value_from_a_piece_that_the_shorter_run_completed(string faults, string changes)
+    {
+        var rows = Run(
+            Cluster("n: 3, r: 1, w: 2", "service: { time: 4ms, background: 8ms }"), faults, "repeat: 2", "settle: 0s",
+            Workload(keys: 20, $"rate: {{ open: 60/s{changes} }}"), "sweep: { until: [8s, 18s, 40s] }")
+            .Reports.Select(cell => cell.Impact!).ToList();
+
+        var pairs =
+            (from pair in rows.Zip(rows.Skip(1))
+             from harm in ImpactColumns.OverTime
+             let shorter = pair.First[harm]
+             where shorter is { Value: > 0, Period.Piece: > 0 }
+             where pair.First.Impact!.Find(shorter.Period, shorter.LastPiece)!.Estimates.Until < pair.First.Cell.File.Until.TotalSeconds
+             select (Shorter: shorter, Longer: pair.Second[harm])).ToList();
+
+        Assert.NotEmpty(pairs);
+        Assert.All(pairs, pair => Assert.True(
+            pair.Longer.Value >= pair.Shorter.Value, $"{pair.Shorter.Harm}: {pair.Shorter.Text}, then {pair.Longer.Text}"));
     }
 
     private static ImpactRow RunRow(string quorum, string fault, string otherFault = "", string sweep = "") => Run(

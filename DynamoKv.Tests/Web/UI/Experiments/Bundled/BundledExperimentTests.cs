@@ -25,7 +25,7 @@ public sealed class BundledExperimentTests
         // The manual's table has all of the file's seeds, but the shared results have only the first few.
         var conclusion = ExpectedPageResults.Run(Find("a-node-crashes").Scenario).Conclude();
         var expected = conclusion.Table.Rows.Select(row =>
-            $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", row.Values.Select(value => value.Text))} |");
+            $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", conclusion.Table.Columns.Select(column => new ImpactCell(row, column).Text))} |");
 
         var page = File.ReadAllLines(Repository.GetPath("docs/experiment/ask-a-question.md"));
 

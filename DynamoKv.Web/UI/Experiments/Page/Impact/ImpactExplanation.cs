@@ -30,7 +30,9 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             Harm.FailedReads => ImpactText.StateFailedReads,
             Harm.StaleReads => ImpactText.StateStale,
             Harm.Siblings => ImpactText.StateSiblings,
+            Harm.WriteMedian => ImpactText.StateWriteMedian,
             Harm.WriteLatency => ImpactText.StateWriteLatency,
+            Harm.ReadMedian => ImpactText.StateReadMedian,
             Harm.ReadLatency => ImpactText.StateReadLatency,
             _ => ImpactText.StateRecovery,
         },
@@ -102,7 +104,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             return null;
         }
 
-        var times = row.Impact!.Periods.First(period => period.Id == _value.Period).Estimates;
+        var times = row.Impact!.Find(_value.Period, _value.LastPiece)!.Estimates;
         return TextTemplate.Format(ImpactText.WorstPeriod, _value.PeriodName, times.From, times.Until);
     }
 
@@ -113,14 +115,21 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             return null;
         }
 
-        var fault = row.Impact.Periods.First(period => period.Id.Kind == RunPeriod.During);
-        return TextTemplate.Format(ImpactText.DuringOnlyFault, row[harm, fault.Id].Text);
+        var fault = row.Impact.Periods.First(period => period.Id.HasFault).Id;
+        return fault.Piece > 0 || fault == _value.Period
+            ? null
+            : TextTemplate.Format(ImpactText.DuringOnlyFault, row[harm, fault].Text);
     }
 
     private string? DescribeBefore() =>
         _value is { Guarantee: null, Before: { } before, Period.Kind: not RunPeriod.Before }
             ? TextTemplate.Format(
-                row.Impact!.FaultPeriodCount > 1 ? ImpactText.BeforeFaults : ImpactText.BeforeFault,
+                row.Impact!.FaultPeriodCount switch
+                {
+                    0 => ImpactText.BeforeRateChange,
+                    1 => ImpactText.BeforeFault,
+                    _ => ImpactText.BeforeFaults,
+                },
                 _value.Format(before))
             : null;
 

@@ -8,7 +8,7 @@ internal static class ImpactWording
     /// <summary>Returns the words that follow "Impact" to say which period the values cover.</summary>
     public static string DescribePeriod(ImmutableArray<ImpactRow> rows)
     {
-        if (!rows.Any(row => row.HasFaults))
+        if (!rows.Any(row => row.HasPeriods))
         {
             return rows.Any(row => row.Impact is not null) ? ", over the whole run" : "";
         }
@@ -16,13 +16,17 @@ internal static class ImpactWording
         return ", in the worst period of each value";
     }
 
-    public static string FormatValue(ImpactRow row, ImpactValue value) => value switch
+    public static string GetHeading(Harm column) => column.GetMedian() is { } median
+        ? $"{median.GetHeading()}{ImpactCell.Separator}p99"
+        : column.GetHeading();
+
+    public static string Format(ImpactCell cell) => cell.Main switch
     {
-        { Harm: Harm.LostWrites, Value: > 0 } => $"{value.Text} per run",
-        { Harm: Harm.Siblings, Value: > 0 } when row.Impact!.MostSiblings is { } most => $"{value.Text} (up to {most})",
-        { Causes: [var only] } => $"{value.Text} ({only.Cause.GetName()})",
-        { Causes: [var main, ..] } => $"{value.Text} (mainly {main.Cause.GetName()})",
-        _ => value.Text,
+        { Harm: Harm.LostWrites, Value: > 0 } => $"{cell.Text} per run",
+        { Harm: Harm.Siblings, Value: > 0 } when cell.Row.Impact!.MostSiblings is { } most => $"{cell.Text} (up to {most})",
+        { Causes: [var only] } => $"{cell.Text} ({only.Cause.GetName()})",
+        { Causes: [var main, ..] } => $"{cell.Text} (mainly {main.Cause.GetName()})",
+        _ => cell.Text,
     };
 
     public static IEnumerable<string> ListNotes(ImmutableArray<ImpactRow> rows)

@@ -120,10 +120,15 @@ internal sealed partial class ReportPage
 
     private void AppendImpact(Conclusion conclusion, ImmutableArray<string> names)
     {
-        var rows = conclusion.Table.Rows;
-        var cells = rows.Select(row => row.Values.Select(value => FormatImpactCell(row, value)));
+        var (rows, columns) = (conclusion.Table.Rows, conclusion.Table.Columns);
+        var cells = rows.Select(row => columns.Select(column => FormatImpactCell(new ImpactCell(row, column))));
         AppendElement("p", string.Join(' ', conclusion.Notes));
-        AppendTable("Impact", ["Cell", .. ImpactColumns.All.Select(harm => harm.GetHeading())], names.Zip(cells));
+        foreach (var warning in conclusion.Warnings)
+        {
+            AppendElement("p", $"Warning: {warning}", "open");
+        }
+
+        AppendTable("Impact", ["Cell", .. columns.Select(ImpactWording.GetHeading)], names.Zip(cells));
         AppendNote($"The table shows the impact{ImpactWording.DescribePeriod(rows)}. A triangle marks harm. In a gray "
             + "cell, most of the harm also occurs without the faults. CI is the 95% confidence interval.");
         foreach (var note in ImpactWording.ListNotes(rows))
@@ -132,15 +137,17 @@ internal sealed partial class ReportPage
         }
     }
 
-    private static string FormatImpactCell(ImpactRow row, ImpactValue value)
+    private static string FormatImpactCell(ImpactCell cell)
     {
-        List<string> details = [.. row.ListDetails(value.Harm)];
+        var value = cell.Main;
+        List<string> details = [.. cell.ListDetails()];
         if (value is { Value: not null, IsRuledOut: false, Interval: { } interval })
         {
-            details.Insert(0, $"CI {interval.Format(value.Format)}");
+            var subject = !value.Harm.IsLatency() ? "" : value.Harm.IsMedian() ? "median " : "p99 ";
+            details.Insert(0, $"{subject}CI {interval.Format(value.Format)}");
         }
 
-        var content = EncodeWithUnits(ImpactWording.FormatValue(row, value))
+        var content = EncodeWithUnits(ImpactWording.Format(cell))
             + string.Concat(details.Select(detail => $"<small>{EncodeWithUnits(detail)}</small>"));
         var style = value switch
         {

@@ -30,7 +30,7 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     /// </summary>
     public static IEnumerable<ChartMetric> Suggest(Conclusion conclusion) => ImpactColumns.OverTime
         .Select(conclusion.Table.FindWorstMarked).OfType<ImpactValue>()
-        .OrderBy(worst => worst.IsSlight)
+        .OrderBy(worst => (worst.IsSlight, worst.Harm.IsMedian()))
         .Select(worst => worst.Harm.IsFailure() ? MetricCatalog.SuccessRate : worst.Harm.GetMetric())
         .Union(Defaults).Select(metric => new ChartMetric(metric));
 

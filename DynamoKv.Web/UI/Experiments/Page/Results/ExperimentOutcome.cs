@@ -27,7 +27,7 @@ public sealed class ExperimentOutcome
             : [.. results.Cells.Select((_, cell) => Conclusion.Names.GetName(cell))];
         Periods = [.. reports.SelectMany(PeriodColumns.List).Distinct().Order()];
         Plots = [.. Metrics.Select(metric => IsOverTime ? PlotOverTime(metric) : PlotAgainstValue(metric))];
-        Warnings = [.. ModelWarnings.Describe(reports)];
+        Warnings = [.. Conclusion.Warnings, .. ModelWarnings.Describe(reports)];
     }
 
     public string Headline => Conclusion.Text;

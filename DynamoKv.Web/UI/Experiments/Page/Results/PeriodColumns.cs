@@ -16,7 +16,7 @@ internal static class PeriodColumns
     /// <summary>Returns null if the row has no such period.</summary>
     public static SliceEstimates? Find(SweepCellReport row, RunPeriod column, MetricDefinition metric) =>
         GetPeriods(row) is { } periods
-            ? WorstPeriod.Find(periods.Where(period => GetColumn(period) == column), metric)?.Estimates
+            ? WorstPeriod.Find([.. periods.Where(period => GetColumn(period) == column)], metric)?.Estimates
             : row.Timeline.Find(column);
 
     // The periods that older versions stored lack the lengths and samples that some metrics need.
