@@ -1,7 +1,9 @@
 using Bunit;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Experiments;
+using DynamoKv.Tests.UI.RandomUse;
 using DynamoKv.Web.Sessions.Experiments;
+using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Experiments.Page;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -43,6 +45,23 @@ public sealed class ExperimentBaselineTests : ExperimentTestBase
     }
 
     [Fact]
+    public void The_page_says_so_until_its_baselines_are_finished()
+    {
+        var runner = new DelayedBaselineRunner();
+        using var previews = new ExperimentPreviews(CachingPreviewRunner.Limits, runner: runner);
+        BunitContext.Services.AddSingleton(previews);
+        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(ExperimentLink.Create(Crash)!);
+
+        var page = BunitContext.Render<ExperimentPage>(with => with.Add(one => one.Name, "new"));
+
+        page.WaitForElement(".measuring-baselines", Eventually.Timeout);
+        Assert.Equal("2 of 2 seeds, baselines running", page.Find("footer [role=status]").TextContent);
+        runner.BaselinesAllowed.SetResult();
+        page.WaitForState(() => page.FindAll(".measuring-baselines").Count == 0, Eventually.Timeout);
+        Assert.Equal("2 of 2 seeds", page.Find("footer [role=status]").TextContent);
+    }
+
+    [Fact]
     public void The_values_beside_a_chart_are_those_of_the_table_if_faults_overlap()
     {
         var overlapping = Crash.Replace(
@@ -62,5 +81,20 @@ public sealed class ExperimentBaselineTests : ExperimentTestBase
         page.WaitForAssertion(
             () => Assert.Contains("without the fault: 0%", page.Find(".impact").TextContent, StringComparison.Ordinal),
             Eventually.Timeout);
+    }
+
+    private sealed class DelayedBaselineRunner : IPreviewRunner
+    {
+        private readonly CachingPreviewRunner _runner = new();
+
+        public TaskCompletionSource BaselinesAllowed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public int Concurrency => 1;
+
+        public async Task<PreviewRunResult?> RunAsync(PreviewRun run)
+        {
+            await (run.Cell.Faults.IsEmpty ? BaselinesAllowed.Task : Task.CompletedTask);
+            return await _runner.RunAsync(run);
+        }
     }
 }

@@ -78,6 +78,8 @@ public sealed partial class ExperimentPage : IDisposable
 
     private int FinishedSeeds => _results.IsOutdated ? 0 : _results.Outcome?.Results.Seeds ?? 0;
 
+    private bool IsMeasuringBaselines => _results.IsRunning && FinishedSeeds > 0 && FinishedSeeds >= _draft?.File.Repeat;
+
     private bool IsUnlinked => _invalidDraftId is null && _loadedUrl == GetUrl(null, DraftName, null);
 
     private string? SaveDeniedReason => Visitor.Current.GetDenialReason(AccessScope.Admin)
