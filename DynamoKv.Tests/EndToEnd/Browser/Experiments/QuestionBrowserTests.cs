@@ -25,7 +25,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.CloseMenuAsync();
 
         // A quorum needs a round trip to another site.
-        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"^\s*[1-4]\d\d ms"));
+        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"· [1-4]\d\d ms"));
         await Expect(user.GetValue(ResultText.AllRequests, "lost_writes")).ToHaveTextAsync("Ruled out");
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
     });
