@@ -5,7 +5,7 @@ using DynamoKv.Web.UI.Experiments.Page.Faults;
 
 namespace DynamoKv.Web.UI.Experiments.Runs;
 
-/// <summary>Names a run by its initial settings, followed by its faults and the changes that were requested.</summary>
+/// <summary>Names a run by its faults and the changes that were requested.</summary>
 internal static class LabRunTitle
 {
     private const int MaxChanges = 3;
@@ -13,6 +13,16 @@ internal static class LabRunTitle
 
     /// <param name="file">The run's scenario, including the user's actions.</param>
     public static string Create(ScenarioFile file)
+    {
+        var changes = file.Faults.Select(DescribeFault)
+            .Concat(GetUserActions(file).SelectMany(DescribeAction)).Distinct().ToArray();
+        var title = changes.Length == 0 ? RunsText.NoChanges : string.Join(" · ", changes.Take(MaxChanges));
+        return changes.Length > MaxChanges
+            ? TextTemplate.Format(RunsText.MoreChanges, title, changes.Length - MaxChanges)
+            : title;
+    }
+
+    public static string DescribeSettings(ScenarioFile file)
     {
         var options = file.Cluster.Node;
         var settings = string.Join(
@@ -22,17 +32,9 @@ internal static class LabRunTitle
                 : TextTemplate.Format(CompareText.LabelNodes, file.Cluster.Nodes.Length),
             RunListItem.FormatQuorum(options.Quorum),
             options.Handoff is { IsSloppy: true } ? CompareText.LabelSloppy : CompareText.LabelStrict);
-        if (file.Cluster.Profile == ProtocolProfile.Production)
-        {
-            settings += $", {ScenarioAssumptions.NameProtocol(file.Cluster)}";
-        }
-
-        var changes = file.Faults.Select(DescribeFault)
-            .Concat(GetUserActions(file).SelectMany(DescribeAction)).Distinct().ToArray();
-        var title = string.Join(" · ", changes.Take(MaxChanges).Prepend(settings));
-        return changes.Length > MaxChanges
-            ? TextTemplate.Format(RunsText.MoreChanges, title, changes.Length - MaxChanges)
-            : title;
+        return file.Cluster.Profile == ProtocolProfile.Production
+            ? $"{settings}, {ScenarioAssumptions.NameProtocol(file.Cluster)}"
+            : settings;
     }
 
     // The default run starts with a scripted crash, which does not tell runs apart.

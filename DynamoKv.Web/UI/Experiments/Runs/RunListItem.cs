@@ -18,7 +18,7 @@ public sealed record RunListItem(
     string Name, string Title, string Facts, VerdictOutcome? Verdict, DateTimeOffset? SavedAt, long? ArchiveId,
     string StatusText, bool IsOpen)
 {
-    /// <summary>N, R and W, or null if they are unknown or the title states them.</summary>
+    /// <summary>N, R and W, or null if they are unknown or the facts state them.</summary>
     public Quorum? Quorum { get; init; }
 
     public string Description => Quorum is { } quorum ? $"{FormatQuorum(quorum)} · {Facts}" : Facts;
@@ -64,7 +64,7 @@ public sealed record RunListItem(
         VerdictOutcome.Pass => "✓ " + RunsText.Pass,
         VerdictOutcome.Fail => "✗ " + RunsText.Fail,
         VerdictOutcome.Unknown => "? " + RunsText.Unknown,
-        _ => "– " + RunsText.NothingAsserted,
+        _ => "",
     };
 
     public static string FormatQuorum(Quorum quorum) =>

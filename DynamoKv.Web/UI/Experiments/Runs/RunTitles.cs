@@ -17,7 +17,7 @@ internal sealed class RunTitles(
     public RunListItem AddTitle(RunListItem run) => run switch
     {
         { Name: RunRegistry.MainName } => run with { Title = RunsText.TitleMain },
-        { Title: "" or "demo" or CartsScenario.Name } => run with { Title = DescribeLabRun(run), Quorum = null },
+        { Title: "" or "demo" or CartsScenario.Name } => DescribeLabRun(run),
         _ => run with { Title = Find(run.Title) },
     };
 
@@ -34,15 +34,16 @@ internal sealed class RunTitles(
         _ => char.ToUpperInvariant(name[0]) + name[1..].Replace('-', ' '),
     };
 
-    private string DescribeLabRun(RunListItem run)
+    private RunListItem DescribeLabRun(RunListItem run)
     {
         var session = registry.All.FirstOrDefault(open => open.Name == run.Name);
         if ((session?.SaveAsScenario() ?? session?.Scenario ?? ReadStoredScenario(run)) is { } file)
         {
-            return LabRunTitle.Create(file);
+            var facts = $"{LabRunTitle.DescribeSettings(file)} · {run.Facts}";
+            return run with { Title = LabRunTitle.Create(file), Quorum = null, Facts = facts };
         }
 
-        return run.Quorum is { } quorum ? RunListItem.FormatQuorum(quorum) : RunsText.TitleUnknown;
+        return run with { Title = RunsText.TitleUnknown };
     }
 
     private ScenarioFile? ReadStoredScenario(RunListItem run) =>

@@ -82,7 +82,7 @@ public sealed class RunsPageTests : ComponentTestBase
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_Lab_run_is_named_by_its_settings_and_the_faults_of_its_user(bool isClosed)
+    public void A_Lab_run_is_named_by_the_faults_of_its_user(bool isClosed)
     {
         var session = _archiveHarness.Runs.Create(CartsScenario.Create(seed: 1, new Quorum(3, 1, 2)), seed: 1);
         session.Controls!.AdvanceTo(CartsScenario.ReadyAt, TestContext.Current.CancellationToken);
@@ -95,8 +95,11 @@ public sealed class RunsPageTests : ComponentTestBase
         var page = BunitContext.Render<RunsPage>();
 
         Assert.Equal(
-            [RunsText.TitleMain, "5 nodes, N = 3, R = 1, W = 2, sloppy quorum · C pauses"],
-            page.FindAll(".run-title").Select(title => title.TextContent));
+            [RunsText.TitleMain, "C pauses"], page.FindAll(".run-title").Select(title => title.TextContent));
+        Assert.StartsWith(
+            "5 nodes, N = 3, R = 1, W = 2, sloppy quorum · seed 1", page.FindAll(".run-facts")[1].TextContent,
+            StringComparison.Ordinal);
+        Assert.Empty(page.FindAll(".verdict")[1].TextContent);
     }
 
     [Fact]
@@ -113,7 +116,7 @@ public sealed class RunsPageTests : ComponentTestBase
 
         var title = LabRunTitle.Create(SmallScenario with { ManualActions = [.. lines] });
 
-        Assert.Equal(["A crashes", "Partition A | B", "Request to remove A", "2 more"], title.Split(" · ").Skip(1));
+        Assert.Equal(["A crashes", "Partition A | B", "Request to remove A", "2 more"], title.Split(" · "));
     }
 
     [Fact]
