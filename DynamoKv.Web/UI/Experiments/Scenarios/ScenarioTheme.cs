@@ -4,7 +4,7 @@ namespace DynamoKv.Web.UI.Experiments.Scenarios;
 
 /// <summary>A group of scenarios that share a theme on the Scenarios page.</summary>
 /// <param name="Id">The theme's identifier in URLs.</param>
-/// <param name="Entries">The scenarios in library order. Never empty.</param>
+/// <param name="Entries">The introductory scenarios, and then the others in library order. Never empty.</param>
 public sealed record ScenarioTheme(string Id, string Title, IReadOnlyList<ScenarioEntry> Entries)
 {
     /// <summary>The ID of the group that holds all user-saved scenarios, regardless of their theme.</summary>
@@ -12,11 +12,15 @@ public sealed record ScenarioTheme(string Id, string Title, IReadOnlyList<Scenar
 
     private const string OtherId = "other";
 
+    private static readonly string[] Introductory =
+        ["availability-with-one-node-down", "quorum-overlap-reads-fresh", "stale-read-under-partition"];
+
     private static (string Id, string Title)[] KnownThemes =>
     [
-        (UserSavedId, LibraryText.Saved), ("famous", LibraryText.Famous), ("quorums", LibraryText.Quorums), ("versions", LibraryText.Versions), ("membership", LibraryText.Membership),
-        ("networks", LibraryText.Networks), ("nodes", LibraryText.NodeFailures), ("disks", LibraryText.Disks), ("repair", LibraryText.Repair), ("load", LibraryText.Load),
-        ("experiments", LibraryText.Experiments),
+        (UserSavedId, LibraryText.Saved), ("quorums", LibraryText.Quorums), ("nodes", LibraryText.NodeFailures),
+        ("networks", LibraryText.Networks), ("versions", LibraryText.Versions), ("membership", LibraryText.Membership),
+        ("disks", LibraryText.Disks), ("repair", LibraryText.Repair), ("load", LibraryText.Load),
+        ("famous", LibraryText.Famous), ("experiments", LibraryText.Experiments),
     ];
 
     /// <summary>Returns true if the theme has a predefined title and sort position.</summary>
@@ -29,7 +33,7 @@ public sealed record ScenarioTheme(string Id, string Title, IReadOnlyList<Scenar
     public static IReadOnlyList<ScenarioTheme> GroupByTheme(IEnumerable<ScenarioEntry> entries) =>
     [
         .. entries.GroupBy(entry => entry.Origin == ScenarioOrigin.UserSaved ? UserSavedId : entry.Theme.Length > 0 ? entry.Theme : OtherId)
-            .Select(group => new ScenarioTheme(group.Key, GetTitle(group.Key), [.. group]))
+            .Select(group => new ScenarioTheme(group.Key, GetTitle(group.Key), [.. group.OrderBy(entry => !Introductory.Contains(entry.Id))]))
             .OrderBy(theme => GetSortOrder(theme.Id)).ThenBy(theme => theme.Id, StringComparer.Ordinal),
     ];
 

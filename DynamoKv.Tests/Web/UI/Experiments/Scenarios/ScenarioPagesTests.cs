@@ -42,7 +42,10 @@ public sealed class ScenarioPagesTests : ComponentTestBase
         Library.Saved.Save(NewScenarioTemplate.Text, overwrite: false);
         var page = BunitContext.Render<ScenariosPage>();
 
-        Assert.Equal([LibraryText.Saved, LibraryText.Famous, LibraryText.Quorums], page.FindAll("section h2").Take(3).Select(head => head.TextContent));
+        Assert.Equal([LibraryText.Saved, LibraryText.Quorums, LibraryText.NodeFailures], page.FindAll("section h2").Take(3).Select(head => head.TextContent));
+        Assert.Contains(
+            Library.BuiltIn.Find("stale-read-under-partition")!.Title,
+            page.FindAll("[aria-labelledby=theme-quorums] h3").Select(title => title.TextContent));
         Assert.All(page.FindAll("section.group"), group => Assert.InRange(group.QuerySelectorAll("article").Length, 1, 3));
         var (quorums, all) = (Library.BuiltIn.All.Count(entry => entry.Theme == "quorums"), page.Find("#theme-quorums").ParentElement!.QuerySelector(".rest a")!);
         Assert.Contains($"{quorums}", all.TextContent, StringComparison.Ordinal);

@@ -15,8 +15,8 @@ public sealed class ScenarioThemeTests
                 CreateEntry("d", "famous"), CreateEntry("e", "disks"),
                 CreateEntry("f", "disks", ScenarioOrigin.UserSaved)]);
 
-        Assert.Equal([LibraryText.Saved, LibraryText.Famous, LibraryText.Disks, "zebras", LibraryText.Other], themes.Select(theme => theme.Title));
-        Assert.Equal(["c", "e"], themes[2].Entries.Select(entry => entry.Id));
+        Assert.Equal([LibraryText.Saved, LibraryText.Disks, LibraryText.Famous, "zebras", LibraryText.Other], themes.Select(theme => theme.Title));
+        Assert.Equal(["c", "e"], themes[1].Entries.Select(entry => entry.Id));
     }
 
     private static ScenarioEntry CreateEntry(string id, string theme, ScenarioOrigin origin = ScenarioOrigin.BuiltIn)
