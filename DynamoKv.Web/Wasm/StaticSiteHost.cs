@@ -44,7 +44,6 @@ internal static class StaticSiteHost
         var simulation = new SimulationOptions { StoresInMemory = true, MaxLogEntries = MaxLogEntries };
         services.AddSingleton(simulation);
         services.AddSingleton(TimeProvider.System);
-        services.AddSingleton(new ServerConfigurationSummary([]));
         services.AddSingleton(new HostingMode(AllowsRemoteClients: false) { HasServer = false });
         services.AddSingleton(provider => new SavedScenarioStore(new LocalStorageScenarioStore((IJSInProcessRuntime)provider.GetRequiredService<IJSRuntime>())));
         services.AddSingleton(provider => EmbeddedScenarioFiles.CreateAfterExtracting(

@@ -47,15 +47,16 @@ public sealed class BrowserFixture : IAsyncLifetime
     /// <summary>The server's run registry, which tests use to set up what a page shows.</summary>
     internal IRunRegistry Runs => _server!.Services.GetRequiredService<IRunRegistry>();
 
+    internal ClassroomRegistry Classrooms => _server!.Services.GetRequiredService<ClassroomRegistry>();
+
     public IBrowser Browser => _browser!;
 
     /// <summary>Ends every class, because an open class locks the answer sheets and the editor for later tests.</summary>
     public void EndClasses()
     {
-        var classrooms = _server!.Services.GetRequiredService<ClassroomRegistry>();
-        foreach (var classroom in classrooms.All)
+        foreach (var classroom in Classrooms.All)
         {
-            classrooms.End(classroom);
+            Classrooms.End(classroom);
         }
     }
 

@@ -14,7 +14,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     [Fact]
     public async Task A_question_that_never_reached_the_server_survives_a_reload_until_it_is_asked()
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var page = teacher.Page;
         await StartClassAsync(page);
         await StartTeachingAsync(page);
@@ -35,7 +35,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     [Fact]
     public async Task A_delayed_vote_does_not_count_for_the_next_question()
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         await using var ann = await JoinAsync(await StartClassAsync(teacher.Page), "Ann");
         await OpenPredictionAsync(teacher.Page, "Who answers first?", "A\n* B");
         await GetVoteOption(ann.Page, "(b) B").EvaluateAsync("""
@@ -60,7 +60,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     [Fact]
     public async Task Students_can_take_part_in_a_class_from_start_to_finish()
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await using var ann = await JoinAsync(code, "Ann");
         await using var bob = await JoinAsync(code, "Bob");
@@ -111,7 +111,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     [InlineData("/lab/main?v=log")]
     public async Task The_teacher_can_call_students_back_from_any_page_or_tab(string elsewhere)
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await using var ann = await JoinAsync(code, "Ann");
         await using var bob = await JoinAsync(code, "Bob");
@@ -138,7 +138,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     [Fact]
     public async Task A_class_survives_a_student_reload_and_closing_the_teacher_page()
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await using var ann = await JoinAsync(code, "Ann");
         await StartTeachingAsync(teacher.Page);
@@ -175,7 +175,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await page.GetByLabel(ClassroomText.CodeField).PressAsync("Enter");
         await Expect(page.GetByText(TextTemplate.Format(ClassroomText.InvalidCode, 6))).ToBeVisibleAsync();
 
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await page.GetByLabel(ClassroomText.CodeField).FillAsync(code[..3].ToLowerInvariant() + " " + code[3..]);
         await page.GetByLabel(ClassroomText.CodeField).PressAsync("Enter");
@@ -194,8 +194,8 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     [Fact]
     public async Task Two_classes_do_not_affect_each_other()
     {
-        await using var first = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
-        await using var second = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var first = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
+        await using var second = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var (one, two) = (await StartClassAsync(first.Page), await StartClassAsync(second.Page));
         Assert.NotEqual(one, two);
         await using var ann = await JoinAsync(one, "Ann");
@@ -220,7 +220,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
     public async Task Classroom_pages_pass_accessibility_checks()
     {
         var narrow = new BrowserNewContextOptions { ColorScheme = ColorScheme.Light, ViewportSize = new ViewportSize { Width = 375, Height = 800 } };
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class", narrow);
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach", narrow);
         await AssertAccessibleAsync(teacher.Page);
         await GetButton(teacher.Page, "Start a class").PressAsync("Enter");
         var code = await ReadClassCodeAsync(teacher.Page);

@@ -16,7 +16,7 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
     [InlineData(1280, 720)]
     public async Task The_projector_view_fits_a_prediction_with_a_long_description(int width, int height)
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await using var projector = await MonitoredBrowserPage.OpenAsync(
             fixture, $"/class/{code}/projector", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = height } });
@@ -41,7 +41,7 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
     [Fact]
     public async Task The_projector_view_shows_every_version_card_after_a_version_is_added()
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await using var projector = await MonitoredBrowserPage.OpenAsync(
             fixture, $"/class/{code}/projector", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });
@@ -68,7 +68,7 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
     public async Task The_teacher_page_shows_the_ring_and_the_next_button_at_every_prediction_step()
     {
         await using var teacher = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/class", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });
+            fixture, "/class/teach", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });
         await StartClassAsync(teacher.Page);
         await SelectLessonAsync(teacher.Page, 2);
         await StartTeachingAsync(teacher.Page);
@@ -95,7 +95,7 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
     [InlineData(9)]
     public async Task Picture_text_on_the_projector_is_at_least_18_pixels(int lesson)
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await using var projector = await MonitoredBrowserPage.OpenAsync(
             fixture, $"/class/{code}/projector", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });

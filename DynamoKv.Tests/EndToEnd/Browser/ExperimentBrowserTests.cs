@@ -101,11 +101,8 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
         await Expect(page.Locator("main h1")).ToBeFocusedAsync();
     }
 
-    private static async Task OpenSavedListAsync(IPage page)
-    {
-        await FollowLinkAsync(page, page.GetByRole(AriaRole.Link, new() { Name = ExperimentText.Back }));
-        await FollowLinkAsync(page, page.GetByRole(AriaRole.Link, new() { Name = NavText.Saved, Exact = true }));
-    }
+    private static Task OpenSavedListAsync(IPage page) =>
+        FollowLinkAsync(page, page.GetByRole(AriaRole.Link, new() { Name = ExperimentText.Back }));
 
     private static ILocator GetNewestRow(IPage page) => page.Locator("tbody tr").First;
 

@@ -26,7 +26,6 @@ public sealed class LongTextBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(text).ToHaveValueAsync(pasted);
         await Expect(page.Locator(".problems")).ToContainTextAsync($"{pasted.Length:N0} characters, but the limit is 32,000.");
         await Expect(HomePageDriver.GetButton(page.Locator("main"), "Save")).ToBeDisabledAsync();
-        await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "More", Exact = true }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "Help", Exact = true }).ClickAsync();
         await Expect(page.Locator("main h1")).ToHaveTextAsync("Help"); // The URL changes before the editor closes.
         await page.GoBackAsync();

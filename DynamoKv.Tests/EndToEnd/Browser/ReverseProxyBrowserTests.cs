@@ -18,7 +18,7 @@ public sealed class ReverseProxyBrowserTests(BrowserFixture fixture) : BrowserTe
             await RealServer.StartAsync([.. NginxProxy.ExampleSettings, .. NginxTests.TokenSettings]);
         await using var proxy = await NginxProxy.StartExampleAsync(server.Address);
         var root = proxy.Origin + "/kv";
-        await using var browser = await OpenAsync(root, "/class");
+        await using var browser = await OpenAsync(root, "/class/teach");
         var page = browser.Page;
 
         await page.GetByLabel("Access token").FillAsync(NginxTests.Token);

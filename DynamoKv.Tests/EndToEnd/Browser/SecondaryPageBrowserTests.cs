@@ -13,7 +13,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
         "/lessons", "/lessons/two-calls/handout", "/lessons/two-calls/answers", "/lessons/edit",
         "/challenges", "/challenges/stale-read", "/challenges/fresh-reads", "/practice", "/homework",
         "/scenarios", "/scenarios/stale-read-under-partition/edit", "/keys", "/keys/cart%3Aalice?history=1",
-        "/keys/named?key=..", "/runs", "/compare", "/experiments", "/experiments/saved", "/settings", "/help",
+        "/keys/named?key=..", "/runs", "/compare", "/experiments", "/class", "/class/teach", "/help",
         "/cluster/membership", "/cluster/repairs",
     ];
 
@@ -78,16 +78,16 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/settings", new BrowserNewContextOptions { ColorScheme = ColorScheme.Light });
         var page = watched.Page;
-        await page.GetByLabel("Dark", new PageGetByLabelOptions { Exact = true }).CheckAsync();
-        await page.GetByLabel(SettingsText.SingleKeyOn).UncheckAsync();
-        await page.GetByLabel(SettingsText.MotionOff).CheckAsync();
+        await ChooseAsync(page, SettingsText.Theme, SettingsText.ThemeDark);
+        await ChooseAsync(page, SettingsText.SingleKey, SettingsText.Off);
+        await ChooseAsync(page, SettingsText.Motion, SettingsText.Off);
         // Waits until all three settings have been applied.
         await Expect(page.Locator("html[data-letters=off][data-motion=off] .shell.is-dark")).ToBeVisibleAsync();
 
         await page.ReloadAsync();
         await Expect(page.Locator(".shell.is-dark")).ToBeVisibleAsync();
         await Expect(page.Locator("html[data-letters=off][data-motion=off]")).ToHaveCountAsync(1);
-        await page.GetByLabel(SettingsText.ProjectorOn).CheckAsync();
+        await ChooseAsync(page, SettingsText.Projector, SettingsText.On);
         await Expect(page.Locator("html[data-type=projector] .shell.is-light")).ToBeVisibleAsync();
         watched.AssertNoErrors();
     }
@@ -110,6 +110,9 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
         await Expect(menu.GetByRole(AriaRole.Button)).ToContainTextAsync("Learn");
         watched.AssertNoErrors();
     }
+
+    private static Task ChooseAsync(IPage page, string setting, string value) =>
+        HomePageDriver.GetButton(page.GetByRole(AriaRole.Group, new() { Name = setting }), value).ClickAsync();
 
     private async Task NavigateAsync(IPage page, string path)
     {

@@ -93,13 +93,13 @@ internal static class LayeringRules
             // Keep the subfolders of a feature in adjacent layers. Otherwise, two features could use each other.
             Layers =
             [
-                ["Web.UI.Classrooms", "Web.UI.Cluster", "Web.UI.Help", "Web.UI.Home", "Web.UI.Settings"],
+                ["Web.UI.Classrooms", "Web.UI.Cluster", "Web.UI.Home", "Web.UI.Settings"], ["Web.UI.Help"],
                 ["Web.UI.Experiments", "Web.UI.Experiments.Editing"], ["Web.UI.Experiments.Hunting"],
                 ["Web.UI.Experiments.Page"], ["Web.UI.Experiments.Runs"],
                 ["Web.UI.Experiments.Gallery", "Web.UI.Experiments.Scenarios"],
                 ["Web.UI.Course.Links", "Web.UI.Course.Practice"], ["Web.UI.Course.Lessons"],
                 ["Web.UI.Course.Challenges", "Web.UI.Course.Lectures"],
-                ["Web.UI.Course.Classes", "Web.UI.Course.Homework"],
+                ["Web.UI.Course.Classes", "Web.UI.Course.Homework"], ["Web.UI.Course.Teach"],
                 ["Web.UI.Lab"],
                 ["Web.UI.Layout"],
             ],

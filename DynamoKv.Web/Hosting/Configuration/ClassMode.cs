@@ -54,7 +54,7 @@ internal sealed record ClassMode(string Host, string? CreatedPassword)
         The class is open.
 
           Students join at:  http://{Host}:{port}/class/{code}
-          Teach from:        http://{Host}:{port}/class
+          Teach from:        http://{Host}:{port}/class/teach
           Teacher password:  {CreatedPassword ?? "the one that you configured"}
 
         Keep this window off the projector. Press Ctrl+C to stop. The same command continues the class.

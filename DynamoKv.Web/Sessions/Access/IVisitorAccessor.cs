@@ -26,7 +26,7 @@ public readonly record struct Visitor(string Name, AccessScope Scopes)
     /// <summary>Returns a user-facing message if the user lacks a required scope, or null otherwise.</summary>
     public string? GetDenialReason(AccessScope required) => (required & ~Scopes) is var missing && missing == AccessScope.None ? null
         : Scopes == AccessScope.None ? "You are signed out. Sign in again to continue."
-        : IsStudent ? "Only the teacher can do this. If you are the teacher, enter the password on the Class page."
+        : IsStudent ? "Only the teacher can do this. If you are the teacher, enter the password on the Teach page."
         : $"Your access token is missing a required scope: {missing.ToScopeString()}.";
 
     public void RequireScopes(AccessScope required)

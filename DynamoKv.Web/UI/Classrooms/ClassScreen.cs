@@ -19,13 +19,23 @@ public sealed class ClassScreen(IRunRegistry registry)
     private PresentationFrame? _frame;
     private (PredictionRun? Prediction, StageOptions? Lecture) _stageSource;
     private (object Page, Slide Slide)? _lecture;
+    private string? _lectureRunName;
 
     /// <summary>Shows a lecture's slide for as long as the given page controls the class.</summary>
-    public void ShowSlide(object page, Slide slide)
+    public void ShowSlide(object page, Slide slide, string runName)
     {
         lock (_gate)
         {
-            _lecture = (page, slide);
+            (_lecture, _lectureRunName) = ((page, slide), runName);
+        }
+    }
+
+    /// <summary>Returns the latest slide's location, even if its lecture is paused, until the class sees another run.</summary>
+    public SlideLocation? GetLectureLocation(ClassState state)
+    {
+        lock (_gate)
+        {
+            return state.Cursor?.RunName == _lectureRunName ? _lecture?.Slide.Location : null;
         }
     }
 

@@ -19,6 +19,9 @@ public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, Stage
     /// <summary>The sentence under the picture, or null if there is none.</summary>
     public string? Caption { get; init; }
 
+    /// <summary>The slide's place in its lecture, or null if it is unknown.</summary>
+    public SlideLocation? Location { get; init; }
+
     public LessonStep Step => Source.Step;
 
     /// <summary>The step's question and options, or null if the step asks nothing.</summary>

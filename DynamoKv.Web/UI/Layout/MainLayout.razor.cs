@@ -62,10 +62,6 @@ public sealed partial class MainLayout : IAsyncDisposable
 
     private bool IsDark => Settings.Current.IsDark(_isSystemDark);
 
-    private string ThemeLabel => IsDark ? ShellText.ToLight : ShellText.ToDark;
-
-    private (string Text, Func<Task> Act)[] MenuActions => [(ThemeLabel, ToggleThemeAsync), (ShellText.Help, ShowHelpAsync)];
-
     // Because of the <base> element, a bare "#content" link would navigate away from this page.
     private string SkipLinkUrl => new Uri(Navigation.Uri).GetLeftPart(UriPartial.Query) + "#content";
 
@@ -126,17 +122,5 @@ public sealed partial class MainLayout : IAsyncDisposable
         return Task.CompletedTask;
     }
 
-    private Task ShowHelpAsync()
-    {
-        ShowHelp();
-        return Task.CompletedTask;
-    }
-
     private void RequestRender() => InvokeAsync(StateHasChanged);
-
-    private Task ToggleThemeAsync() => Settings.UpdateAsync(settings => settings with
-    {
-        Theme = IsDark ? ThemeChoice.Light : ThemeChoice.Dark,
-        IsProjector = false,
-    });
 }

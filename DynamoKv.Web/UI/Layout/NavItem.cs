@@ -1,4 +1,5 @@
 using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.UI.Classrooms;
 
 namespace DynamoKv.Web.UI.Layout;
 
@@ -7,8 +8,6 @@ namespace DynamoKv.Web.UI.Layout;
 public sealed record NavItem(string Path, string Text, params ImmutableArray<string> PathPrefixes)
 {
     public const string LabPath = "/lab/main";
-
-    public bool IsInOverflowMenu { get; init; }
 
     /// <summary>True if the paths below this tab select an item on the same page, which keeps its tabs.</summary>
     public bool HasSelectionInPath { get; init; }
@@ -19,32 +18,28 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
     /// <summary>The link relative to the app's base URL, which may differ from the host's root.</summary>
     public string Link => Path == "/" ? "./" : Path[1..];
 
-    public static IReadOnlyList<NavItem> Create(SessionMode mode) => mode == SessionMode.Live
-        ? [new("/", NavText.Live), LabPage, Cluster, Scenarios with { IsInOverflowMenu = true }, .. OverflowItems]
-        : [new("/", NavText.Start), Learn, Lab, Experiments, Cluster, .. OverflowItems];
+    /// <summary>In a wide window, Help is a button at the end of the top bar.</summary>
+    public static NavItem Help => new("/help", NavText.Help, "/settings");
 
-    private static NavItem LabPage => new(LabPath, NavText.Lab, "/lab");
+    /// <param name="hasServer">False on the static site, which has no classes.</param>
+    public static IReadOnlyList<NavItem> Create(SessionMode mode, bool hasServer = true) => mode == SessionMode.Live
+        ? [new("/", NavText.Live), Lab, Cluster, Help]
+        : [new("/", NavText.Start), CreateLearn(hasServer), Lab, Experiments, Cluster, Teach, Help];
 
-    private static NavItem Lab => Create(NavText.Lab, LabPage, new("/runs", NavText.Runs, "/runs", "/compare"));
+    private static NavItem Lab => new(LabPath, NavText.Lab, "/lab", "/runs", "/compare", "/scenarios");
 
-    private static NavItem Learn => Create(
-        NavText.Learn, new("/lessons", NavText.Lessons, "/lessons"),
-        new("/challenges", NavText.Challenges, "/challenges"), new("/practice", NavText.Practice, "/practice"),
-        new("/homework", NavText.Homework, "/homework"), new("/class", NavText.Class, "/class"));
+    private static NavItem Experiments => new("/experiments", NavText.Experiments, "/experiments");
 
-    private static NavItem Experiments => Create(
-        NavText.Experiments, new("/experiments", NavText.Questions, "/experiments"), Scenarios,
-        new("/experiments/saved", NavText.Saved));
-
-    private static NavItem Scenarios => new("/scenarios", NavText.Scenarios, "/scenarios");
+    private static NavItem Teach => new("/" + ClassAddress.TeachPath, NavText.Teach, "/lessons/edit");
 
     private static NavItem Cluster => Create(
         NavText.Cluster, new("/cluster", NavText.Overview, "/cluster"),
         new("/keys", NavText.Keys, "/keys") { HasSelectionInPath = true },
         new("/cluster/membership", NavText.Membership), new("/cluster/repairs", NavText.Repairs));
 
-    private static NavItem[] OverflowItems =>
-        [new("/settings", NavText.Settings) { IsInOverflowMenu = true }, new("/help", NavText.Help) { IsInOverflowMenu = true }];
+    /// <summary>Returns the item to which a path belongs. The path must start with a slash.</summary>
+    public static NavItem? Find(IReadOnlyList<NavItem> items, string path) =>
+        items.LastOrDefault(item => item.Matches(path)); // The pages of Teach are below the prefixes of Learn.
 
     /// <summary>Returns the link for a visitor. On a shared server, the Lab opens the visitor's own run.</summary>
     public string GetLink(SessionMode mode, bool isMultiUser) =>
@@ -53,6 +48,16 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
     /// <summary>Returns true if the path matches this item. The path must start with a slash.</summary>
     public bool Matches(string path) =>
         path == Path || PathPrefixes.Any(prefix => path == prefix || path.StartsWith(prefix + "/", StringComparison.Ordinal));
+
+    private static NavItem CreateLearn(bool hasServer)
+    {
+        ImmutableArray<NavItem> tabs =
+        [
+            new("/lessons", NavText.Lessons, "/lessons"), new("/challenges", NavText.Challenges, "/challenges"),
+            new("/practice", NavText.Practice, "/practice"), new("/homework", NavText.Homework, "/homework"),
+        ];
+        return Create(NavText.Learn, hasServer ? tabs.Add(new("/class", NavText.JoinClass, "/class")) : tabs);
+    }
 
     private static NavItem Create(string text, params ImmutableArray<NavItem> tabs) =>
         new(tabs[0].Path, text, [.. tabs.SelectMany(tab => tab.PathPrefixes)]) { Tabs = tabs };

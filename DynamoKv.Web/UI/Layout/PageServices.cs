@@ -76,6 +76,7 @@ public static class PageServices
         services.AddScoped<FailureOpener>();
         services.AddScoped<PageChallengeJudge>();
         services.TryAddSingleton(CreateExperimentPreviews);
+        services.TryAddSingleton(new ServerConfigurationSummary([]));
         services.AddScoped<ExperimentRunOpener>();
         return services;
     }

@@ -21,7 +21,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
     [Fact]
     public async Task One_key_gives_the_fifty_minute_lecture_to_a_class_that_follows_and_votes()
     {
-        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class");
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await TeacherTestActions.StartClassAsync(teacher.Page);
         await using var projector = await MonitoredBrowserPage.OpenAsync(fixture, $"/class/{code}/projector");
         await using var phone = await MonitoredBrowserPage.OpenOnPhoneAsync(fixture, $"/class/{code}", ColorScheme.Dark);
@@ -41,9 +41,9 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
 
         Assert.Equal(ListPositions(), visited);
         await teacher.Page.GetByText(LectureText.Exit, new() { Exact = true }).ClickAsync();
-        await Expect(teacher.Page.Locator(".lesson-card").First).ToBeVisibleAsync();
+        await Expect(teacher.Page.Locator(".class-desk")).ToBeVisibleAsync();
         await Expect(projector.Page.Locator(".wall")).ToBeVisibleAsync();
-        await teacher.Page.GetByText(LectureText.Return).ClickAsync();
+        await teacher.Page.GetByRole(AriaRole.Link, new() { Name = LectureText.Return }).ClickAsync();
         await Expect(new LectureDriver(teacher.Page).Title).ToHaveTextAsync(FiftyMinutes.Steps[^1].Step.Title);
         Assert.All([teacher, projector, phone], watched => watched.AssertNoErrors());
     }

@@ -133,8 +133,8 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
             "/", new BrowserNewContextOptions { ColorScheme = ColorScheme.Dark, ViewportSize = new ViewportSize { Width = 375, Height = 800 } });
         foreach (var (menuPath, needsServer) in new[]
                  {
-                     ("Experiments/Scenarios", false), ("Experiments/Questions", false), ("Experiments/Saved", true),
-                     ("Lab/Runs", true), ("Learn/Lessons", false), ("Learn/Class", true), ("Help", true),
+                     ("Experiments/Scenarios", false), ("Experiments", false), ("Teach", false),
+                     ("Lab/Runs", true), ("Learn/Lessons", false), ("Help", false),
                      ("Learn/Challenges", false), ("Learn/Practice", false), ("Learn/Homework", false),
                  })
         {
@@ -219,6 +219,10 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         {
             await page.Locator("[aria-controls=lab-more]").ClickAsync();
             await page.GetByRole(AriaRole.Link, new() { Name = RunsText.AllRuns }).ClickAsync();
+        }
+        else if (menuPath is ["Experiments", _])
+        {
+            await page.GetByRole(AriaRole.Link, new() { Name = GalleryText.AllScenarios }).ClickAsync();
         }
         else if (menuPath.Length > 1)
         {

@@ -39,8 +39,8 @@ public sealed class ExperimentPagesTests : ComponentTestBase
     [Fact]
     public async Task The_experiment_table_reflects_status_changes()
     {
-        var page = BunitContext.Render<SavedExperimentsPage>();
-        Assert.Contains(ExperimentText.None, page.Markup, StringComparison.Ordinal);
+        var page = BunitContext.Render<GalleryPage>();
+        Assert.Empty(page.FindAll(".saved-experiments"));
 
         await page.InvokeAsync(() => _scheduler.Enqueue("figure-3", ExperimentKind.Published, "Quick"));
         Assert.Equal(["figure-3"], page.FindAll("tbody th").Select(cell => cell.TextContent));

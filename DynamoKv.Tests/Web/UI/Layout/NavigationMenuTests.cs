@@ -28,7 +28,11 @@ public sealed class NavigationMenuTests : ComponentTestBase
     [InlineData("/class/K3X9", "Learn")]
     [InlineData("/challenges/any", "Learn")]
     [InlineData("/compare?a=main&b=run-2", "Lab")]
-    [InlineData("/settings", "Settings")]
+    [InlineData("/scenarios", "Lab")]
+    [InlineData("/class", "Learn")]
+    [InlineData("/class/teach", "Teach")]
+    [InlineData("/lessons/edit", "Teach")]
+    [InlineData("/settings", "Help")]
     public void The_current_section_is_highlighted(string address, string name)
     {
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
@@ -39,11 +43,12 @@ public sealed class NavigationMenuTests : ComponentTestBase
     }
 
     [Theory]
-    [InlineData("/scenarios", "Scenarios", "Questions", "Scenarios", "Saved")]
-    [InlineData("/compare?a=main&b=run-2", "Runs", "Lab", "Runs")]
-    [InlineData("/experiments/saved", "Saved", "Questions", "Scenarios", "Saved")]
+    [InlineData("/scenarios", null)]
+    [InlineData("/compare?a=main&b=run-2", null)]
+    [InlineData("/experiments", null)]
     [InlineData("/experiments/a-node-crashes", null)]
-    [InlineData("/class", "Class", "Lessons", "Challenges", "Practice", "Homework", "Class")]
+    [InlineData("/class", "Join a class", "Lessons", "Challenges", "Practice", "Homework", "Join a class")]
+    [InlineData("/class/teach", null)]
     [InlineData("/challenges/any", null)]
     [InlineData("/lessons/two-calls", null)]
     [InlineData("/lab/main", null)]
@@ -60,55 +65,16 @@ public sealed class NavigationMenuTests : ComponentTestBase
         Assert.Equal(currentTab, tabs.FindAll("[aria-current]").SingleOrDefault()?.TextContent);
     }
 
-    [Fact]
-    public void The_navigation_bar_shows_five_sections_and_an_overflow_menu()
-    {
-        var menu = BunitContext.Render<NavMenu>();
-
-        Assert.Equal(["Start", "Learn", "Lab", "Experiments", "Cluster"], menu.FindAll("#places > li > a").Select(link => link.TextContent.Trim()));
-        Assert.Equal(["Settings", "Help"], menu.FindAll("#more-places a").Select(link => link.TextContent.Trim()));
-    }
+    [Theory]
+    [InlineData(SessionMode.Simulation, "Start", "Learn", "Lab", "Experiments", "Cluster", "Teach", "Help")]
+    [InlineData(SessionMode.Live, "Live", "Lab", "Cluster", "Help")]
+    public void The_navigation_bar_shows_only_what_works_on_the_host(SessionMode mode, params string[] expected) =>
+        Assert.Equal(expected, NavItem.Create(mode).Select(item => item.Text));
 
     [Fact]
-    public void The_overflow_menu_closes_when_it_is_dismissed()
-    {
-        var menu = BunitContext.Render<NavMenu>();
-        string? GetAriaExpanded() => menu.Find(".more-button").GetAttribute("aria-expanded");
-
-        menu.Find(".more-button").Click();
-        Assert.Equal("true", GetAriaExpanded());
-        menu.Find("nav").KeyDown("Escape");
-        Assert.Equal("false", GetAriaExpanded());
-        menu.Find(".more-button").Click();
-        menu.Find(".places-behind").Click();
-        Assert.Equal("false", GetAriaExpanded());
-        menu.Find(".more-button").Click();
-        menu.Find(".more").FocusOut();
-        menu.Find(".more").FocusIn(); // Focus moves to the next menu item.
-        Assert.Equal("true", GetAriaExpanded());
-        menu.Find(".more").FocusOut();
-        menu.WaitForAssertion(() => Assert.Equal("false", GetAriaExpanded()));
-        menu.Interact(it => it.Find(".more-button").Click());
-        BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/help");
-        menu.WaitForAssertion(() => Assert.Equal("false", GetAriaExpanded()));
-        Assert.Contains("is-here", menu.Find(".more-button").ClassName, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void The_overflow_menu_runs_global_actions()
-    {
-        var callCount = 0;
-        Func<Task> action = () =>
-        {
-            callCount++;
-            return Task.CompletedTask;
-        };
-        var menu = BunitContext.Render<NavMenu>(with => with.Add(it => it.Actions, [("Use the dark theme", action)]));
-
-        menu.Find("#more-places button").Click();
-
-        Assert.Equal(1, callCount);
-    }
+    public void The_static_site_offers_no_class_to_join() => Assert.DoesNotContain(
+        NavItem.Create(SessionMode.Simulation, hasServer: false).SelectMany(item => item.Tabs),
+        tab => tab.Path == "/class");
 
     [Fact]
     public void The_menu_closes_on_escape_and_on_navigation()

@@ -2,7 +2,7 @@
 using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Web.Hosting.Configuration;
-using DynamoKv.Web.UI.Settings;
+using DynamoKv.Web.UI.Help;
 using DynamoKv.Web.UI.Shared.Preferences;
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using Microsoft.Extensions.Configuration;
@@ -25,9 +25,9 @@ public sealed class SettingsPageTests : ComponentTestBase
     {
         var page = Render();
 
-        FindInputByLabel(page, "Dark").Click();
-        FindInputByLabel(page, SettingsText.SingleKeyOn).Change(false);
-        FindInputByLabel(page, SettingsText.ProjectorOn).Change(true);
+        Choose(page, SettingsText.Theme, SettingsText.ThemeDark);
+        Choose(page, SettingsText.SingleKey, SettingsText.Off);
+        Choose(page, SettingsText.Projector, SettingsText.On);
         Assert.Equal(new ViewSettings { Theme = ThemeChoice.Dark, HasLetterKeys = false, IsProjector = true }, Settings.Current);
 
         page.Find("header button").Click();
@@ -43,9 +43,8 @@ public sealed class SettingsPageTests : ComponentTestBase
         Assert.Null(Settings.Current.Keys.FindAction("k"));
         Assert.Equal("Q", FindShortcutField(page, ShortcutText.Crash).GetAttribute("value"));
         Assert.Equal(TextTemplate.Format(SettingsText.ShortcutChanged, "Q", ShortcutText.Crash), page.Find(".key-said").TextContent);
-        Assert.Contains(TextTemplate.Format(SettingsText.SingleKeyHint, "Q", "W", "T"), page.Markup, StringComparison.Ordinal);
 
-        page.Find(".key-choice button").Click();
+        page.Find(".key-choice button:last-child").Click();
         Assert.Equal(new ViewSettings(), Settings.Current);
         Assert.Equal(SettingsText.ShortcutsWereReset, page.Find(".key-said").TextContent);
     }
@@ -69,22 +68,24 @@ public sealed class SettingsPageTests : ComponentTestBase
         var page = Render();
 
         Assert.Contains("DynamoKv", page.Markup, StringComparison.OrdinalIgnoreCase);
-        Assert.Contains("17", page.FindAll("tr").Single(row => row.TextContent.Contains("MaxCircuits", StringComparison.Ordinal)).TextContent, StringComparison.Ordinal);
+        Assert.Contains("17", page.FindAll("dd").Single(row => row.TextContent.Contains("MaxCircuits", StringComparison.Ordinal)).TextContent, StringComparison.Ordinal);
         Assert.Contains("set (hidden)", page.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(Secret, page.Markup, StringComparison.Ordinal);
     }
 
     private BrowserSettings Settings => BunitContext.Services.GetRequiredService<BrowserSettings>();
 
-    private IRenderedComponent<SettingsPage> Render()
+    private IRenderedComponent<HelpPage> Render()
     {
         BunitContext.Services.AddSingleton(ServerConfigurationSummaryBuilder.Build(NodeServerOptions));
-        return BunitContext.Render<SettingsPage>();
+        var page = BunitContext.Render<HelpPage>();
+        page.Find("[aria-controls=shortcuts]").Click();
+        return page;
     }
 
-    private static IElement FindShortcutField(IRenderedComponent<SettingsPage> page, string action) =>
+    private static IElement FindShortcutField(IRenderedComponent<HelpPage> page, string action) =>
         page.Find($"input[aria-label='{TextTemplate.Format(SettingsText.ShortcutLabel, action)}']");
 
-    private static IElement FindInputByLabel(IRenderedComponent<SettingsPage> page, string text) =>
-        page.FindAll("label").Single(label => label.TextContent.TrimStart().StartsWith(text, StringComparison.Ordinal)).QuerySelector("input")!;
+    private static void Choose(IRenderedComponent<HelpPage> page, string setting, string value) =>
+        page.FindAll($"[aria-label='{setting}'] button").Single(button => button.TextContent == value).Click();
 }

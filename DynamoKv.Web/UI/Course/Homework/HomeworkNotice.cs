@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.UI.Course.Homework;
 
 /// <summary>A message about a file, a link or stored work.</summary>
-internal sealed record HomeworkNotice(string Text, bool IsError)
+public sealed record HomeworkNotice(string Text, bool IsError)
 {
     public ImmutableArray<string> Details { get; init; } = [];
 

@@ -1,18 +1,13 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Web.Sessions.Access;
-using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.AspNetCore.Components.Routing;
-using Microsoft.JSInterop;
-using MudBlazor;
 
 namespace DynamoKv.Web.UI.Course.Homework;
 
-/// <summary>The overview of an assignment, for the teacher who shares it and the student who works on it.</summary>
+/// <summary>The overview of an assignment, for the student who works on it.</summary>
 public sealed partial class HomeworkPage : IDisposable
 {
-    private const int MaxDetails = 10;
-
     private readonly ComponentLifetime _lifetime = new();
     private bool _isRestored;
     private bool _isScoring;
@@ -24,8 +19,6 @@ public sealed partial class HomeworkPage : IDisposable
     [Inject] private HomeworkScoreCache Scores { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
     [Inject] private IVisitorAccessor Visitor { get; set; } = null!;
-    [Inject] private IJSRuntime Browser { get; set; } = null!;
-    [Inject] private ISnackbar Snackbar { get; set; } = null!;
 
     private string Title => Session.Assignment?.Title ?? HomeworkPageText.Title;
 
@@ -98,13 +91,7 @@ public sealed partial class HomeworkPage : IDisposable
         }
     }
 
-    private async Task OpenSampleAsync()
-    {
-        await using var sample = typeof(HomeworkPage).Assembly.GetManifestResourceStream("sample-homework.yaml")!;
-        var bytes = new byte[sample.Length];
-        await sample.ReadExactlyAsync(bytes);
-        await OpenFileAsync(bytes);
-    }
+    private Task OpenSampleAsync() => OpenFileAsync(Encoding.UTF8.GetBytes(ExampleAssignment.Read()));
 
     private async Task SelectStudentAsync()
     {
@@ -112,19 +99,6 @@ public sealed partial class HomeworkPage : IDisposable
         if (_studentError is null)
         {
             await Session.SelectStudentAsync(_typedStudent!);
-        }
-    }
-
-    private async Task CopyLinkAsync()
-    {
-        if (AssignmentLink.Create(Navigation.BaseUri, Session.AssignmentText) is not { } link)
-        {
-            Session.Notice =
-                HomeworkNotice.Error(TextTemplate.Format(HomeworkPageText.LinkTooLong, LinkLimits.MaxContentLength));
-        }
-        else if (await Browser.CopyTextAsync(link, HomeworkPageText.CopyManually))
-        {
-            Snackbar.Add(HomeworkPageText.LinkCopied, Severity.Info);
         }
     }
 

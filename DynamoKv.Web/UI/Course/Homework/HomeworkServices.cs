@@ -10,8 +10,8 @@ internal static class HomeworkServices
     {
         services.AddScoped<HomeworkStorage>();
         services.AddScoped<HomeworkScoreCache>();
-        services.AddScoped(
-            provider => new HomeworkSession(provider.GetRequiredService<HomeworkStorage>(), CreateSources(provider)));
+        services.AddScoped(CreateSources);
+        services.AddScoped<HomeworkSession>();
     }
 
     // Libraries load only when an assignment names them, which takes seconds in a browser. Lessons that are saved on a

@@ -47,7 +47,7 @@ internal sealed class LectureBroadcast(Classroom classroom, ClassScreen screen, 
             classroom.Runs.StartTeacherRun(() => session);
         }
 
-        screen.ShowSlide(this, slide);
+        screen.ShowSlide(this, slide, session.Name);
         classroom.UpdateCursor(this, _presenter.CreateCursor());
     }
 

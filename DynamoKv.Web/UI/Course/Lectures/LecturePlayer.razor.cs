@@ -49,7 +49,12 @@ public sealed partial class LecturePlayer
         GeneratedQuestion = _player.Quiz.Question,
         IsSolvedByHand = _player.Lesson.Progress.MarkOf(_player.Lesson.Step).IsPassed,
         Caption = _player.LessonCaption ?? (_cursor.Current.Lesson.IsLecture ? null : _player.Narration?.Text),
+        Location = new(LectureTitle, _cursor.Index + 1, Lecture.Steps.Length, BuildUrl()),
     };
+
+    private string LectureTitle => BundledLecture.All.FirstOrDefault(one => one.Outline == Lecture.Outline) is { } bundled
+        ? TextTemplate.Format(LectureText.Bundled, bundled.Minutes)
+        : _cursor.Current.Lesson.Title;
 
     private string NextLabel => _cursor switch
     {

@@ -108,7 +108,7 @@ public sealed class ClassGuidanceTests : ClassroomPageTestBase
         classroom.Apply(now => now.StartSubject(subject.Id, subject.Title, subject.Steps));
         SetUpBrowserIdentity(classroom.TeacherKey, null, classroom);
 
-        var page = Open("/class");
+        var page = Open("/class/teach");
 
         page.WaitForAssertion(
             () => Assert.Equal(subject.Title, page.Find(".subject-acts input").GetAttribute("value")));

@@ -17,7 +17,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
     public void Starting_a_class_displays_its_code()
     {
         SetUpBrowserIdentity(null, null);
-        var page = Open("/class");
+        var page = Open("/class/teach");
         page.WaitForElement(".doors");
         page.Interact(it => it.FindAll("button").First(button => button.TextContent.Contains(ClassroomText.Start, StringComparison.Ordinal)).Click());
         var code = page.WaitForElement(".room-code").TextContent;
@@ -30,7 +30,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
     {
         var classroom = Classrooms.Start()!;
         SetUpBrowserIdentity(classroom.TeacherKey, null, classroom);
-        var page = Open("/class");
+        var page = Open("/class/teach");
         Assert.Equal(classroom.Code.DisplayText, page.WaitForElement(".room-code").TextContent);
     }
 
@@ -59,7 +59,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
     {
         var classroom = Classrooms.Start()!;
         SetUpBrowserIdentity("0123456789abcdef", null, classroom);
-        var page = Open("/class");
+        var page = Open("/class/teach");
         page.WaitForElement(".doors");
         Assert.Empty(page.FindAll(".room-code"));
     }

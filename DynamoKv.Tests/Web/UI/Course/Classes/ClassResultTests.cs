@@ -8,8 +8,8 @@ using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.UI.Classrooms.Model;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Course.Classes;
 using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Course.Teach;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -131,10 +131,14 @@ public sealed class ClassResultTests : ClassroomPageTestBase
     public void The_table_points_out_a_student_id_that_was_entered_twice()
     {
         _classroom.Apply(now => now.Join("second browser", StudentName, "S-17"));
+        var table = RenderTable();
+        Assert.Empty(table.FindAll("tbody th small"));
+
+        table.Find("header button").Click();
 
         Assert.Equal(
             ["s-17 (entered more than once)", "S-17 (entered more than once)"],
-            RenderTable().FindAll("tbody th small").Select(note => note.TextContent));
+            table.FindAll("tbody th small").Select(note => note.TextContent));
     }
 
     [Fact]
@@ -152,7 +156,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
         Assert.Equal(ClassroomText.AnswerNow, page.Find(".bet-state").TextContent);
         await BunitContext.DisposeComponentsAsync();
         SetUpBrowserIdentity(_classroom.TeacherKey, null, _classroom);
-        var alert = Open("/class").WaitForElement(".save-problem");
+        var alert = Open("/class/teach").WaitForElement(".save-problem");
         Assert.Contains(_classroom.SaveError!, alert.TextContent, StringComparison.Ordinal);
     }
 

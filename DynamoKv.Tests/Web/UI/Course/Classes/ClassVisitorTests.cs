@@ -53,7 +53,7 @@ public sealed class ClassVisitorTests : ClassroomPageTestBase
     public async Task The_teacher_password_gives_control_of_the_shared_runs()
     {
         var run = Harness.Runs.Create(null);
-        var page = Open("/class");
+        var page = Open("/class/teach");
         page.WaitForElement("input[type=password]");
 
         await page.InteractAsync(it => it.Find("input[type=password]").Change(Password));

@@ -127,8 +127,8 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     [InlineData(true, false, false)]
     public async Task Deleting_is_checked_when_the_user_confirms(bool startsClass, bool isTeacher, bool isDeleted)
     {
-        var page = Open("/lessons");
-        page.WaitForElement(".lesson-card");
+        var page = Open("/class/teach");
+        page.WaitForElement(".lesson-list");
         await ClickAsync(page, ControlText.Delete);
         if (startsClass && Classrooms.Start() is { } classroom && isTeacher)
         {
@@ -155,7 +155,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         OpenVoting(StartLessonClass());
         var second = StartLessonClass();
         Teach(second);
-        var page = Open("/class");
+        var page = Open("/class/teach");
         page.WaitForElement(".bet-next");
 
         await ClickAsync(page, ClassroomText.AskNext);
@@ -169,7 +169,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     {
         OpenVoting(StartLessonClass());
         Teach(StartLessonClass());
-        var page = Open("/class");
+        var page = Open("/class/teach");
         page.WaitForElement(".bet-next");
         var presets = page.FindComponent<PredictionControls>().FindComponent<MudSelect<string>>().Instance;
 
@@ -216,20 +216,20 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     {
         var classroom = StartUnattendedClass(isShared: true);
         Teach(classroom);
-        var page = Open("/class");
+        var page = Open("/class/teach");
         AdvanceUntil(page, ".room-code");
         page.WaitForState(() => !classroom.IsUnattended);
 
         classroom.ReplaceTeacherKey();
 
         AdvanceUntil(page, ".doors");
-        Assert.Empty(page.FindAll(".teacher"));
+        Assert.Empty(page.FindAll(".class-desk"));
     }
 
     [Fact]
     public async Task Starting_a_class_in_a_second_tab_continues_the_first_class()
     {
-        var page = Open("/class");
+        var page = Open("/class/teach");
         page.WaitForElement(".doors");
         var first = Classrooms.Start()!;
         Teach(first);
@@ -351,7 +351,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     {
         BunitContext.Services.AddSingleton(new TeacherPassword(Password));
         var code = Classrooms.Start()!.Code.DisplayText;
-        var page = Open("/class");
+        var page = Open("/class/teach");
 
         await EnterPasswordAsync(page, "wrong");
         Assert.Equal(ClassAccessText.WrongPassword, page.Find(".doors [role=alert]").TextContent.Trim());

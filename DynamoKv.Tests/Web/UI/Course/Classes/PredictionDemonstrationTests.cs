@@ -174,7 +174,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
     {
         _classroom.Apply(now => now.ClosePrediction());
 
-        var link = Open("/class").WaitForElement(".bet-desk a");
+        var link = Open("/class/teach").WaitForElement(".bet-desk a");
 
         Assert.Equal(ClassroomText.DemonstrateInLab, link.TextContent);
         Assert.Matches($"^lab/{Cursor.RunName}[?].*class={_classroom.Code.Text}", link.GetAttribute("href"));

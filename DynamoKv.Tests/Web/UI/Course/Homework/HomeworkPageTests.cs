@@ -45,16 +45,32 @@ public sealed class HomeworkPageTests : LessonPageTestBase
     {
         var clipboard = BunitContext.JSInterop.SetupModule("./js/export.js");
         clipboard.Mode = JSRuntimeMode.Loose;
+        _page = Open("/class/teach", ".doors");
+
+        _page.FindComponents<InputFile>()[^1].UploadFiles(InputFileContent.CreateFromText(Text, "week.yaml"));
+        var summary = _page.WaitForElement(".doors [role=status]").TextContent.Trim();
+        Click(HomeworkPageText.CopyLink);
+
+        Assert.Equal(TextTemplate.Format(HomeworkPageText.Summary, "week-1", 2, 4), summary);
+        Assert.Equal(
+            Text, AssignmentLink.Read((string)Assert.Single(clipboard.Invocations["copyText"]).Arguments[0]!));
+
+        _page.FindComponents<InputFile>()[^1].UploadFiles(InputFileContent.CreateFromText("items: 3", "bad.yaml"));
+        var refusal = _page.WaitForElement(".doors [role=alert]").TextContent;
+        Assert.Contains(HomeworkPageText.InvalidAssignment, refusal, StringComparison.Ordinal);
+        Assert.DoesNotContain(_page.FindAll("button"), button => button.TextContent == HomeworkPageText.CopyLink);
+    }
+
+    [Fact]
+    public void A_student_who_opens_a_file_sees_its_items()
+    {
         _page = Open("/homework", ".is-empty");
 
         _page.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText(Text, "week.yaml"));
         _page.WaitForElement(".items");
-        Click(HomeworkPageText.CopyLink);
 
         Assert.Equal("<b>Week</b> 1", _page.Find("h1").TextContent);
         Assert.Equal(["1 point", "3 points"], GetStatuses());
-        Assert.Equal(
-            Text, AssignmentLink.Read((string)Assert.Single(clipboard.Invocations["copyText"]).Arguments[0]!));
     }
 
     [Fact]

@@ -7,7 +7,7 @@ using DynamoKv.Web.UI.Course.Links;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Views;
 
-namespace DynamoKv.Web.UI.Course.Classes;
+namespace DynamoKv.Web.UI.Course.Teach;
 
 /// <summary>Lets a teacher start and end a class, select its topic and track the students' progress.</summary>
 public sealed partial class TeachPage
@@ -16,6 +16,9 @@ public sealed partial class TeachPage
     private string _selectedTopicId = string.Empty;
     private string? _errorMessage;
     private string? _teacherKey;
+    private bool _showsMaterials; // The teacher of an open class also needs the handouts, the editor and homework.
+    private ClassSubject? _subject;
+    private SlideLocation? _shownLocation;
 
     /// <summary>The topic to preselect, or null for the class's current topic or the first topic.</summary>
     [SupplyParameterFromQuery(Name = "about")]
@@ -27,8 +30,8 @@ public sealed partial class TeachPage
     /// <summary>Null if a lecture is selected, which the list identifies by its address.</summary>
     private ClassSubject? SelectedTopic => _topics.FirstOrDefault(topic => topic.Id == _selectedTopicId);
 
-    private string? SlidesUrl =>
-        SelectedTopic?.LessonId is { } lesson ? new LectureUrl(lesson).Format() : FindLecture(_selectedTopicId)?.Url;
+    private SlideLocation? LectureLocation =>
+        Classroom is { } classroom ? ScreenCache.GetOrCreate(classroom).GetLectureLocation(classroom.State) : null;
 
     /// <inheritdoc/>
     protected override void OnInitialized() => RunAndCaptureError(() =>
@@ -42,10 +45,16 @@ public sealed partial class TeachPage
     });
 
     /// <summary>
-    /// Removes a revealed prediction's question from the presentation, even if another page last controlled the class.
+    /// Follows the topic. Removes a revealed prediction's question from the presentation, even if another page last
+    /// controlled the class.
     /// </summary>
     private protected override void OnClassChanged(ClassState? before)
     {
+        if (before?.SubjectId != ClassSnapshot?.SubjectId)
+        {
+            _subject = ClassSnapshot is { } state ? Subjects.Find(state.SubjectId) : null;
+        }
+
         if (ClassSnapshot is { CurrentPrediction.State: PredictionState.Revealed, Cursor: { } cursor }
             && SelectionSerializer.Parse(
                 cursor.Selection, cursor.SelectedKey) is { IsKeyHiddenForPrediction: true } shown)
@@ -62,6 +71,12 @@ public sealed partial class TeachPage
             SetClassroom(null); // Another browser has taken over the class.
         }
 
+        if (LectureLocation != _shownLocation)
+        {
+            _shownLocation = LectureLocation; // The next slide does not always change the state of the class.
+            RequestRender();
+        }
+
         Classroom?.RecordTeacherAccess();
     }
 
@@ -76,7 +91,7 @@ public sealed partial class TeachPage
         {
             _teacherKey = membership.Secret;
             SetClassroom(classroom);
-            _selectedTopicId = FindTopicId(About) ?? FindTopicId(classroom.State.SubjectId) ?? _selectedTopicId; // Prefers the class's current topic.
+            _selectedTopicId = FindTopicId(About) ?? FindCurrentTopicId(classroom) ?? _selectedTopicId;
             if (classroom.State.Cursor is { } cursor)
             {
                 StateHasChanged(); // The results are available while the run is replayed.
@@ -91,23 +106,9 @@ public sealed partial class TeachPage
 
     private string? FindTopicId(string? id) => _topics.FirstOrDefault(subject => subject.Id == id)?.Id;
 
-    private static BundledLecture? FindLecture(string? url) => BundledLecture.All.FirstOrDefault(one => one.Url == url);
-
-    private string? FormatTopic(string? id) =>
-        FindLecture(id) is { } lecture ? TextTemplate.Format(LectureText.Bundled, lecture.Minutes)
-        : _topics.FirstOrDefault(subject => subject.Id == id) is { } topic ? GetTopicTitle(topic)
-        : id;
-
-    private static string GetGroupName(SubjectGroup group) => group switch
-    {
-        SubjectGroup.Demo => ClassroomText.GroupDemo,
-        SubjectGroup.Lesson => ClassroomText.GroupLesson,
-        SubjectGroup.Scenario => ClassroomText.GroupScenario,
-        _ => throw new ArgumentOutOfRangeException(nameof(group), group, "Unknown topic group."),
-    };
-
-    private static string GetTopicTitle(ClassSubject subject) =>
-        subject.Title.Length > 0 ? subject.Title : ClassroomText.DemoTitle;
+    private string? FindCurrentTopicId(Classroom classroom) =>
+        BundledLecture.All.FirstOrDefault(lecture => lecture.Url == LectureLocation?.Url.Split('&')[0])?.Url
+        ?? FindTopicId(classroom.State.SubjectId);
 
     private async Task StartClassAsync()
     {
@@ -123,7 +124,7 @@ public sealed partial class TeachPage
         }
         else if (Classrooms.Start() is { } classroom)
         {
-            (_errorMessage, _teacherKey) = (null, classroom.TeacherKey);
+            (_errorMessage, _teacherKey, _showsMaterials) = (null, classroom.TeacherKey, false);
             await Memberships.SaveTeacherAsync(classroom);
             SetClassroom(classroom);
         }
@@ -159,7 +160,7 @@ public sealed partial class TeachPage
             var session = await Task.Run(() => classroom.Runs.StartTeacherRun(() => topic.OpenRun(Registry)));
             var opening = await Task.Run(() => topic.FirstStep?.ShowIn(session));
             var views = ViewCatalog.FromNames(topic.FirstStep?.Views ?? []);
-            ApplyChange(now => now.StartSubject(topic.Id, GetTopicTitle(topic), topic.Steps));
+            ApplyChange(now => now.StartSubject(topic.Id, TopicChooser.GetTitle(topic), topic.Steps));
             var selection = opening is null ? Selection.None : ShowFirstStep(topic.FirstStep!, opening);
             var url = new LabUrl(session.Name, null, opening?.OutcomeEvent, views, selection);
             classroom.TakeControl(this);
