@@ -29,7 +29,7 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
     /// <summary>True if a key's future replica may take the place of an unreachable one (docs/adr/0011).</summary>
     public bool AllowsSubstituteOwners => Has(ProtocolFeatures.SafeHints);
 
-    /// <summary>True if a future replica's empty response is no evidence that a key is absent (docs/adr/0011).</summary>
+    /// <summary>True if a future replica's empty response does not prove that a key is absent (docs/adr/0011).</summary>
     public bool DoubtsFutureReplicas => AllowsSubstituteOwners;
 
     public bool Has(ProtocolFeatures feature) => (Features & feature) == feature;

@@ -18,7 +18,7 @@ internal enum FaultTiming { BeforeCommit, AfterCommit, MidTransfer }
 
 /// <summary>One procedure with one fault.</summary>
 /// <param name="IsGroup">True if the fault applies to the members with the target role, instead of only one.</param>
-/// <param name="ForgetVia">The role of the member that is told to forget a lost machine. Otherwise null.</param>
+/// <param name="ForgetVia">The role of the member that receives the forget command, or null if none does.</param>
 internal sealed record ChangeCase(
     ChangeProcedure Procedure, int N, ChangeFault Fault, ChangeRole Target, bool IsGroup, FaultTiming Timing,
     ChangeRole? ForgetVia)
