@@ -35,7 +35,7 @@ internal sealed class TransferRole
         _scope.Placement?.Next is null || (IsPlanCurrent && _receiver.HasReceivedSurvivingData);
 
     /// <summary>True once every target has confirmed that it has this node's rows.</summary>
-    /// <remarks>A target's readiness does not show that, because the other replicas may have supplied its ranges.</remarks>
+    /// <remarks>A target can be ready without them, because other replicas may have supplied its ranges.</remarks>
     public bool HasSentAllRanges => !_scope.RebuildsReplicas || (IsPlanCurrent && _sender.IsDone);
 
     /// <summary>The transfers of the pending membership change, or null if there is none.</summary>
