@@ -77,6 +77,8 @@ public sealed class JoinTests : IAsyncLifetime
             Assert.IsType<ClientResponse.Written>(await WithTimeout(seed.PutAsync($"key-{number}", "1")));
         }
 
+        // A founder that is still rebuilding would wait for node-2 until an operator forgets it.
+        await WaitUntilAsync(async () => !await IsRebuildingAsync(seed) && !await IsRebuildingAsync(other), "the founders are rebuilt");
         await SendJoinRequestAsync(Node2, CreateJoinRequest(Node2));
         await WaitUntilAsync(async () => await GetAwaitedNodesAsync(seed) is ["node-2"], "the change waits only for node-2");
 
@@ -206,6 +208,9 @@ public sealed class JoinTests : IAsyncLifetime
         var response = await WithTimeout(CreateSeedClient(caller).AskAsync("http://node-1", JoinQuestion.Subject, request.Encode(), CancellationToken.None));
         return JoinAnswer.Decode(response.Span)!;
     }
+
+    private static Task<bool> IsRebuildingAsync(NodeHost host) =>
+        WithTimeout(host.LookAsync(node => node.Snapshot().IsRebuilding, CancellationToken.None));
 
     private static async Task<string[]> GetAwaitedNodesAsync(NodeHost host) =>
         [.. (await WithTimeout(host.LookAsync(node => node.Snapshot().Membership.WaitingFor, CancellationToken.None))).Select(node => node.Value)];
