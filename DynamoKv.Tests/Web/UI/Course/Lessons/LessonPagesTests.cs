@@ -111,7 +111,7 @@ public sealed class LessonPagesTests : LessonPageTestBase
         Click(page, "Save");
 
         Assert.Equal(text, library.Find("my-own")!.Text);
-        Assert.Equal(["lessons/my-own", "class?about=lesson:my-own"], page.FindAll("p[role=status] a").Select(link => link.GetAttribute("href")));
+        Assert.Equal(["lessons/my-own", "class/teach?about=lesson:my-own"], page.FindAll("p[role=status] a").Select(link => link.GetAttribute("href")));
     }
 
     public override async ValueTask DisposeAsync()
