@@ -6,6 +6,10 @@ namespace DynamoKv.Engine.Lessons;
 /// <summary>Converts the `code` and *emphasis* in the text of a lesson or a challenge.</summary>
 internal static partial class InlineMarkup
 {
+    /// <summary>Matches code in group 1, or emphasis in group 2.</summary>
+    /// <remarks>Emphasis cannot start or end with a space. An asterisk between letters or digits is text.</remarks>
+    public const string SpanPattern = $@"`([^`]+)`|{Delimiter}(?!\s)((?:[^*]|{InnerAsterisk})+)(?<!\s){Delimiter}";
+
     private const string InnerAsterisk = @"(?<=[\p{L}\p{N}])\*(?=[\p{L}\p{N}])";
     private const string Delimiter = $@"(?!{InnerAsterisk})\*";
 
@@ -14,7 +18,6 @@ internal static partial class InlineMarkup
 
     public static string ToPlainText(string text) => Pattern().Replace(text, "$1$2");
 
-    // As in CommonMark, emphasis cannot start or end with a space. An asterisk between letters or digits is text.
-    [GeneratedRegex($@"`([^`]+)`|{Delimiter}(?!\s)((?:[^*]|{InnerAsterisk})+)(?<!\s){Delimiter}")]
+    [GeneratedRegex(SpanPattern)]
     private static partial Regex Pattern();
 }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using DynamoKv.Engine.Lessons;
 
 namespace DynamoKv.Web.UI.Course.Lessons;
 
@@ -54,7 +55,7 @@ internal static partial class LessonMarkup
         };
 
     // A word includes its inner colons and hyphens, so that neither "cart:A" nor "B-tree" contains a name.
-    [GeneratedRegex(@"`([^`]+)`|\*([^*]+)\*|\w+(?:[-:.]\w+)*")]
+    [GeneratedRegex(InlineMarkup.SpanPattern + @"|\w+(?:[-:.]\w+)*")]
     private static partial Regex TokenPattern();
 
     [GeneratedRegex(@"(?:^|[.?!:][""”’')*]*\s)\s*[""“‘'(]?$", RegexOptions.RightToLeft)]

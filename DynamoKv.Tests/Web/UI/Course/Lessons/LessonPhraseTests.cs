@@ -32,6 +32,11 @@ public sealed class LessonPhraseTests : IDisposable
             .Where(part => part.Node is not null).Select(part => part.Text)));
 
     [Fact]
+    public void An_asterisk_that_means_multiplication_is_text() => Assert.Equal(
+        "It has 3*150 tokens, 2 * 64 keys and hints.",
+        string.Concat(LessonMarkup.Parse("It has 3*150 tokens, 2 * 64 keys and *hints*.", Cluster).Select(part => part.Text)));
+
+    [Fact]
     public void A_node_name_has_a_disc_in_the_color_of_its_node()
     {
         var prose = Render("Ask B.");
