@@ -75,7 +75,10 @@ internal static class LayeringRules
             Layers =
             [
                 ["Web.UI.Shared.Interop", "Web.UI.Shared.Texts"], ["Web.UI.Shared.Board"], ["Web.UI.Shared"],
-                ["Web.UI.Views"],
+                ["Web.UI.Views.Labels"], ["Web.UI.Views.Tracing"], ["Web.UI.Views"],
+                ["Web.UI.Views.Log", "Web.UI.Views.Responses"], ["Web.UI.Views.Nodes"],
+                ["Web.UI.Views.Flow", "Web.UI.Views.Plots", "Web.UI.Views.State", "Web.UI.Views.Topology", "Web.UI.Views.Versions"],
+                ["Web.UI.Views.Ring"], ["Web.UI.Views.Gossip", "Web.UI.Views.Merkle"], ["Web.UI.Views.Catalog"],
                 ["Web.UI.Player.Runs", "Web.UI.Player.Health", "Web.UI.Player.Demos"],
                 ["Web.UI.Player.Captions", "Web.UI.Player.Faults", "Web.UI.Player.Requests"],
                 ["Web.UI.Player.Commands", "Web.UI.Player.Playback"], ["Web.UI.Player.Workspace"],

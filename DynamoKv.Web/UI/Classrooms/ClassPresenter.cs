@@ -2,6 +2,7 @@ using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Classrooms;
 

@@ -4,6 +4,7 @@ using DynamoKv.Web.UI.Player.Captions;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Classrooms;
 

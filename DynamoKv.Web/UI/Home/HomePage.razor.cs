@@ -5,9 +5,11 @@ using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.Ring;
 using DynamoKv.Web.UI.Views.Ring.Animation;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Home;
 

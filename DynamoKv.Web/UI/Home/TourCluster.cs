@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.Nodes;
-using DynamoKv.Web.UI.Views.Responses;
 
 namespace DynamoKv.Web.UI.Home;
 

@@ -14,6 +14,7 @@ using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using DynamoKv.Web.UI.Views.Ring.Actions;
 
 namespace DynamoKv.Web.UI.Lab;

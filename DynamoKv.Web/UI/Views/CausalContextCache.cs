@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using DynamoKv.Web.UI.Shared.Values;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Views;
 

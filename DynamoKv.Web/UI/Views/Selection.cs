@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Views.Merkle;
 
 namespace DynamoKv.Web.UI.Views;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Sessions.Archive;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views;
 
@@ -44,7 +44,10 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
     internal KeyRequestTracker RequestTracker { get; init; } = new();
 
     /// <summary>The facts about the shown request. All views get the same instance until the facts change.</summary>
-    internal RingRequests Requests => RequestTracker.GetAt(this);
+    internal RingRequests Requests => RequestTracker.GetAt(
+        Session, Cursor, Key, ClientNames, Selection.Operation ?? DefaultOperation, Selection.Message);
+
+    internal RingClientNames ClientNames => new(OwnOperations, Stage?.ClientNames, Stage is { HasSingleUser: true });
 
     /// <summary>The requests that the viewer sent.</summary>
     public ImmutableHashSet<OperationId> OwnOperations { get; init; } = [];

@@ -2,6 +2,7 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

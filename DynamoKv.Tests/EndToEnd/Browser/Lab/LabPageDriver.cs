@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

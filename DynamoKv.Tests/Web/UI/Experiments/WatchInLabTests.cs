@@ -12,7 +12,7 @@ using DynamoKv.Web.UI.Experiments.Page.Impact;
 using DynamoKv.Web.UI.Experiments.Page.Results;
 using DynamoKv.Web.UI.Lab;
 using DynamoKv.Web.UI.Layout;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

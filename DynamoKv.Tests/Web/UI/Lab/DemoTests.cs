@@ -1,7 +1,7 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.UI.Player.Demos;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab;

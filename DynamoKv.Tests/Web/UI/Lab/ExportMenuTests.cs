@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Web.UI.Lab;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Tests.UI.Lab;
 

@@ -6,7 +6,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Lab;
 using DynamoKv.Web.UI.Layout;
 using DynamoKv.Web.UI.Shared.Shortcuts;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Player.Playback;
 using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Lab;

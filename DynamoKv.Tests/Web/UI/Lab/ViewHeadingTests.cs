@@ -1,6 +1,6 @@
 using Bunit;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Tests.UI.Lab;
 

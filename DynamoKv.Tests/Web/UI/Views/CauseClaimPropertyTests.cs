@@ -6,6 +6,7 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Player.Navigation;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Views;

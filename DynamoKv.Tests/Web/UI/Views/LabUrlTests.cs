@@ -1,5 +1,6 @@
 // Tests the URL format that encodes a run, branch, event, views and selection.
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Tests.UI.Views;
 

@@ -3,9 +3,7 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Registers;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Flow.Request;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Views;
@@ -93,11 +91,10 @@ public sealed class RequestClaimPropertyTests
         foreach (var arrival in log.Where(entry => entry.What is TraceEvent.RequestEntered))
         {
             var operation = ((TraceEvent.RequestEntered)arrival.What).Request.Operation;
-            var focus = new Selection { Operation = operation };
             foreach (var reach in new[] { 30, session.LastEvent - arrival.Number + 1 })
             {
                 var cursor = Math.Min(session.LastEvent, arrival.Number + random.NextInt32((int)reach));
-                var facts = tracker.GetAt(session, cursor, Cart, new RingClientNames([]), focus);
+                var facts = tracker.GetAt(session, cursor, Cart, new RingClientNames([]), operation);
                 var moment = new Moment(
                     $"Seed {seed}, {operation} at event {cursor}", facts, session.SnapshotAt(cursor), arrival,
                     [.. log.Take((int)cursor)]);

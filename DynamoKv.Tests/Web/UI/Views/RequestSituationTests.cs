@@ -3,7 +3,7 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.UI.Lab;
 using DynamoKv.Web.UI.Views.Flow;
 using DynamoKv.Web.UI.Views.Ring;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Tests.UI.Views;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Tests.UI.Views;
 

@@ -5,6 +5,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Projections.Graphs;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using DynamoKv.Web.UI.Views.Merkle;
 using Key = DynamoKv.Engine.Primitives.Key;
 

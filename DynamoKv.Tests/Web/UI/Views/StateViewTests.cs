@@ -2,7 +2,7 @@
 using Bunit;
 using DynamoKv.Engine.Projections.States;
 using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.State;
 
 namespace DynamoKv.Tests.UI.Views;

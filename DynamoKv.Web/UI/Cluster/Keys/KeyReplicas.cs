@@ -1,7 +1,7 @@
 // The copies of a key that the nodes store, and how they compare.
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Web.UI.Player.Health;
-using DynamoKv.Web.UI.Views.Versions;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Cluster.Keys;
 

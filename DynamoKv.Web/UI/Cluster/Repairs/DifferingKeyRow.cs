@@ -1,5 +1,5 @@
 // The values that two replicas store for the keys that a comparison found to differ.
-using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 

@@ -1,5 +1,4 @@
 using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Merkle;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 

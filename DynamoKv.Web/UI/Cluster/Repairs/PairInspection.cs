@@ -1,4 +1,5 @@
 using DynamoKv.Web.UI.Player.Workspace;
+using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Merkle;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;

@@ -1,6 +1,6 @@
 // What two replicas have reported about their last comparison.
 using DynamoKv.Engine.Node.Exchanges;
-using DynamoKv.Web.UI.Views.Merkle;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 

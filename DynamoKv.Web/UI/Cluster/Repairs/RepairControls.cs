@@ -1,6 +1,6 @@
 using DynamoKv.Web.UI.Player.Commands;
 using DynamoKv.Web.UI.Player.Workspace;
-using DynamoKv.Web.UI.Views.Merkle;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Node.Exchanges;
 using DynamoKv.Web.UI.Player.Health;
-using DynamoKv.Web.UI.Views.Merkle;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Cluster.Repairs;
 

@@ -1,7 +1,8 @@
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Catalog;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Course.Classes;
 

@@ -2,6 +2,7 @@ using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Course.Classes;

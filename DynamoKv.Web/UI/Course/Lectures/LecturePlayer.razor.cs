@@ -6,7 +6,7 @@ using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Course.Links;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Shortcuts;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Course.Lectures;

@@ -5,6 +5,7 @@ using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Course.Lessons;
 

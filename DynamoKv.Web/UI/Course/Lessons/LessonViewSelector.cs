@@ -3,6 +3,7 @@ using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Course.Lessons;
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Course.Lessons;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Versions;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Course.Lessons;
 

@@ -6,6 +6,7 @@ using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Links;
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Course.Teach;
 

@@ -7,7 +7,7 @@ using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Experiments.Editing;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Experiments.Hunting;
 

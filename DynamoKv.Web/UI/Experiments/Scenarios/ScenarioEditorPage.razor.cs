@@ -7,6 +7,7 @@ using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page;
+using DynamoKv.Web.UI.Shared.Preferences;
 using MudBlazor;
 
 namespace DynamoKv.Web.UI.Experiments.Scenarios;

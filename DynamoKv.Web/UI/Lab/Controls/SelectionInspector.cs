@@ -1,8 +1,7 @@
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.Log;
-using DynamoKv.Web.UI.Views.Responses;
-using DynamoKv.Web.UI.Views.Versions;
 
 namespace DynamoKv.Web.UI.Lab.Controls;
 
@@ -79,7 +78,7 @@ public static class SelectionInspector
         return
         [
             (LabText.Details, TextTemplate.Format("{0} {1}", view.Kind.ToString().ToLowerInvariant(), view.Key)),
-            (LabText.State, FlowFormatter.FormatState(view.State)),
+            (LabText.State, OperationFormatter.FormatState(view.State)),
             (LabText.Coordinator, view.Coordinator?.Value ?? "–"),
             (LabText.Replicas, TextTemplate.FormatList(view.Replicas)),
             (LabText.Responses, TextTemplate.Format(LabText.ResponseCount, view.Reached, view.Required)),

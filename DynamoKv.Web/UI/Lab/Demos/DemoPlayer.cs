@@ -3,7 +3,7 @@ using DynamoKv.Web.UI.Experiments.Hunting;
 using DynamoKv.Web.UI.Player.Demos;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Player.Workspace;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Lab.Demos;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.Sessions.Registry;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Lab.Pictures;
 

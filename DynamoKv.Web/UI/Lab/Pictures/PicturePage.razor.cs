@@ -4,6 +4,7 @@ using DynamoKv.Web.UI.Player.Captions;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Lab.Pictures;
 

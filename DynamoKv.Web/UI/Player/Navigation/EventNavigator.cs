@@ -3,6 +3,7 @@ using DynamoKv.Web.UI.Player.Playback;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using DynamoKv.Web.UI.Views.Log;
 
 namespace DynamoKv.Web.UI.Player.Navigation;

@@ -1,7 +1,7 @@
 // The panel for get, put and delete requests.
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Versions;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Player.Requests;
 

@@ -2,7 +2,7 @@ using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Merkle;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Player.Runs;
 

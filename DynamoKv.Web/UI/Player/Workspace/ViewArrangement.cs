@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Web.UI.Player.Workspace;
 

@@ -1,5 +1,5 @@
 using DynamoKv.Web.UI.Views.Log;
-using DynamoKv.Web.UI.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Flow;
 
@@ -94,7 +94,7 @@ internal sealed class FlowDataBuilder
                 break;
             case WorldEvent.MessageSeen seen:
                 _messages[seen.Number] = new FlowMessage(
-                    seen.Number, seen.Node, seen.Receiver, FlowFormatter.Format(seen.What), MotionFrame.GetStyle(seen.What), entry.Cause, seen.LeftAt)
+                    seen.Number, seen.Node, seen.Receiver, FlowFormatter.Format(seen.What), MessageStyles.GetStyle(seen.What), entry.Cause, seen.LeftAt)
                 { Operation = seen.Operation, GroupSize = _groups.GetGroupSize(seen.Operation), State = FlowMessageState.Delivered, EndEvent = entry.Number, EndAt = entry.At };
                 break;
             case TraceEvent.AnswerCounted { IsSuccess: true } counted when counted.Reached <= counted.Required:
@@ -128,7 +128,7 @@ internal sealed class FlowDataBuilder
     }
 
     private static FlowMessage CreateMessage(long number, NodeId sender, NodeId receiver, Message message, long sentEvent, Instant sentAt) =>
-        new(number, sender, receiver, LogEventFormatter.FormatName(message), MotionFrame.GetStyle(message), sentEvent, sentAt)
+        new(number, sender, receiver, LogEventFormatter.FormatName(message), MessageStyles.GetStyle(message), sentEvent, sentAt)
         {
             Operation = message is Message.OfOperation { Operation: var operation } ? operation : null,
         };

@@ -1,6 +1,7 @@
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views.Flow.Geometry;
+using DynamoKv.Web.UI.Views.Tracing;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.JSInterop;
 

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Flow;
 
 /// <summary>The data for a space-time diagram that covers a range of the event log.</summary>

@@ -1,5 +1,7 @@
 // The events, intervals, faults and operations that the space-time diagram shows.
 
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Flow;
 
 /// <summary>An event drawn on a node's lane, with its name and details from the log.</summary>

@@ -1,31 +1,18 @@
-using DynamoKv.Web.UI.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Labels;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Flow;
 
 /// <summary>Formats the display text for elements of the space-time diagram.</summary>
 public static class FlowFormatter
 {
-    public static string GetShortName(MessageStyle style) => style switch
-    {
-        MessageStyle.Request => RunPageText.LegendRequest,
-        MessageStyle.ReplicaWrite => RunPageText.LegendWrite,
-        MessageStyle.Acknowledgement => RunPageText.LegendAcknowledged,
-        MessageStyle.ReplicaRead => RunPageText.LegendRead,
-        MessageStyle.Response => RunPageText.LegendResponse,
-        MessageStyle.ReadRepair => RunPageText.LegendRepair,
-        MessageStyle.Ping => RunPageText.LegendPing,
-        MessageStyle.Handoff => FlowText.LegendHandoff,
-        MessageStyle.Transfer => FlowText.LegendRange,
-        _ => FlowText.Background,
-    };
-
     public static string FormatLabel(FlowMessage message)
     {
         var label = message.State == FlowMessageState.Dropped
             ? TextTemplate.Format(
                 "{0} {1} → {2} ✕ {3}",
-                GetShortName(message.Style), message.Sender, message.Receiver, FormatDropReason(message.DropReason))
-            : AppendGroupSize(GetShortName(message.Style), message);
+                MessageStyles.GetShortName(message.Style), message.Sender, message.Receiver, FormatDropReason(message.DropReason))
+            : AppendGroupSize(MessageStyles.GetShortName(message.Style), message);
         label = message.QuorumPosition is { } count ? TextTemplate.Format("{0} {1}", label, count) : label;
         return message.OriginalNumber is null ? label : label + " ²";
     }
@@ -61,14 +48,6 @@ public static class FlowFormatter
         _ => FlowText.LostManually,
     };
 
-    public static string FormatState(OperationState state) => state switch
-    {
-        OperationState.Running => FlowText.InProgress,
-        OperationState.Succeeded => FlowText.Succeeded,
-        OperationState.Failed => FlowText.Failed,
-        _ => FlowText.Unknown,
-    };
-
     public static string Format(FlowSpanKind kind) => kind switch
     {
         FlowSpanKind.Down => RunPageText.ConditionDown,
@@ -91,13 +70,12 @@ public static class FlowFormatter
     };
 
     /// <summary>Formats an operation or group, such as "put cart:alice and 63 more".</summary>
-    public static string Format(FlowOperationBar bar) =>
-        bar.GroupSize == 1 ? Format(bar.Kind, bar.Key) : TextTemplate.Format(FlowText.AndMore, Format(bar.Kind, bar.Key), bar.GroupSize - 1);
+    public static string Format(FlowOperationBar bar) => bar.GroupSize == 1
+        ? OperationFormatter.Format(bar.Kind, bar.Key)
+        : TextTemplate.Format(FlowText.AndMore, OperationFormatter.Format(bar.Kind, bar.Key), bar.GroupSize - 1);
 
     /// <summary>Formats a message's type, followed by the group size if it represents several operations.</summary>
     public static string Format(FlowMessage message) => AppendGroupSize(message.Type, message);
-
-    public static string Format(OperationKind kind, Key key) => TextTemplate.Format("{0} {1}", kind.ToString().ToLowerInvariant(), key);
 
     public static string FormatTooltip(FlowMessage message) => TextTemplate.Format(
         FlowText.MessageLine, message.Number, Format(message), message.Sender, message.Receiver, FormatState(message), TextTemplate.FormatTime(message.SentAt));

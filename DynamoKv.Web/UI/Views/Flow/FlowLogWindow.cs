@@ -1,5 +1,5 @@
 using DynamoKv.Web.UI.Views.Flow.Geometry;
-using DynamoKv.Web.UI.Views.Ring.Animation;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Flow;
 
@@ -62,7 +62,7 @@ public sealed record FlowLogWindow(ClusterSnapshot InitialSnapshot, IReadOnlyLis
 
     private static bool IsMessage(LogEntry entry, bool isBackgroundShown) => entry.What switch
     {
-        WorldEvent.MessageSent sent => isBackgroundShown || MotionFrame.GetStyle(sent.Message) is not (MessageStyle.Background or MessageStyle.Ping),
+        WorldEvent.MessageSent sent => isBackgroundShown || MessageStyles.GetStyle(sent.Message) is not (MessageStyle.Background or MessageStyle.Ping),
         WorldEvent.MessageSeen => true,
         _ => false,
     };

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Flow;
 
 /// <summary>Summarizes the diagram in text: the outcome of the focused operation and any stuck requests.</summary>

@@ -1,5 +1,6 @@
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views.Flow.Geometry;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Flow;
 

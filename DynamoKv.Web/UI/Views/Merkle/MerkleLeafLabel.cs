@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Views.Merkle;
 

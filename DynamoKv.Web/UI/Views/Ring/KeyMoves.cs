@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Ring;
 
 /// <summary>The keys that gain a replica in the membership change that is in progress.</summary>

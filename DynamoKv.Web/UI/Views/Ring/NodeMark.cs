@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Ring;
 
 /// <summary>A node in the ring diagram.</summary>

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Ring;
 
 /// <summary>The hovered or focused element of the ring diagram: a node, a ring position, or a key.</summary>

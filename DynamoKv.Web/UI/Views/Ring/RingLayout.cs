@@ -1,5 +1,6 @@
 // The layout shared by the ring diagram and its table view.
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Labels;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Ring;
 

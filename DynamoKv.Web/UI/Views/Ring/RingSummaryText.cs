@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Ring;
 
 /// <summary>Summarizes the selected key's replicas, their problems and the cluster's faults for the ring.</summary>

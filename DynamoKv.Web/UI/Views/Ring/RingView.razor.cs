@@ -1,7 +1,8 @@
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.Nodes;
 using DynamoKv.Web.UI.Views.Ring.Animation;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Ring;
 

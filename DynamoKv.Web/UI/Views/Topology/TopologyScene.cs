@@ -1,5 +1,5 @@
 using DynamoKv.Web.UI.Shared.Board;
-using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Views.Topology;
 

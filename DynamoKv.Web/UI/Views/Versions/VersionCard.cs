@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Projections.Graphs;
-using DynamoKv.Web.UI.Views.Ring.Clients;
 
 namespace DynamoKv.Web.UI.Views.Versions;
 
@@ -177,7 +176,7 @@ internal sealed class VersionCard
     private int CountClockRows(GraphVersion version) => version.IsOrderedByTimestamp ? 0 : _clockRows.Count;
 
     private string? FindClient(WrittenVersion written) => written.Operation is { } operation
-        && new RingClientNames(_context.OwnOperations, _context.Stage).FindName(operation, written.Client) is { } name
+        && _context.ClientNames.FindName(operation, written.Client) is { } name
         ? ClientDisplayName.Format(name)
         : null;
 

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Projections.Graphs;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Views.Versions;
 

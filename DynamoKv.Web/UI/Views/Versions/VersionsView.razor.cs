@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Web.UI.Shared.Board;
-using DynamoKv.Web.UI.Views.Ring;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Views.Versions;
 

@@ -2,7 +2,7 @@
 using DynamoKv.Client.Mergeable;
 using DynamoKv.Web.UI.Cluster.Keys.Editing;
 using DynamoKv.Web.UI.Shared.Values;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Tests.UI.Cluster.Keys;
 

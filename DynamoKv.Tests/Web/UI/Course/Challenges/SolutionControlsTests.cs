@@ -12,6 +12,7 @@ using DynamoKv.Web.UI.Course.Challenges;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using DynamoKv.Web.UI.Views.Ring;
 using Microsoft.AspNetCore.Components;
 

@@ -1,7 +1,7 @@
 // Tests the lesson state that is saved in browser storage.
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.UI.Course.Lessons;
-using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 
 namespace DynamoKv.Tests.UI.Course.Lessons;
 

@@ -11,6 +11,7 @@ using DynamoKv.Web.UI.Experiments.Runs;
 using DynamoKv.Web.UI.Layout;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;

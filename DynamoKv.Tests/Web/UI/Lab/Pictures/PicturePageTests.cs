@@ -6,6 +6,7 @@ using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Lab.Pictures;
 using DynamoKv.Web.UI.Layout;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Routing;
 using Microsoft.Extensions.DependencyInjection;

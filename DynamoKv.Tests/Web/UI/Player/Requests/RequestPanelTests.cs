@@ -5,6 +5,7 @@ using DynamoKv.Tests.Projections;
 using DynamoKv.Tests.UI.Cluster.Keys;
 using DynamoKv.Web.UI.Player.Requests;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.Responses;
 using Microsoft.AspNetCore.Components;
 

@@ -1,6 +1,7 @@
 // Compares the happens-before relation with a slow but simple reference implementation.
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Tests.UI.Views.Flow;
 

@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Views.Flow;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Tests.UI.Views.Flow;
 

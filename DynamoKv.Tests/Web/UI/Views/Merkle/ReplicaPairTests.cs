@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Views.Merkle;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Tests.UI.Views.Merkle;
 

@@ -3,10 +3,10 @@ using Bunit;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Views;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.Ring;
 using DynamoKv.Web.UI.Views.Ring.Animation;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Tracing;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Views.Ring;

@@ -2,6 +2,7 @@ using Bunit;
 using DynamoKv.Web.UI.Shared;
 using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Catalog;
 using DynamoKv.Web.UI.Views.Ring;
 using DynamoKv.Web.UI.Views.Ring.Painting;
 

@@ -2,7 +2,7 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 using DynamoKv.Web.UI.Views.Ring;
 using Key = DynamoKv.Engine.Primitives.Key;
 

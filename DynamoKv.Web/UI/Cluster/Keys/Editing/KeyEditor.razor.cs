@@ -1,5 +1,5 @@
 using DynamoKv.Web.UI.Shared.Values;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Cluster.Keys.Editing;
 

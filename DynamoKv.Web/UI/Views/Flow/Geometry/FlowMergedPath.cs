@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Flow.Geometry;
 
 /// <summary>A single SVG path for all messages in the same state, so thousands of lines render quickly.</summary>

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Flow.Geometry;
 
 /// <summary>

@@ -1,4 +1,6 @@
 // The positioned shapes of the space-time diagram.
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Flow.Geometry;
 
 /// <summary>A horizontal lane for a node or for clients.</summary>

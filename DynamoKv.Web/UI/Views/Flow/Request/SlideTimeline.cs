@@ -1,6 +1,5 @@
-using DynamoKv.Web.UI.Views.Ring;
-using DynamoKv.Web.UI.Views.Ring.Animation;
-using DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Labels;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Flow.Request;
 
@@ -38,8 +37,8 @@ internal sealed record SlideTimeline(
             .Where(request => request.Entries[0].Number > start).TakeLast(MaxRequests).ToArray();
         ImmutableArray<RequestFlow> flows =
         [
-            .. traced.Select(one => Selection.None with { Key = key, Operation = one.Request.Operation })
-                .Select(selection => tracker.GetAt(context with { Selection = selection }).Flow!),
+            .. traced.Select(one =>
+                tracker.GetAt(context.Session, context.Cursor, key, context.ClientNames, one.Request.Operation).Flow!),
         ];
         return flows.IsEmpty || flows.Any(flow => !flow.Handoffs.IsEmpty)
             ? Empty

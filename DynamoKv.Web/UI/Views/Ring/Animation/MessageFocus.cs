@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Ring.Animation;
 
 /// <summary>Decides which messages the ring draws, and which of them carry the selected key's yellow values.</summary>
@@ -13,7 +15,7 @@ public sealed record MessageFocus(Key? Key = null, bool HidesOtherKeys = false, 
         operation is not null && snapshot.Operations.Any(one => one.Id == operation && one.Key == Key);
 
     public bool Includes(Message message, ClusterSnapshot snapshot) =>
-        !HidesOtherKeys || MotionFrame.GetStyle(message) switch
+        !HidesOtherKeys || MessageStyles.GetStyle(message) switch
         {
             MessageStyle.Background or MessageStyle.Ping => ShowsBackground,
             MessageStyle.Transfer => true,

@@ -1,33 +1,4 @@
-// The data that the browser needs to animate in-flight messages.
-
 namespace DynamoKv.Web.UI.Views.Ring.Animation;
-
-/// <summary>The visual style of an in-flight message.</summary>
-public enum MessageStyle
-{
-    /// <summary>A forwarded client request.</summary>
-    Request,
-
-    ReplicaWrite,
-
-    Acknowledgement,
-
-    ReplicaRead,
-
-    /// <summary>A replica's read response, or a forwarded client response.</summary>
-    Response,
-
-    ReadRepair,
-
-    Ping,
-
-    Handoff,
-
-    Transfer,
-
-    /// <summary>Background traffic, such as gossip and Merkle tree comparisons.</summary>
-    Background,
-}
 
 /// <summary>An animation update with the current time and new messages, sent at most ten times per second.</summary>
 /// <param name="Now">The simulated time, in microseconds.</param>
@@ -58,28 +29,4 @@ public sealed record MotionFrame(
 
     /// <summary>The maximum number of messages in a frame. Additional messages are omitted.</summary>
     public const int MaxMessages = 300;
-
-    public static MessageStyle GetStyle(Message message) => message switch
-    {
-        Message.ForwardedRequest => MessageStyle.Request,
-        Message.ReplicaPut => MessageStyle.ReplicaWrite,
-        Message.ReplicaPutAcknowledged or Message.ReadRepairAcknowledged => MessageStyle.Acknowledgement,
-        Message.ReplicaGet => MessageStyle.ReplicaRead,
-        Message.ReadRepair => MessageStyle.ReadRepair,
-        Message.Ping or Message.Pong => MessageStyle.Ping,
-        Message.HintDelivery => MessageStyle.Handoff,
-        Message.HintAcknowledged => MessageStyle.Acknowledgement,
-        Message.OfTransfer => MessageStyle.Transfer,
-        Message.OfMembership or Message.OfAntiEntropy or Message.OfReaping => MessageStyle.Background,
-        _ => MessageStyle.Response,
-    };
-
-    public static MessageStyle GetStyle(SeenMessage message) => message switch
-    {
-        SeenMessage.Request => MessageStyle.Request,
-        SeenMessage.Copy => MessageStyle.ReplicaWrite,
-        SeenMessage.Acknowledgement => MessageStyle.Acknowledgement,
-        SeenMessage.Repair => MessageStyle.ReadRepair,
-        _ => MessageStyle.Response,
-    };
 }

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Tracing;
+
 namespace DynamoKv.Web.UI.Views.Ring.Animation;
 
 /// <summary>Builds the message animation frames for one viewer. Frames are incremental during playback.</summary>
@@ -170,7 +172,7 @@ public sealed class MotionFrameBuilder
         var end = sent.ArrivesAt ?? sent.SentAt + DroppedFlightTime;
         return
         [
-            sent.Number, indexes[sent.Sender], indexes[sent.Receiver], (int)MotionFrame.GetStyle(sent.Message),
+            sent.Number, indexes[sent.Sender], indexes[sent.Receiver], (int)MessageStyles.GetStyle(sent.Message),
             sent.SentAt.Microseconds, end.Microseconds, sent.ArrivesAt is null ? 1 : 0,
             EncodeLabel(RingMessageLabel.Create(sent.Message).CarriesValue, Focus.IsAboutKey(sent.Message, snapshot)),
         ];
@@ -190,7 +192,7 @@ public sealed class MotionFrameBuilder
         var end = arrivedAt + delay > earliestEnd ? arrivedAt + delay : earliestEnd;
         return
         [
-            seen.Number, indexes[seen.Node], indexes[seen.Receiver], (int)MotionFrame.GetStyle(seen.What), start.Microseconds, end.Microseconds, 0,
+            seen.Number, indexes[seen.Node], indexes[seen.Receiver], (int)MessageStyles.GetStyle(seen.What), start.Microseconds, end.Microseconds, 0,
             EncodeLabel(
                 RingMessageLabel.Create(seen.What).CarriesValue, Focus.IsAboutKey(seen.Operation, state.Snapshot)),
         ];

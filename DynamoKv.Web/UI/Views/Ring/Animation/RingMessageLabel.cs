@@ -1,4 +1,6 @@
 using DynamoKv.Web.UI.Shared.Values;
+using DynamoKv.Web.UI.Views.Labels;
+using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Ring.Animation;
 
@@ -25,7 +27,7 @@ public readonly record struct RingMessageLabel(string Text, bool CarriesValue)
         Message.ForwardedResponse { Response: ClientResponse.Read read } => Create(read.Versions),
         Message.ReplicaPutRefused or Message.ReplicaGetRefused => RejectionSymbol,
         Message.TransferBatch { Rows.IsEmpty: false } batch => new RingMessageLabel(TextTemplate.Format(RingText.ValueLabelKeys, batch.Rows.Length), true),
-        _ => MotionFrame.GetStyle(message) is MessageStyle.Request or MessageStyle.ReplicaRead or MessageStyle.Transfer ? RequestSymbol : AcknowledgementSymbol,
+        _ => MessageStyles.GetStyle(message) is MessageStyle.Request or MessageStyle.ReplicaRead or MessageStyle.Transfer ? RequestSymbol : AcknowledgementSymbol,
     };
 
     /// <summary>Creates the label for a message inferred from a real cluster's trace, whose value is unknown.</summary>

@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Ring.Painting;
 
 /// <summary>Draws a node as a card that contains its name, role, state and values.</summary>

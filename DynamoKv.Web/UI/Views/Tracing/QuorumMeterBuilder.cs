@@ -1,4 +1,6 @@
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+using DynamoKv.Web.UI.Views.Labels;
+
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>Builds the quorum meter of a request. A fallback node takes the slot of the replica it replaces.</summary>
 internal static class QuorumMeterBuilder

@@ -1,5 +1,5 @@
 // The delivery state and causal relation of elements in the space-time diagram.
-namespace DynamoKv.Web.UI.Views.Flow;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>The delivery state of a message at the displayed time.</summary>
 public enum FlowMessageState

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>The replicas and fallback nodes of a request, according to its coordinator's view of the ring.</summary>
 /// <param name="Primaries">The replicas in the current ring.</param>

@@ -1,6 +1,4 @@
-using DynamoKv.Web.UI.Views.Ring.Animation;
-
-namespace DynamoKv.Web.UI.Views.Flow;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>A message in the space-time diagram, as known at the displayed time.</summary>
 /// <param name="Number">The message number in the run. A duplicate has its own number.</param>
@@ -30,7 +28,7 @@ public sealed record FlowMessage(
 
     public OperationId? Operation { get; init; }
 
-    /// <summary>The number of operations that this message represents. See <see cref="FlowOperationGroups"/>.</summary>
+    /// <summary>The number of operations that this message represents.</summary>
     public int GroupSize { get; init; } = 1;
 
     public FlowRelation Relation { get; init; }

@@ -1,6 +1,6 @@
 using DynamoKv.Web.Sessions.Links;
 
-namespace DynamoKv.Web.UI.Views;
+namespace DynamoKv.Web.UI.Views.Catalog;
 
 /// <summary>
 /// The Lab state that is encoded in a shareable URL:

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>Collects what the event log says about one client request, from its arrival to the last replica.</summary>
 internal sealed class TracedRequest(ClientRequest request)

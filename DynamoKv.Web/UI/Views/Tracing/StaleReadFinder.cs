@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Checking.Histories;
 
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>Runs the staleness checker on one read and the recent writes to its key.</summary>
 internal static class StaleReadFinder

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Web.Sessions.Archive;
 
-namespace DynamoKv.Web.UI.Views.Versions;
+namespace DynamoKv.Web.UI.Views.Labels;
 
 /// <summary>
 /// Numbers the writes to every key of a run, so that all pictures, forms and captions show the same clocks. It reads

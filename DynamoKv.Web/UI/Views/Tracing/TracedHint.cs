@@ -1,7 +1,4 @@
-using DynamoKv.Web.UI.Views.Flow;
-using DynamoKv.Web.UI.Views.Flow.Request;
-
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>Follows the hint of one write, from the fallback node that stored it to the replica.</summary>
 internal sealed class TracedHint(Key key, NodeId holder, NodeId target, Instant keptAt)

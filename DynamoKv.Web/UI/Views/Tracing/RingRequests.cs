@@ -1,6 +1,4 @@
-using DynamoKv.Web.UI.Views.Flow.Request;
-
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>What the ring shows about the recent requests for the selected key.</summary>
 /// <param name="Clients">The most recent clients, in the order in which they first used the key.</param>

@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Web.UI.Shared.Values;
-using DynamoKv.Web.UI.Views.Responses;
+using DynamoKv.Web.UI.Views.Labels;
 
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>Describes the clients that used a key most recently.</summary>
 internal static class ClientMarkBuilder

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>A value that a request wrote, read or repaired.</summary>
 /// <param name="IsDeleted">True for a tombstone, and for a value that has expired by the time on display.</param>

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>A client in the ring picture, with its latest request for the selected key.</summary>
 /// <param name="Context">The causal context that the client holds, such as "context [B:1]" or "no context".</param>

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>One slot of a <see cref="QuorumMeter"/>: a node that the coordinator contacted.</summary>
 /// <param name="IsFilled">True if the node's response counts toward the quorum.</param>

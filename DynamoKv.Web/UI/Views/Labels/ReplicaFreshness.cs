@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring;
+namespace DynamoKv.Web.UI.Views.Labels;
 
 /// <summary>How a node's own copy of a key compares with the key's current versions. Hints do not count.</summary>
 public enum ReplicaFreshness

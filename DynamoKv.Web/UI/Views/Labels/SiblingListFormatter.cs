@@ -1,6 +1,4 @@
-using DynamoKv.Web.UI.Views.Ring;
-
-namespace DynamoKv.Web.UI.Views.Responses;
+namespace DynamoKv.Web.UI.Views.Labels;
 
 /// <summary>Formats the siblings of a key as one line of text.</summary>
 public static class SiblingListFormatter

@@ -1,6 +1,6 @@
 using DynamoKv.Web.UI.Shared.Values;
 
-namespace DynamoKv.Web.UI.Views.Responses;
+namespace DynamoKv.Web.UI.Views.Labels;
 
 /// <summary>Formats client responses for display.</summary>
 public static class ClientResponseFormatter

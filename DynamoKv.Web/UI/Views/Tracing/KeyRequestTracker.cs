@@ -1,11 +1,10 @@
-using DynamoKv.Web.UI.Views.Flow.Request;
-using DynamoKv.Web.UI.Views.Versions;
+using DynamoKv.Web.UI.Views.Labels;
 
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>
 /// Follows the recent requests for one key through the event log. Playback reads only the new events. Not thread-safe;
-/// one page owns each instance, and gives it to its views through <see cref="ViewContext"/>.
+/// one page owns each instance, and shares it among its views.
 /// </summary>
 internal sealed class KeyRequestTracker
 {
@@ -31,22 +30,20 @@ internal sealed class KeyRequestTracker
     /// <summary>A request to keep, however many requests follow it.</summary>
     public OperationId? Retained { get; set; }
 
-    public RingRequests GetAt(ViewContext context) => GetAt(
-        context.Session, context.Cursor, context.Key, new RingClientNames(context.OwnOperations, context.Stage),
-        context.Selection with { Operation = context.Selection.Operation ?? context.DefaultOperation });
-
     /// <summary>Returns the requests as of an event. Returns the same instance until they change.</summary>
-    /// <param name="focus">The message or operation whose request is shown instead of the latest request.</param>
+    /// <param name="operation">The request to show instead of the latest one.</param>
+    /// <param name="message">A message whose request is shown in preference to any other.</param>
     public RingRequests GetAt(
-        IClusterSession session, long cursor, Key? key, RingClientNames names, Selection? focus = null)
+        IClusterSession session, long cursor, Key? key, RingClientNames names, OperationId? operation = null,
+        long? message = null)
     {
         if (key is not { } selected || Read(session, cursor, selected) is not [.., var latest])
         {
             return RingRequests.None;
         }
 
-        var shown = _shown = (focus?.Message is { } number ? _requests.Find(one => one.HasMessage(number)) : null)
-            ?? (focus?.Operation is { } operation ? Find(operation) : null) ?? latest;
+        var shown = _shown = (message is { } number ? _requests.Find(one => one.HasMessage(number)) : null)
+            ?? (operation is { } id ? Find(id) : null) ?? latest;
         var now = session.ReadLog(cursor, 1) is [var current] ? current.At : latest.Entries[^1].At;
         return _result.Get((shown, _lastChange, names, _requests.Sum(one => one.CountExpirations(now))), () =>
         {

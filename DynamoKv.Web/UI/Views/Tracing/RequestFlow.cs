@@ -1,7 +1,4 @@
-using DynamoKv.Web.UI.Views.Ring.Animation;
-using DynamoKv.Web.UI.Views.Ring.Clients;
-
-namespace DynamoKv.Web.UI.Views.Flow.Request;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>One request as a sequence diagram. Numeric times are milliseconds since the request arrived.</summary>
 /// <param name="RespondedAt">The time at which the client received the response, or null if it has none.</param>

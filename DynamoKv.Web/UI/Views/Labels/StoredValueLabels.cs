@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring;
+namespace DynamoKv.Web.UI.Views.Labels;
 
 /// <summary>Builds the value labels for the versions and hints that each node stores for a key.</summary>
 public static class StoredValueLabels

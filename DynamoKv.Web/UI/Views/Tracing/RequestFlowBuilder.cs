@@ -1,7 +1,4 @@
-using DynamoKv.Web.UI.Views.Ring.Animation;
-using DynamoKv.Web.UI.Views.Ring.Clients;
-
-namespace DynamoKv.Web.UI.Views.Flow.Request;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>Builds the sequence diagram of a request from its log entries.</summary>
 internal static class RequestFlowBuilder
@@ -58,7 +55,7 @@ internal static class RequestFlowBuilder
     }
 
     public static FlowMessage CreateMessage(WorldEvent.MessageSent sent, LogEntry entry) =>
-        CreateMessage(sent.Number, sent.Sender, sent.Receiver, MotionFrame.GetStyle(sent.Message), entry) with
+        CreateMessage(sent.Number, sent.Sender, sent.Receiver, MessageStyles.GetStyle(sent.Message), entry) with
         {
             ArrivesAt = sent.ArrivesAt,
             State = sent.ArrivesAt is null ? FlowMessageState.Dropped : FlowMessageState.InFlight,
@@ -78,14 +75,14 @@ internal static class RequestFlowBuilder
 
     private static FlowMessage CreateMessage(
         long number, NodeId sender, NodeId receiver, MessageStyle style, LogEntry entry) =>
-        new(number, sender, receiver, FlowFormatter.GetShortName(style), style, entry.Number, entry.At);
+        new(number, sender, receiver, MessageStyles.GetShortName(style), style, entry.Number, entry.At);
 
     private static IEnumerable<FlowMessage> CollectMessages(List<LogEntry> entries) => entries
         .Select(entry => entry.What switch
         {
             WorldEvent.MessageSent sent => entries.Aggregate(CreateMessage(sent, entry), UpdateMessage),
             WorldEvent.MessageSeen seen =>
-                CreateMessage(seen.Number, seen.Node, seen.Receiver, MotionFrame.GetStyle(seen.What), entry) with
+                CreateMessage(seen.Number, seen.Node, seen.Receiver, MessageStyles.GetStyle(seen.What), entry) with
                 {
                     SentAt = entries.Find(cause => cause.Number == entry.Cause)?.HappenedAt ?? seen.LeftAt,
                     EndAt = entry.HappenedAt,

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Ring.Clients;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>The coordinator's progress toward the quorum of one request.</summary>
 /// <param name="Required">R or W. While the replicas change, the number of responses that it took.</param>

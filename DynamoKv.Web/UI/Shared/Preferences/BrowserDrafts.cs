@@ -2,9 +2,9 @@ using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
 
-namespace DynamoKv.Web.UI.Experiments.Editing;
+namespace DynamoKv.Web.UI.Shared.Preferences;
 
-/// <summary>Gives access to the drafts that <see cref="TextEditor"/> and forms keep in the browser tab.</summary>
+/// <summary>Gives access to the drafts that editors and forms keep in the browser tab.</summary>
 internal sealed class BrowserDrafts(IJSRuntime browser) : IAsyncDisposable
 {
     private Task<IJSObjectReference>? _module;

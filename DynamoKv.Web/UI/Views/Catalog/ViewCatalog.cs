@@ -9,7 +9,7 @@ using DynamoKv.Web.UI.Views.Topology;
 using DynamoKv.Web.UI.Views.Versions;
 using MudBlazor;
 
-namespace DynamoKv.Web.UI.Views;
+namespace DynamoKv.Web.UI.Views.Catalog;
 
 /// <summary>The registry of Lab views, in the order of their keyboard shortcuts.</summary>
 public static class ViewCatalog

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Merkle;
+namespace DynamoKv.Web.UI.Views;
 
 /// <summary>The two replicas whose Merkle trees are compared.</summary>
 internal readonly record struct ReplicaPair(NodeId Left, NodeId Right)

@@ -1,6 +1,4 @@
-using DynamoKv.Web.UI.Views.Ring.Clients;
-
-namespace DynamoKv.Web.UI.Views.Flow.Request;
+namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>The hinted handoff of a write to one replica. Times are milliseconds since the write arrived.</summary>
 /// <param name="RemovedAt">The time at which the fallback node removed or lost the hint, if it has.</param>

@@ -1,6 +1,4 @@
-using DynamoKv.Web.UI.Views.Responses;
-
-namespace DynamoKv.Web.UI.Views.Ring;
+namespace DynamoKv.Web.UI.Views.Labels;
 
 /// <summary>A version of the selected key that a node stores, shown as a value label on the node.</summary>
 /// <param name="Text">The value as text, truncated only if it is very long.</param>
