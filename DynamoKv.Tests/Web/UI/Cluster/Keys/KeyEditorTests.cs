@@ -128,6 +128,34 @@ public sealed class KeyEditorTests : ComponentTestBase
         }
     }
 
+    [Theory]
+    [InlineData(false, "mine")]
+    [InlineData(true, "mine theirs")]
+    public async Task An_unsaved_edit_survives_a_reload_and_replaces_only_what_it_saw(bool isChanged, string expected)
+    {
+        var drafts = BunitContext.JSInterop.SetupModule("./js/drafts.js");
+        drafts.Mode = JSRuntimeMode.Loose;
+        WriteSibling(WriteContent.Text("old"));
+        var page = Open(Harness.Main);
+        page.Interact(it => it.Find("#key-value").Input("mine"));
+        var fields = drafts.VerifyInvoke("write").Arguments;
+        var textKey = page.Find("#key-value").GetAttribute("data-draft-key");
+        drafts.Setup<string?>("read", call => Equals(call.Arguments[0], fields[0])).SetResult((string?)fields[1]);
+        drafts.Setup<string?>("read", call => Equals(call.Arguments[0], textKey)).SetResult("mine");
+        await BunitContext.DisposeComponentsAsync();
+        if (isChanged)
+        {
+            WriteSibling(WriteContent.Text("theirs"));
+        }
+
+        page = Open(Harness.Main);
+        page.WaitForAssertion(() => Assert.Equal("mine", page.Find("#key-value").GetAttribute("value")));
+        Submit(page, "#key-save", KeyText.Saved);
+
+        Assert.Equal(expected, string.Join(' ', Stored.Select(one => one.ValueAsText()).Order(StringComparer.Ordinal)));
+        Assert.Contains(drafts.Invocations["remove"], call => Equals(call.Arguments[0], textKey));
+    }
+
     private IRenderedComponent<KeysPage> Open(IRunInfo run)
     {
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(KeyLinks.GetUrl(run, Note));

@@ -1,3 +1,4 @@
+using DynamoKv.Web.UI.Shared.Preferences;
 using DynamoKv.Web.UI.Shared.Values;
 using DynamoKv.Web.UI.Views.Labels;
 
@@ -11,6 +12,7 @@ public sealed partial class KeyEditor
 {
     private SiblingSet _shown = SiblingSet.Empty;
     private ValueDraft _draft = new(null);
+    private StoredEdit _stored = null!;
     private string? _result;
     private bool _isMergeable;
     private bool _isPinned;
@@ -34,6 +36,9 @@ public sealed partial class KeyEditor
     [CascadingParameter]
     private Dictionary<Key, UnsavedEdit> UnsavedEdits { get; set; } = [];
 
+    [Inject]
+    private BrowserDrafts Drafts { get; set; } = null!;
+
     private Key Key => Replicas.Key;
 
     private CausalContext Context => new(_shown.Context, null);
@@ -49,6 +54,7 @@ public sealed partial class KeyEditor
 
     private string Summary => _shown switch
     {
+        { IsEmpty: true } when Replicas.Versions.HasLiveValue => KeyText.UnsavedValue,
         { IsEmpty: true } => Replicas.IsCorrupt ? KeyText.CorruptValue : KeyText.NoValue,
         { HasLiveValue: false } => KeyText.DeletedValue,
         { Siblings: [var only] } => Describe(only),
@@ -58,7 +64,7 @@ public sealed partial class KeyEditor
     private string SaveEffect => _shown switch
     {
         _ when Session.Options.VersionMode == VersionMode.LastWriteWins => KeyText.SaveLastWriteWins,
-        { HasLiveValue: false } => KeyText.SaveCreates,
+        { HasLiveValue: false } => Replicas.Versions.HasLiveValue ? KeyText.SaveAddsSibling : KeyText.SaveCreates,
         { Count: 1 } => KeyText.SaveReplaces,
         _ => TextTemplate.Format(KeyText.SaveResolves, _shown.Count),
     };
@@ -66,10 +72,21 @@ public sealed partial class KeyEditor
     /// <inheritdoc/>
     protected override void OnInitialized()
     {
+        _stored = new StoredEdit(Drafts, Session.Name, Key);
         if (UnsavedEdits.TryGetValue(Key, out var edit))
         {
-            (_shown, _draft, _isPinned) = (edit.Shown, edit.Draft, true);
-            _isMergeable = _shown.Siblings.Any(JsonValueText.IsMergeable);
+            Resume(edit);
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (firstRender && !UnsavedEdits.ContainsKey(Key) && await _stored.ReadAsync(Replicas.Versions) is { } edit
+            && UnsavedEdits.TryAdd(Key, edit))
+        {
+            Resume(edit);
+            StateHasChanged();
         }
     }
 
@@ -81,6 +98,18 @@ public sealed partial class KeyEditor
             (_isWritten, _result) = (false, null); // The result was about an earlier version.
             Show(Replicas);
         }
+    }
+
+    private void Resume(UnsavedEdit edit)
+    {
+        (_shown, _draft, _isPinned) = (edit.Shown, edit.Draft, true);
+        _isMergeable = _shown.Siblings.Concat(Replicas.Versions.Siblings).Any(JsonValueText.IsMergeable);
+    }
+
+    private Task DiscardAsync(KeyReplicas replicas)
+    {
+        Show(replicas);
+        return _stored.RemoveAsync();
     }
 
     private void Show(KeyReplicas replicas)
@@ -102,22 +131,28 @@ public sealed partial class KeyEditor
         _ => Describe(version),
     };
 
-    private void MarkEdited()
+    private Task MarkEditedAsync()
     {
         (_isPinned, _isWritten, _result) = (true, false, null);
         UnsavedEdits[Key] = new UnsavedEdit(_shown, _draft);
+        return _stored.WriteFieldsAsync(UnsavedEdits[Key]);
     }
 
-    private void Choose(Sibling version)
+    private Task ChooseAsync(Sibling version)
     {
-        _draft = ReferenceEquals(version, _draft.Source) ? _draft : new ValueDraft(version);
-        MarkEdited();
+        if (ReferenceEquals(version, _draft.Source))
+        {
+            return MarkEditedAsync();
+        }
+
+        _draft = new ValueDraft(version);
+        return Task.WhenAll(MarkEditedAsync(), _stored.WriteTextAsync(null));
     }
 
-    private void ReplaceWithText()
+    private Task ReplaceWithTextAsync()
     {
         _draft.ReplaceWithText();
-        MarkEdited();
+        return Task.WhenAll(MarkEditedAsync(), _stored.WriteTextAsync(_draft.Text));
     }
 
     private async Task SaveAsync()
@@ -149,7 +184,7 @@ public sealed partial class KeyEditor
             _result = _isWritten ? successMessage : ClientResponseFormatter.FormatSummary(Key, response);
             if (_isWritten)
             {
-                Show(await ReadAfterWrite() ?? Replicas);
+                await DiscardAsync(await ReadAfterWrite() ?? Replicas);
             }
         }
         catch (Exception exception) when (UserFacingErrors.IsExpected(exception))
