@@ -10,7 +10,6 @@ namespace DynamoKv.Web.UI.Views;
 internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker tracker)
 {
     public static readonly TimeSpan RequestDwell = TimeSpan.FromSeconds(8);
-    public static readonly TimeSpan KeyDwell = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a request that a person sent stays before the next one replaces it.</summary>
     private static readonly TimeSpan ManualDwell = TimeSpan.FromSeconds(3);
@@ -20,7 +19,6 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
     private OperationId? _shown;
     private OperationId? _followedWrite;
     private bool _isAwaitingHandoff;
-    private long _keySince;
     private long _requestSince;
     private long? _followedAt;
 
@@ -45,7 +43,7 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
         var chosen = selection.Key ?? Find(state, selection.Operation)?.Key;
         if ((chosen ?? ChooseKey(session, state, hasSought)) is var key && key != Key)
         {
-            (Key, _shown, _keySince) = (key, null, time.GetTimestamp());
+            (Key, _shown) = (key, null);
         }
 
         FollowPeople(session, state, chosen, own);
@@ -66,17 +64,16 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
     private static OperationView? Find(ViewerState state, OperationId? id) =>
         id is null ? null : state.Snapshot.Operations.FindLast(operation => operation.Id == id);
 
+    /// <summary>Keeps the key, unless no node stores it at the displayed moment.</summary>
     private Key? ChooseKey(IClusterSession session, ViewerState state, bool hasSought)
     {
         int Rate(Key? key) => key is { } rated ? InformativeKeyFinder.Rate(session, state.Snapshot, rated) : -1;
-        var isDue = state.IsPlaying && session.Mode != SessionMode.Live && time.GetElapsedTime(_keySince) >= KeyDwell;
         var isEmpty = (hasSought || (state.IsPlaying && _followedAt is null)) && Rate(Key) == 0;
-        if (Key is not null && !isDue && !isEmpty)
+        if (Key is not null && !isEmpty)
         {
             return Key;
         }
 
-        _keySince = time.GetTimestamp();
         var best = InformativeKeyFinder.Find(session, state.Snapshot);
         return Rate(best) > Rate(Key) ? best : Key;
     }
@@ -93,7 +90,7 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
         if (request is not null && request.Key == (chosen ?? request.Key))
         {
             (Key, _followed) = (request.Key, (own, other));
-            _followedAt = _keySince = time.GetTimestamp();
+            _followedAt = time.GetTimestamp();
             _followedWrite = request.Kind == OperationKind.Get ? _followedWrite : request.Id;
             Show(request.Id);
         }
@@ -103,13 +100,9 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
     private void FollowHandoff(TracedRequest? write, bool wasShown)
     {
         var isPending = write is not null && write.Hints.Exists(hint => hint.IsPending);
-        if (write is { Hints.Count: > 0 } && (isPending || _isAwaitingHandoff))
+        if (write is { Hints.Count: > 0 } && (isPending ? wasShown : _isAwaitingHandoff))
         {
-            _keySince = time.GetTimestamp();
-            if (wasShown || !isPending)
-            {
-                (_shown, _requestSince) = (write.Request.Operation, _keySince);
-            }
+            (_shown, _requestSince) = (write.Request.Operation, time.GetTimestamp());
         }
 
         _isAwaitingHandoff = isPending;

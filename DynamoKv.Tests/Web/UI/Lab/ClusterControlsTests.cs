@@ -120,7 +120,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Open();
         var old = Read(".caption-words").Single();
         await ChooseAsync("lab-nodes", LabControlText.NodesLabel, "50");
-        Assert.NotEqual(old, Read(".caption-words").Single());
+        Assert.DoesNotContain(old, Read(".caption-words"));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.UI.Player.Captions;
 using DynamoKv.Web.UI.Player.Playback;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Tracing;
@@ -95,6 +96,29 @@ public sealed class OverviewTests : LabTestBase
         clock.Advance(SubjectSelector.RequestDwell);
         subject.Update(Harness.Main, Viewer.State, selection, null);
         Assert.NotEqual(first, subject.Operation);
+    }
+
+    [Fact]
+    public void The_Lab_and_its_caption_stay_on_the_first_key()
+    {
+        var clock = new ManualTimeProvider();
+        var (subject, captions) = (new SubjectSelector(clock, new KeyRequestTracker()), new CaptionSelector(clock) { Log = Harness.Main });
+        AdvanceTicks(5);
+        subject.Update(Harness.Main, Viewer.State, Selection.None, null);
+        var first = Assert.NotNull(subject.Key);
+        Harness.Controls.Apply(new LoadAction(50));
+        Harness.Controls.Apply(new CrashAction(Harness.Main.Ring.Members[0].Id, CrashLoss.Memory));
+
+        for (var round = 0; round < 40; round++)
+        {
+            AdvanceTicks(3);
+            clock.Advance(TimeSpan.FromSeconds(10));
+            subject.Update(Harness.Main, Viewer.State, Selection.None, null);
+            var narrated = captions.GetCaption(Viewer.State, subject.Key) is { } caption
+                ? EventSubject.KeyOf(Harness.Main.ReadLog(caption.EventNumber, 1)[0].What)
+                : null;
+            Assert.Equal((first, first), (subject.Key, narrated ?? first));
+        }
     }
 
     [Fact]

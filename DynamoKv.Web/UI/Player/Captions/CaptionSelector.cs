@@ -21,8 +21,12 @@ public sealed class CaptionSelector(TimeProvider time, bool isFollowing = false)
     private Caption? _currentCaption;
     private Caption? _ownResponse; // The response to the user's latest request.
     private OperationId? _supersededOperation; // A request whose response was superseded by a later fault or heal.
+    private Key? _currentKey;
     private long _shownAt;
     private bool _hasNewerCaption;
+
+    /// <summary>The run's log, which tells the key of an event outside a request. Null treats them all as relevant.</summary>
+    public IClusterLog? Log { get; set; }
 
     private bool HasMinDisplayTimeElapsed => time.GetElapsedTime(_shownAt) >= MinDisplayTime;
 
@@ -51,11 +55,12 @@ public sealed class CaptionSelector(TimeProvider time, bool isFollowing = false)
         }
 
         IReadOnlyList<Caption> relevant = selectedKey is { } key && (isMoving || isFollowing || state.IsAtHead || all.Count == 0 || all[^1].EventNumber != state.Cursor)
-            ? [.. all.TakeLast(isMoving ? MaxCaptionsPerFrame : all.Count).Where(caption => IsRelevantToKey(caption, key, state.Snapshot))]
+            ? [.. all.TakeLast(isMoving && _currentCaption is not null ? MaxCaptionsPerFrame : all.Count).Where(caption => IsRelevantToKey(caption, key, state.Snapshot))]
             : all;
-        return relevant.Count > 0 || all.Count == 0 ? GetCaption(relevant, isMoving)
-            : isMoving && _currentCaption?.EventNumber <= state.Cursor ? _currentCaption
-            : GetCaption([all[^1]], isMoving);
+        var keepsCurrent = relevant.Count == 0 && all.Count > 0 && _currentCaption?.EventNumber <= state.Cursor
+            && selectedKey == _currentKey;
+        _currentKey = selectedKey;
+        return keepsCurrent ? _currentCaption : GetCaption(relevant, isMoving);
     }
 
     private Caption? FindOwnResponse(OperationId? ownOperation, ViewerState state, Key? selectedKey)
@@ -87,9 +92,14 @@ public sealed class CaptionSelector(TimeProvider time, bool isFollowing = false)
     /// <summary>Returns the latest cluster event. Client requests are irrelevant when no key is selected.</summary>
     private static Caption? FindLatestClusterEvent(IReadOnlyList<Caption> all) => all.LastOrDefault(caption => caption is { Operation: null, IsBackground: false });
 
-    private static bool IsRelevantToKey(Caption caption, Key key, ClusterSnapshot snapshot) => caption.Operation is { } id
+    private bool IsRelevantToKey(Caption caption, Key key, ClusterSnapshot snapshot) => caption.Operation is { } id
         ? snapshot.Operations.Any(operation => operation.Id == id && operation.Key == key)
-        : caption is { Tone: not CaptionTone.Progress, IsBackground: false };
+        : caption is { Tone: not CaptionTone.Progress, IsBackground: false } && !IsAboutOtherKeys(caption, key);
+
+    /// <summary>An exchange is about a whole range. Its effect on the key has a caption of its own.</summary>
+    private bool IsAboutOtherKeys(Caption caption, Key key) => Log?.ReadLog(caption.EventNumber, 1) is [var entry]
+        && (entry.What is TraceEvent.ExchangeStarted or TraceEvent.ExchangeEnded
+            || (EventSubject.KeyOf(entry.What) is { } about && about != key));
 
     /// <summary>Returns the caption to show, or null if there is none.</summary>
     /// <param name="captions">The captions up to the cursor, oldest first.</param>

@@ -52,7 +52,7 @@ function watchDrags(surface, listen, invoke) {
   listen(document, 'keydown', event => { if (event.key === 'Escape') cancel(); });
 }
 
-// Returns a function that moves the focus into the menu.
+// Returns a function that places a new menu and moves the focus into it.
 function watchMenu(surface, listen, invoke) {
   let opener = document.activeElement?.closest('.node');
   let usesKeyboard = opener?.matches(':focus-visible'); // the user may have pressed Enter before this script started
@@ -78,5 +78,26 @@ function watchMenu(surface, listen, invoke) {
     }
   });
   // After a click, the focus stays on the node, so that the page's shortcuts for the selected node keep working.
-  return () => { if (usesKeyboard && surface.contains(document.activeElement)) findItems()[0]?.focus({ preventScroll: true }); };
+  return () => {
+    keepInView(findMenu());
+    if (usesKeyboard && surface.contains(document.activeElement)) findItems()[0]?.focus({ preventScroll: true });
+  };
+}
+
+// Shifts the menu into the window, and into every ancestor that would clip it.
+function keepInView(menu) {
+  if (!menu) return;
+  const margin = 4;
+  const frames = [new DOMRect(0, 0, document.documentElement.clientWidth, innerHeight)];
+  for (let parent = menu.parentElement; parent !== document.body; parent = parent.parentElement) {
+    if (getComputedStyle(parent).overflow !== 'visible') frames.push(parent.getBoundingClientRect());
+  }
+  menu.style.transform = '';
+  const box = menu.getBoundingClientRect();
+  const shift = (start, end) => {
+    const least = Math.max(...frames.map(frame => frame[start])) + margin - box[start];
+    const most = Math.min(...frames.map(frame => frame[end])) - margin - box[end];
+    return Math.max(least, Math.min(0, most)) / (menu.currentCSSZoom ?? 1);
+  };
+  menu.style.transform = `translate(${shift('left', 'right')}px, ${shift('top', 'bottom')}px)`;
 }
