@@ -1,6 +1,8 @@
 # The preference list of cart:family is A, B, C, D, E, as in the figures. Ann uses A, and Bob uses C.
 # An optional slide never writes, so both versions of the lecture tell the same story.
 # Emphasis defines a term, which no earlier slide may use.
+# A vote's title is its question, and its text is a premise of one line, which stays on screen with the answer.
+# Addresses contain slide numbers, so mark a new slide as inserted.
 dynamokv_lesson: 1
 id: dynamo-lecture
 lecture: true
@@ -32,6 +34,13 @@ scenario:
       "cart:31", "cart:36", "cart:39", "cart:42", "cart:44", "cart:46", "cart:47", "cart:48", "cart:53",
       "cart:60", "cart:61", "cart:63", "cart:68", "cart:70", "cart:71", "cart:73", "cart:74", "cart:75" ]
 steps:
+  - kind: hook
+    id: title
+    inserted: true
+    title: "Dynamo: Amazon's Highly Available Key-value Store"
+    text: "A paper by Giuseppe DeCandia and others, SOSP 2007. Each chapter follows the sections on the right."
+    lasts: 0s
+
   - kind: hook
     id: problem
     title: "At Amazon's scale, some server is always down"
@@ -68,6 +77,7 @@ steps:
   - kind: hook
     id: placement
     chapter: "Consistent hashing"
+    paper: ["4.2", "4.3"]
     title: "Where does a key live?"
     text: "There are millions of carts. Every node must be able to find this one, even while the cluster grows."
     lasts: 0s
@@ -91,8 +101,8 @@ steps:
 
   - kind: bet
     id: walk
-    title: "A key belongs to the next nodes clockwise"
-    text: "Start at the key, and walk until you have met N = 3 different nodes."
+    title: "Which nodes store the cart?"
+    text: "A key belongs to the next N = 3 different nodes clockwise from its position."
     figure: ring
     positions: [1, 2]
     question: "Which nodes store the cart?"
@@ -145,6 +155,7 @@ steps:
   - kind: hook
     id: quorums
     chapter: "Quorums"
+    paper: ["4.5"]
     title: "How many replicas must answer?"
     text: "The cart now has three replicas: A, B and C. Ann wants to change it, and she does not want to wait."
     lasts: 0s
@@ -172,15 +183,15 @@ steps:
 
   - kind: bet
     id: stale
-    title: "With quorums of one, no node waits for another"
+    title: "Just after Ann's OK, what does Bob read from C?"
     text: "Reads wait for *R* replicas. With W = R = 1, Ann will swap rice for figs."
     views: [ring]
     views_then: [flow]
     shows: { earlier_request: false }
-    question: "Just after her OK, what does Bob read from C?"
+    question: "Just after Ann's OK, what does Bob read from C?"
     options:
       - { text: "`milk, figs`", says: "The write is still on its way to C." }
-      - { text: "`milk, rice`", right: true, says: "This read is *stale*: it misses a write that has already succeeded." }
+      - { text: "`milk, rice`", right: true, says: "This read is *stale*. *Eventual consistency* promises only that replicas agree after writes stop." }
       - { text: "An error", says: "C does not know that a write is on its way, so it answers." }
     reveal:
       - { put: { key: "cart:family", value: "milk, figs", as: ann, via: A, w: 1 } }
@@ -196,8 +207,8 @@ steps:
     optional: true
     title: "Stale reads stop once the write has arrived everywhere"
     text: >-
-      If Bob waits long enough, any replica gives him the new cart. This weak promise is called *eventual
-      consistency*.
+      If Bob waits long enough, any replica gives him the new cart. Eventual consistency does not say how long that
+      takes.
     figure: staleness
     positions: [0, 2, 4]
     picture: { shows: ["read at C: new"] }
@@ -214,7 +225,7 @@ steps:
   - kind: bet
     id: tune
     optional: true
-    title: "Fast writes make fresh reads slow"
+    title: "Which R keeps Bob's reads from ever being stale?"
     text: "Suppose that writes must be as fast as possible, so W = 1."
     views: [ring]
     views_then: [flow]
@@ -256,6 +267,7 @@ steps:
   - kind: hook
     id: outages
     chapter: "Sloppy quorums and hinted handoff"
+    paper: ["4.6"]
     title: "What if a replica is down?"
     text: "Every request now needs two of the cart's three replicas. But some server is always down."
     lasts: 1s
@@ -311,15 +323,15 @@ steps:
 
   - kind: bet
     id: sloppy
-    title: "A sloppy quorum uses the first three healthy nodes"
+    title: "What happens to Ann's write?"
     text: "B and C will crash again. Ann will remove the oil, using a *sloppy quorum* with W = 2."
     views: [ring]
     shows: { earlier_request: false }
     speed: 0.5
     needs: { see: all, of: [ { see: replicas_agree }, { see: not, that: { see: hint } } ] }
-    question: "What happens to her write?"
+    question: "What happens to Ann's write?"
     options:
-      - { text: "It succeeds", right: true, says: "Hints count toward W, so A and D make two. E holds the third copy." }
+      - { text: "It succeeds", right: true, says: "It uses the first three healthy nodes. Hints count toward W, so A and D make two." }
       - { text: "It fails, as before", says: "That quorum was strict. Now hints count toward W." }
       - { text: "It waits for a replica to return", says: "The coordinator turns to D and E instead." }
     reveal:
@@ -334,8 +346,8 @@ steps:
   - kind: bet
     id: read-hints
     optional: true
-    title: "Reads use a sloppy quorum too"
-    text: "Only one of the cart's replicas is up, and R = 2."
+    title: "What does Ann get when she reads the cart?"
+    text: "Only one of the cart's replicas is up. Ann reads with a sloppy quorum, and R = 2."
     shows: { earlier_request: false }
     speed: 1
     question: "What does Ann get when she reads the cart?"
@@ -366,6 +378,7 @@ steps:
   - kind: hook
     id: partitions
     chapter: "CAP"
+    paper: ["2.3"]
     title: "What if the network splits?"
     text: "The hints have arrived, and Ann and Bob both see `milk`. Next, every node stays up, but the network fails."
     play:
@@ -390,11 +403,11 @@ steps:
   - kind: bet
     id: refuse
     optional: true
-    title: "Bob's side has only one replica"
-    text: "Suppose that Bob reads from C with a strict quorum, and R = 2."
+    title: "What does Bob get from a strict read?"
+    text: "Bob's side has only one replica. He will read from C with a strict quorum, and R = 2."
     shows: { earlier_request: false }
     speed: 1
-    question: "What does he get?"
+    question: "What does Bob get from a strict read?"
     options:
       - { text: "`tea`", says: "No node on his side has that cart." }
       - { text: "An error", right: true, says: "C cannot reach a second replica. Bob sees no stale cart, but he cannot shop." }
@@ -420,11 +433,11 @@ steps:
 
   - kind: bet
     id: both-sides
-    title: "Bob keeps shopping during the partition"
-    text: "Bob will add eggs to the `milk` that he read. His write uses a sloppy quorum, with W = 2."
+    title: "What does Dynamo do with Bob's write?"
+    text: "Bob will add eggs to the `milk` that he read, using a sloppy quorum with W = 2."
     shows: { earlier_request: false }
     speed: 0.5
-    question: "What does Dynamo do?"
+    question: "What does Dynamo do with Bob's write?"
     options:
       - { text: "Rejects it: his cart is stale", says: "No node on his side knows about Ann's write." }
       - { text: "Rejects it: too few replicas", says: "The fallback nodes D and E count toward W." }
@@ -441,7 +454,7 @@ steps:
     optional: true
     title: "The kind of quorum makes the choice"
     text: >-
-      Imagine the same partition with an empty cart. A strict quorum turns Bob away, as a bank might prefer. A
+      Imagine the same partition with an empty cart. A strict quorum gives Bob an error, as a bank might prefer. A
       sloppy quorum accepts both writes.
     figure: cap
     positions: [0, 1]
@@ -457,6 +470,7 @@ steps:
   - kind: hook
     id: conflicts
     chapter: "Vector clocks"
+    paper: ["4.4"]
     title: "Which write is newer?"
     text: "When the network heals, `tea` will meet `milk, eggs`. The replicas must decide what to keep."
     lasts: 0s
@@ -473,16 +487,14 @@ steps:
 
   - kind: bet
     id: siblings
-    title: "In Dynamo, a write replaces only what its writer has read"
-    text: >-
-      Ann and Bob each read `milk` before writing. The network will heal, and the replicas will exchange their
-      versions.
+    title: "What does Ann's next read return?"
+    text: "Ann and Bob each read `milk` before writing. The network will heal, and replicas will swap versions."
     shows: { earlier_request: false }
     speed: 3
     question: "What does Ann's next read return?"
     options:
       - { text: "`tea`", says: "Ann had not read Bob's version, so hers cannot replace it." }
-      - { text: "Both versions", right: true, says: "Neither writer saw the other's version, so Dynamo keeps both, as *siblings*." }
+      - { text: "Both versions", right: true, says: "A write replaces only what its writer has read, so Dynamo keeps both, as *siblings*." }
       - { text: "`milk, eggs`", says: "Bob had not read Ann's version, so his cannot replace it." }
     reveal:
       - { heal: { fault: split } }
@@ -496,14 +508,25 @@ steps:
     picture_then: { shows: ["2 siblings"] }
 
   - kind: hook
-    id: clocks
-    title: "A vector clock records which writes a version includes"
+    id: counters
+    inserted: true
+    title: "A vector clock counts the writes that a version includes"
     text: >-
-      In a *vector clock*, `(A,9)` stands for nine writes that A coordinated. Each sibling leads in one counter, so
-      neither is newer, whatever its label.
+      A *vector clock* has one counter per coordinator. Two versions are *concurrent* if each is ahead in some
+      counter. This example starts from zero.
+    figure: clock_growth
+    positions: [0, 1, 2, 3]
+    picture: { shows: ["(A,2) (C,0)", "(A,1) (C,1)", "so they are concurrent"] }
+
+  - kind: hook
+    id: clocks
+    title: "The siblings have concurrent clocks"
+    text: >-
+      A has coordinated nine writes to the family's cart, and C has coordinated one. Each sibling is ahead in one
+      counter, so neither is newer.
     views: [versions]
     lasts: 0s
-    picture: { shows: [tea, "milk, eggs"] }
+    picture: { shows: [tea, "milk, eggs", "(A,9)", "(C,1)", concurrent] }
 
   - kind: hook
     id: compare
@@ -529,8 +552,8 @@ steps:
     id: merge
     title: "The application merges the siblings"
     text: >-
-      Ann's app writes the combined cart. Its clock takes the larger of each counter, and A adds one. So it replaces
-      both siblings.
+      Ann's app writes the merged cart with a *context*: the highest counters that she read. A adds one, so this
+      version replaces both siblings.
     views: [versions]
     play:
       - { put: { key: "cart:family", value: "milk, tea, eggs", as: ann, via: A } }
@@ -550,6 +573,7 @@ steps:
   - kind: hook
     id: repair
     chapter: "Read repair and Merkle trees"
+    paper: ["4.7", "5"]
     title: "How do replicas catch up?"
     text: "Ann removes the milk again while C is down, so D keeps a hint. But a hint can be lost, too."
     play:
@@ -560,17 +584,16 @@ steps:
   - kind: hook
     id: lost-hint
     title: "A lost hint leaves a replica stale"
-    text: "D loses its disk, and the hint with it. C returns with the old cart, and no node has a hint for it."
+    text: "D loses its disk, and the hint of Ann's write. C returns, and no node has a hint for it."
     views: [ring]
     speed: 0.5
-    shows: { earlier_request: false }
     play:
       - { wait: 700ms }
       - { crash: { node: D, lose: disk } }
       - { wait: 500ms }
       - { restart: { node: C } }
       - { wait: 500ms }
-    picture: { shows: ["Holds milk, tea, eggs (old)", "Node D: down"] }
+    picture: { shows: ["Holds milk, tea, eggs (old)", "Node D: down", "hint for C lost"] }
 
   - kind: hook
     id: read-repair
@@ -585,11 +608,12 @@ steps:
 
   - kind: bet
     id: unread
-    title: "Read repair needs a read"
-    text: "Ann will remove the eggs. The message to C will be lost, with no hint."
+    title: "Without a read, when does C catch up?"
+    text: "Ann will remove the eggs. The message to C will be lost, and no node keeps a hint."
     views: [ring]
+    views_then: [flow]
     shows: { earlier_request: false }
-    speed: 2
+    speed: 0.2
     needs: { see: replicas_agree, key: "cart:family" }
     question: "Without a read, when does C catch up?"
     options:
@@ -599,12 +623,10 @@ steps:
     reveal:
       - { id: loss, cut: { from: A, to: [C] } }
       - { put: { key: "cart:family", value: tea, as: ann, via: A, sloppy: false } }
-      - { wait: 2500ms }
-      - { heal: { fault: loss } }
-      - { wait: 3s }
+      - { wait: 250ms }
     holds: { see: all, of: [ { see: trees, left: B, right: C, keys: 1 }, { see: not, that: { see: hint } } ] }
     picture: { hides: ["(old)"] }
-    picture_then: { shows: ["Holds tea, eggs (old)"] }
+    picture_then: { shows: ["not delivered", "tea, eggs"] }
 
   - kind: hook
     id: tree
@@ -615,6 +637,9 @@ steps:
     figure: merkle_tree
     positions: [0, 4]
     play:
+      - { wait: 2250ms }
+      - { heal: { fault: loss } }
+      - { wait: 3s }
       - { load: { rate: 20/s } }
       - { wait: 3s }
       - { load: { rate: 0/s } }
@@ -635,12 +660,12 @@ steps:
   - kind: bet
     id: transfer
     optional: true
-    title: "Only the cart that differs is exchanged"
-    text: "B holds `tea`, and C holds `tea, eggs`. They now exchange this cart."
+    title: "Which cart do B and C keep?"
+    text: "Before the exchange, B has `tea`, and C has `tea, eggs`. Only this cart is sent."
     views_then: [ring]
     shows: { earlier_request: false }
     speed: 1
-    question: "What do they keep?"
+    question: "Which cart do B and C keep?"
     options:
       - { text: "Both, as siblings", says: "Ann had seen the older cart, so there is no conflict." }
       - { text: "`tea`", right: true, says: "Ann wrote it after seeing the other version, so its clock is ahead." }
@@ -650,22 +675,23 @@ steps:
       - { wait: 1500ms }
     holds: { see: replicas_agree, key: "cart:family" }
     picture: { shows: ["1 key differs"] }
-    picture_then: { shows: ["Holds tea"], hides: ["(old)"] }
+    picture_then: { shows: ["B sent tea to C."], hides: ["(old)"] }
 
   - kind: hook
     id: repair-cost
     title: "The cost: when all carts differ, hashes only add traffic"
     text: "Every write must also update a tree. That work pays off in the usual case, when few carts differ."
     figure: merkle_cost
-    positions: [5, 0]
+    positions: [0, 5]
     play:
       - { command: { node: B, exchange_with: C } }
       - { wait: 1500ms }
-    picture: { shows: ["The tree saves"] }
+    picture: { shows: ["more than copying every cart"] }
 
   - kind: hook
     id: membership
     chapter: "Gossip"
+    paper: ["4.8"]
     title: "Who is in the cluster?"
     text: "To find the cart, every node needs the list of nodes. A central list would be one more server that can fail."
     lasts: 3s
@@ -695,16 +721,16 @@ steps:
     id: agreed
     optional: true
     title: "Soon, every node knows the new one"
-    text: "All six rows agree about F. No node was in charge, and no node had to reach all of the others."
+    text: "The other five nodes now see F as up. No node was in charge, and no node had to reach all of the others."
     lasts: 0s
     picture: { shows: ["All nodes see each other as up."] }
 
   - kind: bet
     id: silence
-    title: "Gossip also shows which nodes are alive"
-    text: "Each node gossips a rising counter, its *heartbeat*. C is about to crash, so its heartbeat will stop."
+    title: "What do the others do when C crashes?"
+    text: "Like Cassandra, and unlike the paper, each of our nodes gossips a rising counter, its *heartbeat*."
     speed: 4
-    question: "What do the others do?"
+    question: "What do the others do when C crashes?"
     options:
       - { text: "Each marks it as down", right: true, says: "Each node decides alone. C keeps its tokens, because most outages are short." }
       - { text: "They vote on whether it failed", says: "No agreement is needed to use a fallback node." }
@@ -721,8 +747,8 @@ steps:
     optional: true
     title: "The longer the silence, the stronger the suspicion"
     text: >-
-      *Phi* measures how unusual a silence is. At 4, a running node would be this late once in 10,000 times. Slower
-      heartbeats earn more patience.
+      Cassandra's *phi* could replace our 8-second timeout. At 4, a running node is this late once in 10,000 times.
+      The paper does not use it.
     figure: phi
     positions: [0, 2]
     picture: { shows: [suspected] }
@@ -731,8 +757,8 @@ steps:
     id: membership-cost
     title: "The cost: a node's beliefs can be out of date"
     text: >-
-      C is running again, but the others still consider it down. Until gossip reaches them, they send its writes to
-      fallback nodes.
+      C is running again, but the others consider it down until its heartbeat arrives. The paper's nodes retry C
+      instead. Meanwhile, writes go to fallback nodes.
     play:
       - { restart: { node: C } }
       - { wait: 20ms }

@@ -65,15 +65,15 @@ steps:
     id: acknowledged
     title: "Acknowledged, but not everywhere"
     speed: 0.25
-    shows: { key: "cart:ann" }
+    views: [flow]
+    shows: { key: "cart:ann", timeline: true }
     text: |
       Ann has changed `cart:ann` to `tea`. The coordinator, C, responded as soon as one replica acknowledged the write.
 
       The other two copies are still in flight, so those replicas still hold `milk`.
     play:
       - { put: { key: "cart:ann", value: tea, as: ann, via: C } }
-    picture:
-      shows: ["Coordinator C, W = 1: 1 of 3 acknowledged", "In flight from C to A: tea.", "In flight from C to B: tea."]
+    picture: { shows: ["put cart:ann tea", "OK after 730 ms", "C → A: in flight", "C → B: in flight"] }
 
   - kind: bet
     id: at-once
@@ -85,22 +85,23 @@ steps:
     question: "How likely is Bob to see `tea`?"
     options:
       - text: "Certain, because the write was acknowledged"
-        says: "Only one replica acknowledged it. A different replica responded first, so Bob got `milk`. This is a *stale read*."
+        says: "Only one replica acknowledged it. With R = 1, a different replica can respond first."
       - text: "About two in three"
-        says: "That would require two replicas with `tea`, but only one has it. Bob got `milk`. This is a *stale read*."
+        says: "That would require two replicas with `tea`, but only one has it."
       - text: "About one in three"
         right: true
         says: "Only one of the three replicas has `tea`, and any of them can respond first. Bob got `milk`. This is a *stale read*."
     reveal:
       - { get: { key: "cart:ann", as: bob, via: D } }
     holds: { see: answered, op: get, key: "cart:ann", value: milk }
-    picture: { shows: ["A has a stale value. B has a stale value.", "Holds tea"], hides: ["Client bob"] }
-    picture_then: { shows: ["Client bob: get cart:ann, sent to D. Response: milk."] }
+    picture: { shows: [milk, "C → A: in flight"], hides: ["Client bob"] }
+    picture_then: { shows: ["Client bob: get cart:ann, sent to D. Response: milk.", "stale read"] }
 
   - kind: hook
     id: converged
     title: "Eventual consistency"
-    shows: { key: "cart:ann" }
+    views: [ring]
+    shows: { key: "cart:ann", timeline: false }
     text: |
       A few seconds later, every replica of `cart:ann` holds `tea`, and Bob's next read returns it.
 
@@ -174,14 +175,15 @@ steps:
     id: repair-read
     title: "A read contacts every replica"
     speed: 0.1
-    shows: { key: "cart:ann" }
+    views: [flow]
+    shows: { key: "cart:ann", timeline: true }
     text: |
       Bob reads `cart:ann` through D. B responds first, so Bob gets the stale `tea`.
 
       But D queried all three replicas. It keeps waiting for the other two responses, so that it can compare the versions.
     play:
       - { get: { key: "cart:ann", as: bob, via: D } }
-    picture: { shows: ["Client bob: get cart:ann, sent to D. Response: tea.", "B returned tea; A pending; E pending."] }
+    picture: { shows: ["Client bob: get cart:ann, sent to D. Response: tea.", "stale read", "in flight"] }
 
   - kind: hook
     id: repair-send
@@ -193,7 +195,7 @@ steps:
 
       This is *read repair*. It comes too late for Bob, but it helps every later reader.
     play: [ { wait: 500ms } ]
-    picture: { shows: ["B returned tea (old)", "In flight from D to B: jam."] }
+    picture: { shows: ["D → B: in flight"] }
 
   - kind: hook
     id: repair-done
@@ -201,11 +203,11 @@ steps:
     speed: 0.25
     shows: { key: "cart:ann" }
     text: |
-      B has stored `jam`, so all three replicas of `cart:ann` agree. The quorum at D still lists B's earlier response.
+      B has stored `jam`, so all three replicas of `cart:ann` agree.
 
       Read repair quickly fixes keys that clients read often. A key that is never read stays stale, which lessons 8 and 9 address.
     play: [ { wait: 600ms } ]
-    picture: { shows: ["Node B: up, 2 keys. Holds jam", "B returned tea (old)"], hides: ["Holds tea"] }
+    picture: { shows: [jam, "stale read"], hides: ["in flight"] }
 
   - kind: bet
     id: predict
@@ -213,7 +215,7 @@ steps:
     speed: 6
     views: [ring]
     views_then: [plots]
-    shows: { plot: staleness, earlier_request: false }
+    shows: { plot: staleness, earlier_request: false, timeline: false }
     text: |
       Next, twelve clients will send a few hundred requests. A model called *Probabilistically Bounded Staleness* (PBS) predicts how many reads will be stale, using the message delays and the time since each write.
     question: "How close will the prediction be?"

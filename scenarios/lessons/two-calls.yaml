@@ -48,22 +48,25 @@ steps:
     id: watch
     title: "One cart, one copy"
     speed: 0.5
-    shows: { key: "cart:zoe" }
+    shows: { key: "cart:zoe", replicas: false }
     text: |
       A small online store keeps its shopping carts on five servers, called *nodes*.
 
       Zoe is a *client*. She calls `put` to save the *value* `tea` under the *key* `cart:zoe`.
 
-      C and A could hold copies too, but we start with the simplest design: a single copy, on node E.
+      We start with the simplest design: a single copy, on node E.
     play:
       - { put: { key: "cart:zoe", value: tea, as: zoe, via: E, n: 1, w: 1 } }
       - { wait: 100ms }
-    picture: { shows: ["Node E: up, 1 key. Holds tea", "Node A: up, 0 keys", "Node C: up, 0 keys", "C replica no value"] }
+    picture:
+      shows: ["Node E: up, 1 key. Holds tea", "Node A: up, 0 keys", "Node C: up, 0 keys"]
+      hides: [replica, Replicas, "W = 1"]
 
   - kind: hook
     id: lost-disk
     title: "A disk fails"
     speed: 1
+    shows: { replicas: false }
     text: |
       Node E loses its disk and restarts with an empty one. Zoe calls `get` to read `cart:zoe`, and the key is not found. A read that misses a saved value is called *stale*.
 
@@ -74,7 +77,7 @@ steps:
       - { restart: { node: E } }
       - { wait: 1s }
       - { get: { key: "cart:zoe", as: zoe, via: E, n: 1, r: 1 } }
-    picture: { shows: ["Response: not found", "Node E: up, 0 keys", "E replica no value"], hides: ["Holds tea"] }
+    picture: { shows: ["Response: not found", "Node E: up, 0 keys"], hides: ["Holds tea", replica, "R = 1"] }
 
   - kind: hook
     id: replicate

@@ -94,6 +94,18 @@ public sealed record Lesson
             ShowsBackground = own.ShowsBackground ?? inherited.ShowsBackground,
         };
     }
+
+    /// <summary>Returns the step at which a step's timeline starts, or null if the step has none.</summary>
+    internal int? FindTimelineStart(int step)
+    {
+        var latest = Steps.Take(step + 1).Index().LastOrDefault(one => one.Item.Shows.StartsTimeline is not null);
+        return latest.Item?.Shows.StartsTimeline switch
+        {
+            true => latest.Index,
+            null when IsLecture => step,
+            _ => null,
+        };
+    }
 }
 
 /// <summary>A caption that is displayed when a matching event occurs.</summary>

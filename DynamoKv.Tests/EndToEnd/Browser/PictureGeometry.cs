@@ -47,7 +47,8 @@ internal static class PictureGeometry
             });
           }
           for (const summary of document.querySelectorAll('.pane-head .view-now')) {
-            if (summary.scrollHeight > summary.clientHeight + 2) problems.push(`"${summary.textContent}" is clipped`);
+            const isOnlyForScreenReaders = summary.clientWidth <= 1;
+            if (!isOnlyForScreenReaders && summary.scrollHeight > summary.clientHeight + 2) problems.push(`"${summary.textContent}" is clipped`);
           }
           return problems;
         }

@@ -10,7 +10,9 @@ public sealed record LectureStep(Lesson Lesson, int Index)
     public LessonStep Step => Lesson.Steps[Index];
 
     /// <summary>True if the slide's picture is a list: a lecture's agenda or its recap.</summary>
-    internal bool ShowsList => Lesson.IsLecture && Step is { OpensChapter: true } or LessonStep.Recap;
+    internal bool ShowsList => Lesson.IsLecture && (IsTitle || Step is { OpensChapter: true } or LessonStep.Recap);
+
+    internal bool IsTitle => Index == 0 && Step is LessonStep.Hook { IsInserted: true, Figure: null };
 
     internal bool ShowsRun => Step.Figure is null && !ShowsList;
 

@@ -16,6 +16,9 @@ public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, Stage
     /// <summary>True if the lecturer completed the step's task, so the reference solution was not played.</summary>
     public bool IsSolvedByHand { get; init; }
 
+    /// <summary>The items that the lecturer's merge dropped.</summary>
+    public IReadOnlyList<string> LostItems { get; init; } = [];
+
     /// <summary>The sentence under the picture, or null if there is none.</summary>
     public string? Caption { get; init; }
 

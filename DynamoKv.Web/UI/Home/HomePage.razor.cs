@@ -50,13 +50,13 @@ public sealed partial class HomePage : IAsyncDisposable
         get
         {
             var (snapshot, placement, key) = (State.Snapshot, Session.PlacementAt(State.Cursor), Run.Selection.Key);
-            var requests = GetShownRequests();
+            var (requests, copy) = GetShownRequests();
             var expired = key is { } shown ? StoredValueLabels.CountExpired(snapshot, shown) : 0;
-            return _layout.Get((snapshot.Nodes, snapshot.Faults, placement, key, requests, expired), () =>
+            return _layout.Get((snapshot.Nodes, snapshot.Faults, placement, key, requests, copy, expired), () =>
             {
                 var options = Session.Options;
                 var scene = RingLayout.Create(placement, snapshot, key, options.Quorum.N, options.VersionMode);
-                scene = scene with { Requests = requests };
+                scene = scene with { Requests = requests, Copy = copy };
                 return Run.IsLive ? scene : scene.Simplify(key ?? TourCluster.Key);
             });
         }
@@ -120,18 +120,20 @@ public sealed partial class HomePage : IAsyncDisposable
         SelectKey(_tour.ExternalKey ?? TourCluster.Key);
     }
 
-    /// <summary>Omits the arrows of an earlier request while the tour's text is about something else.</summary>
-    private RingRequests GetShownRequests()
+    /// <summary>Omits an earlier request while the tour's text is about something else, such as a handoff.</summary>
+    private (RingRequests Requests, ReplicaCopy? Copy) GetShownRequests()
     {
         var names = new RingClientNames(Workspace.Requests.GetOperations(Session));
         var requests = Run.RequestTracker.GetAt(Session, State.Cursor, Run.Selection.Key, names);
         return _tour.State switch
         {
-            _ when Run.IsLive || !IsFollowing || _tour.ExternalKey is not null => requests,
-            { HasStarted: false, Response: null } when _tour.Activity is null => RingRequests.Idle,
-            { Step: TourStep.Crash or TourStep.Restart or TourStep.Split or TourStep.Heal } =>
-                requests with { Quorum = null, LostMessages = [] },
-            _ => requests.Clients.IsEmpty ? RingRequests.Idle : requests,
+            _ when Run.IsLive || !IsFollowing || _tour.ExternalKey is not null => (requests, null),
+            { HasStarted: false, Response: null } when _tour.Activity is null => (RingRequests.Idle, null),
+            { Step: TourStep.Restart } =>
+                (RingRequests.Idle, requests.LastCopy?.Event > requests.ArrivalEvent ? requests.LastCopy : null),
+            { Step: TourStep.Crash or TourStep.Split or TourStep.Heal } =>
+                (requests with { Quorum = null, LostMessages = [] }, null),
+            _ => (requests.Clients.IsEmpty ? RingRequests.Idle : requests, null),
         };
     }
 

@@ -23,8 +23,14 @@ public sealed record StageOptions
     /// <summary>The ring omits a request that arrived at or before this event. 0 omits none.</summary>
     internal long RequestsHiddenThrough { get; init; }
 
-    /// <summary>The last event before a lecture's slide, whose requests share one timeline. Null elsewhere.</summary>
-    internal long? SlideStart { get; init; }
+    /// <summary>The event after which requests share one timeline, or null to draw each request by itself.</summary>
+    internal long? TimelineStart { get; init; }
+
+    /// <summary>True on a slide that was written for a lecture, whose picture has fewer details.</summary>
+    internal bool IsSlide { get; init; }
+
+    /// <summary>False to name no replicas and no quorum, before a lesson introduces them.</summary>
+    internal bool ShowsReplicas { get; init; } = true;
 
     /// <summary>What the current lesson step names, or null outside a lesson.</summary>
     internal StageSubject? Subject { get; init; }

@@ -61,8 +61,18 @@ internal sealed class WriteNumbering
     /// <summary>Formats a version's clock with its gap, such as "[(A,1 and 3),(B,1)]".</summary>
     public string Format(Sibling version) => Format(version.Clock, actor => GetWrites(version, actor));
 
-    private static string Format(VectorClock clock, Func<VersionActor, ActorWrites> getWrites) => "[" + string.Join(
-        ',', clock.Labelled().Select((entry, at) => $"({entry.Label},{getWrites(clock.Entries[at].Actor)})")) + "]";
+    /// <summary>Names an entry of a clock, such as "B", or "B'" for the node's next incarnation.</summary>
+    public string FormatActor(VersionActor actor, VectorClock clock) =>
+        actor.Node.Value + GetPrimes(actor, clock.Entries.Select(entry => entry.Actor));
+
+    /// <summary>Returns one prime for each earlier incarnation of the actor's node that wrote the key.</summary>
+    /// <param name="shown">The actors on display, which a raw numbering does not know.</param>
+    public string GetPrimes(VersionActor actor, IEnumerable<VersionActor> shown) => new(
+        '\'',
+        shown.Union(_counters?.Keys ?? []).Count(other => other.Node == actor.Node && other.Incarnation < actor.Incarnation));
+
+    private string Format(VectorClock clock, Func<VersionActor, ActorWrites> getWrites) => "[" + string.Join(
+        ',', clock.Entries.Select(entry => $"({FormatActor(entry.Actor, clock)},{getWrites(entry.Actor)})")) + "]";
 
     /// <summary>Counts the actor's writes to the key up to a raw counter.</summary>
     public long GetNumber(VersionActor actor, long counter)

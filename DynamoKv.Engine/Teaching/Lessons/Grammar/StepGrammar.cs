@@ -46,6 +46,8 @@ internal static class StepGrammar
                     PositionList, x => x.FigurePositions, (x, v) => x with { FigurePositions = v }),
                 fields.Define("chapter", "Name of the lecture's chapter that starts here. The slide shows the agenda.",
                     ScalarCodecs.Text, x => x.Chapter, (x, v) => x with { Chapter = v }),
+                fields.Define("paper", "Sections of the Dynamo paper that the agenda lists for the `chapter`.",
+                    SharedLessonCodecs.PaperSections, x => x.ChapterSections, (x, v) => x with { ChapterSections = v }),
             ],
             ValidateHook),
         DefineStep("bet", "A step in which the student predicts an outcome and then sees what happens.", new LessonStep.Bet(),
@@ -135,6 +137,10 @@ internal static class StepGrammar
                 fields.Define("optional",
                     "Whether the short version of a lecture skips this slide. Its actions still run.",
                     ScalarCodecs.Boolean, x => x.IsOptional, (x, v) => (T)(x with { IsOptional = v })),
+                fields.Define("inserted",
+                    "Whether the slide takes a number such as 12a, so that links to later slides keep working. "
+                    + "As a lecture's first `hook`, it is slide 0, a title slide with the agenda.",
+                    ScalarCodecs.Boolean, x => x.IsInserted, (x, v) => (T)(x with { IsInserted = v })),
                 .. createFields(fields),
             ])
         {
@@ -166,7 +172,11 @@ internal static class StepGrammar
         FocusFields.DefineOptional("tokens", "Whether the ring and its tokens are drawn, from this step onward. They are drawn by default.",
             ScalarCodecs.Boolean, x => x.ShowsTokens, (x, v) => x with { ShowsTokens = v }),
         FocusFields.DefineOptional("background", "Whether gossip and other background messages are drawn, from this step onward.",
-            ScalarCodecs.Boolean, x => x.ShowsBackground, (x, v) => x with { ShowsBackground = v }));
+            ScalarCodecs.Boolean, x => x.ShowsBackground, (x, v) => x with { ShowsBackground = v }),
+        FocusFields.DefineOptional("replicas", "Whether the ring names the replicas and the quorum, as it does by default. Applies to this step only.",
+            ScalarCodecs.Boolean, x => x.ShowsReplicas, (x, v) => x with { ShowsReplicas = v }),
+        FocusFields.DefineOptional("timeline", "Whether the flow view puts the last two requests since this step on one time axis, as on a lecture's slide.",
+            ScalarCodecs.Boolean, x => x.StartsTimeline, (x, v) => x with { StartsTimeline = v }));
 
     private static MappingCodec<ExpectedPicture> CreatePictureCodec() => new(
         "steps: picture", "Fragments of the picture's visible text and accessible labels.", PictureFields.Defaults,
@@ -198,6 +208,7 @@ internal static class StepGrammar
     {
         { Figure: null, FigurePositions.IsEmpty: false } => "A step with 'positions' needs a 'figure'.",
         { Figure: not null, OpensChapter: true } => "A step with 'chapter' shows the agenda. Remove 'figure'.",
+        { OpensChapter: false, ChapterSections.IsEmpty: false } => "A hook with 'paper' needs a 'chapter'.",
         _ when hook.Lasts == DefaultHookDuration => null,
         { Figure: not null } => "A step cannot have both 'figure' and 'lasts'. Remove 'lasts'.",
         { Play.IsEmpty: false } => "A step cannot have both 'play' and 'lasts'. Add a 'wait' action to 'play' instead.",

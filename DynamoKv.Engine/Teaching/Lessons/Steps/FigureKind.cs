@@ -24,4 +24,5 @@ internal enum FigureKind
     DataCenters,
     Phi,
     Ring,
+    ClockGrowth,
 }

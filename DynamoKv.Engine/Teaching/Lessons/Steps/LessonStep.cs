@@ -55,6 +55,12 @@ public abstract record LessonStep
     /// <summary>True if the short version of a lecture skips this step.</summary>
     internal bool IsOptional { get; init; }
 
+    /// <summary>True if a slide takes a number such as 12a, so that the later slides keep their numbers.</summary>
+    internal bool IsInserted { get; init; }
+
+    /// <summary>The sections of the Dynamo paper that the chapter covers, if this hook opens one.</summary>
+    internal ImmutableArray<string> ChapterSections { get; init; } = [];
+
     public virtual bool HasTask => false;
 
     /// <summary>The actions that solve the step, if any.</summary>

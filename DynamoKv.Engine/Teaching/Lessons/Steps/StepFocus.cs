@@ -32,4 +32,10 @@ public sealed record StepFocus(Key? Key, NodeId? Node, NodeId? With)
 
     /// <summary>Whether background traffic is drawn, or null to keep the previous step's choice.</summary>
     internal bool? ShowsBackground { get; init; }
+
+    /// <summary>False to leave replicas and quorums out of this step's picture. Later steps ignore it.</summary>
+    internal bool? ShowsReplicas { get; init; }
+
+    /// <summary>True to start a timeline in the flow view, false to end it, or null to continue it.</summary>
+    internal bool? StartsTimeline { get; init; }
 }

@@ -51,7 +51,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
     [Fact]
     public async Task The_lecturer_can_crash_a_node_and_open_that_moment_in_the_Lab_and_return()
     {
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/" + new LectureUrl("n-r-w", 1).Format());
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/" + new LectureUrl("n-r-w", "2").Format());
         var (page, lecture) = (watched.Page, new LectureDriver(watched.Page));
         await lecture.WaitForSlideAsync();
         var crashed = page.Locator("svg.ring .node[aria-label^='Node B: down']");
@@ -87,7 +87,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
     [Fact]
     public async Task Space_replays_the_picture_after_a_click_on_Next()
     {
-        var address = "/" + new LectureUrl("n-r-w:still-misses", 0, SlidePhase.Asked).Format();
+        var address = "/" + new LectureUrl("n-r-w:still-misses", null, SlidePhase.Asked).Format();
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, address);
         var lecture = new LectureDriver(watched.Page);
         await lecture.WaitForSlideAsync();
@@ -107,7 +107,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
     public async Task A_slide_is_accessible_and_no_wider_than_the_window(ColorScheme scheme, int width)
     {
         var options = new BrowserNewContextOptions { ColorScheme = scheme, ViewportSize = new() { Width = width, Height = 720 } };
-        var address = "/" + new LectureUrl("n-r-w:cheapest", 0, SlidePhase.Revealed).Format();
+        var address = "/" + new LectureUrl("n-r-w:cheapest", null, SlidePhase.Revealed).Format();
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, address, options);
         await new LectureDriver(watched.Page).WaitForSlideAsync();
 

@@ -21,14 +21,29 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
+    private const string FindHiddenNodesScript =
+        """
+        () => [...document.querySelectorAll('.ring .node.is-named')].filter(node =>
+          node.getBoundingClientRect().bottom > node.closest('.picture-surface').getBoundingClientRect().bottom + 4)
+          .map(node => node.querySelector('.badge-name').textContent)
+        """;
+
+    public static TheoryData<string> PhoneLessonNames => [.. BrowserBreadth.SelectLessons("two-calls", "how-stale")];
+
     public static TheoryData<string> LessonNames =>
         [.. BrowserBreadth.SelectLessons("gossip", "even-load", "how-stale", "siblings-and-a-final")];
 
     [Theory]
     [MemberData(nameof(LessonNames))]
-    public async Task Every_step_is_readable(string name)
+    public Task Every_step_is_readable(string name) => CheckStepsAsync(name, new() { Width = 1280, Height = 720 });
+
+    [Theory]
+    [MemberData(nameof(PhoneLessonNames))]
+    public Task Every_step_is_readable_on_a_phone(string name) => CheckStepsAsync(name, new() { Width = 375, Height = 667 });
+
+    private async Task CheckStepsAsync(string name, ViewportSize size)
     {
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/settings");
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/settings", new() { ViewportSize = size });
         await watched.Page.Locator("main h1").WaitForAsync();
         var (problems, marks) = (new List<string>(), LessonProgress.Begin.Marks);
         foreach (var (index, step) in LessonFiles.Load(name).Steps.Index())
@@ -56,11 +71,12 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
         await driver.WaitForStepAsync(step);
         await driver.AssertRingIsWholeAsync(step);
         var problems = await PictureGeometry.FindProblemsAsync(page, step.Id);
+        var hidden = await page.EvaluateAsync<string[]>(FindHiddenNodesScript);
         foreach (var opened in fixture.Runs.All.Select(run => run.Name).Except(earlier).ToArray())
         {
             fixture.Runs.Close(opened);
         }
 
-        return problems;
+        return problems.Concat(hidden.Select(node => $"{step.Id}: Node {node} is out of sight."));
     }
 }

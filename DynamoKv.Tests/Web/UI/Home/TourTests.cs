@@ -38,6 +38,9 @@ public sealed class TourTests : HomePageTestBase
 
         Continue($"{crashed} is back. {keeper} handed over the write that {crashed} missed.");
         Assert.Equal(["bread"], Cluster.GetValues([crashed]));
+        AdvanceUntil(_page, () => _page.FindAll(".copy-line").Count == 1);
+        Assert.Equal($"{keeper} sent bread to {crashed}.", _page.Find(".copy-line title").TextContent);
+        Assert.Empty(_page.FindAll(".client-value"));
 
         Continue("The network is split");
         AdvanceTicks(ticksPerFailure);

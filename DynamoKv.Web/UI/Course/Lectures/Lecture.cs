@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Web.UI.Course.Lectures;
 
@@ -9,6 +10,8 @@ public sealed record Lecture(string Outline, ImmutableArray<LectureStep> Steps)
 {
     /// <summary>True if the lecture presents the lesson file that this browser played last.</summary>
     public bool IsFromFile { get; init; }
+
+    internal SlideNumbers Numbers { get; } = new(Steps.Select(slide => slide.Step));
 
     /// <summary>Returns a lecture of one whole lesson.</summary>
     public static Lecture Of(Lesson lesson) =>

@@ -48,8 +48,9 @@ public sealed partial class LecturePlayer
     {
         GeneratedQuestion = _player.Quiz.Question,
         IsSolvedByHand = _player.Lesson.Progress.MarkOf(_player.Lesson.Step).IsPassed,
+        LostItems = _player.LostItems,
         Caption = _player.LessonCaption ?? (_cursor.Current.Lesson.IsLecture ? null : _player.Narration?.Text),
-        Location = new(LectureTitle, _cursor.Index + 1, Lecture.Steps.Length, BuildUrl()),
+        Location = new(LectureTitle, Lecture.Numbers[_cursor.Index], Lecture.Numbers.Last, BuildUrl()),
     };
 
     private string LectureTitle => BundledLecture.All.FirstOrDefault(one => one.Outline == Lecture.Outline) is { } bundled
@@ -250,5 +251,8 @@ public sealed partial class LecturePlayer
     }
 
     private string BuildUrl() =>
-        new LectureUrl(Lecture.Outline, _cursor.Index, _cursor.Phase) { IsFromFile = Lecture.IsFromFile }.Format();
+        new LectureUrl(Lecture.Outline, Lecture.Numbers.GetAddress(_cursor.Index), _cursor.Phase)
+        {
+            IsFromFile = Lecture.IsFromFile,
+        }.Format();
 }

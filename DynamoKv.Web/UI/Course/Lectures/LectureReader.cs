@@ -91,8 +91,7 @@ internal static class LectureReader
             return lesson.Steps.IndexOf(named);
         }
 
-        var isNumber = int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
-        return isNumber && number >= 1 && number <= lesson.Steps.Length ? number - 1 : null;
+        return new SlideNumbers(lesson.Steps).Find(name);
     }
 
     private static string? DescribeUnknownPosition(Lesson lesson) => (
@@ -103,6 +102,6 @@ internal static class LectureReader
         select TextTemplate.Format(LectureText.UnknownPosition, step.Id, position, last)).FirstOrDefault();
 
     private static string DescribeUnknownStep(Lesson lesson, string name) => TextTemplate.Format(
-        LectureText.UnknownStep, lesson.Id, name, lesson.Steps.Length,
+        LectureText.UnknownStep, lesson.Id, name, new SlideNumbers(lesson.Steps).Last,
         string.Join(", ", lesson.Steps.Select(step => step.Id)));
 }

@@ -51,7 +51,11 @@ public sealed partial class LessonPage : IAsyncDisposable
     private LessonPlayback Playback => _player.Playback;
     private string StorageKey => Recorder?.StorageName ?? SavedLessonState.GetStorageKey(Given is null ? Id : "file:" + Id);
 
-    private string PresentUrl => new LectureUrl(Id, Current.Progress.Step) { IsFromFile = Given is not null }.Format();
+    private string PresentUrl =>
+        new LectureUrl(Id, new SlideNumbers(Current.Lesson.Steps).GetAddress(Current.Progress.Step))
+        {
+            IsFromFile = Given is not null,
+        }.Format();
 
     private Lesson? NextLesson =>
         Given is null ? Library.All.SkipWhile(entry => entry.Id != Id).ElementAtOrDefault(1)?.Lesson : null;

@@ -115,7 +115,9 @@ internal sealed class LessonRunOpener(
             ShowsTokens = focus.ShowsTokens ?? StageOptions.Default.ShowsTokens,
             ShowsBackground = focus.ShowsBackground ?? StageOptions.Default.ShowsBackground,
             RequestsHiddenThrough = focus.ShowsEarlierRequest == false ? _reference.GetStart(step).Event : 0,
-            SlideStart = lesson.Lesson.IsLecture ? _reference.GetStart(step).Event : null,
+            TimelineStart = lesson.Lesson.FindTimelineStart(step) is { } first ? _reference.GetStart(first).Event : null,
+            IsSlide = lesson.Lesson.IsLecture,
+            ShowsReplicas = focus.ShowsReplicas ?? StageOptions.Default.ShowsReplicas,
         };
         return _reference.GetStart(step);
     }

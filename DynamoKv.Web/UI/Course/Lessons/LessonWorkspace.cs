@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
@@ -17,6 +18,7 @@ internal sealed class LessonWorkspace : IAsyncDisposable
     private static readonly LessonActionGate ReadOnlyGate = new([]);
 
     private readonly LastResult<StageOptions> _stage = new();
+    private readonly LastResult<string[]> _lostItems = new();
     private readonly AuthorizedRunRegistry _registry;
     private readonly WorkspaceViewHost _viewHost;
     private int? _clusterShownIn;
@@ -88,6 +90,12 @@ internal sealed class LessonWorkspace : IAsyncDisposable
     /// <summary>The generated caption of the step's latest event that concerns its subject.</summary>
     public Caption? Narration { get; private set; }
 
+    /// <summary>The items that the user's merge dropped, if the user has completed a task that asks for one.</summary>
+    public IReadOnlyList<string> LostItems => Lesson.Step is LessonStep.Do task && Lesson.Progress.MarkOf(task).IsPassed
+        ? _lostItems.Get((task, Run.Session, Run.Session.LastEvent), () => MergeReview.FindLostItems(
+            task, Run.Session.SnapshotAt(Lesson.StepStartEvent), Run.Session.Current.Head, Run.Session.Options.VersionMode))
+        : [];
+
     /// <summary>The actions that the user may perform, or null if all are allowed.</summary>
     public LessonActionGate? ActionGate => Lesson.IsPresented ? null
         : Lesson.IsInteractive ? LessonActionGate.ForStep(Lesson.Step)
@@ -132,7 +140,10 @@ internal sealed class LessonWorkspace : IAsyncDisposable
         if (Lesson.IsRestored && Run.Viewer.Origin is { Event: var start })
         {
             // The lesson's caption is preferred, unless the narration describes a later event.
-            Narration = StepCaptionSelector.FindNarration(Run.State, Run.Selection.Key, start, IsAboutStep);
+            // The narration speaks of acknowledgements, which a step without replicas has not introduced.
+            Narration = Stage.ShowsReplicas
+                ? StepCaptionSelector.FindNarration(Run.State, Run.Selection.Key, start, IsAboutStep)
+                : null;
             LessonCaption = StepCaptionSelector.FindLessonCaption(
                 Lesson.Lesson, Run.Session, Run.State, Narration?.EventNumber - 1 ?? start);
             Playback.Update();

@@ -3,8 +3,8 @@ using DynamoKv.Web.UI.Classrooms;
 namespace DynamoKv.Web.UI.Course.Links;
 
 /// <summary>The address of a lecture: <c>/lessons/lecture/play?of=outline&amp;from=file&amp;at=step&amp;phase=phase</c>.</summary>
-/// <param name="Step">The zero-based index of the step in the lecture. The address counts from 1.</param>
-public sealed record LectureUrl(string Outline, int Step = 0, SlidePhase Phase = SlidePhase.Introduced)
+/// <param name="Slide">The number that the slide shows, such as "12" or "12a", or null for the first slide.</param>
+public sealed record LectureUrl(string Outline, string? Slide = null, SlidePhase Phase = SlidePhase.Introduced)
 {
     /// <summary>The value of the <c>from</c> parameter for a lesson that is not in the library.</summary>
     public const string FileSource = "file";
@@ -28,7 +28,7 @@ public sealed record LectureUrl(string Outline, int Step = 0, SlidePhase Phase =
             .Replace("%2C", ",", StringComparison.Ordinal)
             .Replace("%3A", ":", StringComparison.Ordinal);
         var source = IsFromFile ? $"&from={FileSource}" : null;
-        var step = Step > 0 ? TextTemplate.Format("&at={0}", Step + 1) : null;
+        var step = Slide is null ? null : $"&at={Slide}";
         var phase = Phase > SlidePhase.Introduced ? $"&phase={Phase.ToString().ToLowerInvariant()}" : null;
         return $"{Path[1..]}?of={outline}{source}{step}{phase}";
     }

@@ -73,6 +73,15 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>The nodes of the snapshot that the picture leaves out.</summary>
     internal ImmutableArray<NodeId> OmittedNodes { get; private init; } = [];
 
+    /// <summary>The copy between two nodes that is drawn in place of a request, or null.</summary>
+    internal ReplicaCopy? Copy { get; init; }
+
+    /// <summary>True on a lecture's slide.</summary>
+    internal bool IsSlide { get; private init; }
+
+    /// <summary>The clients of a lecture. They stay in the left and the right half of every slide, in turn.</summary>
+    internal ImmutableArray<string> SlideClients { get; private init; } = [];
+
     internal KeyMoves Moves { get; init; } = KeyMoves.None;
 
     /// <summary>True if there are so many nodes that the replicas would be lost among them.</summary>
@@ -103,13 +112,24 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     };
 
     /// <summary>Returns a layout for a slide, without the notes that a lecture may not have explained.</summary>
-    internal RingLayout WithoutNotes() => this with
+    internal RingLayout ForSlide(IEnumerable<string> clients) => this with
     {
+        IsSlide = true,
+        SlideClients = [.. clients.Distinct().Order(StringComparer.Ordinal)],
         Nodes = [.. Nodes.Select(node => node with
         {
             TagLines = [],
             Freshness = node.Freshness == ReplicaFreshness.MissingSibling ? ReplicaFreshness.Current : node.Freshness,
         })],
+    };
+
+    /// <summary>Returns a layout that shows what the nodes hold, but names no replicas and no quorum.</summary>
+    internal RingLayout WithoutReplicas() => this with
+    {
+        Keys = [.. Keys.Select(mark => mark with { PreferenceList = [], NextPreferenceList = [] })],
+        Nodes = [.. Nodes.Select(node => node with { PreferenceRank = null })],
+        Walk = [],
+        Requests = Requests with { Quorum = null },
     };
 
     /// <summary>Returns a layout that hides a key's replicas while a lesson asks the user to predict them.</summary>

@@ -66,13 +66,15 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     /// <summary>A picture for students and audiences is magnified sooner than one in the Lab.</summary>
     private Extent FullSize => Scene.IsSimplified ? new(780, 430)
         : !ShowsHints ? new(760, 580)
+        : Scene is { IsSlide: true, HasRing: false } ? new(660, 280)
         : Scene.HasRing ? new(750, 490)
         : new(720, 465);
 
     private bool CanPartition => Scene.Nodes.Length > 1 && IsAllowed(new PartitionAction("", []));
 
-    private HealAction? Heal =>
-        !Scene.Network.IsConnected && RingActions.HealLatestPartition(State.Snapshot) is { } heal && IsAllowed(heal)
+    /// <summary>A slide has no button in its picture. The lecturer heals a partition under Controls.</summary>
+    private HealAction? Heal => Scene is { Network.IsConnected: false, IsSlide: false }
+        && RingActions.HealLatestPartition(State.Snapshot) is { } heal && IsAllowed(heal)
             ? heal
             : null;
 

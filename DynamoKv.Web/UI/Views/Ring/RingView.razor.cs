@@ -16,7 +16,7 @@ public sealed partial class RingView : IAnimatedView
     private RingLayout? _scene;
     private (object Nodes, object Faults, object Placement, object? Next, object? PreviewRing, Key? Key,
         int ExpiredCopies, bool IsKeyHidden,
-        RingRequests Requests, bool HasRing, StageSubject? Named) _sceneCacheKey;
+        RingRequests Requests, ReplicaCopy? Copy, StageOptions? Stage) _sceneCacheKey;
     private bool _isBackgroundShown;
     private int? _selectedTokens;
 
@@ -46,11 +46,10 @@ public sealed partial class RingView : IAnimatedView
         {
             var (placement, preview) = ((object)Context.Session.PlacementAt(Context.Cursor), (object?)_tokenPreview.GetPreviewRing(Placement.Current));
             var requests = ShownRequests;
-            var hasRing = Context.Stage?.ShowsTokens ?? true;
             var expired = Context.Key is { } key ? StoredValueLabels.CountExpired(Context.Snapshot, key) : 0;
             var cacheKey = (Context.Snapshot.Nodes, Context.Snapshot.Faults, placement, (object?)Context.StagedRing,
                 preview, Context.Key, expired,
-                Context.Selection.IsKeyHiddenForPrediction, requests, hasRing, Context.Stage?.Subject);
+                Context.Selection.IsKeyHiddenForPrediction, requests, ShownCopy, Context.Stage);
             if (_scene is null || _sceneCacheKey != cacheKey)
             {
                 _sceneCacheKey = cacheKey;
@@ -59,13 +58,10 @@ public sealed partial class RingView : IAnimatedView
                 {
                     Transfers = [.. _transfers.GetStateAt(Context.Session, Context.Cursor).Links],
                     Requests = requests,
+                    Copy = ShownCopy,
                 };
                 _scene = IsStaged ? _scene with { Moves = KeyMoves.None } : _scene;
-                _scene = Context.Stage?.Subject is { } named
-                    ? _scene.Highlight(named, Context.Snapshot).WithoutDepartedNodes(named)
-                    : _scene;
-                _scene = hasRing ? _scene : _scene.WithoutRing();
-                _scene = Context.Stage?.SlideStart is null ? _scene : _scene.WithoutNotes();
+                _scene = Context.Stage is { } stage ? AdaptToStage(_scene, stage) : _scene;
                 if (Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey })
                 {
                     _scene = _scene.HideReplicasOf(hiddenKey);
@@ -76,8 +72,19 @@ public sealed partial class RingView : IAnimatedView
         }
     }
 
-    private RingRequests ShownRequests =>
-        Context.Requests.ArrivalEvent <= Context.Stage?.RequestsHiddenThrough ? RingRequests.None : Context.Requests;
+    private bool IsRequestHidden => Context.Requests.ArrivalEvent <= Context.Stage?.RequestsHiddenThrough;
+
+    /// <summary>During a partition, a slide always shows the client of each side.</summary>
+    private RingRequests ShownRequests => !IsRequestHidden ? Context.Requests
+        : Context.Stage is { IsSlide: true } && Context.Snapshot.Faults.Values.Any(fault => !fault.Barriers.IsEmpty)
+        ? Context.Requests.KeepOnlyClients()
+        : RingRequests.None;
+
+    /// <summary>A step that sends no request can be about a copy between two nodes.</summary>
+    private ReplicaCopy? ShownCopy =>
+        IsRequestHidden && Context.Requests.LastCopy is { } copy && copy.Event > Context.Stage?.RequestsHiddenThrough
+            ? copy
+            : null;
 
     private MessageFocus Subject =>
         new(Context.Key, Context.Stage is not null, Context.Stage?.ShowsBackground ?? _isBackgroundShown);
@@ -94,6 +101,14 @@ public sealed partial class RingView : IAnimatedView
             _selectedTokens = Context.Selection.PreviewTokens;
             _tokenPreview.SetTokensPerNode(_selectedTokens);
         }
+    }
+
+    private RingLayout AdaptToStage(RingLayout scene, StageOptions stage)
+    {
+        scene = stage.Subject is { } named ? scene.Highlight(named, Context.Snapshot).WithoutDepartedNodes(named) : scene;
+        scene = stage.ShowsTokens ? scene : scene.WithoutRing();
+        scene = stage.ShowsReplicas ? scene : scene.WithoutReplicas();
+        return stage.IsSlide ? scene.ForSlide(stage.ClientNames.Values) : scene;
     }
 
     private void SelectPreview(int? tokens)

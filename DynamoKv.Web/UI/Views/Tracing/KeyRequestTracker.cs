@@ -21,11 +21,13 @@ internal sealed class KeyRequestTracker
     private readonly List<(long Number, WorldEvent.FaultInjected Fault)> _cuts = [];
     private readonly List<TracedHint> _storedHints = [];
     private readonly Dictionary<long, TracedRequest> _requestsByMessage = [];
+    private readonly Dictionary<NodeId, NodeId> _lastSenders = []; // Of the key's background messages, by receiver.
     private readonly LastResult<RingRequests> _result = new();
     private (IClusterLog Log, Key Key)? _subject;
     private long _readThrough;
     private long _lastChange;
     private TracedRequest? _shown;
+    private ReplicaCopy? _lastCopy;
 
     /// <summary>A request to keep, however many requests follow it.</summary>
     public OperationId? Retained { get; set; }
@@ -56,6 +58,8 @@ internal sealed class KeyRequestTracker
             return new RingRequests(clients, meter, [.. shown.LostMessages])
             {
                 ArrivalEvent = arrival,
+                LostHints = [.. shown.Hints.Where(hint => hint.IsLost).Select(hint => (hint.Holder, hint.Target))],
+                LastCopy = _lastCopy,
                 Flow = RequestFlowBuilder.Build(
                     shown, client, meter, replicas, _lifecycle.FindAll(entry => entry.Number > arrival), session, now),
                 LaterCuts = [.. _cuts.Where(cut => cut.Number > arrival).SelectMany(cut => cut.Fault.Barriers)],
@@ -77,7 +81,8 @@ internal sealed class KeyRequestTracker
             _cuts.Clear();
             _storedHints.Clear();
             _requestsByMessage.Clear();
-            (_subject, _lastChange) = ((session, key), 0);
+            _lastSenders.Clear();
+            (_subject, _lastChange, _lastCopy) = ((session, key), 0, null);
             _readThrough = Math.Max(0, cursor - MaxLookBack);
         }
 
@@ -112,7 +117,8 @@ internal sealed class KeyRequestTracker
             {
                 var hasExpired = _requests is [.., var latest] && latest.TryExpire(entry.At, timeout);
                 var hasChangedHint = ApplyToHints(entry);
-                if (Apply(entry, key) || hasExpired || hasChangedHint)
+                var hasCopied = ApplyToCopies(entry, key);
+                if (Apply(entry, key) || hasExpired || hasChangedHint || hasCopied)
                 {
                     _lastChange = entry.Number;
                 }
@@ -131,6 +137,23 @@ internal sealed class KeyRequestTracker
         }
 
         return hasChanged;
+    }
+
+    private bool ApplyToCopies(LogEntry entry, Key key)
+    {
+        if (entry.What is WorldEvent.MessageSent { Message.About: null } sent && MessageSubject.Names(sent.Message, key))
+        {
+            _lastSenders[sent.Receiver] = sent.Sender;
+        }
+        else if (entry is { Node: { } target, What: TraceEvent.VersionsStored stored } && stored.Key == key
+            && stored.Reason is StoreReason.HandedOff or StoreReason.Exchanged
+            && _lastSenders.TryGetValue(target, out var source))
+        {
+            _lastCopy = new ReplicaCopy(entry.Number, source, target, stored.Versions);
+            return true;
+        }
+
+        return false;
     }
 
     /// <summary>Returns true if the event may have changed a request.</summary>

@@ -19,6 +19,12 @@ public sealed record RingRequests(
     /// <summary>The number of the event at which the shown request arrived, or 0 if there is no request.</summary>
     internal long ArrivalEvent { get; init; }
 
+    /// <summary>The hints of the shown request that were lost with a disk.</summary>
+    internal ImmutableArray<(NodeId Holder, NodeId Target)> LostHints { get; init; } = [];
+
+    /// <summary>The latest copy of the key between two nodes, or null if none is known.</summary>
+    internal ReplicaCopy? LastCopy { get; init; }
+
     /// <summary>The latest of the recent writes that some node stored, or null if there is none.</summary>
     public ClientRequest? LastWrite { get; init; }
 
@@ -27,6 +33,9 @@ public sealed record RingRequests(
 
     /// <summary>The active cuts that were made after the shown request arrived.</summary>
     public ImmutableArray<LinkBarrier> LaterCuts { get; init; } = [];
+
+    /// <summary>Returns only the clients, as a reminder of what each of them last saw.</summary>
+    internal RingRequests KeepOnlyClients() => new(Clients, null, []);
 
     /// <summary>Returns true if a later cut separates two nodes, so that the request's arrow would cross it.</summary>
     public bool IsCutLater(NodeId one, NodeId other) =>

@@ -20,6 +20,9 @@ internal sealed class TracedHint(Key key, NodeId holder, NodeId target, Instant 
 
     public bool IsPending => Delivery is null && Removal is null;
 
+    /// <summary>True if the fallback node lost its disk before it delivered the hint.</summary>
+    public bool IsLost => Delivery is null && Removal?.What is WorldEvent.NodeCrashed;
+
     /// <summary>Returns true if the event concerns the hint.</summary>
     public bool Apply(LogEntry entry)
     {

@@ -165,10 +165,8 @@ internal sealed class VersionCard
     private ActorWrites GetWrites(GraphVersion version, VersionActor actor) =>
         _graph.Numbering.GetWrites(version.Written.Version, actor);
 
-    /// <summary>Formats an entry. A node's later incarnations get primes, because they count separately.</summary>
     private string Format(GraphVersion version, VersionActor actor) => TextTemplate.Format(
-        "({0}{1},{2})", DrawingMarks.FitName(actor.Node.Value),
-        new string('\'', _actors.Count(other => other.Node == actor.Node && other.Incarnation < actor.Incarnation)),
+        "({0}{1},{2})", DrawingMarks.FitName(actor.Node.Value), _graph.Numbering.GetPrimes(actor, _actors),
         GetWrites(version, actor));
 
     private double MeasureEntries(IEnumerable<VersionActor> actors) => actors.Sum(actor => _entryWidths[actor]);
@@ -182,7 +180,10 @@ internal sealed class VersionCard
 
     private string GetTag(GraphVersion version) => GetLossTag(version)
         ?? PictureFont.Small.Fit((_isDetailed ? null : FindClient(version.Written))
-            ?? (version.Written.Ordinal > 0 ? VersionLabels.FormatName(version.Written) : ""), 54);
+            ?? (IsNamed(version) ? VersionLabels.FormatName(version.Written) : ""), 54);
+
+    /// <summary>A slide omits the names, because an audience would read "v9" and "v10" as an order.</summary>
+    private bool IsNamed(GraphVersion version) => version.Written.Ordinal > 0 && _context.Stage?.IsSlide != true;
 
     private double GetValueRoom(GraphVersion version) => Room - PictureFont.Small.Measure(GetTag(version)) - 4;
 

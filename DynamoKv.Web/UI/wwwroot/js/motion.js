@@ -152,7 +152,8 @@ class Motion {
       if (this.rate === 0 && !path.wallAt) heading(context, path, lossAt(path));
     }
     const ground = this.ground();
-    const fixedLabels = this.drawCrosses(context, style, ground);
+    const walls = this.routes.length > 0 ? this.measure('.wall') : []; // the wall in a ring is not upright
+    const fixedLabels = this.drawCrosses(context, style, [...ground, ...walls]);
     clear(context, ground); // trails and crosses would cover the text
     this.drawLabels(context, style, labels, [...ground, ...fixedLabels]);
     return this.rate > 0 && this.messages.size > 0;
@@ -255,13 +256,17 @@ class Motion {
 
   // Returns the boxes of the nodes, the insets and the labels, which messages must not cover.
   ground() {
+    return this.measure('.node, .soft, .client-card, .key-name, .walk-stop');
+  }
+
+  measure(selector) {
     if (this.messages.size === 0 && this.crosses.length === 0) return [];
     const canvasBox = this.canvas.getBoundingClientRect();
     const unit = this.size / canvasBox.width;
-    return [...this.canvas.parentElement.querySelectorAll('.node, .soft, .client-card, .key-name, .walk-stop')].map(element => {
+    return [...this.canvas.parentElement.querySelectorAll(selector)].map(element => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return { at: [(x + width / 2 - canvasBox.x) * unit, (y + height / 2 - canvasBox.y) * unit], width: width * unit, height: height * unit };
-    }).filter(box => box.height > 0);
+    }).filter(box => box.width + box.height > 0);
   }
 
   // Without a route, the path curves slightly to the right so that a request and its response do not overlap.

@@ -56,7 +56,7 @@ public sealed class BundledLectureTests
         ProblemAssert.None(
             from term in terms
             let use = new Regex($@"\b{term.Groups[1].Value.TrimEnd('s')}s?\b(?! hashing)", RegexOptions.IgnoreCase)
-            let first = ReadSlides(minutes).FirstOrDefault(slide => use.IsMatch(ReadText(slide)))
+            let first = ReadSlides(minutes).FirstOrDefault(slide => !slide.IsTitle && use.IsMatch(ReadText(slide)))
             where first is not null && !ReadText(first).Contains(term.Value, StringComparison.Ordinal)
             select $"{first.Step.Id} uses {term.Value} before its definition.");
     }
@@ -69,6 +69,21 @@ public sealed class BundledLectureTests
 
         ProblemAssert.None(LessonTrial.Problems(slides[0].Lesson with { Steps = [.. slides.Select(one => one.Step)] }));
     }
+
+    [Fact]
+    public void The_title_of_a_vote_is_its_question() => Assert.All(
+        ReadSlides(90).Select(slide => slide.Step).OfType<LessonStep.Bet>(), vote => Assert.Equal(vote.Question, vote.Title));
+
+    [Fact]
+    public void Every_chapter_names_its_sections_of_the_paper() =>
+        Assert.All(ReadSlides(90)[0].Chapters, chapter => Assert.NotEmpty(chapter.ChapterSections));
+
+    [Theory]
+    [InlineData("*eventual consistency*")]
+    [InlineData("*context*")]
+    [InlineData("*concurrent*")]
+    public void The_short_lecture_defines_the_central_terms(string term) =>
+        Assert.Contains(ReadSlides(50), slide => ReadText(slide).Contains(term, StringComparison.OrdinalIgnoreCase));
 
     [Fact]
     public void The_slides_that_the_short_lecture_skips_never_write()
@@ -87,7 +102,7 @@ public sealed class BundledLectureTests
         var votes = slides.Count(slide => slide.Step.HasTask);
 
         Assert.Contains(
-            $"(http://localhost:8080/{Find(minutes).Url}) has {slides.Length} slides with {votes} votes",
+            $"(http://localhost:8080/{Find(minutes).Url}) has {slides.Count(slide => !slide.Step.IsInserted)} slides with {votes} votes",
             File.ReadAllText(Repository.GetPath("docs/teach/run-a-class.md")), StringComparison.Ordinal);
     }
 

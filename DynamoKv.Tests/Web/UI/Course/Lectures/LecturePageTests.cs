@@ -12,6 +12,7 @@ using DynamoKv.Web.UI.Course.Links;
 using DynamoKv.Web.UI.Layout;
 using DynamoKv.Web.UI.Player.Workspace;
 using DynamoKv.Web.UI.Views;
+using DynamoKv.Web.UI.Views.Ring;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.JSInterop;
@@ -58,6 +59,50 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         Assert.Contains(expected, page.Find(".figure-control").TextContent, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("dynamo-lecture", null, "title")]
+    [InlineData("dynamo-lecture", "1", "problem")]
+    [InlineData("dynamo-lecture", "37a", "counters")]
+    [InlineData("dynamo-lecture", "38", "clocks")]
+    [InlineData("dynamo-lecture", "58", "recap")]
+    [InlineData("dynamo-lecture", "999", "recap")]
+    [InlineData("dynamo-lecture:short", "45", "recap")]
+    [InlineData("dynamo-lecture:38..40", "x", "clocks")]
+    public void An_inserted_slide_changes_no_address(string outline, string? number, string id)
+    {
+        var lecture = LectureReaderTests.Read(outline);
+
+        Assert.Equal(id, lecture.Steps[lecture.Numbers.FindStart(number)].Step.Id);
+    }
+
+    [Fact]
+    public void A_revealed_vote_keeps_its_premise_and_does_not_repeat_its_title()
+    {
+        var page = Present($"{BundledLecture.Id}:tune");
+
+        Press(page, "nnn");
+
+        Assert.Single(page.FindAll(".is-right"));
+        Assert.StartsWith("Suppose that writes", page.Find(".slide-pages").TextContent.Trim(), StringComparison.Ordinal);
+        Assert.DoesNotContain("Which R", page.Find(".slide-pages").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void During_a_partition_a_slide_keeps_each_client_on_its_side_and_has_no_button()
+    {
+        var page = Present($"{BundledLecture.Id}:refuse");
+
+        var frame = page.FindComponent<RingDiagram>().Instance.Frame;
+
+        Assert.Equal(["Ann", "Bob"], page.FindAll(".client-name").Select(name => name.TextContent).Order());
+        Assert.All(frame.Insets, client => Assert.Equal(client.IsLeft, client.Box.Right < frame.Sides[1].X));
+        Assert.Empty(page.FindAll(".ring-heal"));
+    }
+
+    [Fact]
+    public void A_slide_does_not_number_concurrent_versions() => Assert.DoesNotContain(
+        Present($"{BundledLecture.Id}:clocks").FindAll(".version text"), text => text.TextContent is ['v', ..]);
+
     [Slow]
     [Fact]
     public async Task Each_picture_of_the_bundled_lecture_is_legible_and_shows_what_its_slide_declares()
@@ -71,7 +116,7 @@ public sealed class LecturePageTests : ClassroomPageTestBase
             await CheckAsync(step.Id, step.Picture);
             Press(page, new string('n', slide.GetPhases(hasClass: false).Length - 1));
             await CheckAsync(step.Id, step.PictureThen);
-            Assert.False(step.Picture.IsEmpty);
+            Assert.False(step.Picture.IsEmpty || (step.HasTask && step.PictureThen.IsEmpty));
         }
 
         ProblemAssert.None(problems.Distinct());
@@ -139,7 +184,7 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         Press(page, "nnnnn");
 
         Assert.EndsWith(
-            new LectureUrl(TwoQuestions, 1, SlidePhase.Asked).Format(),
+            new LectureUrl(TwoQuestions, "2", SlidePhase.Asked).Format(),
             BunitContext.Services.GetRequiredService<NavigationManager>().Uri, StringComparison.Ordinal);
         Assert.Equal("Asked", BunitContext.Render<LecturePage>().WaitForElement(".lecture[data-step='2']").GetAttribute("data-phase"));
     }

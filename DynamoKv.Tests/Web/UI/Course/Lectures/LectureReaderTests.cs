@@ -61,7 +61,7 @@ public sealed class LectureReaderTests
     [Fact]
     public void An_address_keeps_its_outline_readable() => Assert.Equal(
         "lessons/lecture/play?of=gossip:1..3,n-r-w&at=3&phase=asked",
-        new LectureUrl("gossip:1..3,n-r-w", 2, SlidePhase.Asked).Format());
+        new LectureUrl("gossip:1..3,n-r-w", "3", SlidePhase.Asked).Format());
 
     [Fact]
     public void The_address_of_a_lecture_that_was_cut_from_the_lessons_still_opens() => Assert.Equal(

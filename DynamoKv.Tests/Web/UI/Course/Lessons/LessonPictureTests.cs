@@ -94,6 +94,16 @@ public sealed class LessonPictureTests : LessonPageTestBase
         where step.WordCount > LessonStep.MaxWords
         select $"{name}.yaml: the step {step.Id} has {step.WordCount} words, but the limit is {LessonStep.MaxWords}.");
 
+    // A student who chooses a wrong option reads its feedback, followed by that of the correct option.
+    [Fact]
+    public void No_feedback_is_printed_twice() => ProblemAssert.None(
+        from name in LessonFiles.Names
+        from prediction in LessonFiles.Load(name).Steps.OfType<LessonStep.Bet>()
+        from wrong in prediction.Options.Where(option => !option.IsRight)
+        from sentence in wrong.Says.TrimEnd('.').Split(". ")
+            .Intersect(prediction.Options[prediction.Right].Says.TrimEnd('.').Split(". "))
+        select $"{name}.yaml: the step {prediction.Id} repeats '{sentence}'.");
+
     [Fact]
     public async Task The_declarations_of_the_documented_example_hold() =>
         ProblemAssert.None(FindMismatches(await RenderPicturesAsync("my-first", SmallestLesson.Text)));

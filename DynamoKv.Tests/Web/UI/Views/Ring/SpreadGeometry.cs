@@ -9,18 +9,20 @@ namespace DynamoKv.Tests.UI.Views.Ring;
 /// <summary>Measures the picture without a ring, if it has up to five nodes, at the sizes that pages give it.</summary>
 internal static class SpreadGeometry
 {
-    private const double MaxScrollOnPhone = 30;
-
     private static readonly Extent Lesson = new(780, 465);
     private static readonly Extent WideSlide = new(800, 320);
+    private static readonly Extent MagnifiedSlide = new(660, 280);
     private static readonly Extent SlideBesideText = new(518, 330);
-    private static readonly Extent Phone = new(350, 400);
+
+    /// <summary>The picture of a lesson in a window of 375x667 pixels.</summary>
+    private static readonly Extent Phone = new(375, 288);
+    private static readonly Extent SlideOnPhone = new(350, 380);
 
     public static string[] FindProblems(IRenderedComponent<IComponent> page) =>
         [.. page.FindComponents<RingDiagram>().SelectMany(diagram => FindProblems(diagram.Instance))];
 
     public static IEnumerable<string> FindProblems(RingDiagram diagram) =>
-        from size in new[] { Lesson, WideSlide, SlideBesideText, Phone }
+        from size in new[] { Lesson, WideSlide, MagnifiedSlide, SlideBesideText, diagram.Scene.IsSlide ? SlideOnPhone : Phone }
         where diagram.Scene is { HasRing: false, Nodes.Length: <= 5 }
         from problem in FindProblems(diagram, size)
         select $"At {size.Width}x{size.Height}, {problem}.";
@@ -45,8 +47,7 @@ internal static class SpreadGeometry
             .IsFree(Bounds.Around(route.Curve.At(share), DrawingMarks.MeasureValue("2 versions"), 20).Grow(5));
         (bool IsBroken, string Problem)[] checks =
         [
-            (frame.Size.Height > size.Height + (size == Phone ? MaxScrollOnPhone : 0),
-                $"the picture needs a height of {frame.Size.Height}"),
+            (frame.Size.Height > size.Height, $"the picture needs a height of {frame.Size.Height}"),
             (frame.Boxes.Any(box => frame.Boxes.Count(box.Overlaps) > 1), "cards overlap"),
             (arrows.Any(CrossesCard), "an arrow passes through a card"),
             (walls.Any(CrossesCard), "a wall crosses a card"),

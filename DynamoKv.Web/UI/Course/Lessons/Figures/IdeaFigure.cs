@@ -21,6 +21,7 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
         FigureKind.ConsistentHashing => PlacementFigures.ConsistentHashing,
         FigureKind.VirtualNodes => PlacementFigures.VirtualNodes,
         FigureKind.VectorClocks => VersionFigures.VectorClocks,
+        FigureKind.ClockGrowth => VersionFigures.ClockGrowth,
         FigureKind.ClockSkew => VersionFigures.ClockSkew,
         FigureKind.Quorums => ReplicaFigures.Quorums,
         FigureKind.Staleness => TimingFigures.Staleness,

@@ -168,16 +168,19 @@ internal static class ReplicaFigures
 
     private static void PaintCap(FigureCanvas canvas, int position)
     {
+        // A coordinator that already knows that a strict quorum is out of reach refuses the write without storing it.
+        // The course teaches the other case, so the strict writes come before the partition is detected.
+        var (isSloppy, cutAt) = position == 1 ? ("true", "2s") : ("false", "21400ms");
         using var run = new FigureRun($$"""
-            cluster: { ring: { tokens: 8 }, coordinator: any_replica, quorum: { sloppy: {{(position == 1 ? "true" : "false")}} } }
-            faults: [ { id: cut, at: 2s, partition: { groups: [[A, B], [C, D, E]] } } ]
+            cluster: { ring: { tokens: 8 }, coordinator: any_replica, quorum: { sloppy: {{isSloppy}} } }
+            faults: [ { id: cut, at: {{cutAt}}, partition: { groups: [[A, B], [C, D, E]] } } ]
             workload:
               script:
                 - { at: 20s, id: first, client: bob, via: C, get: { key: KEY } }
                 - { at: 21500ms, id: left, client: ann, via: A, put: { key: KEY, value: tea } }
                 - { at: 21501ms, id: right, client: bob, via: C, put: { key: KEY, value: eggs } }
             """);
-        var state = run.RunTo(23_000);
+        var state = run.RunTo(30_000);
         foreach (var (index, node) in state.Nodes.Values.Index())
         {
             var note = index < 3 ? FigureText.Replica : FigureText.Fallback;

@@ -11,6 +11,9 @@ internal static class VersionFigures
     public static IdeaFigure VectorClocks { get; } =
         new([.. OtherClocks.Select(clock => TextTemplate.Format(FigureText.OtherClock, clock))], 5, PaintClocks);
 
+    public static IdeaFigure ClockGrowth { get; } =
+        new([FigureText.GrowthStart, FigureText.GrowthFirst, FigureText.GrowthAnn, FigureText.GrowthBob], 3, PaintGrowth);
+
     public static IdeaFigure ClockSkew { get; } = IdeaFigure.Over([0, 3, 6, 9], FigureText.Skew, 9, PaintSkew);
 
     private static void PaintClocks(FigureCanvas canvas, int position)
@@ -25,6 +28,40 @@ internal static class VersionFigures
             ClockRelation.Equal => FigureText.ClockEqual,
             _ => FigureText.ClockConcurrent,
         };
+    }
+
+    private static void PaintGrowth(FigureCanvas canvas, int position)
+    {
+        var (a, c) = (new VersionActor(new NodeId("A"), 1), new VersionActor(new NodeId("C"), 1));
+        VectorClock Advance(VectorClock read, VersionActor actor) => read.Including(new Dot(actor, read[actor] + 1));
+        var milk = Advance(VectorClock.Empty, a);
+        (string? Value, VectorClock Clock, Point Center, int? Parent, string Result)[] versions =
+        [
+            (null, VectorClock.Empty, new(170, 26), null, FigureText.GrowthStartResult),
+            ("milk", milk, new(170, 106), 0, FigureText.GrowthFirstResult),
+            ("tea", Advance(milk, a), new(85, 192), 1, FigureText.GrowthAnnResult),
+            ("milk, eggs", Advance(milk, c), new(255, 192), 1, FigureText.GrowthBobResult),
+        ];
+        foreach (var (value, clock, center, parent, _) in versions.Take(position + 1))
+        {
+            var text = TextTemplate.Format("({0},{1}) ({2},{3})", a.Node, clock[a], c.Node, clock[c]);
+            var isSuperseded = versions.Take(position + 1).Any(other => clock.CompareTo(other.Clock) == ClockRelation.Before);
+            canvas.Drawing.Rect(Bounds.Around(center, 130, 50), isSuperseded ? "soft" : "hollow", 8);
+            if (parent is { } index)
+            {
+                canvas.Value(center.Offset(0, -10), value!, isSuperseded ? "is-old" : "");
+                canvas.Drawing.Arrow(versions[index].Center.Offset(0, 26), center.Offset(0, -27), "ink-quiet");
+            }
+            else
+            {
+                canvas.Label(center.X, center.Y - 10, FigureText.NoValue, "ink-quiet");
+            }
+
+            canvas.Heading(center.X, center.Y + 13, text);
+            canvas.Rows.Add((value ?? FigureText.NoValue, text));
+        }
+
+        canvas.Result = versions[position].Result;
     }
 
     private static void PaintSkew(FigureCanvas canvas, int skew)

@@ -3,7 +3,7 @@ using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views.Flow.Request;
 
-/// <summary>The last two requests of a lecture's slide on one time axis, with the values that the nodes held.</summary>
+/// <summary>The last two requests of a slide or lesson on one time axis, with the values that the nodes held.</summary>
 /// <param name="End">The end of the slide's run, so that the axis keeps its scale during playback.</param>
 internal sealed record SlideTimeline(
     ImmutableArray<RequestFlow> Requests, ImmutableArray<SlideTimeline.HeldValue> Values, Instant End)
@@ -11,6 +11,9 @@ internal sealed record SlideTimeline(
     private const int MaxRequests = 2;
 
     private static readonly SlideTimeline Empty = new([], [], default);
+
+    /// <summary>True to omit the reads for which the client did not wait, as a slide does.</summary>
+    public bool IsBrief { get; private init; }
 
     public string Summary => string.Join(' ', Requests.Select(request => request.Summary));
 
@@ -20,15 +23,14 @@ internal sealed record SlideTimeline(
             lane.Node == flow.Request.Operation.Entry || flow.Arrows.Any(arrow => arrow.Receiver == lane.Node)))
         .DistinctBy(lane => lane.Node).OrderBy(lane => lane.Node.Value, StringComparer.Ordinal);
 
-    /// <summary>The messages that deliver a value, and the round trips for which a client waited.</summary>
-    public IEnumerable<FlowMessage> Messages =>
-        Requests.SelectMany(flow => flow.Arrows.Where(arrow => arrow.Sender != arrow.Receiver && Matters(flow, arrow)));
+    public IEnumerable<FlowMessage> Messages => Requests.SelectMany(
+        flow => flow.Arrows.Where(arrow => arrow.Sender != arrow.Receiver && Matters(flow, arrow)));
 
-    /// <summary>Returns no requests outside a lecture, or if a hint needs the detailed picture.</summary>
+    /// <summary>Returns no requests if the stage has no timeline, or if a hint needs the detailed picture.</summary>
     /// <param name="tracker">A tracker that no other view uses, because it caches only one request.</param>
     public static SlideTimeline Create(ViewContext context, KeyRequestTracker tracker)
     {
-        if (context is not { Stage.SlideStart: { } start, Key: { } key })
+        if (context is not { Stage.TimelineStart: { } start, Key: { } key })
         {
             return Empty;
         }
@@ -42,14 +44,19 @@ internal sealed record SlideTimeline(
         ];
         return flows.IsEmpty || flows.Any(flow => !flow.Handoffs.IsEmpty)
             ? Empty
-            : new SlideTimeline(flows, [.. ListValues(context, key, traced)], context.Session.Now);
+            : new SlideTimeline(flows, [.. ListValues(context, key, traced)], context.Session.Now)
+            {
+                IsBrief = context.Stage.IsSlide,
+            };
     }
 
-    private static bool Matters(RequestFlow flow, FlowMessage message)
+    /// <summary>True for a message that delivers a value, and for a round trip for which a client waited.</summary>
+    private bool Matters(RequestFlow flow, FlowMessage message)
     {
         bool IsAwaited(FlowMessage one) => flow.RespondedAt is not { } time || flow.GetEnd(one) <= time;
         return message.Style switch
         {
+            MessageStyle.ReplicaRead or MessageStyle.Response or MessageStyle.ReadRepair when !IsBrief => true,
             MessageStyle.Acknowledgement or MessageStyle.Response => IsAwaited(message),
             MessageStyle.ReplicaRead => flow.Client.IsWaiting || flow.Client.HasFailed
                 || flow.Arrows.Any(reply => reply.Sender == message.Receiver && IsAwaited(reply)),

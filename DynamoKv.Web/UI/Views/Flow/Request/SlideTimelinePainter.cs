@@ -10,6 +10,12 @@ internal sealed class SlideTimelinePainter
     private const double LabelOffset = 15;
     private const double MaxValueWidth = 120;
 
+    /// <summary>The most of a narrow picture's width that is left free for the values before the first request.</summary>
+    private const double MaxValueShare = 0.17;
+
+    /// <summary>A lost message ends this far along its way, and leans so that it is not drawn as instantaneous.</summary>
+    private const double LossShare = 0.75;
+
     /// <summary>A client's arrows lean outward, so that an immediate response does not cover its request.</summary>
     private const double Lean = 16;
 
@@ -59,7 +65,7 @@ internal sealed class SlideTimelinePainter
 
     private Point Locate(NodeId node, Instant time)
     {
-        var left = LaneStart + MaxValueWidth + Lean;
+        var left = LaneStart + Math.Min(MaxValueWidth, _size.Width * MaxValueShare) + Lean;
         var width = (_size.Width * 0.88) - left;
         return new Point(left + (width * (time - _start).TotalMilliseconds / _duration), _laneY[node]);
     }
@@ -88,15 +94,27 @@ internal sealed class SlideTimelinePainter
     private void PaintMessage(FlowMessage message)
     {
         var (from, to) = (Locate(message.Sender, message.SentAt), Locate(message.Receiver, GetEnd(message)));
+        var drawing = _drawing.Group("request-message", FlowFormatter.FormatTooltip(message));
+        if (message.State == FlowMessageState.Dropped)
+        {
+            PaintLoss(drawing, from, from.Toward(to, LossShare).Offset(2 * Lean, 0));
+            return;
+        }
+
         var ink = message switch
         {
-            { State: FlowMessageState.Dropped } => "ink-bad is-dashed",
             { State: FlowMessageState.InFlight } => "ink-quiet is-dashed",
             { Style: MessageStyle.Acknowledgement or MessageStyle.Response } => "ink-good",
             _ => "ink-quiet",
         };
-        _drawing.Group("request-message", FlowFormatter.FormatTooltip(message))
-            .Arrow(from, to.Toward(from, 4 / from.DistanceTo(to)), ink);
+        drawing.Arrow(from, to.Toward(from, 4 / from.DistanceTo(to)), ink);
+    }
+
+    private static void PaintLoss(Drawing drawing, Point from, Point end)
+    {
+        drawing.Line(from, end, "stroke ink-bad is-dashed");
+        drawing.Path($"M{end.Offset(-6, -6)}l12 12m0 -12l-12 12", "stroke ink-bad is-thick");
+        drawing.Text(end.Offset(12, 0), RingText.NotDelivered, PictureFont.SmallBold, "ink-bad text-halo");
     }
 
     private void PaintClient(RequestFlow flow, bool isAbove)

@@ -38,7 +38,7 @@ public readonly record struct RingMessageLabel(string Text, bool CarriesValue)
         _ => AcknowledgementSymbol,
     };
 
-    private static RingMessageLabel Create(SiblingSet versions) => versions.Siblings switch
+    internal static RingMessageLabel Create(SiblingSet versions) => versions.Siblings switch
     {
         [] => EmptySymbol,
         [{ IsTombstone: true }] => new RingMessageLabel(RingText.ValueLabelDeleted, true),

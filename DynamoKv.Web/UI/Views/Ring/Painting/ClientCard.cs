@@ -9,10 +9,11 @@ internal static class ClientCard
     private const double RowHeight = 23;
     private const double WarningHeight = 20;
 
-    /// <summary>A detailed picture adds earlier clients. In a lesson, the step must name them.</summary>
+    /// <summary>A detailed picture adds earlier clients. A step must name them, unless its slide has a partition.</summary>
     public static IEnumerable<ClientMark> ListShown(RingLayout scene, bool isDetailed) =>
         scene.Requests.Clients.Where(client => client.IsLatest || client.Entry is null
-            || (isDetailed && scene.Subject?.Words.Contains(client.Name) != false));
+            || (isDetailed && (scene.Subject?.Words.Contains(client.Name) != false
+                || scene is { IsSlide: true, Network.Sides.IsEmpty: false })));
 
     public static RingInset Create(ClientMark client, double width, bool isDetailed, bool hasContexts)
     {

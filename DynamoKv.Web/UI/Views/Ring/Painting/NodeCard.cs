@@ -103,6 +103,8 @@ internal static class NodeCard
             notes.Add(([RingText.CardMissingSibling], "ink-bad"));
         }
 
+        notes.AddRange(scene.Requests.LostHints.Where(hint => hint.Holder == node.View.Id).Select(hint =>
+            (new[] { TextTemplate.Format(RingText.CardLostHint, hint.Target), RingText.CardLostHintBrief }, "ink-bad")));
         if (scene.Moves.Describe(node.View.Id) is [_, ..] move)
         {
             notes.Add((move, ""));

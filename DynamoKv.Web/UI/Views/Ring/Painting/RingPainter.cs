@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Ring.Animation;
+
 namespace DynamoKv.Web.UI.Views.Ring.Painting;
 
 /// <summary>Draws the ring picture, except for the ownership band and the messages in flight.</summary>
@@ -37,7 +39,29 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
             inset.Paint(drawing, inset.Box);
         }
 
+        PaintCopy(drawing);
         return drawing;
+    }
+
+    /// <summary>Draws a handoff or an exchange as an arrow that carries its value.</summary>
+    private void PaintCopy(Drawing drawing)
+    {
+        if (scene.Copy is not { } copy
+            || !_boxes.TryGetValue(copy.Source, out var from) || !_boxes.TryGetValue(copy.Target, out var to))
+        {
+            return;
+        }
+
+        var (curve, value) = (Route(from, to), RingMessageLabel.Create(copy.Versions).Text);
+        var arrow = drawing.Group("copy-line", TextTemplate.Format(RingText.Copied, copy.Source, value, copy.Target));
+        arrow.Arrow(curve.Tail, curve.Tip, "is-thick ink-good", curve.Bend);
+        var width = DrawingMarks.MeasureValue(value);
+        var places = curve.Sample().OrderBy(share => Math.Abs(share - 0.5))
+            .Select(share => Bounds.Around(curve.At(share), width, 20));
+        if (new FreeSpace(frame.Size, frame.Boxes).Take(places) is { } box)
+        {
+            arrow.Value(box.At(0, 10), value, width + 1, "");
+        }
     }
 
     private void PaintNode(Drawing drawing, NodeMark node, Bounds box)

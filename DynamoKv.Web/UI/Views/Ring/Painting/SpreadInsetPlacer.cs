@@ -12,6 +12,7 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
     private const double ObstructionCost = 250;
 
     private const double OtherSideCost = 2 * ObstructionCost;
+    private const double OtherHalfCost = 4 * ObstructionCost;
 
     /// <summary>Returns the frame with the inset, or null if the inset has no room.</summary>
     public RingFrame? Add(RingInset inset)
@@ -20,8 +21,10 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
         var space = new FreeSpace(frame.Size, frame.Boxes.Select(box => box.Grow(Margin)));
         var ways = ListWays().Select(way => way.Sample().Select(way.At).ToArray()).ToArray();
         double GetCost(Bounds box) => MeasureDetour(box, home)
+            + (inset.IsLeft is { } isLeft && isLeft != (box.Center.X < frame.Center.X) ? OtherHalfCost : 0)
             + (ObstructionCost * ways.Count(way => Crosses(way, box.Grow(2 * Margin))));
-        var places = frame.Sides.SelectMany(side => ListPlaces(side.Grow(-Margin), inset.Size)).Where(space.IsFree);
+        var places = frame.Sides.SelectMany(side => ListPlaces(side.Grow(-Margin), inset.Size, home))
+            .Where(space.IsFree);
         places = inset.PointsAt is not null && home is { } entry
             ? places.Where(box => frame.GetSideAround(entry).Overlaps(box) && !entry.Grow(MinArrowLength).Overlaps(box))
                 .OrderBy(GetCost).Where(box => router.FindClearCurves(box, entry).Any())
@@ -40,10 +43,16 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
     private static bool Crosses(Point[] way, Bounds box) =>
         Array.Exists(way, point => point.X > box.X && point.X < box.Right && point.Y > box.Y && point.Y < box.Bottom);
 
-    private static IEnumerable<Bounds> ListPlaces(Bounds area, Extent size) =>
+    private static IEnumerable<Bounds> ListPlaces(Bounds area, Extent size, Bounds? home) =>
         from y in ListOffsets(area.Height - size.Height)
-        from x in ListOffsets(area.Width - size.Width)
+        from x in ListOffsets(area.Width - size.Width).Concat(ListOffsetsBeside(home, area, size))
         select new Bounds(area.X + x, area.Y + y, size.Width, size.Height);
+
+    /// <summary>On a phone, the gap between two columns of cards is too tight for the grid to find.</summary>
+    private static IEnumerable<double> ListOffsetsBeside(Bounds? home, Bounds area, Extent size) => home is { } card
+        ? new[] { card.X - MinArrowLength - 1 - size.Width, card.Right + MinArrowLength + 1 }
+            .Select(x => x - area.X).Where(offset => offset >= 0 && offset <= area.Width - size.Width)
+        : [];
 
     private static IEnumerable<double> ListOffsets(double room) =>
         room < 0 ? [] : Enumerable.Sequence(0, room, GridPitch).Append(room);

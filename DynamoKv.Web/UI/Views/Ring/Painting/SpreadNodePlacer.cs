@@ -38,7 +38,7 @@ internal sealed class SpreadNodePlacer(RingLayout scene, Extent size, Extent car
             return
             [
                 new(right, top), new(right, size.Height / 2), new(right, bottom),
-                new(left, bottom), new(left, double.Lerp(top, bottom, 2.0 / 3)),
+                new(left, bottom), new(left, size.Height / 2),
             ];
         }
 

@@ -18,6 +18,7 @@ internal sealed class SpreadPacker(RingLayout scene)
 
     internal enum Detail
     {
+        WithoutQuorum,
         LatestClient,
         AllClients,
         ClientsAndResponses,
@@ -35,7 +36,7 @@ internal sealed class SpreadPacker(RingLayout scene)
 
         var insets = CreateInsets(size, found.Detail)
             .Zip(found.Frame.Insets, (inset, old) => inset with { Box = old.Box });
-        return found.Frame with { Insets = [.. insets], IsDetailed = found.Detail != Detail.LatestClient };
+        return found.Frame with { Insets = [.. insets], IsDetailed = found.Detail > Detail.LatestClient };
     }
 
     private string CreateCacheKey(Extent size) => string.Concat(
@@ -44,17 +45,18 @@ internal sealed class SpreadPacker(RingLayout scene)
         string.Concat(
             from detail in Enum.GetValues<Detail>()
             from inset in CreateInsets(size, detail)
-            select (detail, inset.Size, inset.Near, inset.PointsAt)));
+            select (detail, inset.Size, inset.Near, inset.PointsAt, inset.IsLeft)));
 
     private SpreadLayout? Search(Extent size)
     {
         var most = size.Width >= Roomy.Width && size.Height >= Roomy.Height ? Detail.ClientsAndResponses
             : size.Width >= MinWidthForDetails ? Detail.AllClients
             : Detail.LatestClient;
+        var least = size.Width < MinWidthForDetails ? Detail.WithoutQuorum : Detail.LatestClient;
         var layouts =
             from height in Enumerable.Sequence(size.Height, size.Height + MaxExtraHeight, HeightStep)
-            from detail in Enum.GetValues<Detail>().Where(detail => detail <= most).OrderDescending()
-            from card in NodeCard.ListSizes(scene, isDetailed: detail != Detail.LatestClient)
+            from detail in Enum.GetValues<Detail>().Where(detail => detail >= least && detail <= most).OrderDescending()
+            from card in NodeCard.ListSizes(scene, isDetailed: detail > Detail.LatestClient)
             select TryPack(size with { Height = height }, card, detail);
         return layouts.FirstOrDefault(layout => layout is not null);
     }
@@ -87,8 +89,10 @@ internal sealed class SpreadPacker(RingLayout scene)
 
     private IEnumerable<RingInset> CreateInsets(Extent size, Detail detail)
     {
-        var isDetailed = detail != Detail.LatestClient;
-        var width = !isDetailed ? NodeCard.Regular.Width : size.Width >= Roomy.Width ? WideInset : RegularInset;
+        var isDetailed = detail > Detail.LatestClient;
+        var isTight = size.Width < MinWidthForDetails && !scene.Requests.Clients.Any(one => one.ReturnedValues.Length > 1);
+        var briefWidth = isTight ? NodeCard.Small.Width : NodeCard.Regular.Width;
+        var width = !isDetailed ? briefWidth : size.Width >= Roomy.Width ? WideInset : RegularInset;
         HashSet<int?> sidesWithArrow = [];
         foreach (var client in ClientCard.ListShown(scene, isDetailed).Reverse().OrderBy(client => !client.IsLatest))
         {
@@ -98,17 +102,19 @@ internal sealed class SpreadPacker(RingLayout scene)
             {
                 Near = client.Entry,
                 PointsAt = hasArrow ? client.Entry : null,
+                IsLeft = scene.SlideClients.IndexOf(client.Name) is >= 0 and var rank ? rank % 2 == 0 : null,
             };
         }
 
-        if (scene.Requests.Quorum is { } meter)
+        if (detail > Detail.WithoutQuorum && scene.Requests.Quorum is { } meter)
         {
             var hasResponses = detail == Detail.ClientsAndResponses;
-            var quorum = QuorumCard.Create(meter, scene, hasResponses ? width : NodeCard.Regular.Width, hasResponses);
-            yield return quorum with { Near = meter.Coordinator };
+            var isWalled = scene is { IsSlide: true, Network.Sides.IsEmpty: false };
+            var quorumWidth = hasResponses ? width : isWalled ? NodeCard.Small.Width : briefWidth;
+            yield return QuorumCard.Create(meter, scene, quorumWidth, hasResponses) with { Near = meter.Coordinator };
         }
 
-        if (!scene.Network.IsConnected)
+        if (scene is { Network.IsConnected: false, IsSlide: false })
         {
             yield return SidePainter.HealSpace;
         }

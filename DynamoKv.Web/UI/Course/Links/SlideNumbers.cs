@@ -1,0 +1,48 @@
+using DynamoKv.Engine.Lessons.Steps;
+
+namespace DynamoKv.Web.UI.Course.Links;
+
+/// <summary>
+/// Numbers slides for the screen and for addresses. A slide that was inserted after slide 12 is 12a, and one before
+/// slide 1 is 0, so that an insertion changes no other number.
+/// </summary>
+internal sealed class SlideNumbers
+{
+    private const int LetterCount = 26;
+
+    private readonly List<string> _labels = [];
+
+    public SlideNumbers(IEnumerable<LessonStep> steps)
+    {
+        var inserted = 0;
+        foreach (var step in steps)
+        {
+            (Last, inserted) = step.IsInserted && _labels.Count > 0 ? (Last, inserted + 1)
+                : (step.IsInserted ? 0 : Last + 1, 0);
+            _labels.Add(TextTemplate.Format("{0}{1}", Last, FormatLetters(inserted)));
+        }
+    }
+
+    /// <summary>The highest number.</summary>
+    public int Last { get; }
+
+    /// <param name="index">The zero-based position of a slide.</param>
+    public string this[int index] => _labels[index];
+
+    /// <summary>Returns the number for an address, or null for the first slide, which needs none.</summary>
+    public string? GetAddress(int index) => index == 0 ? null : _labels[index];
+
+    /// <summary>Returns the position of the slide with a number, or null if there is none.</summary>
+    public int? Find(string? label) =>
+        _labels.IndexOf(ParseNumber(label) is { } number ? TextTemplate.Format("{0}", number) : label ?? "")
+            is >= 0 and var index ? index : null;
+
+    /// <summary>Returns the slide at which an address starts. A number past the end selects the last slide.</summary>
+    public int FindStart(string? label) => Find(label) ?? (ParseNumber(label) > Last ? _labels.Count - 1 : 0);
+
+    private static int? ParseNumber(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private static string FormatLetters(int count) =>
+        count == 0 ? "" : FormatLetters((count - 1) / LetterCount) + (char)('a' + ((count - 1) % LetterCount));
+}
