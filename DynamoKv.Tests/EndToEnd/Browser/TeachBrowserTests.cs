@@ -70,7 +70,7 @@ public sealed class TeachBrowserTests(BrowserFixture fixture) : BrowserTest, IDi
             await lecture.PressAsync("PageDown");
         }
 
-        return (await lecture.ReadPositionAsync()).Step + 1;
+        return (await lecture.ReadPositionAsync()).Step; // The title is slide 0.
     }
 
     private static async Task AssertOnlyResultsScrollAsync(IPage page) =>

@@ -23,7 +23,7 @@ public sealed record StageOptions
     /// <summary>The ring omits a request that arrived at or before this event. 0 omits none.</summary>
     internal long RequestsHiddenThrough { get; init; }
 
-    /// <summary>The event after which requests share one timeline, or null to draw each request by itself.</summary>
+    /// <summary>The event after which requests share one timeline, or null to draw one request at a time.</summary>
     internal long? TimelineStart { get; init; }
 
     /// <summary>True on a slide that was written for a lecture, whose picture has fewer details.</summary>

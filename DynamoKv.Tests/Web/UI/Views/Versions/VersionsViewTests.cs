@@ -127,6 +127,19 @@ public sealed class VersionsViewTests : ViewTestBase
         Assert.Equal(expected, numbering.Format(Write(31)));
     }
 
+    [Fact]
+    public void A_later_incarnation_has_a_prime_in_every_clock()
+    {
+        Sibling Write(long incarnation) => new(
+            new Dot(new VersionActor(new NodeId("B"), incarnation), 1), VectorClock.Empty, default, "text/plain", default,
+            isTombstone: false);
+        var (first, second) = (Write(1), Write(2));
+        var numbering = WriteNumbering.Empty.Including([first, second]);
+
+        Assert.Equal(("[(B,1)]", "[(B',1)]"), (numbering.Format(first), numbering.Format(second)));
+        Assert.Equal("[(B,1),(B',1)]", numbering.Format(first.Clock.Including(second.Dot)));
+    }
+
     [Theory]
     [InlineData(620, 440)]
     [InlineData(320, 200)]
