@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Engine.Scenarios.Shapes;
 
 namespace DynamoKv.Engine.Scenarios;
@@ -36,6 +37,17 @@ internal sealed class GrammarMarkdownWriter(
         if (exclusive.Length > 0)
         {
             WriteAlternatives("action", [.. exclusive.Select(CreateItem)]);
+        }
+    }
+
+    /// <summary>Writes a section with one line per field, which only names the fields inside it.</summary>
+    public void WriteOutline(string heading, MappingCodec map)
+    {
+        text.Append($"\n## {heading}\n\n{map.Summary}\n\n");
+        foreach (var item in map.Fields.Select(CreateItem))
+        {
+            var names = FormatKeywords(item.Fields.Select(mappingField => mappingField.Name));
+            WriteItem("", item with { Fields = [], AcceptedFields = [names, .. item.AcceptedFields] });
         }
     }
 
@@ -109,7 +121,7 @@ internal sealed class GrammarMarkdownWriter(
     private (string Type, string Description, IReadOnlyList<MappingField> Fields, string[] Accepted) DescribeField(MappingField mappingField)
     {
         var type = mappingField.Codec.TypeName;
-        MappingCodec[] maps = [.. mappingField.Codec.Mappings];
+        MappingCodec[] maps = mappingField.Codec == LatencyGrammar.Latency ? [] : [.. mappingField.Codec.Mappings];
         if (maps.Length == 0)
         {
             return (type, mappingField.Summary, [], []);
@@ -118,6 +130,12 @@ internal sealed class GrammarMarkdownWriter(
         if (sectionLinks.TryGetValue(maps[0].Title, out var link))
         {
             return ($"[{type}]({link})", mappingField.Summary, [], []);
+        }
+
+        if (mappingField.Codec.DiscriminatorField is { } tag)
+        {
+            var kinds = maps.Select(kind => $" `{tag}: {GetCaseName(kind)}` {char.ToLowerInvariant(kind.Summary[0])}{kind.Summary[1..]}");
+            return (type, mappingField.Summary + string.Concat(kinds), [.. maps.SelectMany(kind => kind.Fields)], []);
         }
 
         var (own, references) = ExtractGroupReferences(maps[0]);

@@ -20,15 +20,16 @@ internal static class ScenarioReference
 
         ## Look up a field
 
-        The [JSON Schema](../scenario.schema.json) describes every field, with its type and default. An editor that \
+        [Scenario fields](scenario-fields.md) lists every field, with its type and default. So does the \
+        [JSON Schema](../scenario.schema.json). An editor that \
         uses the YAML language server, such as VS Code with the YAML extension, completes and explains the fields if \
         the file's first line gives the path to the schema:
 
             # yaml-language-server: $schema=../docs/scenario.schema.json
 
         Bundled scenarios and YAML saved in the server's data folder have such a line. The path is relative to the \
-        file, so DynamoKv omits the line from downloads, links and the copy that it hashes and saves with results. \
-        To add the line to your own file, use the schema in the `docs` folder next to the bundled `scenarios` \
+        file, so DynamoKv omits the line from links and from the copy that it hashes and saves with results. A \
+        download instead starts with a comment that says where the schema is. To add the line to your own file, use the schema in the `docs` folder next to the bundled `scenarios` \
         folder. `dynamokv scenarios` prints that location.
 
         ## Time
@@ -78,7 +79,9 @@ internal static class ScenarioReference
         ## cluster
 
         The `cluster` section defines the nodes and their settings, and `network` defines how messages travel when \
-        no fault is active. The default profile, `plain`, is based on the Dynamo paper. `production` is the protocol \
+        no fault is active. The default profile, `plain`, is based on the Dynamo paper, but it uses \
+        [dotted version vectors](../adr/0003-dotted-version-vectors.md), which the paper does not. For the paper's \
+        clocks, set `versions.mode` to `vector_clock`. `production` is the protocol \
         of real nodes, and turns on everything in `features`.
 
         ```yaml
@@ -121,7 +124,7 @@ internal static class ScenarioReference
         ## by_hand
 
         Each entry is one manual action, such as a request, a fault or an admin command. Nodes are given by name, \
-        not by selector. The [schema](../scenario.schema.json) lists the fields of each action.
+        not by selector. [Scenario fields](scenario-fields.md#by_hand) lists the actions.
 
         ```yaml
         by_hand:
@@ -186,16 +189,16 @@ internal static class ScenarioReference
 
     /// <summary>Creates a Markdown writer that links to the scenario reference for types documented there.</summary>
     /// <param name="page">The reference's relative URL, or empty when writing the reference itself.</param>
+    /// <param name="extraSections">The link for each mapping that the page documents in a section of its own.</param>
     public static GrammarMarkdownWriter CreateWriter(
-        StringBuilder text, string page, (ScenarioValueCodec Shape, string Link)[] extraSections)
+        StringBuilder text, string page, IEnumerable<(string Title, string Link)> extraSections)
     {
-        var sections = extraSections.ToDictionary(
-            section => section.Shape.Mappings.First().Title, section => section.Link, StringComparer.Ordinal);
+        var sections = extraSections.ToDictionary(StringComparer.Ordinal);
         sections.Add(EventFilterTitle, $"{page}#faultson");
         return new GrammarMarkdownWriter(text, sections, (FindMapping(RequestTitle), $"{page}#workloadrequest"));
     }
 
-    private static MappingCodec FindMapping(string title) => EnumerateMappings(ScenarioGrammar.File).First(map => map.Title == title);
+    public static MappingCodec FindMapping(string title) => EnumerateMappings(ScenarioGrammar.File).First(map => map.Title == title);
 
     private static IEnumerable<MappingCodec> EnumerateMappings(ScenarioValueCodec shape) =>
         shape.Mappings.SelectMany(map => map.Fields.SelectMany(word => EnumerateMappings(word.Codec)).Prepend(map));

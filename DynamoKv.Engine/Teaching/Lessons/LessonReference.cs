@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Lessons.Grammar;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Grammar;
+using DynamoKv.Engine.Scenarios.Shapes;
 
 namespace DynamoKv.Engine.Lessons;
 
@@ -14,9 +15,10 @@ public static class LessonReference
     {
         var text = new StringBuilder(GrammarMarkdownWriter.JoinContinuedLines(Introduction))
             .Replace("{views}", GrammarMarkdownWriter.FormatKeywords(Lesson.ViewWords));
+        (ScenarioValueCodec Shape, string Link)[] sections =
+            [(StepGrammar.Step, "#steps"), (QuestionGrammar.Question, "#questions"), (LessonActionCodec.Instance, "#actions")];
         var tables = ScenarioReference.CreateWriter(
-            text, ScenarioPage,
-            [(StepGrammar.Step, "#steps"), (QuestionGrammar.Question, "#questions"), (LessonActionCodec.Instance, "#actions")]);
+            text, ScenarioPage, sections.Select(section => (section.Shape.Mappings.First().Title, section.Link)));
         tables.WriteMapping("Lesson", LessonGrammar.File.Mappings.First());
         tables.WriteUnionCases(
             "Steps",

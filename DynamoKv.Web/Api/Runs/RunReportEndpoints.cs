@@ -2,6 +2,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Sessions.Export;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.Api.Runs;
 
@@ -80,7 +81,7 @@ internal static class RunReportEndpoints
         var text = call.StoredRun is { } stored ? call.Runs.StoredRuns!.GetScenarioText(stored.Id) : call.Session.SaveAsScenario() is { } file ? ScenarioWriter.Write(file) : null;
         return text is null
             ? throw new ApiException(StatusCodes.Status409Conflict, "A real cluster cannot be exported as a scenario.")
-            : source.AddHeaderComment(text);
+            : SchemaComment.AddForDownload(source.AddHeaderComment(text));
     }
 
     private static string RenderReplayPage(ApiRequestContext call) => call.Http.RequestServices.GetRequiredService<IReplayPageRenderer>().Render(call.StoredRun is { } stored

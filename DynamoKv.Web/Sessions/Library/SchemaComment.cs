@@ -11,10 +11,20 @@ public static class SchemaComment
 
     internal const string SavedLine = Prefix + SavedSchemaPath;
 
+    /// <summary>Starts a downloaded scenario, whose folder is unknown.</summary>
+    internal const string DownloadLine = "# Fields: see docs/reference/scenario-fields.md. For completion in an editor, use "
+        + "docs/scenario.schema.json, beside the folder that 'dynamokv scenarios' prints.";
+
     private const string Prefix = "# yaml-language-server: $schema=";
 
     private static readonly string[] KnownLines =
-        [SavedLine, Prefix + "../docs/scenario.schema.json", Prefix + "../../docs/scenario.schema.json"];
+        [SavedLine, DownloadLine, Prefix + "../docs/scenario.schema.json", Prefix + "../../docs/scenario.schema.json"];
+
+    /// <summary>Returns a scenario's text as it is downloaded. JSON has no comments, so it is unchanged.</summary>
+    internal static string AddForDownload(string text) =>
+        text.TrimStart('\uFEFF').TrimStart().StartsWith('{') || text.Contains(DownloadLine, StringComparison.Ordinal)
+            ? text
+            : $"{DownloadLine}\n{text.TrimStart('\uFEFF')}";
 
     /// <summary>Returns a file's contents without the line. A comment that names another path is kept.</summary>
     public static byte[] Remove(byte[] bytes)

@@ -109,6 +109,8 @@ internal static class LatencyGrammar
     {
         public override string ExpectedInput => DistributionCodec.ExpectedInput;
 
+        public override string TypeName => "distribution";
+
         public override string? DiscriminatorField => DistributionCodec.DiscriminatorField;
 
         public override IEnumerable<MappingCodec> Mappings => DistributionCodec.Mappings;

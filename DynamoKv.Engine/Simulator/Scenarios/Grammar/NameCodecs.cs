@@ -33,6 +33,8 @@ internal static class NameCodecs
 
         public override string ExpectedInput => "a list of node names (such as [A, B, C]) or a node count (such as 5)";
 
+        public override string TypeName => "node list, number or `{ count: 5 }`";
+
         public override JsonObject BuildJsonSchema() => ScalarCodecs.CreateAnyOfSchema(
             NodeList.BuildJsonSchema(), Count.BuildJsonSchema(), NodeCountCodec.BuildJsonSchema());
 
@@ -70,6 +72,8 @@ internal static class NameCodecs
         private static readonly ListCodec<string> NameList = new(ScalarCodecs.Text);
 
         public override string ExpectedInput => "a node name, a rack name, or a list of these";
+
+        public override string TypeName => "string or list";
 
         public override JsonObject BuildJsonSchema() => ScalarCodecs.CreateAnyOfSchema(ScalarCodecs.CreateTypeSchema("string"), NameList.BuildJsonSchema());
 

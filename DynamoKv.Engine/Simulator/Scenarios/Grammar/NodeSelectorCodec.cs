@@ -15,6 +15,8 @@ internal sealed class NodeSelectorCodec : ScenarioValueCodec<NodeSelector>
     public override string ExpectedInput =>
         "a node name, a rack name, primary(key), replica(key, 1), fallback(key, 1), coordinator(step), random(1), all, all_except(A, B), event.node, or a list of these";
 
+    public override string TypeName => "selector";
+
     public override JsonObject BuildJsonSchema() => new() { ["$ref"] = "#/$defs/selector" };
 
     public static JsonObject GetSchemaDefinition() => ScalarCodecs.CreateAnyOfSchema(

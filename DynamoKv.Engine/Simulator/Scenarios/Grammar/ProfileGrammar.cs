@@ -6,8 +6,8 @@ namespace DynamoKv.Engine.Scenarios.Grammar;
 internal static class ProfileGrammar
 {
     public const string ProfileSummary =
-        "Protocol that the nodes run: that of the Dynamo paper (`plain`), or that of real nodes (`production`), "
-        + "which turns on everything in `features`.";
+        "Protocol that the nodes run: that of the Dynamo paper but with dotted version vectors (`plain`), "
+        + "or that of real nodes (`production`), which turns on everything in `features`.";
 
     public const string FeaturesSummary =
         "Turns individual protocol features on or off. An omitted feature follows `profile`.";

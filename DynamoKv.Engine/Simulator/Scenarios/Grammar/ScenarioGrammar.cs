@@ -55,7 +55,8 @@ internal static class ScenarioGrammar
             ScalarCodecs.Integer(1, ScenarioFile.MaxRepeat), file => file.Repeat, (file, repeat) => file with { Repeat = repeat }),
         ScenarioFields.Define("sweep", "Fields to vary, such as `faults.ahead.clock.offset: [1s, 5s]`. Refer to list items by ID or position. Every combination of values runs with the same seeds.",
             new SweepCodec(), file => file.Sweep, (file, sweep) => file with { Sweep = sweep }),
-        ScenarioFields.Define("charts", "[Metrics](measures.md#metrics) that the experiment page shows, most important first. The commands also plot them.",
+        ScenarioFields.Define("charts",
+            "Metrics that the experiment page shows and the commands plot, most important first. They are listed in `docs/reference/measures.md`.",
             ChartGrammar.Charts, file => file.Charts, (file, charts) => file with { Charts = charts }),
         ScenarioFields.Define<HuntPart>("hunt", "Limits on the faults that `dynamokv hunt` generates.",
             HuntGrammar.Hunt, file => file.Hunt!, (file, hunt) => file with { Hunt = hunt }))

@@ -11,6 +11,8 @@ internal sealed class FeatureToggleCodec<T>(MappingCodec<T> inner) : ScenarioVal
 
     public override string ExpectedInput => $"'on', 'off' or {inner.ExpectedInput}";
 
+    public override string TypeName => "switch";
+
     public override bool WritesNull => true;
 
     public override IEnumerable<MappingCodec> Mappings => inner.Mappings;

@@ -15,6 +15,20 @@ public sealed class ScenarioSchemaTests
     public void Checked_in_language_reference_matches_the_generated_reference() => AssertFileIsUpToDate("docs/reference/scenario-language.md", ScenarioSchema.ToMarkdown());
 
     [Fact]
+    public void Checked_in_field_reference_matches_the_generated_reference() =>
+        AssertFileIsUpToDate("docs/reference/scenario-fields.md", ScenarioFieldReference.ToMarkdown());
+
+    [Fact]
+    public void Field_reference_names_every_field_of_the_schema()
+    {
+        var pages = ScenarioFieldReference.ToMarkdown() + ScenarioSchema.ToMarkdown();
+
+        Assert.All(
+            CollectFields(JsonNode.Parse(ScenarioSchema.ToJson())).Select(one => one.GetPropertyName()).Distinct(),
+            name => Assert.Matches($"[`.]{name}[`:]", pages));
+    }
+
+    [Fact]
     public void Schema_lists_every_section_and_rejects_unknown_properties()
     {
         var schema = JsonNode.Parse(ScenarioSchema.ToJson())!;

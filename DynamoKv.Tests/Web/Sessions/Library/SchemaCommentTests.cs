@@ -47,6 +47,20 @@ public sealed class SchemaCommentTests
     }
 
     [Fact]
+    public void A_download_says_where_the_fields_are_and_runs_as_the_same_bytes()
+    {
+        const string Yaml = "dynamokv: 1\nname: mine\n";
+
+        var download = SchemaComment.AddForDownload(SchemaComment.AddForDownload(Yaml));
+
+        Assert.All(
+            download.Split(' ').Where(word => word.StartsWith("docs/", StringComparison.Ordinal)).DefaultIfEmpty("none"),
+            path => Assert.True(File.Exists(Repository.GetPath(path.TrimEnd('.', ','))), path));
+        Assert.Equal(Yaml, Encoding.UTF8.GetString(SchemaComment.Remove(Encoding.UTF8.GetBytes(download))));
+        Assert.Equal("{}", SchemaComment.AddForDownload("{}"));
+    }
+
+    [Fact]
     public void A_comment_that_names_another_schema_is_kept()
     {
         var bytes = Encoding.UTF8.GetBytes($"{Prefix}mine.json\ndynamokv: 1\n");

@@ -68,7 +68,10 @@ public sealed partial class TextEditor : IAsyncDisposable
 
     public Task MoveCaretAsync(int line, int column) => _editorScript.InvokeVoidAsync("goTo", line, column).AsTask();
 
-    public Task DownloadAsync(string name) => _editorScript.InvokeVoidAsync("save", name).AsTask();
+    /// <param name="name">The name of the file.</param>
+    /// <param name="comment">A first line for YAML that does not contain it yet, or an empty string.</param>
+    public Task DownloadAsync(string name, string comment = "") =>
+        _editorScript.InvokeVoidAsync("save", name, comment).AsTask();
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _editorScript.DisposeAsync();

@@ -2,6 +2,7 @@ using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
 using MudBlazor;
@@ -176,5 +177,6 @@ public sealed partial class HuntDialog : IDisposable
         }
     }
 
-    private Task DownloadAsync() => Browser.DownloadTextAsync("minimal.yaml", ScenarioWriter.Write(Failure!.Scenario));
+    private Task DownloadAsync() =>
+        Browser.DownloadTextAsync("minimal.yaml", SchemaComment.AddForDownload(ScenarioWriter.Write(Failure!.Scenario)));
 }

@@ -128,7 +128,9 @@ public sealed partial class ScenarioEditorPage
 
     private Task GoToProblemAsync(ScenarioProblem problem) => _editor?.MoveCaretAsync(problem.At.Line, problem.At.Column) ?? Task.CompletedTask;
 
-    private Task DownloadAsync() => _editor?.DownloadAsync($"{Draft.FormModel?.Name ?? NewScenarioId}.yaml") ?? Task.CompletedTask;
+    private Task DownloadAsync() =>
+        _editor?.DownloadAsync($"{Draft.FormModel?.Name ?? NewScenarioId}.yaml", SchemaComment.DownloadLine)
+        ?? Task.CompletedTask;
 
     private void RunScenario()
     {

@@ -101,7 +101,7 @@ export function start(textArea, gutter, receiver, maxLength) {
       setSaved(key, saved);
     },
     setSaved,
-    save: name => save(name, textArea.value),
+    save: (name, comment) => save(name, addComment(comment, textArea.value)),
     mark: lines => {
       markedLines = new Set(lines);
       renderLineNumbers();
@@ -122,6 +122,11 @@ export function start(textArea, gutter, receiver, maxLength) {
       textArea.removeEventListener('keydown', onKey);
     },
   };
+}
+
+// JSON has no comments.
+function addComment(comment, text) {
+  return text.includes(comment) || text.trimStart().startsWith('{') ? text : `${comment}\n${text.replace(/^\uFEFF/, '')}`;
 }
 
 function save(name, text) {
