@@ -43,6 +43,21 @@ spec:
         - name: node
           image: dynamokv:latest
           imagePullPolicy: IfNotPresent
+          # A pod that is not among the founders joins the cluster through them.
+          command:
+            - sh
+            - -c
+            - |
+              case ,$DynamoKv__Cluster__Founders in
+                , | *,"$NODE_ID"=*) ;;
+                *)
+                  export DynamoKv__Cluster__Seeds="$(echo "$DynamoKv__Cluster__Founders" | sed 's/[^,=]*=//; s/,[^,=]*=/,/g; s/+[^,]*//g')"
+                  export DynamoKv__Node__Address="http://$NODE_ID.dynamokv-nodes:8080"
+                  unset DynamoKv__Cluster__Founders
+                  ;;
+              esac
+              exec dotnet DynamoKv.Web.dll "$@"
+            - sh
           args: ["node"]
           ports:
             - name: http

@@ -1,14 +1,10 @@
-# Runs a sweep across several machines. No DynamoKv cluster is needed.
-# Each pod of the first Job runs one part of the seeds and cells, and the second Job merges the results.
+# The sweep of deploy/sweep in one file, for use without kustomize. The part after the ConfigMap is a copy of jobs.yaml.
 # Run all four commands for every sweep. Kubernetes never runs a finished Job again, so the first removes the old Jobs.
 #   kubectl delete job dynamokv-sweep dynamokv-merge --ignore-not-found --cascade=foreground
 #   kubectl apply -f deploy/kubernetes/sweep.yaml
-#   kubectl wait --for=condition=complete --timeout=24h job/dynamokv-merge
+#   kubectl wait job/dynamokv-merge --for=jsonpath='{.status.conditions[0].status}'=True --timeout=24h
 #   kubectl logs job/dynamokv-merge
 # Do not use "kubectl delete -f" with this file, because that also deletes the volume with all earlier results.
-# The merged results are the same as those of a single machine. The merge Job logs their location on the volume.
-# To run your own scenario, put it in the ConfigMap. Each version of the scenario gets its own results folder.
-# An unchanged scenario reuses its results. To run it again, such as with a newer image, add a comment to it.
 # To change the number of parts, set PARTS in both Jobs and completions in the first Job to the same value.
 apiVersion: v1
 kind: ConfigMap
@@ -43,6 +39,7 @@ spec:
     requests:
       storage: 10Gi
 ---
+# Each pod runs one part of the seeds and cells. If a pod is lost, its replacement resumes from the completed runs.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -53,7 +50,12 @@ spec:
   completionMode: Indexed
   completions: 4
   parallelism: 4
-  backoffLimit: 12
+  # A part gives up after four failures. The two further attempts only record that for the merge Job.
+  backoffLimitPerIndex: 5
+  podFailurePolicy:
+    rules:
+      - { action: Ignore, onPodConditions: [{ type: DisruptionTarget, status: "True" }] }
+      - { action: FailIndex, onExitCodes: { operator: In, values: [42] } }
   template:
     metadata:
       # This label differs from that of the nodes, so that no Service routes client traffic to these pods.
@@ -61,6 +63,7 @@ spec:
         app.kubernetes.io/name: dynamokv-sweep
     spec:
       restartPolicy: Never
+      terminationGracePeriodSeconds: 1
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -76,14 +79,26 @@ spec:
           env:
             - name: PARTS
               value: "4"
+            - name: FAILURES
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['batch.kubernetes.io/job-index-failure-count']
           # A part fails only if it produces no results.csv. An unexpected verdict is a valid result.
-          # If a pod is lost, its replacement resumes from the runs that were completed.
+          # The merge Job has no access to Kubernetes, so a part that gives up leaves its reason on the volume.
           command: ["sh", "-c"]
           args:
-            - >-
-              out=/results/$(sha256sum < /scenario/sweep.yaml | cut -c1-12)-of-$PARTS/part-$JOB_COMPLETION_INDEX;
-              dotnet DynamoKv.Web.dll run /scenario/sweep.yaml --shard $((JOB_COMPLETION_INDEX + 1))/$PARTS --out "$out" --resume;
-              test -e "$out/results.csv"
+            - |
+              out=/results/$(sha256sum < /scenario/sweep.yaml | cut -c1-12)-of-$PARTS
+              part=$out/part-$JOB_COMPLETION_INDEX
+              failed=$out/failed-$JOB_COMPLETION_INDEX
+              give_up() { echo "Part $JOB_COMPLETION_INDEX failed, because $1" | tee "$failed.new"; mv "$failed.new" "$failed"; exit 42; }
+              mkdir -p "$out" && rm -f "$failed"
+              [ "${FAILURES:-0}" -lt 4 ] || give_up "its pod failed four times. Check its memory limit."
+              dotnet DynamoKv.Web.dll run /scenario/sweep.yaml --shard $((JOB_COMPLETION_INDEX + 1))/$PARTS --out "$part" --resume
+              code=$?
+              [ ! -e "$part/results.csv" ] || exit 0
+              [ $code -ne 2 ] || give_up "the scenario could not be run. The log of its pod says why."
+              exit 1
           resources:
             requests:
               cpu: "2"
@@ -115,7 +130,7 @@ spec:
           configMap:
             name: dynamokv-sweep
 ---
-# Waits until every part has written its results.csv, then merges the results.
+# Waits until every part has finished or given up. Then merges the results, or fails and names the parts.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -124,6 +139,10 @@ metadata:
     app.kubernetes.io/name: dynamokv
 spec:
   backoffLimit: 4
+  podFailurePolicy:
+    rules:
+      - { action: Ignore, onPodConditions: [{ type: DisruptionTarget, status: "True" }] }
+      - { action: FailJob, onExitCodes: { operator: In, values: [42] } }
   template:
     metadata:
       labels:
@@ -147,11 +166,16 @@ spec:
               value: "4"
           command: ["sh", "-c"]
           args:
-            - >-
-              out=/results/$(sha256sum < /scenario/sweep.yaml | cut -c1-12)-of-$PARTS;
-              until [ "$(ls "$out"/part-*/results.csv 2>/dev/null | wc -l)" -ge "$PARTS" ]; do sleep 5; done;
-              dotnet DynamoKv.Web.dll merge "$out"/part-* --out "$out/all";
-              test -e "$out/all/results.csv" && echo "The results are in $out/all."
+            - |
+              out=/results/$(sha256sum < /scenario/sweep.yaml | cut -c1-12)-of-$PARTS
+              rm -f /results/latest
+              for index in $(seq 0 $((PARTS - 1))); do
+                until [ -e "$out/part-$index/results.csv" ] || [ -e "$out/failed-$index" ]; do sleep 5; done
+              done
+              # The reasons are removed, so that they cannot fail the next sweep of this scenario.
+              if cat "$out"/failed-* 2> /dev/null; then rm "$out"/failed-*; exit 42; fi
+              dotnet DynamoKv.Web.dll merge "$out"/part-* --out "$out/all"
+              test -e "$out/all/results.csv" && ln -s "$out/all" /results/latest && echo "The results are in $out/all."
           resources:
             requests:
               cpu: 100m

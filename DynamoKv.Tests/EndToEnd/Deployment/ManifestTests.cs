@@ -1,5 +1,9 @@
 // Checks the Kubernetes and Docker Compose manifests without running a container engine.
+using System.Diagnostics;
+using System.Security.Cryptography;
 using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.Extensions.Configuration;
 
@@ -116,12 +120,9 @@ public sealed class ManifestTests(SharedServer server) : IClassFixture<SharedSer
     public void Pod_settings_form_a_valid_node_configuration(int ordinal)
     {
         var pod = $"dynamokv-{ordinal}";
-        var environment = Container["env"].Items.ToDictionary(
-            one => one["name"].Text,
-            one => one.Find("value")?.Text ?? ResolveFieldRef(one["valueFrom", "fieldRef", "fieldPath"].Text, pod));
-        var secrets = GetManifest("Secret")["stringData"].StringMap;
+        var environment = ReadPodEnvironment(pod);
 
-        var options = ReadOptions(environment, secrets);
+        var options = ReadOptions(environment, ReadGeneratedSecret());
 
         Assert.Equal((pod, $"http://{pod}.dynamokv-nodes:8080"), (options.Node!.Id.Value, options.Node.Address));
         Assert.Equal(int.Parse(GetManifest("StatefulSet")["spec", "replicas"].Text, null), options.Node.HostOptions.Founders.Length);
@@ -133,6 +134,27 @@ public sealed class ManifestTests(SharedServer server) : IClassFixture<SharedSer
         Assert.Contains("dynamokv", options.AllowedHosts);
         Assert.Equal(environment["DYNAMOKV_SECRETS"], Container["volumeMounts"].Items.Single(mount => mount["name"].Text == "secrets")["mountPath"].Text);
         Assert.Contains(options.Node.DataFolder, Container["volumeMounts"].Items.Select(mount => mount["mountPath"].Text));
+    }
+
+    [Fact]
+    public void A_pod_that_is_not_a_founder_joins_through_the_founders()
+    {
+        var node = ReadOptions(ReadPodEnvironment("dynamokv-3"), ReadGeneratedSecret()).Node!;
+
+        Assert.Equal("http://dynamokv-3.dynamokv-nodes:8080", node.Address);
+        Assert.Empty(node.HostOptions.Founders);
+        Assert.Equal(Enumerable.Range(0, 3).Select(number => $"http://dynamokv-{number}.dynamokv-nodes:8080"), node.Seeds);
+    }
+
+    [Theory]
+    [InlineData("DynamoKv__Security__ClusterSecret")]
+    [InlineData("DynamoKv__Security__Tokens__0__Sha256")]
+    public void A_node_refuses_each_value_of_the_secret_template(string setting)
+    {
+        var secrets = ReadGeneratedSecret();
+        secrets[setting] = GetManifest("Secret")["stringData", setting].Text;
+
+        Assert.Throws<SettingException>(() => ReadOptions(ReadPodEnvironment("dynamokv-0"), secrets));
     }
 
     [Theory]
@@ -210,6 +232,36 @@ public sealed class ManifestTests(SharedServer server) : IClassFixture<SharedSer
             .ToDictionary(group => group.Key, string? (group) => group.Last().Value);
         settings["DynamoKv:Mode"] = "node";
         return OptionsReader.Read(new ConfigurationBuilder().AddInMemoryCollection(settings).Build());
+    }
+
+    /// <summary>Runs the container's script up to the start of the node, and returns the variables that it leaves.</summary>
+    private static Dictionary<string, string> ReadPodEnvironment(string pod)
+    {
+        Requires.Linux("the shell tools of the container image");
+        var script = Container["command"].Items[2].Text
+            .Replace("exec dotnet DynamoKv.Web.dll", "exec /usr/bin/env", StringComparison.Ordinal);
+        var start = new ProcessStartInfo("/bin/sh", ["-c", script]) { RedirectStandardOutput = true };
+        start.Environment.Clear();
+        foreach (var variable in Container["env"].Items)
+        {
+            start.Environment[variable["name"].Text] =
+                variable.Find("value")?.Text ?? ResolveFieldRef(variable["valueFrom", "fieldRef", "fieldPath"].Text, pod);
+        }
+
+        using var shell = Process.Start(start)!;
+        return shell.StandardOutput.ReadToEnd().TrimEnd().Split('\n')
+            .Select(line => line.Split('=', 2)).ToDictionary(pair => pair[0], pair => pair[1]);
+    }
+
+    /// <summary>Returns the Secret of the kustomization, which must have every new secret except the clients' token.</summary>
+    private static Dictionary<string, string> ReadGeneratedSecret()
+    {
+        using var folder = new TemporaryFolder();
+        SecretsCommand.CreateOrUpgrade(folder.Path, ECDsa.Create);
+        var generator = Assert.Single(Assert.Single(Manifest.ReadAll("deploy/kustomization.yaml"))["secretGenerator"].Items);
+        var names = generator["files"].Items.Select(file => Path.GetFileName(file.Text)).ToArray();
+        Assert.Equal(["ignore.token"], Directory.GetFiles(folder.Path).Select(Path.GetFileName).Except(names));
+        return names.ToDictionary(name => name, name => File.ReadAllText(Path.Combine(folder.Path, name)));
     }
 
     private static string ResolveFieldRef(string path, string pod) => path == "metadata.name" ? pod : throw new ArgumentException(path);

@@ -66,8 +66,39 @@ public sealed class SweepJobTests : IDisposable
         // The folder name includes the scenario's hash, so an edited scenario does not reuse old results.
         Assert.StartsWith(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12], resultFolder, StringComparison.Ordinal);
         Assert.Equal([2, 2], new[] { "part-0", "part-1" }.Select(part => File.ReadAllLines(_workspace.GetPath($"{resultFolder}/{part}/results.jsonl")).Length));
-        Assert.Equal(_workspace.ReadResultFiles("whole"), _workspace.ReadResultFiles($"{resultFolder}/all"));
+        Assert.Equal(_workspace.ReadResultFiles("whole"), _workspace.ReadResultFiles("latest"));
     }
+
+    [Theory]
+    [InlineData("0", "the scenario could not be run")]
+    [InlineData("4", "its pod failed four times")]
+    public async Task The_merge_job_fails_and_names_a_part_that_gave_up(string failures, string reason)
+    {
+        Requires.Linux("the shell tools of the container image");
+        _workspace.WriteScenario("sweep.yaml", "dynamokv: 1\nunknown: 1\n");
+
+        var parts = await Task.WhenAll(RunJobAsync(Jobs[0], "0", failures), RunJobAsync(Jobs[0], "1", failures));
+        var merged = await RunJobAsync(Jobs[1], "");
+
+        Assert.All(parts, part => Assert.Equal(GetFinalExitCode(Jobs[0]), part.Code));
+        Assert.Equal(GetFinalExitCode(Jobs[1]), merged.Code);
+        Assert.Contains($"Part 1 failed, because {reason}", merged.Output, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(_workspace.GetPath(""), "failed-*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public void The_single_file_has_the_same_jobs_and_scenario_as_the_kustomization()
+    {
+        string Read(string file) => File.ReadAllText(Repository.GetPath($"deploy/{file}"));
+
+        Assert.EndsWith("---\n" + Read("sweep/jobs.yaml"), Read("kubernetes/sweep.yaml"), StringComparison.Ordinal);
+        Assert.Equal(Read("sweep/scenario.yaml"), Documents[0]["data", "sweep.yaml"].Text);
+        Assert.NotEmpty(k8s.KubernetesYaml.LoadAllFromString(Read("sweep/results.yaml"), strict: true));
+    }
+
+    /// <summary>Returns the exit code after which Kubernetes does not start the pod again.</summary>
+    private static int GetFinalExitCode(Manifest job) => int.Parse(
+        job["spec", "podFailurePolicy", "rules"].Items[^1]["onExitCodes", "values"].Items[0].Text, CultureInfo.InvariantCulture);
 
     private static Manifest GetContainer(Manifest job) =>
         Assert.Single(job["spec", "template", "spec", "containers"].Items);
@@ -75,7 +106,7 @@ public sealed class SweepJobTests : IDisposable
     private static string GetVolumeClaimName(Manifest job) =>
         job["spec", "template", "spec", "volumes"].Items[0]["persistentVolumeClaim", "claimName"].Text;
 
-    private async Task<(int Code, string Output)> RunJobAsync(Manifest job, string index)
+    private async Task<(int Code, string Output)> RunJobAsync(Manifest job, string index, string failures = "0")
     {
         var script = Assert.Single(GetContainer(job)["args"].Items).Text
             .Replace("/results/", _workspace.GetPath("") + "/", StringComparison.Ordinal).Replace(
@@ -89,6 +120,7 @@ public sealed class SweepJobTests : IDisposable
             RedirectStandardError = true,
         };
         (start.Environment["JOB_COMPLETION_INDEX"], start.Environment["PARTS"]) = (index, "2");
+        start.Environment["FAILURES"] = failures;
         using var process = Process.Start(start)!;
         var errors = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
         var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
