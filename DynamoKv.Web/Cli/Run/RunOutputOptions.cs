@@ -23,7 +23,7 @@ internal sealed record RunOutputOptions(bool KeepsAllHistories = false, RunLogFo
     public bool IsMetricsOnly { get; init; }
 
     public static Option<bool> CreateMetricsOnlyOption() => CliOptions.CreateFlag("--metrics-only",
-        "Write the same tables and plots, but no run folders and no log hashes. This is about twice as fast.");
+        "Write the same tables and plots, but no run folders and no log hashes, which saves time and disk space.");
 
     /// <summary>Combines the output options of a command.</summary>
     /// <param name="logFormat">The value of --logs, or null if it was not specified.</param>

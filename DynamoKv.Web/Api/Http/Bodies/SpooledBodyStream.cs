@@ -1,9 +1,9 @@
 namespace DynamoKv.Web.Api.Http.Bodies;
 
 /// <summary>
-/// A request body that is spooled to a temporary file until the server is ready to process it. Spooling is needed
-/// because many clients do not read the response until they have sent the whole request. Not
-/// thread-safe.
+/// A request body that is read from the network, except that <see cref="SpoolAsync"/> copies it to a temporary file
+/// while a batch cannot proceed. That happens when the client or a proxy does not read responses until it has sent the
+/// whole request. Not thread-safe.
 /// </summary>
 /// <remarks>
 /// The files are in the data folder, because a container's temporary folder may be in memory. Buffering the responses
