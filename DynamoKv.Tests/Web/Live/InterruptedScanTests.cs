@@ -89,6 +89,9 @@ public sealed class InterruptedScanTests : IAsyncDisposable
     {
         await _cluster[N1].SendCommandAsync(N1, new NodeCommand.StageLeave(default, N3), CancellationToken.None);
         await _cluster[N1].SendCommandAsync(N1, new NodeCommand.CommitPlan(default), CancellationToken.None);
-        await _cluster.WaitUntilAsync(N1, _ => !_cluster[N1].Ring.HasMember(N3));
+
+        // The session shows the newest ring of any member, which can be ahead of the node that writes the backup.
+        await _cluster.WaitUntilAsync(
+            N1, _ => !_cluster[N1].Ring.HasMember(N3) && !_cluster.GetHost(N1).Ring.HasMember(N3));
     }
 }
