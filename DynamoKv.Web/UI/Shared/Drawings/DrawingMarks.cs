@@ -48,4 +48,9 @@ internal static class DrawingMarks
             drawing.CenteredText(new Point(size.Width / 2, y), line, PictureFont.Small, "footnote ink-quiet");
         }
     }
+
+    /// <summary>Draws the cross that marks a lost message or a cut link.</summary>
+    public static void Cross(this Drawing drawing, Point at, double reach = 5) => drawing.Path(
+        $"M{at.Offset(-reach, -reach)}L{at.Offset(reach, reach)}M{at.Offset(-reach, reach)}L{at.Offset(reach, -reach)}",
+        "stroke ink-bad is-thick");
 }

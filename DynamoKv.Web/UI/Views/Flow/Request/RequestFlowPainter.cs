@@ -163,7 +163,7 @@ internal sealed class RequestFlowPainter
         if (arrow.State == FlowMessageState.Dropped)
         {
             message.Line(from, to, "stroke ink-bad is-dashed");
-            message.Path($"M{to.Offset(-5, -5)}l10 10m0 -10l-10 10", "stroke ink-bad is-thick");
+            message.Cross(to);
             return;
         }
 

@@ -113,7 +113,7 @@ internal sealed class SlideTimelinePainter
     private static void PaintLoss(Drawing drawing, Point from, Point end)
     {
         drawing.Line(from, end, "stroke ink-bad is-dashed");
-        drawing.Path($"M{end.Offset(-6, -6)}l12 12m0 -12l-12 12", "stroke ink-bad is-thick");
+        drawing.Cross(end, reach: 6);
         drawing.Text(end.Offset(12, 0), RingText.NotDelivered, PictureFont.SmallBold, "ink-bad text-halo");
     }
 

@@ -170,7 +170,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
                 link.Arrow(curve.Tail, curve.Tip, "ink-bad is-dashed", curve.Bend);
             }
 
-            SidePainter.PaintCross(link, curve.At(0.5));
+            link.Cross(curve.At(0.5));
         }
     }
 

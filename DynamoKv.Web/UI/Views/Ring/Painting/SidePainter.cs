@@ -45,9 +45,6 @@ internal static class SidePainter
             box.Center, TextTemplate.Format("{0}", side), PictureFont.SmallBold, side % 2 == 1 ? "ink-stage" : "");
     }
 
-    public static void PaintCross(Drawing drawing, Point at) => drawing.Path(
-        $"M{at.Offset(-5, -5)}L{at.Offset(5, 5)}M{at.Offset(-5, 5)}L{at.Offset(5, -5)}", "stroke ink-bad is-thick");
-
     public static RingInset CreateLegend(RingNetwork network, double width)
     {
         var sides = network.Sides.Length <= MaxRows ? network.Sides : [];
@@ -70,7 +67,7 @@ internal static class SidePainter
 
             if (hasSummary)
             {
-                PaintCross(legend, GetRow(sides.Length));
+                legend.Cross(GetRow(sides.Length));
                 Write(sides.Length, network.Sides.Length > MaxRows
                     ? TextTemplate.Format(RingText.LegendSides, network.Sides.Length)
                     : network.Cuts.Length == 1 ? RingText.LegendCut
