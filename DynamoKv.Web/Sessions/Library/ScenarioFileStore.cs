@@ -18,7 +18,7 @@ internal sealed class ScenarioFileStore(string root) : ITextStore
     public void Write(string name, string text)
     {
         var content = text.TrimStart('\uFEFF');
-        if (content.TrimStart().StartsWith('{'))
+        if (SchemaComment.IsJson(content))
         {
             _files.Write(name, text); // JSON has no comments.
             return;

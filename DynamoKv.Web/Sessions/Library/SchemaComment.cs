@@ -22,9 +22,11 @@ public static class SchemaComment
 
     /// <summary>Returns a scenario's text as it is downloaded. JSON has no comments, so it is unchanged.</summary>
     internal static string AddForDownload(string text) =>
-        text.TrimStart('\uFEFF').TrimStart().StartsWith('{') || text.Contains(DownloadLine, StringComparison.Ordinal)
+        IsJson(text) || text.Contains(DownloadLine, StringComparison.Ordinal)
             ? text
             : $"{DownloadLine}\n{text.TrimStart('\uFEFF')}";
+
+    internal static bool IsJson(string text) => text.TrimStart('\uFEFF').TrimStart().StartsWith('{');
 
     /// <summary>Returns a file's contents without the line. A comment that names another path is kept.</summary>
     public static byte[] Remove(byte[] bytes)
