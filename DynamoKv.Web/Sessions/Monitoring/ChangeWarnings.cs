@@ -5,7 +5,11 @@ namespace DynamoKv.Web.Sessions.Monitoring;
 /// <summary>Describes a membership change while members are down, for both the API and the Membership page.</summary>
 internal static class ChangeWarnings
 {
-    /// <summary>Returns the members that the planner has marked down, or doubts and that do not respond.</summary>
+    /// <summary>Returns the members that the planner treats as down, or doubts and that do not respond.</summary>
+    /// <remarks>
+    /// A commit gives up the hints of a silent member, even if the failure detector still considers it up. A joining
+    /// node is silent until its first heartbeat, so its silence is only a reason for doubt.
+    /// </remarks>
     public static ImmutableSortedSet<NodeId> FindDownMembers(IClusterMembers session, NodeSnapshot planner)
     {
         var statuses = StopSafety.GetStatuses(session, session.Current.Head);
@@ -13,8 +17,10 @@ internal static class ChangeWarnings
         [
             .. from member in planner.Membership.Present
                let id = member.Record.Id
-               let isDoubted = member.Status != PeerStatus.Up || planner.Suspects.Contains(id)
-               where member.Status == PeerStatus.Down || (isDoubted && statuses.GetValueOrDefault(id) is null)
+               let isSilent = planner.Membership.Wait?.Silent.Contains(id) == true
+               let isDown = member.Status == PeerStatus.Down || (isSilent && member.Record.Phase != MemberPhase.Joining)
+               let isDoubted = isSilent || member.Status != PeerStatus.Up || planner.Suspects.Contains(id)
+               where isDown || (isDoubted && statuses.GetValueOrDefault(id) is null)
                select id,
         ];
     }

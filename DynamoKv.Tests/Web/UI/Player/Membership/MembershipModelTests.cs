@@ -33,6 +33,45 @@ public sealed class MembershipModelTests : IDisposable
         Assert.Matches("Removing B gives up.*\n.*the change can finish", _model.DescribeRemoval(new NodeId("B")));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_plan_warns_about_a_silent_member_that_the_failure_detector_considers_up(bool isRunning)
+    {
+        var silent = new NodeId("B");
+        Start(configure: node => node with
+        {
+            AntiEntropy = null,
+            Gossip = node.Gossip! with { DownAfter = TimeSpan.FromMinutes(1) },
+        });
+        _session.Controls!.Apply(isRunning
+            ? new PartitionAction("cut", [[silent], [A, new("C"), new("D"), new("E")]])
+            : new CrashAction(silent, CrashLoss.Memory));
+        Advance(15);
+
+        Send(new NodeCommand.StageLeave(default, silent));
+
+        var members = _model.Planner!.Membership.Members;
+        Assert.Equal(PeerStatus.Up, members.Single(member => member.Record.Id == silent).Status);
+        Assert.Matches("^Node B is down.*\nRemoving B gives up the hints", _model.DescribeDownMembers());
+        Assert.Matches("will wait for .*B", _model.DescribeRemoval(new NodeId("C")));
+    }
+
+    [Fact]
+    public void A_joining_node_is_not_reported_as_down_before_its_first_heartbeat()
+    {
+        Start();
+        Advance(15);
+        _session.Controls!.Apply(new StartNodeAction(F));
+        _session.Controls.Apply(new PartitionAction("cut", [[F], [A, new("B"), new("C"), new("D"), new("E")]]));
+        Send(new NodeCommand.StageJoin(default, F, "", 8, null));
+
+        Send(new NodeCommand.CommitPlan(default));
+
+        Assert.Contains(F, _model.Planner!.Membership.Wait!.Silent);
+        Assert.Empty(_model.DescribeDownMembers());
+    }
+
     [Slow]
     [Theory]
     [InlineData(1, 8, true, false, "^F takes ")]
@@ -107,7 +146,7 @@ public sealed class MembershipModelTests : IDisposable
     [Fact]
     public void Membership_changes_are_unavailable_without_gossip()
     {
-        Start(hasGossip: false);
+        Start(configure: node => node with { Gossip = null });
 
         Assert.Equal(MembershipText.MembersFixed, _model.UnavailableReason);
     }
@@ -119,10 +158,11 @@ public sealed class MembershipModelTests : IDisposable
         .Average(position => GetOwner(before, position) == GetOwner(after, position) ? 0 : 1);
 
     private void Start(
-        PartitionStrategy strategy = PartitionStrategy.RandomTokens, int tokens = 8, bool hasGossip = true)
+        PartitionStrategy strategy = PartitionStrategy.RandomTokens, int tokens = 8,
+        Func<NodeOptions, NodeOptions>? configure = null)
     {
         var demo = DemoFile.Create(DemoScenario.DefaultSeed, Quorum.Default);
-        var node = hasGossip ? demo.Cluster.Node : demo.Cluster.Node with { Gossip = null };
+        var node = configure?.Invoke(demo.Cluster.Node) ?? demo.Cluster.Node;
         var cluster = demo.Cluster with { Tokens = tokens, Ring = new RingOptions(strategy), Node = node };
         _session = _harness.Runs.Create(
             demo with { Cluster = cluster, Background = null, ManualActions = [] }, seed: null);
