@@ -564,7 +564,7 @@ steps:
     id: conflicts-cost
     title: "The cost: a removed item can come back"
     text: >-
-      Ann had replaced milk with `tea` (left), but Bob's version kept it (right). The merged cart has milk again.
+      Ann had replaced milk with `tea` (left), but Bob kept the milk (right). The merged cart has milk again.
       Clocks cannot tell what shoppers meant.
     views: [versions]
     lasts: 0s
@@ -650,8 +650,8 @@ steps:
     id: descent
     title: "Replicas follow the differing hashes to the stale cart"
     text: >-
-      In the background, B and C compare trees, and skip every matching branch (=). This is *anti-entropy*. Here,
-      each bottom hash covers a range of keys.
+      In *anti-entropy*, B and C compare trees in the background, and skip matching branches (=). Each bottom hash
+      covers a key range, which may be empty.
     views: [merkle]
     shows: { node: B, with: C }
     lasts: 0s
@@ -661,7 +661,7 @@ steps:
     id: transfer
     optional: true
     title: "Which cart do B and C keep?"
-    text: "Before the exchange, B has `tea`, and C has `tea, eggs`. Only this cart is sent."
+    text: "Only the family's cart differs. Before the exchange, B has `tea`, and C has `tea, eggs`."
     views_then: [ring]
     shows: { earlier_request: false }
     speed: 1
@@ -710,8 +710,8 @@ steps:
     id: gossip
     title: "News spreads like an epidemic"
     text: >-
-      With *gossip*, each node calls one random node per second, and answers any caller. They swap lists. Here is an
-      example with eleven nodes.
+      With *gossip*, each node calls one random node per second, and they swap lists. In this example, arrows show
+      where each node first heard the news.
     figure: gossip
     positions: [0, 1, 2, 3, 4]
     play: [ { wait: 15s } ]
@@ -747,8 +747,8 @@ steps:
     optional: true
     title: "The longer the silence, the stronger the suspicion"
     text: >-
-      Cassandra's *phi* could replace our 8-second timeout. At 4, a running node is this late once in 10,000 times.
-      The paper does not use it.
+      Cassandra, unlike the paper, computes a level of suspicion, *phi*. When phi is 4, a running node would be this
+      late once in 10,000 times.
     figure: phi
     positions: [0, 2]
     picture: { shows: [suspected] }
