@@ -79,6 +79,8 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>True on a lecture's slide.</summary>
     internal bool IsSlide { get; private init; }
 
+    internal bool IsPartitionedSlide => IsSlide && !Network.Sides.IsEmpty;
+
     /// <summary>The clients of a lecture. They stay in the left and the right half of every slide, in turn.</summary>
     internal ImmutableArray<string> SlideClients { get; private init; } = [];
 

@@ -12,8 +12,7 @@ internal static class ClientCard
     /// <summary>A detailed picture adds earlier clients. A step must name them, unless its slide has a partition.</summary>
     public static IEnumerable<ClientMark> ListShown(RingLayout scene, bool isDetailed) =>
         scene.Requests.Clients.Where(client => client.IsLatest || client.Entry is null
-            || (isDetailed && (scene.Subject?.Words.Contains(client.Name) != false
-                || scene is { IsSlide: true, Network.Sides.IsEmpty: false })));
+            || (isDetailed && (scene.Subject?.Words.Contains(client.Name) != false || scene.IsPartitionedSlide)));
 
     public static RingInset Create(ClientMark client, double width, bool isDetailed, bool hasContexts)
     {

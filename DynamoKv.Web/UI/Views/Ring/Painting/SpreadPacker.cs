@@ -109,8 +109,7 @@ internal sealed class SpreadPacker(RingLayout scene)
         if (detail > Detail.WithoutQuorum && scene.Requests.Quorum is { } meter)
         {
             var hasResponses = detail == Detail.ClientsAndResponses;
-            var isWalled = scene is { IsSlide: true, Network.Sides.IsEmpty: false };
-            var quorumWidth = hasResponses ? width : isWalled ? NodeCard.Small.Width : briefWidth;
+            var quorumWidth = hasResponses ? width : scene.IsPartitionedSlide ? NodeCard.Small.Width : briefWidth;
             yield return QuorumCard.Create(meter, scene, quorumWidth, hasResponses) with { Near = meter.Coordinator };
         }
 
