@@ -1,4 +1,5 @@
 // Tests the Find a failure dialog in a browser.
+using DynamoKv.Web.Sessions.Library;
 using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser;
@@ -20,6 +21,7 @@ public sealed class HuntBrowserTests(BrowserFixture fixture) : BrowserTest
         await HuntDialogDriver.OpenFailureAsync(page);
 
         Assert.Equal("minimal.yaml", download.SuggestedFilename);
+        Assert.Equal(SchemaComment.DownloadLine, File.ReadLines(await download.PathAsync()).First());
         Assert.False(await page.EvaluateAsync<bool>("() => document.documentElement.scrollWidth > innerWidth"));
         watched.AssertNoErrors();
     }

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using DynamoKv.Tests.Browser.Lab;
 using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Links;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -84,6 +85,7 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         using var folder = new TemporaryFolder();
         var path = Path.Combine(folder.Path, "small.yaml");
         await File.WriteAllTextAsync(path, await user.DownloadAsync(ExperimentPageText.DownloadFile), TestContext.Current.CancellationToken);
+        Assert.Equal(SchemaComment.DownloadLine, File.ReadLines(path).First());
         using var output = new StringWriter();
         string[] arguments = ["run", path, "--metrics-only", "--baseline", "--out", folder.Path];
         Assert.Equal(0, await CliRunner.RunAsync(arguments, output, output));

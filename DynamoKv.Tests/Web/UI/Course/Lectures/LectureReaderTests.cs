@@ -72,6 +72,7 @@ public sealed class LectureReaderTests
     [InlineData("figure: cap, positions: [0, 2]", "has no position 2")]
     [InlineData("positions: [0]", "needs a 'figure'")]
     [InlineData("figure: cap, chapter: CAP", "Remove 'figure'")]
+    [InlineData("paper: ['4.2']", "needs a 'chapter'")]
     [InlineData("optional: true", "not optional")]
     public void An_invalid_slide_names_its_mistake(string fields, string expected)
     {
