@@ -747,8 +747,8 @@ steps:
     optional: true
     title: "The longer the silence, the stronger the suspicion"
     text: >-
-      Cassandra, unlike the paper, computes a level of suspicion, *phi*. When phi is 4, a running node would be this
-      late once in 10,000 times.
+      Instead of our fixed timeout, Cassandra (not the paper) computes a suspicion level, *phi*. Only one heartbeat in
+      10,000 arrives after phi reaches 4.
     figure: phi
     positions: [0, 2]
     picture: { shows: [suspected] }
