@@ -73,4 +73,36 @@ public sealed class ReleasedArchiveTests
             Assert.True(impact.MayHideLosses);
         });
     }
+
+    [Fact]
+    public void Reads_the_period_pieces_and_skipped_actions_written_by_a_released_version()
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack("2e7332cee", "archive.db", folder.Path);
+        using var archive = ArchiveDatabase.Open(folder.Path);
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
+
+        var cell = Assert.Single(scheduler.GetResults(scheduler.Find(2)!)!.Cells);
+
+        (string?, int, int, string?)[] periods =
+        [
+            (null, 0, 0, null), (null, 0, 0, null), (null, 0, 1, "of fault 3"), (null, 0, 1, "after fault 1 + fault 2"),
+            ("at 50/s", 1, 1, "at 50/s"), ("at 50/s", 1, 2, "at 50/s"),
+        ];
+        SkippedAction[] skipped =
+        [
+            new("Node A refused the command 'plan: commit'",
+                ". No changes are staged on node A. Stage a join, a leave, or a change to N, R and W first."),
+            new("The fault 'h' did not start", ", because its event did not occur."),
+        ];
+        Assert.NotEmpty(cell.Runs);
+        Assert.All(cell.Runs.Select(one => one.Run.Impact!), impact =>
+        {
+            Assert.Equal(
+                periods,
+                impact.PlannedPeriods!.Select(part => part.Id).Select(id => (id.Rate, id.RateStep, id.Piece, id.Origin)));
+            Assert.Equal(skipped, impact.SkippedActions);
+            Assert.Equal(["C"], impact.RestartedNodes);
+        });
+    }
 }

@@ -74,6 +74,23 @@ public sealed class ReleasedDataTests : IDisposable
     }
 
     [Fact]
+    public async Task Reads_the_given_up_members_written_by_a_released_version()
+    {
+        var folder = Path.Combine(_folder.Path, "node-1");
+        File.Move(ReleasedFiles.Unpack("2e7332cee", "given-up.db", folder), Path.Combine(folder, "replica.db"));
+
+        using var disks = new SqliteStoreFactory(_folder.Path);
+        using var host = CreateHost(disks, FastOptions with { Quorum = new Quorum(3, 2, 2) }, NodeHostOptions.Default);
+        await WithTimeout(host.StartAsync(new InProcessNetwork().Connect(host)));
+        var wait = await WithTimeout(host.LookAsync(node => node.Snapshot().Membership.Wait, CancellationToken.None));
+
+        Assert.NotNull(wait);
+        Assert.Equal(["node-3"], wait.Forgotten.Select(node => node.Value));
+        Assert.Equal(["node-3", "node-4"], wait.HintsGivenUp.Select(node => node.Value));
+        await WithTimeout(host.StopAsync());
+    }
+
+    [Fact]
     public void Accepts_a_context_from_a_released_version_only_for_its_key()
     {
         const string CartContext = "AQZub2RlLTECBm5vZGUtMarTqOWsNA9rVjOHEw";

@@ -12,9 +12,13 @@ namespace DynamoKv.Tests.Storage.Released;
 /// cluster. The cluster must contain <c>key-0</c> to <c>key-9</c>, a <c>cart</c> with two siblings, a deleted key
 /// <c>gone</c>, and a 100,000-byte value <c>large</c>. It must also have reaped one tombstone. <c>ReleasedDataTests</c>
 /// lists the values and a context of <c>cart</c>.</item>
+/// <item><c>given-up.db</c>, the database of <c>node-1</c> in a four-node cluster whose other members are stopped. The
+/// operator has committed the leave of <c>node-4</c>, and then run <c>admin forget</c> for <c>node-3</c>. The change
+/// must still be pending, because its completion deletes these decisions.</item>
 /// <item><c>archive.db</c> from a simulator with a <c>cart</c>, a fault <c>x</c>, a finished run of
 /// <c>figure-three</c>, the experiment <c>figure-3</c>, a second experiment that loses puts and deletes under two
-/// overlapping faults, and a class whose downloaded results are <c>class.csv</c>.</item>
+/// overlapping faults, and a class whose downloaded results are <c>class.csv</c>. The second experiment also needs a
+/// rate change, a crash without a duration, a refused command and a fault that never starts.</item>
 /// <item><c>recording.jsonl</c> from a real run with one passing assertion, in which the clock of node B is 250 ms
 /// behind.</item>
 /// <item>An <c>assignment.yaml</c> with every kind of item, a <c>submission.yaml</c>, and their
