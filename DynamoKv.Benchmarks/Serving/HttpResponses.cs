@@ -25,6 +25,19 @@ public static class HttpResponses
         return IsOk(received) ? body.Count("\"status\":200"u8) : 0;
     }
 
+    /// <summary>Returns false if the response is incomplete. A chunked body is joined in place.</summary>
+    internal static bool TryRead(Span<byte> received, out HttpReply reply)
+    {
+        if (FindBody(received, out var isChunked) is not { } start)
+        {
+            reply = default;
+            return false;
+        }
+
+        reply = new HttpReply(received[..start], isChunked ? JoinChunks(received[start..]) : received[start..]);
+        return true;
+    }
+
     private static bool IsOk(ReadOnlySpan<byte> response) => response.StartsWith("HTTP/1.1 200"u8);
 
     // Returns the offset of the body once all of it has arrived.

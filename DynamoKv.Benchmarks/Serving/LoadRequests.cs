@@ -31,7 +31,16 @@ internal static class LoadRequests
         FormatHead("POST /api/v1/data:batch", "application/x-ndjson", puts * BatchLine.Length), puts, "", keys);
 
     public static byte[] BuildJsonRequest(string methodAndPath, string body) =>
-        Encoding.ASCII.GetBytes(FormatHead(methodAndPath, "application/json", body.Length) + body);
+        BuildRequest(methodAndPath, "application/json", body);
+
+    public static byte[] BuildBatch(string query, IEnumerable<string> lines) =>
+        BuildRequest($"POST /api/v1/data:batch{query}", "application/x-ndjson", string.Concat(lines));
+
+    public static byte[] BuildRequest(string methodAndPath, string type, string body) =>
+        Encoding.ASCII.GetBytes(FormatHead(methodAndPath, type, body.Length) + body);
+
+    public static byte[] BuildBareGet(string path) =>
+        Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n");
 
     public static string FormatKey(int index) => string.Create(CultureInfo.InvariantCulture, $"key:{index:D8}");
 
