@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using DynamoKv.Benchmarks.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 
@@ -10,8 +9,6 @@ namespace DynamoKv.Benchmarks.Serving;
 /// </summary>
 internal static class CpuScalingBenchmark
 {
-    private const int MaxCpus = 64; // The number of bits in an affinity mask.
-
     public static async Task RunAsync(ComparisonTable table, string folder)
     {
         var processors = GetAvailableCpus();
@@ -31,13 +28,9 @@ internal static class CpuScalingBenchmark
         }
     }
 
-    // In a container, the available CPU numbers may not start at 0.
-    private static int[] GetAvailableCpus()
-    {
-        using var own = Process.GetCurrentProcess();
-        long mask = OperatingSystem.IsLinux() && BaselineProcess.IsInstalled("taskset") ? own.ProcessorAffinity : 0;
-        return [.. Enumerable.Range(0, MaxCpus).Where(bit => ((mask >> bit) & 1) != 0).Take(Environment.ProcessorCount)];
-    }
+    private static int[] GetAvailableCpus() => BaselineProcess.IsInstalled("taskset")
+        ? [.. CpuAffinity.GetAvailableCpus().Take(Environment.ProcessorCount)]
+        : [];
 
     private static Task<RealCluster> StartPinnedAsync(int[] processors, string folder)
     {
