@@ -24,12 +24,16 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
     private bool _hasRows;
 
     /// <summary>Writes the machine description, the rounds and the load average.</summary>
-    public void WriteIntroduction()
+    public void WriteIntroduction(bool hasRounds = true)
     {
         writer.WriteLine(BenchmarkReport.DescribeMachine());
-        writer.WriteLine($"{rounds} alternating rounds of {roundDuration.TotalSeconds:0.#} s per system. "
-            + $"Initial load average: {ReadLoadAverage()}");
+        var seconds = $"{roundDuration.TotalSeconds:0.#} s";
+        writer.WriteLine((hasRounds ? $"{rounds} alternating rounds of {seconds} per system." : $"{seconds} per load.")
+            + $" Initial load average: {ReadLoadAverage()}");
     }
+
+    /// <summary>Repeats the header before the next row, because other output has interrupted the table.</summary>
+    public void StartNewTable() => _hasRows = false;
 
     /// <summary>Lists the results that are below their minimum. Returns true if there are none.</summary>
     public bool WriteSummary()

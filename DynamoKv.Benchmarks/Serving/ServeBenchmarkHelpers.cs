@@ -8,6 +8,9 @@ internal static class ServeBenchmarkHelpers
     public static readonly string[] InMemorySettings = ["--DynamoKv:Storage:Kind=memory"];
     public static readonly string[] SingleReplicaSettings = ["--DynamoKv:Quorum:N=1", "--DynamoKv:Quorum:R=1", "--DynamoKv:Quorum:W=1"];
 
+    /// <summary>The goal for the ratio of this build to another build.</summary>
+    public static RatioGoal NoRegressionGoal { get; } = new(0.95, 0.95);
+
     public static Func<LoadRoundResult, (string, bool, bool)> CreateRateEvaluator(double target, double minimum) =>
         result => ($"{result.Throughput:N0} keys/s, {result.Failed} failed", result.Throughput >= target, result.Throughput >= minimum);
 
@@ -30,4 +33,16 @@ internal static class ServeBenchmarkHelpers
 
     public static Task<RealCluster> StartClusterAsync(int count, string folder, string name, string[] settings) =>
         RealCluster.StartAsync(count, Path.Combine(folder, name), settings);
+
+    /// <summary>Starts a cluster of the build at a path, which is a DynamoKv.Web.dll or an executable.</summary>
+    public static Task<RealCluster> StartBuildAsync(string program, int count, string folder, params string[] settings)
+    {
+        var cluster = RealCluster.Create(count, folder, settings);
+        foreach (var node in cluster.Nodes)
+        {
+            node.AssemblyPath = Path.GetFullPath(program);
+        }
+
+        return cluster.StartAsync();
+    }
 }

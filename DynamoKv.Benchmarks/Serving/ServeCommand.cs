@@ -1,4 +1,5 @@
 using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Benchmarks.Serving.Overload;
 using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 
@@ -38,6 +39,12 @@ internal static class ServeCommand
             return 2;
         }
 
+        if (options.ChartPath is { } chart && !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(chart))))
+        {
+            await Console.Error.WriteLineAsync($"The folder of the chart '{chart}' does not exist. Create it first.");
+            return 2;
+        }
+
         try
         {
             return await RunPartsAsync(options) ? 0 : 1;
@@ -52,7 +59,7 @@ internal static class ServeCommand
     private static async Task<bool> RunPartsAsync(ServeOptions options)
     {
         var table = new ComparisonTable(Console.Out, options.Rounds, options.RoundDuration, options.WarmUp);
-        table.WriteIntroduction();
+        table.WriteIntroduction(hasRounds: options.Parts is not ["overload"]);
         var folder = Directory.CreateTempSubdirectory("dynamokv-serve-");
         try
         {
@@ -65,7 +72,10 @@ internal static class ServeCommand
                     "memory" => MeasureInMemoryAsync(table, folder.FullName),
                     "durable" => MeasureDurableAsync(table, folder.FullName),
                     "batch" => MeasureBatchAsync(table, folder.FullName),
-                    "trouble" => ReplicaFailureBenchmark.RunAsync(table, folder.FullName),
+                    "trouble" => ReplicaFailureBenchmark.RunAsync(table, options, folder.FullName),
+                    "latency" => LinkLatencyBenchmark.RunAsync(table, options, folder.FullName),
+                    "overload" => new OverloadBenchmark(Console.Out, options).RunAsync(table, folder.FullName),
+                    "cpu" => new CpuPerOperationBenchmark(Console.Out, options).RunAsync(folder.FullName),
                     "hints" => HintedHandoffBenchmark.RunAsync(table, folder.FullName),
                     "values" => LargeValueBenchmark.RunAsync(table, folder.FullName),
                     "pinned" => CpuScalingBenchmark.RunAsync(table, folder.FullName),

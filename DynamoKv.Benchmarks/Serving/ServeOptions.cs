@@ -1,3 +1,5 @@
+using DynamoKv.Benchmarks.Serving.Overload;
+
 namespace DynamoKv.Benchmarks.Serving;
 
 /// <summary>The command-line arguments of the "serve" command.</summary>
@@ -7,25 +9,37 @@ public sealed record ServeOptions
     private const int MaxRounds = 10_000;
     private const int MaxSeconds = 3_600;
     private const int MaxDefaultWarmUpSeconds = 15;
+    private const int MinNodes = 3; // Every key has three replicas.
+    private const int MaxNodes = 32;
 
     private static readonly string[] PartNames =
-        ["large", "memory", "durable", "batch", "trouble", "hints", "values", "size", "pinned", "tail", "expiry"];
+    [
+        "large", "memory", "durable", "batch", "trouble", "latency", "hints", "values", "size", "pinned", "tail",
+        "expiry", "overload", "cpu",
+    ];
 
     private static readonly string[] FormerNamesOfLarge = ["growth", "peers"];
 
     public static string Usage { get; } = $"""
         Usage: serve [<part>...] [<option>...]
-        Parts (default: all): {string.Join(", ", PartNames)}
-          --rounds N       Rounds per system (default: 5)
-          --seconds N      Seconds per round (default: 5)
+        Parts (default: all):
+          {string.Join(", ", PartNames)}
+          --rounds N       Rounds per system (default: 5). The overload part measures each load once.
+          --seconds N      Seconds per round, or per load for overload (default: 5)
           --quick          Changes the defaults to 3 rounds of 2 seconds
-          --warm-up N      Seconds of warm-up per system and workload (default: 45; for large and size, three rounds
-                           but at most {MaxDefaultWarmUpSeconds})
+          --warm-up N      Seconds of warm-up per system and workload (default: 45; for large, size and overload,
+                           three rounds but at most {MaxDefaultWarmUpSeconds})
           --keys N         Number of keys for large, size and expiry (default: 1000000)
-          --workloads A,B  Workloads for large and size: puts, gets, batches (default: all)
+          --workloads A,B  Workloads (default: all). For large and size: puts, gets, batches. For cpu: puts, gets.
+                           For overload: {string.Join(", ", OverloadBenchmark.WorkloadNames)}
           --against A,B    Baselines for large: valkey, etcd, none, or the path of another build of DynamoKv, which is
                            a .dll, an executable or a script that ends with exec (default: valkey and etcd, if they
-                           are on the PATH)
+                           are on the PATH). Another build also applies to trouble, latency and overload.
+          --cores A,B      Cores that the nodes share in overload: 1, 2 or both (default: 2,1)
+          --connections N  Connections at 1x for overload (default: found by doubling), and in total for cpu
+                           (default: {CpuPerOperationBenchmark.DefaultConnections})
+          --chart FILE     Writes an SVG chart of overload, for the fewest cores measured
+          --nodes A,B      Cluster sizes for cpu (default: 3,5,9)
         """;
 
     /// <summary>The parts to run, in order. The "large" part is always first.</summary>
@@ -47,12 +61,27 @@ public sealed record ServeOptions
 
     public int Keys { get; private init; } = 1_000_000;
 
-    public IReadOnlyList<Workload> Workloads { get; private init; } = Workload.All;
+    public IReadOnlyList<Workload> Workloads => Select(Workload.All, workload => workload.Name);
 
     /// <summary>The names or paths of the baselines, or null to use the installed ones.</summary>
     public IReadOnlyList<string>? Baselines { get; private init; }
 
+    /// <summary>The baselines that are paths of other builds of DynamoKv.</summary>
+    public IReadOnlyList<string> OtherBuilds => [.. (Baselines ?? []).Except(Serving.Baselines.Defaults)];
+
+    /// <summary>The numbers of cores that the nodes share under overload, in the order of measurement.</summary>
+    public IReadOnlyList<int> Cores { get; private init; } = [2, 1];
+
+    /// <summary>The number of connections for overload at 1x and for cpu, or null for each part's default.</summary>
+    public int? Connections { get; private init; }
+
+    public string? ChartPath { get; private init; }
+
+    public IReadOnlyList<int> ClusterSizes { get; private init; } = [3, 5, 9];
+
     private TimeSpan? SpecifiedWarmUp { get; init; }
+
+    private IReadOnlyList<string>? WorkloadNames { get; init; }
 
     /// <summary>Parses the arguments that follow the command name.</summary>
     /// <exception cref="FormatException">An argument is invalid. The message is meant for the user.</exception>
@@ -76,13 +105,27 @@ public sealed record ServeOptions
         }
 
         options = parts.Count == 0 ? options : options with { Parts = [.. parts.Distinct().OrderBy(IsNotLarge)] };
-        options.RequirePart(arguments, "--against", "large");
+        options.RequirePart(arguments, "--against", "large", "trouble", "latency", "overload");
         options.RequirePart(arguments, "--keys", "large", "size", "expiry");
-        options.RequirePart(arguments, "--workloads", "large", "size");
-        return options;
+        options.RequirePart(arguments, "--workloads", "large", "size", "overload", "cpu");
+        options.RequirePart(arguments, "--connections", "overload", "cpu");
+        options.RequirePart(arguments, "--cores", "overload");
+        options.RequirePart(arguments, "--chart", "overload");
+        options.RequirePart(arguments, "--nodes", "cpu");
+        if (options.FindConflict(arguments) is { } conflict)
+        {
+            throw new FormatException(conflict);
+        }
+
+        return options with { Parts = [.. options.Parts.Where(options.HasWork)] };
 
         static bool IsNotLarge(string part) => part != "large";
     }
+
+    /// <summary>Returns the workloads that --workloads names, in its order, or all if the option is absent.</summary>
+    internal IReadOnlyList<T> Select<T>(IReadOnlyList<T> workloads, Func<T, string> getName) => WorkloadNames is null
+        ? workloads
+        : [.. WorkloadNames.SelectMany(name => workloads.Where(workload => getName(workload) == name))];
 
     private ServeOptions Apply(string option, Queue<string> rest)
     {
@@ -92,8 +135,15 @@ public sealed record ServeOptions
             "--seconds" => this with { RoundDuration = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
             "--warm-up" => this with { SpecifiedWarmUp = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
             "--keys" => this with { Keys = TakeNumber(MinKeys, KeySequence.MaxCount) },
-            "--workloads" => this with { Workloads = [.. TakeList().Select(ParseWorkload)] },
+            "--workloads" => this with { WorkloadNames = [.. TakeList().Distinct()] },
             "--against" => this with { Baselines = [.. TakeList().Where(name => name != "none")] },
+            "--cores" => this with { Cores = [.. TakeList().SelectMany(ParseCores).Distinct()] },
+            "--connections" => this with { Connections = TakeNumber(1, SaturationSearch.MaxConnections) },
+            "--chart" => this with { ChartPath = TakeValue() },
+            "--nodes" => this with
+            {
+                ClusterSizes = [.. TakeList().Select(size => ParseNumber(size, MinNodes, MaxNodes)).Distinct()],
+            },
             _ => throw new FormatException($"Unknown option '{option}'."),
         };
 
@@ -105,8 +155,12 @@ public sealed record ServeOptions
             ? items
             : throw new FormatException($"{option} requires a comma-separated list without empty items.");
 
-        int TakeNumber(int min, int max) =>
-            int.TryParse(TakeValue(), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        int[] ParseCores(string text) => text == "both" ? [2, 1] : [ParseNumber(text, 1, 2)];
+
+        int TakeNumber(int min, int max) => ParseNumber(TakeValue(), min, max);
+
+        int ParseNumber(string text, int min, int max) =>
+            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             && number >= min && number <= max
                 ? number
                 : throw new FormatException($"{option} requires a whole number from {min} to {max}.");
@@ -120,11 +174,35 @@ public sealed record ServeOptions
         }
     }
 
+    // Finds an option that would have no effect.
+    private string? FindConflict(IReadOnlyList<string> arguments)
+    {
+        var hasCurves = Select(ClusterLoads.All, load => load.Name).Count > 0;
+        return WorkloadNames?.Except(Parts.SelectMany(GetWorkloadNames)).FirstOrDefault() is { } unknown
+                ? $"Unknown workload '{unknown}' for the selected parts."
+            : !Parts.Contains("large") && Baselines?.Except(OtherBuilds).FirstOrDefault() is { } store
+                ? $"--against {store} applies only to large."
+            : Parts is ["overload"] && arguments.Contains("--rounds")
+                ? "--rounds does not apply to overload, which measures each load once. Use --seconds."
+            : !hasCurves && (ChartPath is not null || Connections is not null)
+                ? "--chart and --connections do not apply to the ledger. Add another workload."
+            : ChartPath is not null && OtherBuilds.Count > 1 ? "--chart can show only one other build."
+            : null;
+    }
+
+    // A part that has workloads is skipped if --workloads names none of them.
+    private bool HasWork(string part) =>
+        GetWorkloadNames(part) is not [_, ..] names || Select(names, name => name).Count > 0;
+
+    private static IReadOnlyList<string> GetWorkloadNames(string part) => part switch
+    {
+        "large" or "size" => [.. Workload.All.Select(workload => workload.Name)],
+        "overload" => OverloadBenchmark.WorkloadNames,
+        "cpu" => [.. CpuPerOperationBenchmark.Loads.Select(load => load.Name)],
+        _ => [],
+    };
+
     private static string ParsePart(string name) => FormerNamesOfLarge.Contains(name) ? "large"
         : PartNames.Contains(name) ? name
         : throw new FormatException($"Unknown part '{name}'.");
-
-    private static Workload ParseWorkload(string name) =>
-        Workload.All.FirstOrDefault(workload => workload.Name == name)
-        ?? throw new FormatException($"Unknown workload '{name}'.");
 }

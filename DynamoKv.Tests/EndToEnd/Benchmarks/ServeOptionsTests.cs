@@ -34,6 +34,24 @@ public sealed class ServeOptionsTests
         Assert.Equal(["old/DynamoKv.Web.dll", "valkey"], options.Baselines);
     }
 
+    [Fact]
+    public void Overload_accepts_its_options()
+    {
+        var options = Parse("overload --cores 1 --connections 40 --chart load.svg --against old/DynamoKv.Web.dll");
+
+        Assert.Equal([1], options.Cores);
+        Assert.Equal(40, options.Connections);
+        Assert.Equal("load.svg", options.ChartPath);
+        Assert.Equal(["old/DynamoKv.Web.dll"], options.OtherBuilds);
+    }
+
+    [Fact]
+    public void Cluster_sizes_keep_their_order() => Assert.Equal([9, 3], Parse("cpu --nodes 9,3").ClusterSizes);
+
+    [Fact]
+    public void A_part_without_a_selected_workload_is_skipped() =>
+        Assert.Equal(["overload"], Parse("large overload cpu --workloads ledger").Parts);
+
     [Theory]
     [InlineData("--keys", "--keys requires a value")]
     [InlineData("--against --quick", "--against requires a value")]
@@ -45,6 +63,14 @@ public sealed class ServeOptionsTests
     [InlineData("--workloads scans", "Unknown workload 'scans'")]
     [InlineData("huge", "Unknown part 'huge'")]
     [InlineData("size --against etcd", "--against applies only to large")]
+    [InlineData("trouble --against etcd", "--against etcd applies only to large")]
+    [InlineData("cpu --workloads batches", "Unknown workload 'batches'")]
+    [InlineData("cpu --nodes 2", "--nodes requires a whole number")]
+    [InlineData("cpu --chart load.svg", "--chart applies only to overload")]
+    [InlineData("overload --cores 3", "--cores requires a whole number")]
+    [InlineData("overload --rounds 3", "--rounds does not apply to overload")]
+    [InlineData("overload --workloads ledger --chart load.svg", "do not apply to the ledger")]
+    [InlineData("overload --against a.dll,b.dll --chart load.svg", "only one other build")]
     public void Invalid_arguments_are_rejected(string arguments, string message) => Assert.Contains(
         message, Assert.Throws<FormatException>(() => Parse(arguments)).Message, StringComparison.Ordinal);
 

@@ -1,0 +1,59 @@
+namespace DynamoKv.Benchmarks.Serving.Overload;
+
+/// <summary>The results of one workload at rising multiples of the load that saturates the cluster.</summary>
+/// <param name="Workload">The name of the workload.</param>
+/// <param name="Cores">The number of cores that the nodes share.</param>
+/// <param name="Points">The results, in ascending order of load.</param>
+internal sealed record OverloadCurve(string Workload, int Cores, IReadOnlyList<OverloadCurve.LoadPoint> Points)
+{
+    public const string TableHeader =
+        "| Load | Connections | Successful/s | Of peak | 504 | 503 | Other errors | p99 "
+        + "| Hints stored | Hints refused | Hints left | Messages dropped | Side client |\n"
+        + "|---|---|---|---|---|---|---|---|---|---|---|---|---|";
+
+    private const double MinShareOfPeak = 0.8;
+    private const double MaxTimeoutShare = 0.001;
+
+    public static IReadOnlyList<int> Multiples { get; } = [1, 3, 10];
+
+    public static string DescribeCores(int cores) => cores == 1 ? "one core" : "two cores";
+
+    public double GetShareOfPeak(LoadPoint point) =>
+        point.Result.Throughput > 0 ? point.Result.Throughput / Points.Max(one => one.Result.Throughput) : 0;
+
+    public string FormatRow(LoadPoint point)
+    {
+        var (counts, rise) = (point.Result.Counts, point.MetricsRise);
+        var dropped = rise["dynamokv_transport_messages_dropped_total"] + rise["dynamokv_host_messages_dropped_total"];
+        var side = point.SideClient is { } gets ? $"{DescribeFailures(gets.Counts)}, p99 {FormatP99(gets)}" : "";
+        return $"| {point.Multiple}x | {point.Connections:N0} | {point.Result.Throughput:N0} "
+            + $"| {GetShareOfPeak(point):0.00} | {counts.TimeoutShare:0.000%} "
+            + $"| {(double)counts.Refused / counts.Total:0.000%} | {counts.Other:N0} | {FormatP99(point.Result)} "
+            + $"| {rise[ClusterMetrics.StoredHints]:N0} | {rise["dynamokv_hints_refused_total"]:N0} "
+            + $"| {point.PendingHints:N0} | {dropped:N0} | {side} |";
+    }
+
+    public void WriteVerdicts(ComparisonTable table)
+    {
+        var (share, timeouts) = (GetShareOfPeak(Points[^1]), Points.Max(point => point.Result.Counts.TimeoutShare));
+        Write($"rate at {Points[^1].Multiple}x", $"{share:0.00} of the peak", ">= 0.8", share >= MinShareOfPeak);
+        Write("timeouts at the worst load", $"{timeouts:0.000%}", "< 0.1%", timeouts < MaxTimeoutShare);
+        var side = Points.Aggregate(default(OutcomeCounts), (sum, one) => sum.Add(one.SideClient?.Counts ?? default));
+        if (side.Total > 0)
+        {
+            Write("side client", DescribeFailures(side), "no failure", side.Failed == 0);
+        }
+
+        void Write(string measure, string result, string target, bool isMet) =>
+            table.WriteRow($"overload, {Workload} on {DescribeCores(Cores)}: {measure}", result, target, isMet, isMet);
+    }
+
+    private static string DescribeFailures(OutcomeCounts counts) => $"{counts.Failed:N0} of {counts.Total:N0} failed";
+
+    private static string FormatP99(ClusterLoadResult result) => $"{result.P99Milliseconds:N0} ms";
+
+    /// <summary>One load. The side client runs only beside batches.</summary>
+    public sealed record LoadPoint(
+        int Multiple, int Connections, ClusterLoadResult Result, ClusterLoadResult? SideClient,
+        ScrapedMetrics MetricsRise, double PendingHints);
+}
