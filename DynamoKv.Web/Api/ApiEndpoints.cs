@@ -23,10 +23,9 @@ public static class ApiEndpoints
     private const string Root = "/api/v1";
     private const string RunPattern = "/runs/{run}";
 
-    internal static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan idleTimeout, int maxBatchLines, SpoolSpace spool)
+    internal static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan idleTimeout, SpoolSpace spool)
     {
         services.AddSingleton(new StreamLimits(idleTimeout));
-        services.AddSingleton(new BatchAdmissionLimiter(maxBatchLines));
         services.AddSingleton(spool);
         services.AddOpenApi("v1", options =>
         {

@@ -2,6 +2,8 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Data;
+using DynamoKv.Web.Live;
+using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Registry;
@@ -62,15 +64,21 @@ internal sealed class ApiRequestContext
     /// <summary>The data client, which uses the node named by the "via" parameter, if specified.</summary>
     public IDataClient Client => _client ??= Session.GetClient(GetViaNode());
 
+    /// <summary>
+    /// The limiter from which a stream takes the capacity for its lines. Null for a remote member or a simulated run,
+    /// which could stall while holding capacity.
+    /// </summary>
+    public WorkLimiter? StreamLimiter => (Client as LocalDataClient)?.Limiter;
+
+    /// <summary>The client for the lines of a stream, whose capacity the stream already holds.</summary>
+    public IDataClient StreamClient => field ??= (Client as LocalDataClient)?.With(CapacitySource.Caller) ?? Client;
+
     public IQueryCollection Query => Http.Request.Query;
 
     public Key Key => _key ?? KeyPathMiddleware.GetKey(Http);
 
-    /// <summary>
-    /// Canceled when the client disconnects. Simple key requests on a live node are not cancelable, because they time
-    /// out quickly anyway.
-    /// </summary>
-    public CancellationToken CancellationToken => _key is not null && Session.Mode == SessionMode.Live ? CancellationToken.None : Http.RequestAborted;
+    /// <summary>Canceled when the client disconnects.</summary>
+    public CancellationToken CancellationToken => Http.RequestAborted;
 
     public double UnixTimeNow => UnixTime.Now(Time);
 

@@ -1,3 +1,4 @@
+using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Live;
@@ -60,4 +61,7 @@ public sealed record LiveOptions
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
     public TimeSpan CommandTimeout { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>The upper bounds on the client work that this member starts.</summary>
+    internal WorkBounds WorkBounds { get; init; } = new();
 }

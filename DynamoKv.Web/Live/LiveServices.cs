@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Live;
@@ -15,6 +16,7 @@ public static class LiveServices
     public static IServiceCollection AddLiveSession(this IServiceCollection services, LiveOptions options)
     {
         services.AddSingleton(options);
+        services.AddSingleton(provider => new WorkLimiter(options.WorkBounds, provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<LocalMemberClient>();
         services.AddSingleton<PeerRequestHandler>();
         services.AddSingleton<LiveSession>();

@@ -15,8 +15,7 @@ internal static class FailedResponses
             (409, $"The key has {many.Count} siblings, and the limit is {many.Limit}."),
         ClientResponse.Refused refused => (refused.IsTransient ? 503 : 400, refused.DisplayReason),
         ClientResponse.Overloaded overloaded => (503,
-            $"Node {overloaded.Coordinator} is overloaded, with {overloaded.Limit:N0} operations in progress. "
-            + "Retry in a moment."),
+            $"Node {overloaded.Coordinator} is overloaded, so it did not start the request. Retry in a moment."),
         ClientResponse.QuorumMissed { IsKeyWithheld: true } missed => (503,
             "A node withholds this key while it checks its data after a disk rollback or a rejoin. "
             + $"The request failed on {string.Join(", ", missed.Replicas.Failed)}. "

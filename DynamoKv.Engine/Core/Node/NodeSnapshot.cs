@@ -71,6 +71,9 @@ public sealed record NodeSnapshot(
     /// <summary>A real node's warnings about members that two processes claim to be.</summary>
     internal IReadOnlyList<string> DuplicateWarnings { get; init; } = [];
 
+    /// <summary>The warnings that a real node is short of a resource. The status shows them for every member.</summary>
+    internal IReadOnlyList<string> ResourceWarnings { get; init; } = [];
+
     /// <summary>A real node's warning that it would not find its cluster after losing its disk, or null.</summary>
     internal string? SeedWarning { get; init; }
 

@@ -41,6 +41,9 @@ internal sealed class InMemoryNodeHost : INodeHost, IAsyncDisposable
 
     public string? Trouble { get; set; }
 
+    /// <summary>The exception with which the next request fails, or null.</summary>
+    public Exception? NextRequestFailure { get; set; }
+
     public int ListenerCount => _listeners.Count;
 
     public bool TryReceive(NodeId sender, Message message) =>
@@ -48,6 +51,12 @@ internal sealed class InMemoryNodeHost : INodeHost, IAsyncDisposable
 
     public Task<ClientResponse> SubmitAsync(Func<OperationId, ClientRequest> request, CancellationToken cancellation)
     {
+        if (NextRequestFailure is { } failure)
+        {
+            NextRequestFailure = null;
+            return Task.FromException<ClientResponse>(failure);
+        }
+
         var made = request(new OperationId(Id, Interlocked.Increment(ref _lastOperationNumber)));
         var answer = _pendingRequests[made.Operation] = new TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously);
         _workQueue.Writer.TryWrite(() => Step(NodeInput.RequestReceived(made)));

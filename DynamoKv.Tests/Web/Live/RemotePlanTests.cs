@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Serialization;
 using static DynamoKv.Tests.Live.LiveClusterHarness;
 
@@ -21,7 +22,8 @@ public sealed class RemotePlanTests
     public async Task Changed_plan_is_refused_even_if_its_member_ignores_plan_ids()
     {
         await using var cluster = new LiveClusterHarness();
-        using var holder = new LocalMemberClient(cluster.GetHost(N2), FastLiveOptions, TimeProvider.System);
+        var limiter = new WorkLimiter(new WorkBounds(), TimeProvider.System);
+        var holder = new LocalMemberClient(cluster.GetHost(N2), limiter, FastLiveOptions, TimeProvider.System);
         cluster.Network.Register(N2, new OlderMember(new PeerRequestHandler(holder)));
         await cluster.WaitUntilAsync(N1, _ => cluster[N1].GetNodeStatus(N2) is not null);
         var reviewed = await StageAsync(new NodeCommand.StageLeave(default, N3));

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Web.Api.Batch;
 
@@ -12,8 +13,8 @@ namespace DynamoKv.Web.Api.Batch;
 /// time.
 /// </summary>
 /// <param name="maxInFlight">The maximum number of operations in flight.</param>
-/// <param name="limiter">The limiter shared by all batches on the node, or null for no limit.</param>
-internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAdmissionLimiter? limiter)
+/// <param name="limiter">The limiter shared by all requests to the node, or null for no limit.</param>
+internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLimiter? limiter)
 {
     private readonly LocalDataClient? _localClient = client as LocalDataClient;
     private readonly List<DirectRequest> _pendingDirectRequests = [];
@@ -27,7 +28,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAd
     {
         if (limiter is not null && chunk.Weight > 0)
         {
-            await limiter.AcquireAsync(chunk.Weight, cancellation);
+            await limiter.AcquireForStreamAsync(chunk.Weight, cancellation);
         }
 
         StartChunk(chunk);
@@ -38,7 +39,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAd
     {
         lock (_gate)
         {
-            limiter?.Release(_heldWeight);
+            limiter?.Release(WorkLane.Stream, _heldWeight);
             (_isStopped, _heldWeight) = (true, 0);
         }
     }
@@ -46,6 +47,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAd
     /// <summary>Operations that the local node can handle directly are submitted in one call.</summary>
     private void StartChunk(BatchChunk chunk)
     {
+        var now = limiter?.Now;
         foreach (var pending in chunk.Operations)
         {
             if (pending.Line is not { } line)
@@ -61,6 +63,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAd
 
             if (CanSubmitDirectly(line))
             {
+                pending.SubmittedAt = now;
                 _pendingDirectRequests.Add(pending);
             }
             else
@@ -89,7 +92,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAd
             var heldWeight = _isStopped ? 0 : pending.Weight - pending.InheritedWeight;
             _heldWeight += heldWeight;
             // Release capacity while the operation waits. Otherwise, a single hot key would throttle all other batches.
-            limiter?.Release(pending.Weight - heldWeight);
+            limiter?.Release(WorkLane.Stream, pending.Weight - heldWeight);
             return true;
         }
     }
@@ -119,9 +122,10 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, BatchAd
             _heldWeight -= pending.Weight - pending.InheritedWeight;
         }
 
-        limiter?.AcquireImmediately(pending.InheritedWeight);
+        limiter?.AcquireImmediately(WorkLane.Stream, pending.InheritedWeight);
         if (CanSubmitDirectly(pending.Line!))
         {
+            pending.SubmittedAt = limiter?.Now;
             _localClient!.Host.Submit([pending]);
         }
         else

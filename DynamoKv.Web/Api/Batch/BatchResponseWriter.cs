@@ -3,6 +3,7 @@ using System.IO.Pipelines;
 using System.Runtime.ExceptionServices;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Web.Api.Batch;
 

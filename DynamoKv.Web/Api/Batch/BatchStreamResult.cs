@@ -2,6 +2,7 @@ using System.IO.Pipelines;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Live.Overload;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DynamoKv.Web.Api.Batch;
@@ -30,7 +31,7 @@ internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
 
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
     private readonly ReadSizeEstimator _sizeEstimator = new();
-    private readonly BatchExecutor _executor = new(call.Client, MaxOperations, BatchAdmissionLimiter.ForRequest(call));
+    private readonly BatchExecutor _executor = new(call.StreamClient, MaxOperations, call.StreamLimiter);
     private readonly BatchLineReader _reader = new(
         call.Session, BatchRequestOptions.Parse(call), RequiredScope.GetGrantedScopes(call.Http.User), missing =>
         call.Http.RequestServices.GetRequiredService<IMissingScopeLog>().LogMissingScope(call.Http, missing));
@@ -75,13 +76,13 @@ internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
             var lines = new NdjsonLineReader(body, RequestBody.MaxBodyBytes);
             while (await lines.FillBufferAsync(stop))
             {
-                var chunk = new BatchChunk(_sizeEstimator);
+                var chunk = CreateChunk();
                 while (lines.TryTake(out var line))
                 {
                     if (chunk.IsFull)
                     {
                         await StartChunkAsync(chunk, body, hold, stop);
-                        chunk = new BatchChunk(_sizeEstimator);
+                        chunk = CreateChunk();
                     }
 
                     chunk.Add(_reader.Read(line));
@@ -96,7 +97,7 @@ internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
         catch (Exception problem) when (hasStarted && !stop.IsCancellationRequested && ApiErrorMiddleware.IsExpected(problem))
         {
             var (status, error) = ApiErrorMiddleware.MapException(problem);
-            var chunk = new BatchChunk(_sizeEstimator);
+            var chunk = CreateChunk();
             chunk.Add(new PendingBatchOperation(0, BatchResponseFactory.CreateError(null, null, status, error)));
             await StartChunkAsync(chunk, body, hold, stop);
             _window.Complete(null);
@@ -106,6 +107,8 @@ internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
             _window.Complete(problem);
         }
     }
+
+    private BatchChunk CreateChunk() => new(_sizeEstimator, call.StreamLimiter);
 
     private async ValueTask StartChunkAsync(
         BatchChunk chunk, SpooledBodyStream body, ResponseHoldStream hold, CancellationToken stop)

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Web.Api.Batch;
 
@@ -24,7 +25,8 @@ internal sealed class PendingBatchOperation : DirectRequest
     /// <summary>The parsed request, or null if there is nothing to execute.</summary>
     public BatchLine? Line { get; private set; }
 
-    public int Weight => BatchAdmissionLimiter.GetWeight(SizeInBytes);
+    /// <summary>The capacity that the operation uses, which its chunk determines.</summary>
+    public int Weight { get; set; }
 
     /// <summary>
     /// The capacity that this operation takes over from its predecessor. The operation holds the remainder while it
@@ -35,7 +37,13 @@ internal sealed class PendingBatchOperation : DirectRequest
     /// <summary>
     /// The limiter to release on completion, even if the client never reads the response. Null if no limit applies.
     /// </summary>
-    public BatchAdmissionLimiter? Limiter { get; set; }
+    public WorkLimiter? Limiter { get; set; }
+
+    /// <summary>
+    /// The limiter's time when the operation was submitted directly to the node. Null if it goes through a client,
+    /// which reports the latency itself.
+    /// </summary>
+    public TimeSpan? SubmittedAt { get; set; }
 
     public bool IsCompleted => _outcome is not null;
 
@@ -46,7 +54,15 @@ internal sealed class PendingBatchOperation : DirectRequest
     public override ClientRequest Named(OperationId operation) => Line!.ToClientRequest(operation);
 
     /// <inheritdoc/>
-    public override void Answer(ClientResponse response) => Complete(response);
+    public override void Answer(ClientResponse response)
+    {
+        if (SubmittedAt is { } submittedAt)
+        {
+            Limiter?.RecordResponse(Line!.Key, submittedAt, response);
+        }
+
+        Complete(response);
+    }
 
     public void Answer(BatchAnswer answer) => Complete(answer);
 
@@ -90,6 +106,6 @@ internal sealed class PendingBatchOperation : DirectRequest
             _startSuccessor!(next);
         }
 
-        Limiter?.Release(Weight);
+        Limiter?.Release(WorkLane.Stream, Weight);
     }
 }

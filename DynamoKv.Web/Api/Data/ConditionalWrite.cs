@@ -10,9 +10,10 @@ internal static class ConditionalWrite
         IDataClient client, ClientRequest write, Preconditions conditions, CancellationToken cancellation)
     {
         var steps = new ConditionalWriteSteps(write, conditions.ForWrites);
+        var stepClient = MultiStepClient.For(client);
         while (steps.Next is { } request)
         {
-            steps.Receive(await client.SubmitAsync(request, cancellation));
+            steps.Receive(await stepClient.SubmitAsync(request, cancellation));
         }
 
         if (steps.IsRejectedByRead)

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Web.Api.Batch;
 using DynamoKv.Web.Api.Http.Bodies;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
@@ -17,7 +17,6 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
     // Overwrites can be counted only with dotted version vectors, which distinguish a write from the versions that it
     // replaced.
     private readonly ImportOverwriteCounter? _overwriteCounter = call.Session.Options.VersionMode == VersionMode.Dotted ? new ImportOverwriteCounter() : null;
-    private readonly BatchAdmissionLimiter? _admissionLimiter = BatchAdmissionLimiter.ForRequest(call);
     private readonly List<ImportProblem> _errors = [];
     private long _lineCount;
     private long _pendingLineNumber; // The number of the first line whose outcome has not been counted.
@@ -63,13 +62,26 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         {
             var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLine.TooLongMessage);
             var line = ImportLine.Parse(text);
-            Task<ImportOutcome> ImportAsync() => _conditionalImport?.ImportLineAsync(line) ?? PutAsync(line);
             return window.StartAsync(
-                new InFlightImportLine(number, line.Key, text.Length), () => _admissionLimiter?.RunAsync(text.Length, ImportAsync, call.CancellationToken) ?? ImportAsync());
+                new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(line, text.Length));
         }
         catch (ApiException problem)
         {
             return window.StartAsync(new InFlightImportLine(number, Key: null, Bytes: 0), () => Task.FromException<ImportOutcome>(problem));
+        }
+    }
+
+    private async Task<ImportOutcome> ImportAsync(ImportLine line, int bytes)
+    {
+        var (limiter, weight) = (call.StreamLimiter, WorkWeights.FromBytes(bytes));
+        await (limiter?.AcquireForStreamAsync(weight, call.CancellationToken) ?? Task.CompletedTask);
+        try
+        {
+            return await (_conditionalImport?.ImportLineAsync(line) ?? PutAsync(line));
+        }
+        finally
+        {
+            limiter?.Release(WorkLane.Stream, weight);
         }
     }
 
@@ -98,7 +110,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         foreach (var content in line.Versions.Select(version => version.GetContentAt(call.Session.Now)).OfType<WriteContent>())
         {
             var context = isFirst ? null : new CausalContext(VectorClock.Empty, null);
-            var response = await call.Client.SubmitAsync(
+            var response = await call.StreamClient.SubmitAsync(
                 new ClientRequest.Put(default, line.Key, RequestOptions.None, content, context, OnlyIfAbsent: false), call.CancellationToken);
             if (response is not ClientResponse.Written written)
             {

@@ -1,3 +1,4 @@
+using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Api.Riak;
@@ -5,11 +6,14 @@ namespace DynamoKv.Web.Api.Riak;
 /// <summary>The context for a Riak request, which always targets the main run or the real cluster.</summary>
 internal sealed class RiakRequestContext
 {
-    private RiakRequestContext(HttpContext http, RiakResourceName name)
+    private readonly IDataClient _client;
+
+    private RiakRequestContext(HttpContext http, RiakResourceName name, IDataClient? client = null)
     {
         Http = http;
         Name = name;
         Session = http.RequestServices.GetRequiredService<IRunRegistry>().Main;
+        _client = client ?? MultiStepClient.For(Session.GetClient(null));
     }
 
     public HttpContext Http { get; }
@@ -31,12 +35,11 @@ internal sealed class RiakRequestContext
     public static RiakRequestContext Create(HttpContext http) =>
         new(http, http.Items[typeof(RiakResourceName)] as RiakResourceName ?? throw RiakApiException.NotFound());
 
-    public RiakRequestContext WithName(RiakResourceName name) => new(Http, name);
+    public RiakRequestContext WithName(RiakResourceName name) => new(Http, name, _client);
 
     public Task<BucketProperties> GetBucketPropertiesAsync() => Http.RequestServices.GetRequiredService<BucketPropertyStore>().ReadAsync(this);
 
-    public Task<ClientResponse> SubmitAsync(ClientRequest request) =>
-        Session.GetClient(null).SubmitAsync(request, Cancellation);
+    public Task<ClientResponse> SubmitAsync(ClientRequest request) => _client.SubmitAsync(request, Cancellation);
 
     public Task<ClientResponse> GetAsync(Key key, RequestOptions options) =>
         SubmitAsync(new ClientRequest.Get(default, key, options));

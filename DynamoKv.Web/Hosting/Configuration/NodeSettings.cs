@@ -3,6 +3,7 @@ using System.Net;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Storage.Sqlite;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
@@ -34,6 +35,9 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
 
     /// <summary>The node host options, including resource limits and the founding members.</summary>
     public NodeHostOptions HostOptions { get; init; } = NodeHostOptions.Default;
+
+    /// <summary>The upper bounds on the client work that the node starts.</summary>
+    internal WorkBounds WorkBounds { get; init; } = new();
 
     public NodeOptions NodeOptions { get; init; } = NodeOptions.AllFeatures;
 

@@ -62,6 +62,7 @@ internal static partial class NodeSettingsFactory
                 Address = NodeAddressRules.IsSpecific(address) ? address : "",
                 Contacts = new([.. allSeeds, .. listed.Select(founder => $"{founder.Member.Id}={founder.Address}")]),
             },
+            WorkBounds = settings.Limits.WorkBounds,
             NodeOptions = settings.Replication.ApplyTo(protocol),
             DataFolder = storage.Kind == "memory" ? null : storage.Folder ?? NodeSettings.GetDefaultDataFolder(),
             SyncsEveryCommit = storage.Durability == "full",

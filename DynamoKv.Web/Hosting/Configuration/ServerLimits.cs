@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Web.Hosting.Configuration;
@@ -22,7 +23,7 @@ public sealed record ServerLimits
     /// <summary>Idle time between two lines of a batch or an import.</summary>
     [Range(0.01, 1_440)] public double BatchIdleMinutes { get; init; } = 60;
 
-    /// <summary>Batch and import lines in progress per node.</summary>
+    /// <summary>Upper bound on the batch and import lines in progress per node.</summary>
     [Range(128, 8_192)] public int MaxOpenBatchLines { get; init; } = 2_048;
 
     /// <summary>Disk buffer for batches that are received before their responses are read.</summary>
@@ -75,4 +76,8 @@ public sealed record ServerLimits
 
     internal TimeSpan BatchIdleTimeout => TimeSpan.FromMinutes(BatchIdleMinutes);
     internal long BatchSpoolBytes => (long)MaxBatchSpoolMebibytes << 20;
+
+    // The node's own queue rejects any excess, so the limiter must not start more than that queue holds.
+    internal WorkBounds WorkBounds =>
+        new(Math.Min(MaxOpenRequests, MaxWaitingRequests), MaxOpenBatchLines, MaxWaitingRequests);
 }

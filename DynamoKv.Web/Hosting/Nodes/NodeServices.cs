@@ -57,6 +57,7 @@ internal static partial class NodeServices
             DataPath = settings.NodeFolder,
             Tokens = settings.DeclaredTokens,
             Rack = settings.DeclaredRack,
+            WorkBounds = settings.WorkBounds,
         });
         services.AddHostedService<NodeRunner>();
         services.AddHostedService<IdleMemoryTrimmer>();

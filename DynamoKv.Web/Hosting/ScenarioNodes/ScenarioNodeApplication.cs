@@ -83,8 +83,7 @@ internal static class ScenarioNodeApplication
         services.AddSingleton<NodeSnapshotCache>();
         services.AddRouting();
         services.AddApi(
-            limits.MaxWebSocketReaders, limits.BatchIdleTimeout, limits.MaxOpenBatchLines,
-            new SpoolSpace(dataFolder, limits.BatchSpoolBytes));
+            limits.MaxWebSocketReaders, limits.BatchIdleTimeout, new SpoolSpace(dataFolder, limits.BatchSpoolBytes));
         services.AddAccessControl(options.Tokens);
 
         // Authentication registers a service that would create data protection keys in the user's home folder.

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Transfers;
-using DynamoKv.Web.Api.Batch;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 
@@ -13,12 +13,12 @@ internal sealed class NodeMetrics
     private readonly NodeSnapshotCache _snapshotCache;
     private readonly Meter _meter;
 
-    public NodeMetrics(NodeHost host, NodeSnapshotCache snapshots, BatchAdmissionLimiter batches, IMeterFactory meters)
+    public NodeMetrics(NodeHost host, NodeSnapshotCache snapshots, WorkLimiter limiter, IMeterFactory meters)
     {
         (_host, _snapshotCache, _meter) = (host, snapshots, meters.Create(MetricConventions.MeterName));
         AddProtocolCounters();
         AddEventLoopMetrics();
-        AddGauge("batches.waiting", () => batches.WaiterCount, "{batch}", "Number of batch requests and import lines that are waiting until this node has capacity to process them.");
+        AddLimiterMetrics(limiter);
         AddStorageGauges();
         AddPeerGauges();
     }
@@ -68,6 +68,20 @@ internal sealed class NodeMetrics
             "Requests that have been accepted and are still in progress.");
         AddGauge("host.timers", () => _host.Figures.Timers, "{timer}", "Number of pending timers on this node.");
         AddGauge("node.working", () => _host.Trouble is null ? 1 : 0, "{node}", "1 if the node is running, otherwise 0.");
+    }
+
+    private void AddLimiterMetrics(WorkLimiter limiter)
+    {
+        AddGauge("limiter.limit", () => limiter.Status.Limit, "{request}",
+            "The adaptive limit on client work in flight. Each 4 KiB of a value counts as an extra request.");
+        AddGauge("limiter.in_flight", () => limiter.Status.InFlight, "{request}",
+            "Client work in flight, in the units of the limit.");
+        AddGauge("limiter.waiting", () => limiter.Status.WaitingRequests, "{request}",
+            "Single requests that are waiting until this node has capacity to start them.");
+        AddGauge("batches.waiting", () => limiter.Status.WaitingStreams, "{batch}",
+            "Number of batch requests and import lines that are waiting until this node has capacity to process them.");
+        AddCounter("limiter.refused", () => limiter.Status.Refusals, "{request}",
+            "Requests refused with 503 because this node could not start them in time. They had no effect.");
     }
 
     private void AddStorageGauges()

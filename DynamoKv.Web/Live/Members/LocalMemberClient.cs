@@ -1,17 +1,18 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Live.Faults;
+using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Live.Members;
 
 /// <summary>
 /// The client for the member in this process. Queries run briefly on the node's event loop, and client requests go
-/// directly to the node host.
+/// to the node host as its limiter allows.
 /// </summary>
 /// <param name="faults">The fault injector, or null if fault injection is disabled.</param>
 internal sealed class LocalMemberClient(
-    INodeHost host, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
-    IOperationObserver? watch = null, IPeerHealth? peers = null) : IMemberClient, IDisposable
+    INodeHost host, WorkLimiter limiter, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
+    IOperationObserver? watch = null, IPeerHealth? peers = null) : IMemberClient
 {
     /// <summary>
     /// The number of rows per scan. Longer scans block the event loop, but starting a scan costs as much as reading 100
@@ -25,7 +26,7 @@ internal sealed class LocalMemberClient(
     private static readonly TimeSpan ClockCacheDuration = TimeSpan.FromSeconds(2);
     private readonly TraceFeed _traceFeed = new(host, options.MaxQueuedTraceEvents, options.MaxTraceSubscribers);
     private readonly ProcessMeter _processMeter = new(time);
-    private readonly LargePutQueue _largePutQueue = new();
+    private readonly LimitedRequestSender _sender = new(host, limiter, watch);
     private volatile CachedClock? _cachedClock;
 
     public NodeId Node => host.Id;
@@ -36,6 +37,8 @@ internal sealed class LocalMemberClient(
 
     /// <summary>The node host, for submitting requests directly when tracing is off.</summary>
     public INodeHost Host => host;
+
+    public WorkLimiter Limiter => limiter;
 
     public bool AllowsFaults => faults is not null;
 
@@ -57,6 +60,7 @@ internal sealed class LocalMemberClient(
                     .Append(NodeHealthSummary.FormatRecoveryWarning(snapshot)).OfType<string>(),
             ],
             DuplicateWarnings = peers?.DuplicateWarnings,
+            ResourceWarnings = GetResourceWarnings(),
             SeedWarning = peers?.SeedWarning,
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
@@ -145,9 +149,12 @@ internal sealed class LocalMemberClient(
         host.LookAsync(node => node.MerkleTree(position, levels), cancellation);
 
     public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation) =>
-        request is ClientRequest.Put put && LargePutQueue.IsLarge(put)
-            ? _largePutQueue.SubmitAsync(put, SubmitToHostAsync, cancellation)
-            : SubmitToHostAsync(request, cancellation);
+        SubmitAsync(request, CapacitySource.Queue, cancellation);
+
+    /// <inheritdoc cref="LimitedRequestSender.SubmitAsync"/>
+    public Task<ClientResponse> SubmitAsync(
+        ClientRequest request, CapacitySource source, CancellationToken cancellation) =>
+        _sender.SubmitAsync(request, source, cancellation);
 
     public Task<CommandAnswer> SendCommandAsync(NodeCommand command, CancellationToken cancellation) =>
         host.SendCommandAsync(command, cancellation);
@@ -158,10 +165,9 @@ internal sealed class LocalMemberClient(
 
     public IAsyncEnumerable<TraceBatch> StreamTraceAsync(CancellationToken cancellation) => _traceFeed.SubscribeAsync(cancellation);
 
-    public void Dispose() => _largePutQueue.Dispose();
-
-    private Task<ClientResponse> SubmitToHostAsync(ClientRequest request, CancellationToken cancellation) =>
-        OperationTracing.SubmitAsync(host, request, cancellation);
+    private string[] GetResourceWarnings() => limiter.Status.IsRefusing
+        ? [$"{Node} is overloaded, and is refusing requests that it cannot start in time. Reduce the load or add members."]
+        : [];
 
     private async Task<VectorClock> GetMergedClockAsync(CancellationToken cancellation)
     {

@@ -45,6 +45,9 @@ internal sealed record MemberReport(
     /// <summary>The warnings about processes that share a node ID, which every member's status repeats.</summary>
     public IReadOnlyList<string>? DuplicateWarnings { get; init; }
 
+    /// <inheritdoc cref="NodeSnapshot.ResourceWarnings"/>
+    public IReadOnlyList<string>? ResourceWarnings { get; init; }
+
     /// <inheritdoc cref="IPeerHealth.SeedWarning"/>
     public string? SeedWarning { get; init; }
 
@@ -66,6 +69,7 @@ internal sealed record MemberReport(
         Clocks = Clocks,
         Warnings = Warnings ?? [],
         DuplicateWarnings = DuplicateWarnings ?? [],
+        ResourceWarnings = ResourceWarnings ?? [],
         SeedWarning = SeedWarning,
         HostError = Trouble,
     };

@@ -14,17 +14,20 @@ internal static class OperationTracing
     public static bool IsEnabled => Source.HasListeners();
 
     /// <summary>Submits a request, wrapping it in an activity only if a listener is attached.</summary>
-    public static Task<ClientResponse> SubmitAsync(INodeHost host, ClientRequest request, CancellationToken cancellation) =>
-        IsEnabled ? SubmitWithActivityAsync(host, request, cancellation) : host.SubmitAsync(request, cancellation);
+    /// <param name="request">Creates the request from its ID, or throws to prevent it from starting.</param>
+    public static Task<ClientResponse> SubmitAsync(
+        INodeHost host, OperationKind kind, Func<OperationId, ClientRequest> request) =>
+        IsEnabled ? SubmitWithActivityAsync(host, kind, request) : host.SubmitAsync(request, CancellationToken.None);
 
-    private static async Task<ClientResponse> SubmitWithActivityAsync(INodeHost host, ClientRequest request, CancellationToken cancellation)
+    private static async Task<ClientResponse> SubmitWithActivityAsync(
+        INodeHost host, OperationKind kind, Func<OperationId, ClientRequest> request)
     {
         using var activity = Source.StartActivity("request", ActivityKind.Internal);
         activity?.SetTag("dynamokv.node", host.Id.Value);
-        activity?.SetTag("dynamokv.operation", OperationMetricLabels.Classify(request.Kind));
+        activity?.SetTag("dynamokv.operation", OperationMetricLabels.Classify(kind));
         try
         {
-            var response = await host.SubmitAsync(request, cancellation);
+            var response = await host.SubmitAsync(request, CancellationToken.None);
             RecordOutcome(activity, response);
             return response;
         }

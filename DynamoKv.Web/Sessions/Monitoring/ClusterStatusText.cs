@@ -31,6 +31,7 @@ internal static class ClusterStatusText
         [
             $"{node.State}; {alive} of {members.Length} members are responding.",
             .. risks,
+            .. NodeHealthSummary.GetResourceWarnings(session, cluster),
             .. ChangeWarnings.DescribeWait(session, own),
             DefaultQuorumCheck.CountReachable(session, cluster) is { } reachable
                 ? DefaultQuorumCheck.DescribeShortfall(quorum, reachable, Math.Max(1, members.Length))

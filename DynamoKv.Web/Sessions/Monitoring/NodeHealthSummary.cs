@@ -79,6 +79,12 @@ public static class NodeHealthSummary
             ? cluster.Nodes.Keys.SelectMany(node => session.GetNodeStatus(node)?.DuplicateWarnings ?? []).Distinct()
             : [];
 
+    /// <summary>Collects all members' warnings that they are short of a resource.</summary>
+    internal static IEnumerable<string> GetResourceWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
+        session.Mode == SessionMode.Live
+            ? cluster.Nodes.Keys.SelectMany(node => session.GetNodeStatus(node)?.ResourceWarnings ?? [])
+            : [];
+
     internal static string FormatRebuildWarning(NodeId[] members) => members is [var only]
         ? $"{only} is rebuilding its replicas and may be missing keys. Do not wipe or replace another member's disk until the rebuild finishes."
         : $"{string.Join(", ", members)} are rebuilding their replicas and may be missing keys. Do not wipe or replace any disk until the rebuilds finish.";
@@ -106,7 +112,8 @@ public static class NodeHealthSummary
 
         var uptime = node.StartedAt is { } start ? $"uptime {DurationText.Coarse(now - start)}, " : "";
         var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
-        var warnings = GetRecoveryWarnings(reported).Union(reported?.Warnings ?? []);
+        var warnings = GetRecoveryWarnings(reported).Union(reported?.Warnings ?? [])
+            .Union(reported?.ResourceWarnings ?? []);
         if (reported is not null && OverdueHintText.Describe(reported) is { } overdue)
         {
             warnings = warnings.Union([overdue]);

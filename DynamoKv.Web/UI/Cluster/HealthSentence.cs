@@ -18,6 +18,7 @@ internal static class HealthSentence
         var memberCount = placement.Current.Members.Length;
         LinkBarrier[] cuts = [.. cluster.Faults.Values.SelectMany(fault => fault.Barriers)];
         string[] duplicates = [.. NodeHealthSummary.GetDuplicateWarnings(session, cluster)];
+        string[] shortages = [.. NodeHealthSummary.GetResourceWarnings(session, cluster)];
         var isSettled = cluster.Faults.IsEmpty && nodes.All(node => node.Blocker is null);
 
         // A real member that does not respond to this server may still serve its own clients.
@@ -25,16 +26,17 @@ internal static class HealthSentence
         string?[] sentences =
         [
             .. duplicates,
+            .. shortages,
             DescribeNodes(nodes, memberCount, isCut: cuts.Length > 0),
             DescribeNetwork(cuts, isSplit: keys.Sides.Length > 1),
             .. DescribeLimits(keys, mayHaveOtherSides),
-            DescribeOtherRequests(keys),
+            shortages is [] || keys.Risk != RequestRisk.None ? DescribeOtherRequests(keys) : null,
             isSettled ? DescribeStop(placement, session.Options) : AdviseAgainstStop(nodes),
             placement.Quorum.GetShortageWarning(memberCount),
             .. NodeHealthSummary.GetRebuildWarnings(session, cluster),
         ];
         var level = keys.IsLimited ? HealthLevel.Failure
-            : isSettled && duplicates is [] ? HealthLevel.Good
+            : isSettled && duplicates is [] && shortages is [] ? HealthLevel.Good
             : HealthLevel.Warning;
         return (level, string.Join(' ', sentences.OfType<string>()));
     }

@@ -1,5 +1,6 @@
 // Tests the limits on the lines and bytes that one batch may have in flight.
 using DynamoKv.Web.Api.Batch;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Tests.Api.Batch;
 

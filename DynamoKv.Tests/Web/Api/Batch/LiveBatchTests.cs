@@ -2,10 +2,12 @@
 using System.IO.Pipelines;
 using System.Text.Json;
 using CsCheck;
+using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Hosting.Networking;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Api.Batch;
-using Microsoft.Extensions.DependencyInjection;
+using DynamoKv.Web.Live;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Tests.Api.Batch;
 
@@ -64,22 +66,37 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
     [Limit("Batch and import lines in progress per node")]
     public async Task Batches_wait_for_node_capacity_while_single_requests_proceed()
     {
-        var admission = server.Services.GetRequiredService<BatchAdmissionLimiter>();
-        admission.AcquireImmediately(2_048);
+        var limiter = ((LocalDataClient)server.Cluster[LiveClusterHarness.N2].GetClient(null)).Limiter;
+        limiter.AcquireImmediately(WorkLane.Stream, 2_048);
         var batches = Task.WhenAll(Enumerable.Range(0, 3).Select(number => SendBatchAsync($$"""{"op":"put","key":"turn-{{number}}","value":"v"}""")));
         var import = server.SendAsync(HttpMethod.Post, "/api/v1/import", ServerFixture.CreateTextContent("""{"key":"turn-3","value":"v"}""", "application/x-ndjson"));
         try
         {
-            await TransportTestNode.WaitUntilAsync(() => admission.WaiterCount == 4, "the batches and the import wait");
+            await TransportTestNode.WaitUntilAsync(() => limiter.Status.WaitingStreams == 4, "the batches and the import wait");
             Assert.Equal(404, (await server.SendAsync(HttpMethod.Get, "/api/v1/data/turn-0")).Status);
         }
         finally
         {
-            admission.Release(2_048);
+            limiter.Release(WorkLane.Stream, 2_048);
         }
 
         Assert.Contains("\"imported\":1", (await import).Text, StringComparison.Ordinal);
         Assert.All(await batches, lines => Assert.Equal(200, Assert.Single(lines).GetProperty("status").GetInt32()));
+        await TransportTestNode.WaitUntilAsync(() => limiter.Status.InFlight == 0, "all capacity is released");
+    }
+
+    [Fact]
+    public async Task A_failed_import_line_releases_its_capacity()
+    {
+        var limiter = ((LocalDataClient)server.Cluster[LiveClusterHarness.N2].GetClient(null)).Limiter;
+        var host = server.Cluster.GetHost(LiveClusterHarness.N2);
+        var line = ServerFixture.CreateTextContent("""{"key":"failed","value":"v"}""", "application/x-ndjson");
+        host.NextRequestFailure = new NodeStoppedException("The node stopped.");
+
+        var reply = await server.SendAsync(HttpMethod.Post, "/api/v1/import", line);
+
+        Assert.Equal(504, reply.Status);
+        Assert.Equal(0, limiter.Status.InFlight);
     }
 
     private static string SerializeResult(PendingBatchOperation step)

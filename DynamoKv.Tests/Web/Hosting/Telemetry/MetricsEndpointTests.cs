@@ -25,6 +25,7 @@ public sealed class MetricsEndpointTests : IDisposable
         "dynamokv_operations_total", "dynamokv_operation_duration_seconds", "dynamokv_quorum_misses_total", "dynamokv_read_siblings",
         "dynamokv_read_repairs_total", "dynamokv_hints_delivered_total", "dynamokv_hints_kept_total", "dynamokv_transfers", "dynamokv_transfers_completed_total",
         "dynamokv_merkle_exchanges_total", "dynamokv_gossip_rounds_total", "dynamokv_commit_inputs", "dynamokv_commit_duration_seconds",
+        "dynamokv_limiter_limit", "dynamokv_limiter_in_flight", "dynamokv_limiter_waiting", "dynamokv_limiter_refused_total",
         "dynamokv_batches_waiting", "dynamokv_host_queue_inputs", "dynamokv_host_messages_dropped_total", "dynamokv_process_memory_bytes", "dynamokv_node_working",
         "dynamokv_key_copies", "dynamokv_key_copies_wanted",
     ];

@@ -1,14 +1,15 @@
 // Tests the limit on lines in flight across all batches, and when capacity is released.
 using DynamoKv.Web.Api.Batch;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Tests.Api.Batch;
 
-public sealed class BatchAdmissionLimiterTests
+public sealed class BatchCapacityTests
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(20);
     private static readonly ClientResponse SampleResponse = new ClientResponse.Overloaded(default, new NodeId("A"), Participation.None, 1);
 
-    private readonly BatchAdmissionLimiter _admission = new(capacity: 4);
+    private readonly WorkLimiter _limiter = new(new WorkBounds(MaxStreamWeight: 4), TimeProvider.System);
 
     private static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
@@ -17,10 +18,10 @@ public sealed class BatchAdmissionLimiterTests
     {
         var first = await StartChunkAsync(CreateChunk("abc"), TestCancellation);
         var (second, third) = (StartChunkAsync(CreateChunk("de"), TestCancellation), StartChunkAsync(CreateChunk("f"), TestCancellation));
-        Assert.Equal(2, _admission.WaiterCount); // The third batch would fit, but must wait behind the second.
+        Assert.Equal(2, _limiter.Status.WaitingStreams); // The third batch would fit, but must wait behind the second.
 
         first.Operations[2].Answer(SampleResponse);
-        Assert.Equal(1, _admission.WaiterCount);
+        Assert.Equal(1, _limiter.Status.WaitingStreams);
         first.Operations[0].Fail(new TimeoutException());
 
         await Task.WhenAll(second, third).WaitAsync(WaitTimeout, TestCancellation);
@@ -35,7 +36,7 @@ public sealed class BatchAdmissionLimiterTests
 
         foreach (var step in run.Operations)
         {
-            Assert.Equal(1, _admission.WaiterCount);
+            Assert.Equal(1, _limiter.Status.WaitingStreams);
             step.Answer(SampleResponse);
         }
 
@@ -49,10 +50,10 @@ public sealed class BatchAdmissionLimiterTests
         pair.Add(CreateChunk("a", bytes: 10_000).Operations[0]);
         await StartChunkAsync(pair, TestCancellation);
         var (two, one) = (StartChunkAsync(CreateChunk("bc"), TestCancellation), StartChunkAsync(CreateChunk("d"), TestCancellation));
-        Assert.Equal((3, 2), (pair.Operations[1].Weight, _admission.WaiterCount));
+        Assert.Equal((3, 2), (pair.Operations[1].Weight, _limiter.Status.WaitingStreams));
 
         pair.Operations[0].Answer(SampleResponse);
-        Assert.Equal(2, _admission.WaiterCount);
+        Assert.Equal(2, _limiter.Status.WaitingStreams);
         pair.Operations[1].Answer(SampleResponse);
 
         await Task.WhenAll(two, one).WaitAsync(WaitTimeout, TestCancellation);
@@ -66,7 +67,7 @@ public sealed class BatchAdmissionLimiterTests
     [InlineData(2)]
     public async Task A_batch_releases_its_capacity_when_the_client_disconnects(int stage)
     {
-        var (pair, operations) = (CreateChunk("a"), new BatchExecutor(new UnresponsiveDataClient(), maxInFlight: 100, _admission));
+        var (pair, operations) = (CreateChunk("a"), new BatchExecutor(new UnresponsiveDataClient(), maxInFlight: 100, _limiter));
         pair.Add(CreateChunk("a", bytes: 10_000).Operations[0]);
         DisconnectAtStage(0);
         await operations.StartAsync(pair, TestCancellation);
@@ -110,11 +111,11 @@ public sealed class BatchAdmissionLimiterTests
             for (var round = 0; round < 250; round++)
             {
                 var weight = 1 + ((client + round) % 4);
-                await _admission.AcquireAsync(weight, TestCancellation);
+                await _limiter.AcquireForStreamAsync(weight, TestCancellation);
                 Assert.InRange(Interlocked.Add(ref capacityInUse, weight), 1, 4);
                 await Task.Yield();
                 Interlocked.Add(ref capacityInUse, -weight);
-                _admission.Release(weight);
+                _limiter.Release(WorkLane.Stream, weight);
             }
         }))).WaitAsync(WaitTimeout * 3, TestCancellation);
     }
@@ -142,11 +143,19 @@ public sealed class BatchAdmissionLimiterTests
     }
 
     [Fact]
-    public async Task A_failed_import_line_releases_its_capacity()
+    public void A_chunk_takes_a_quarter_of_the_limit_and_counts_the_values_that_it_reads()
     {
-        await Assert.ThrowsAsync<TimeoutException>(() => _admission.RunAsync<int>(bytes: 1 << 20, () => throw new TimeoutException(), TestCancellation));
+        var versions = Storage.TestRows.CreateValue(new string('v', 61 << 10));
+        _limiter.Weights.RecordResponse(
+            Key.Of("large"), new ClientResponse.Written(default, default, Participation.None, versions, default));
+        var chunk = new BatchChunk(new ReadSizeEstimator(ReadSizeEstimator.MinEstimateBytes), _limiter);
 
-        Assert.True(StartChunkAsync(CreateChunk("abcd"), TestCancellation).IsCompletedSuccessfully);
+        while (!chunk.IsFull)
+        {
+            chunk.Add(new PendingBatchOperation(30, new BatchLine(OperationKind.Get, Key.Of("large"), null, null)));
+        }
+
+        Assert.Equal((2, AdaptiveLimit.Initial / 4), (chunk.Operations.Count, chunk.Weight));
     }
 
     /// <summary>Creates a batch chunk with one put per character, using the character as the key.</summary>
@@ -163,7 +172,7 @@ public sealed class BatchAdmissionLimiterTests
 
     private async Task<BatchChunk> StartChunkAsync(BatchChunk chunk, CancellationToken cancellation)
     {
-        await new BatchExecutor(new UnresponsiveDataClient(), maxInFlight: 100, _admission).StartAsync(chunk, cancellation);
+        await new BatchExecutor(new UnresponsiveDataClient(), maxInFlight: 100, _limiter).StartAsync(chunk, cancellation);
         return chunk;
     }
 

@@ -1,0 +1,105 @@
+// The queues in which requests wait for the adaptive limit, and the order in which they start.
+namespace DynamoKv.Web.Live.Overload;
+
+/// <summary>The kinds of work that wait separately, in order of priority.</summary>
+internal enum WorkLane
+{
+    /// <summary>A single request with a small value.</summary>
+    Small,
+
+    LargeGet,
+
+    LargePut,
+
+    /// <summary>The lines of a batch or an import.</summary>
+    Stream,
+}
+
+/// <summary>Work that waits for capacity. The task's result is the granted weight, or null for none.</summary>
+/// <param name="weigh">Returns the current weight, because the estimate for a get can change while it waits.</param>
+/// <param name="bytes">The memory that the work counts toward the queue of large puts.</param>
+internal sealed class WaitingWork(WorkLane lane, Func<int> weigh, int bytes)
+    : TaskCompletionSource<int?>(TaskCreationOptions.RunContinuationsAsynchronously)
+{
+    public WorkLane Lane => lane;
+
+    public int Weight => weigh();
+
+    public int Bytes => bytes;
+
+    /// <summary>True until the work has had its one chance to start as a probe.</summary>
+    public bool MayProbe { get; set; }
+
+    /// <summary>The position in the queue, or null if the work no longer waits.</summary>
+    public LinkedListNode<WaitingWork>? Position { get; set; }
+}
+
+/// <summary>
+/// Shares a limit between the lanes. Each lane is FIFO, and free capacity goes to the first lane that can use it. No
+/// lane starves, because each may always use a quarter of the limit, or run one item of any size. Not thread-safe.
+/// </summary>
+/// <param name="maxStreamWeight">The upper bound on the weight in flight in <see cref="WorkLane.Stream"/>.</param>
+internal sealed class WorkQueue(int maxStreamWeight)
+{
+    public const int LaneCount = 4;
+
+    private readonly LinkedList<WaitingWork>[] _waiting = [new(), new(), new(), new()];
+    private readonly int[] _inFlight = new int[LaneCount];
+
+    /// <summary>The total weight in flight.</summary>
+    public int InFlight { get; private set; }
+
+    public long QueuedBytes { get; private set; }
+
+    public int CountWaiting(WorkLane lane) => _waiting[(int)lane].Count;
+
+    /// <summary>Returns true if new work can start without overtaking any work of its lane.</summary>
+    public bool CanStart(WorkLane lane, int weight, int limit) => CountWaiting(lane) == 0 && Fits(lane, weight, limit);
+
+    public void AddInFlight(WorkLane lane, int weight)
+    {
+        _inFlight[(int)lane] += weight;
+        InFlight += weight;
+    }
+
+    public void Enqueue(WaitingWork work)
+    {
+        work.Position = _waiting[(int)work.Lane].AddLast(work);
+        QueuedBytes += work.Bytes;
+    }
+
+    /// <summary>Returns false if the work has already left the queue.</summary>
+    public bool TryRemove(WaitingWork work)
+    {
+        if (work.Position is not { } position)
+        {
+            return false;
+        }
+
+        _waiting[(int)work.Lane].Remove(position);
+        (work.Position, QueuedBytes) = (null, QueuedBytes - work.Bytes);
+        return true;
+    }
+
+    /// <summary>Returns the work that should start next, or null if none fits.</summary>
+    public WaitingWork? FindNext(int limit)
+    {
+        foreach (var lane in _waiting)
+        {
+            if (lane.First?.Value is { } first && Fits(first.Lane, first.Weight, limit))
+            {
+                return first;
+            }
+        }
+
+        return null;
+    }
+
+    private bool Fits(WorkLane lane, int weight, int limit)
+    {
+        var laneWeight = _inFlight[(int)lane] + weight;
+        var isAlone = laneWeight == weight;
+        var isWithinBound = lane != WorkLane.Stream || laneWeight <= maxStreamWeight;
+        return isAlone || (isWithinBound && (InFlight + weight <= limit || laneWeight <= limit / LaneCount));
+    }
+}
