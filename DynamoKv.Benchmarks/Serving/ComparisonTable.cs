@@ -24,11 +24,11 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
     private bool _hasRows;
 
     /// <summary>Writes the machine description, the rounds and the load average.</summary>
-    public void WriteIntroduction(bool hasRounds = true)
+    public void WriteIntroduction()
     {
         writer.WriteLine(BenchmarkReport.DescribeMachine());
         var seconds = $"{roundDuration.TotalSeconds:0.#} s";
-        writer.WriteLine((hasRounds ? $"{rounds} alternating rounds of {seconds} per system." : $"{seconds} per load.")
+        writer.WriteLine($"{rounds} alternating rounds of {seconds} per system or load."
             + $" Initial load average: {ReadLoadAverage()}");
     }
 

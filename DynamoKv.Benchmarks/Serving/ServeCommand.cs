@@ -59,7 +59,7 @@ internal static class ServeCommand
     private static async Task<bool> RunPartsAsync(ServeOptions options)
     {
         var table = new ComparisonTable(Console.Out, options.Rounds, options.RoundDuration, options.WarmUp);
-        table.WriteIntroduction(hasRounds: options.Parts is not ["overload"]);
+        table.WriteIntroduction();
         var folder = Directory.CreateTempSubdirectory("dynamokv-serve-");
         try
         {

@@ -24,8 +24,8 @@ public sealed record ServeOptions
         Usage: serve [<part>...] [<option>...]
         Parts (default: all):
           {string.Join(", ", PartNames)}
-          --rounds N       Rounds per system (default: 5). The overload part measures each load once.
-          --seconds N      Seconds per round, or per load for overload (default: 5)
+          --rounds N       Rounds per system, or per load for overload (default: 5)
+          --seconds N      Seconds per round (default: 5)
           --quick          Changes the defaults to 3 rounds of 2 seconds
           --warm-up N      Seconds of warm-up per system and workload (default: 45; for large, size and overload,
                            three rounds but at most {MaxDefaultWarmUpSeconds})
@@ -112,7 +112,7 @@ public sealed record ServeOptions
         options.RequirePart(arguments, "--cores", "overload");
         options.RequirePart(arguments, "--chart", "overload");
         options.RequirePart(arguments, "--nodes", "cpu");
-        if (options.FindConflict(arguments) is { } conflict)
+        if (options.FindConflict() is { } conflict)
         {
             throw new FormatException(conflict);
         }
@@ -175,15 +175,13 @@ public sealed record ServeOptions
     }
 
     // Finds an option that would have no effect.
-    private string? FindConflict(IReadOnlyList<string> arguments)
+    private string? FindConflict()
     {
         var hasCurves = Select(ClusterLoads.All, load => load.Name).Count > 0;
         return WorkloadNames?.Except(Parts.SelectMany(GetWorkloadNames)).FirstOrDefault() is { } unknown
                 ? $"Unknown workload '{unknown}' for the selected parts."
             : !Parts.Contains("large") && Baselines?.Except(OtherBuilds).FirstOrDefault() is { } store
                 ? $"--against {store} applies only to large."
-            : Parts is ["overload"] && arguments.Contains("--rounds")
-                ? "--rounds does not apply to overload, which measures each load once. Use --seconds."
             : !hasCurves && (ChartPath is not null || Connections is not null)
                 ? "--chart and --connections do not apply to the ledger. Add another workload."
             : ChartPath is not null && OtherBuilds.Count > 1 ? "--chart can show only one other build."

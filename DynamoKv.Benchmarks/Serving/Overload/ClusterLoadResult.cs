@@ -9,6 +9,15 @@ internal sealed record ClusterLoadResult(OutcomeCounts Counts, LoadRoundResult R
 
     public double P99Milliseconds => Round.GetLatencyMilliseconds(0.99);
 
+    /// <summary>Adds the result of another round.</summary>
+    public ClusterLoadResult Add(ClusterLoadResult other)
+    {
+        var counts = Counts.Add(other.Counts);
+        return new(counts, new LoadRoundResult(
+            counts.Succeeded, counts.Failed, Round.DurationSeconds + other.Round.DurationSeconds,
+            [.. Round.LatenciesMicroseconds.Concat(other.Round.LatenciesMicroseconds).Order()]));
+    }
+
     /// <summary>
     /// Combines the results of connections. The time extends to the last response, because the rate would otherwise
     /// include a backlog that the cluster worked off after the end.

@@ -133,18 +133,22 @@ internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options)
 
         var isAtLimit = options.Connections is null && 2 * saturating > SaturationSearch.MaxConnections;
         writer.WriteLine($"1x is {saturating:N0} connections{(isAtLimit ? ", the limit of the search" : "")}.");
-        var points = new List<OverloadCurve.LoadPoint>();
+        var samples = new List<OverloadCurve.LoadPoint>();
         var before = await ClusterMetrics.WaitForHandoffAsync(cluster, options.RoundDuration);
-        foreach (var multiple in OverloadCurve.Multiples)
+
+        // The loads alternate, because the rate also changes as the store grows and flushes.
+        foreach (var multiple in Enumerable.Repeat(OverloadCurve.Multiples, options.Rounds).SelectMany(all => all))
         {
             var connections = multiple * saturating;
             var (result, side) = await RunAsync(cluster, load, generator, connections, options.RoundDuration);
             var after = await ClusterMetrics.WaitForHandoffAsync(cluster, options.RoundDuration);
-            points.Add(new(
-                multiple, connections, result, side, after.Since(before), after[ClusterMetrics.PendingHints]));
+            samples.Add(new(
+                multiple, connections, result, side, [after.Since(before)], after[ClusterMetrics.PendingHints]));
             before = after;
         }
 
+        var points = samples.GroupBy(sample => sample.Multiple)
+            .Select(same => same.Aggregate((sum, next) => sum.Add(next))).ToList();
         var curve = new OverloadCurve(load.Name, cores, points);
         writer.WriteLine();
         writer.WriteLine(OverloadCurve.TableHeader);

@@ -23,13 +23,14 @@ internal sealed record OverloadCurve(string Workload, int Cores, IReadOnlyList<O
 
     public string FormatRow(LoadPoint point)
     {
-        var (counts, rise) = (point.Result.Counts, point.MetricsRise);
-        var dropped = rise["dynamokv_transport_messages_dropped_total"] + rise["dynamokv_host_messages_dropped_total"];
+        var counts = point.Result.Counts;
+        var dropped = point.GetRise("dynamokv_transport_messages_dropped_total")
+            + point.GetRise("dynamokv_host_messages_dropped_total");
         var side = point.SideClient is { } gets ? $"{DescribeFailures(gets.Counts)}, p99 {FormatP99(gets)}" : "";
         return $"| {point.Multiple}x | {point.Connections:N0} | {point.Result.Throughput:N0} "
             + $"| {GetShareOfPeak(point):0.00} | {counts.TimeoutShare:0.000%} "
             + $"| {(double)counts.Refused / counts.Total:0.000%} | {counts.Other:N0} | {FormatP99(point.Result)} "
-            + $"| {rise[ClusterMetrics.StoredHints]:N0} | {rise["dynamokv_hints_refused_total"]:N0} "
+            + $"| {point.GetRise(ClusterMetrics.StoredHints):N0} | {point.GetRise("dynamokv_hints_refused_total"):N0} "
             + $"| {point.PendingHints:N0} | {dropped:N0} | {side} |";
     }
 
@@ -55,5 +56,16 @@ internal sealed record OverloadCurve(string Workload, int Cores, IReadOnlyList<O
     /// <summary>One load. The side client runs only beside batches.</summary>
     public sealed record LoadPoint(
         int Multiple, int Connections, ClusterLoadResult Result, ClusterLoadResult? SideClient,
-        ScrapedMetrics MetricsRise, double PendingHints);
+        IReadOnlyList<ScrapedMetrics> MetricsRises, double PendingHints)
+    {
+        public double GetRise(string metric) => MetricsRises.Sum(rise => rise[metric]);
+
+        /// <summary>Adds a later round with the same load.</summary>
+        public LoadPoint Add(LoadPoint later) => later with
+        {
+            Result = Result.Add(later.Result),
+            SideClient = SideClient?.Add(later.SideClient!),
+            MetricsRises = [.. MetricsRises, .. later.MetricsRises],
+        };
+    }
 }

@@ -68,7 +68,6 @@ public sealed class ServeOptionsTests
     [InlineData("cpu --nodes 2", "--nodes requires a whole number")]
     [InlineData("cpu --chart load.svg", "--chart applies only to overload")]
     [InlineData("overload --cores 3", "--cores requires a whole number")]
-    [InlineData("overload --rounds 3", "--rounds does not apply to overload")]
     [InlineData("overload --workloads ledger --chart load.svg", "do not apply to the ledger")]
     [InlineData("overload --against a.dll,b.dll --chart load.svg", "only one other build")]
     public void Invalid_arguments_are_rejected(string arguments, string message) => Assert.Contains(
