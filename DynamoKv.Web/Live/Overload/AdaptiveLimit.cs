@@ -31,8 +31,9 @@ internal sealed class AdaptiveLimit(int maximum)
     // below the baseline. A baseline that wrongly includes a queue therefore falls with every cut.
     private const double Tolerance = 1.4;
 
-    // An equal step for every node makes their shares converge.
-    private const int AdditiveStep = 2;
+    // One round of up to this many targets may be a pause, such as a garbage collection, so its cut is mild.
+    private const double LongestPause = 3;
+
     private const double MaxGrowth = 2;
     private const double SlowStartGrowth = 1.5;
     private const double MildestCut = 0.5;
@@ -44,7 +45,7 @@ internal sealed class AdaptiveLimit(int maximum)
     private readonly RoundHistory _rounds = new();
     private int _value = Initial;
     private int _peakInFlight;
-    private bool _isInSlowStart; // The baseline is new, and no queue has formed since.
+    private bool _isInSlowStart; // No queue has formed since the baseline was set or the limit expired.
     private TimeSpan _baseline; // The estimated latency of one round trip without any queue.
     private TimeSpan _lastBusyAt;
     private TimeSpan _lastCutAt;
@@ -69,7 +70,7 @@ internal sealed class AdaptiveLimit(int maximum)
         }
         else if (now - _lastBusyAt >= IdleAfter)
         {
-            (_value, _lastBusyAt) = (Math.Max(IdleValue, 2 * inFlight), now);
+            (_value, _lastBusyAt, _isInSlowStart) = (Math.Max(IdleValue, 2 * inFlight), now, true);
         }
     }
 
@@ -128,17 +129,19 @@ internal sealed class AdaptiveLimit(int maximum)
         }
         else if (round.Load > Minimum)
         {
-            var factor = Math.Clamp(Target / round.Median, DeepestCut, MildestCut);
+            var mayBePause = _rounds.Previous.Median <= Target && round.Median / Target < LongestPause;
+            var factor = mayBePause ? MildestCut : Math.Clamp(Target / round.Median, DeepestCut, MildestCut);
             (_value, _lastCutAt, _roundEndsAt) = (Math.Max(Minimum, (int)(round.Load * factor)), now, null);
         }
     }
 
-    // A change shows its effect two rounds later, so each round uses only half of the headroom.
+    // A change shows its effect two rounds later, so each round uses only half of the headroom. The square root of the
+    // limit is added because it favors the nodes with small limits, which makes their shares converge.
     private void Grow(Round round)
     {
         var factor = Math.Clamp(Math.Sqrt(Target / round.Median), _isInSlowStart ? SlowStartGrowth : 1, MaxGrowth);
         var useful = Math.Min(maximum, Math.Max(IdleValue, MaxGrowth * round.Load));
-        _value = Math.Max(_value, (int)Math.Min(useful, (_value * factor) + AdditiveStep));
+        _value = Math.Max(_value, (int)Math.Min(useful, (_value * factor) + Math.Sqrt(_value)));
     }
 
     private TimeSpan GetRoundLength(TimeSpan latency) =>

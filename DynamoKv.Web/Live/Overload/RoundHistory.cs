@@ -23,6 +23,9 @@ internal sealed class RoundHistory
     private readonly List<long> _latencyTicks = [];
     private Round _oldest, _previous, _latest;
 
+    /// <summary>The round before the one that ended last.</summary>
+    public Round Previous => _previous;
+
     public void Add(TimeSpan latency) => _latencyTicks.Add(Math.Max(1, latency.Ticks));
 
     /// <summary>Summarizes the current round, which must not be empty, and starts the next one.</summary>
