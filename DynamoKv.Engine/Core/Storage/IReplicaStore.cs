@@ -149,6 +149,12 @@ public interface IReplicaStore : IDisposable
     /// <exception cref="StoreFullException">The disk is full. The call changed nothing.</exception>
     void WriteNote(string name, ReadOnlyMemory<byte>? content);
 
+    /// <summary>
+    /// True while the disk has only its reserve left. The store still accepts writes, and the node decides which of
+    /// them may use the reserve. The value accounts for uncommitted writes, and is cheap to read.
+    /// </summary>
+    internal bool IsFull => false;
+
     /// <summary>True if calling <see cref="Commit"/> now is guaranteed not to block.</summary>
     bool IsCommitFree => false;
 

@@ -12,7 +12,8 @@ namespace DynamoKv.Web.Live.Members;
 /// <param name="faults">The fault injector, or null if fault injection is disabled.</param>
 internal sealed class LocalMemberClient(
     INodeHost host, WorkLimiter limiter, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
-    IOperationObserver? watch = null, IPeerHealth? peers = null) : IMemberClient
+    IOperationObserver? watch = null, IPeerHealth? peers = null, IEnumerable<IResourceMonitor>? resources = null)
+    : IMemberClient
 {
     /// <summary>
     /// The number of rows per scan. Longer scans block the event loop, but starting a scan costs as much as reading 100
@@ -60,7 +61,7 @@ internal sealed class LocalMemberClient(
                     .Append(NodeHealthSummary.FormatRecoveryWarning(snapshot)).OfType<string>(),
             ],
             DuplicateWarnings = peers?.DuplicateWarnings,
-            ResourceWarnings = GetResourceWarnings(),
+            ResourceWarnings = [.. GetOverloadWarnings(), .. resources?.SelectMany(one => one.GetWarnings()) ?? []],
             SeedWarning = peers?.SeedWarning,
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
@@ -165,7 +166,7 @@ internal sealed class LocalMemberClient(
 
     public IAsyncEnumerable<TraceBatch> StreamTraceAsync(CancellationToken cancellation) => _traceFeed.SubscribeAsync(cancellation);
 
-    private string[] GetResourceWarnings() => limiter.Status.IsRefusing
+    private string[] GetOverloadWarnings() => limiter.Status.IsRefusing
         ? [$"{Node} is overloaded, and is refusing requests that it cannot start in time. Reduce the load or add members."]
         : [];
 
