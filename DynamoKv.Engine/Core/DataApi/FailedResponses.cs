@@ -20,6 +20,9 @@ internal static class FailedResponses
             "A node withholds this key while it checks its data after a disk rollback or a rejoin. "
             + $"The request failed on {string.Join(", ", missed.Replicas.Failed)}. "
             + "Run 'admin status', start any members that the check waits for, and retry."),
+        ClientResponse.QuorumMissed { IsDiskFull: true } missed => (503,
+            $"The write failed on {string.Join(", ", missed.Replicas.Failed)}, because a disk is full. "
+            + "Delete keys, free disk space, or add members with larger disks. 'admin status' names the full members."),
         ClientResponse.QuorumMissed missed => (503,
             $"The {(missed.Kind == OperationKind.Get ? "read" : "write")} quorum was not reached. "
             + DescribeReplicaResponses(missed.Replicas)

@@ -45,6 +45,8 @@ internal sealed class NodeScope(
     public bool AuditsRejoins { get; } =
         environment.Profile.Has(ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.RejoinAudit);
 
+    public bool HasDiskReserve { get; } = environment.Profile.Has(ProtocolFeatures.DiskReserve);
+
     public RecoveryState Recovery { get; } = new();
 
     /// <summary>True from the restore of a backup until all rows that belong elsewhere have been handed off.</summary>

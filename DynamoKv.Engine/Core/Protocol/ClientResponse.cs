@@ -113,6 +113,9 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
         /// <summary>True if a node refused because it withholds the key after a disk rollback.</summary>
         internal bool IsKeyWithheld { get; init; }
 
+        /// <summary>True if a replica refused the write because its disk is full.</summary>
+        internal bool IsDiskFull { get; init; }
+
         /// <summary>Returns true if the coordinator contacted no replicas because too few were reachable.</summary>
         public bool IsUnasked() => this is { MayBeSeen: false, Replicas: { Succeeded.IsEmpty: true, Failed.IsEmpty: true } };
 

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.DataApi;
+
 namespace DynamoKv.Web.Api.Riak;
 
 /// <summary>Maps failed engine responses to Riak status codes and error messages.</summary>
@@ -6,6 +8,8 @@ internal static class RiakErrorMapper
     /// <summary>The request's options determine which quorum the error names.</summary>
     public static RiakApiException ToException(ClientResponse response, RequestOptions options) => response switch
     {
+        ClientResponse.QuorumMissed { IsDiskFull: true } =>
+            CreateUnavailableError(FailedResponses.Describe(response).Error + "\n"),
         ClientResponse.QuorumMissed missed when LacksImplicitPrimary(missed, options) => CreateUnavailableError($"PR-value unsatisfied: {CountPrimaryResponses(missed.Replicas)}/1\n"),
         ClientResponse.QuorumMissed { Kind: OperationKind.Get } missed => CreateUnavailableError(FormatUnsatisfiedQuorum(missed, "R", "PR", options.Read, options.PrimariesRead)),
         ClientResponse.QuorumMissed missed => CreateUnavailableError(

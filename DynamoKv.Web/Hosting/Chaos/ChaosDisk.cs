@@ -16,25 +16,32 @@ internal sealed class ChaosDisk : ICommitInterceptor, IDisposable
     /// <summary>Draws the delays. Only the thread that commits may use it.</summary>
     public DeterministicRandom Random { get; init; } = new(0);
 
-    /// <summary>Makes commits fail as if the disk were full. Returns an action that heals the fault.</summary>
+    /// <summary>True if a full disk leaves the node its reserve. Otherwise, a full disk fails every commit.</summary>
+    public bool HasReserve { get; init; } = true;
+
+    public bool IsFull => HasReserve && _faults.Exists(static fault => fault.Delay is null);
+
+    /// <summary>Makes the disk appear full. Returns an action that heals the fault.</summary>
     public Action InjectDiskFull() => AddFault(new ActiveDiskFault(null));
 
     /// <summary>Delays every commit. Returns an action that heals the fault.</summary>
     public Action InjectDelay(Latency delay) => AddFault(new ActiveDiskFault(delay));
 
     /// <summary>Applies the active faults. Call this method before each commit.</summary>
-    /// <exception cref="StoreFullException">A full-disk fault is active.</exception>
+    /// <exception cref="StoreFullException">The disk is full, and has no reserve.</exception>
     public void BeforeCommit()
     {
         foreach (var fault in _faults)
         {
-            if (fault.Delay is not { } delay)
+            if (fault.Delay is { } delay)
+            {
+                _neverSignaled.Wait(NodeFaultRegistry.DrawDelay(delay, Random));
+            }
+            else if (!HasReserve)
             {
                 throw new StoreFullException(
                     "The disk is full because of an injected fault. Heal the fault or wait for it to expire.");
             }
-
-            _neverSignaled.Wait(NodeFaultRegistry.DrawDelay(delay, Random));
         }
     }
 

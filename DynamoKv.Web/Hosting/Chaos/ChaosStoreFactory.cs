@@ -29,6 +29,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public bool IsCommitFree => disk.IsCommitFree(inner);
 
+    bool IReplicaStore.IsFull => disk.IsFull || inner.IsFull;
+
     public long BeginIncarnation(long atLeast) => inner.BeginIncarnation(atLeast);
 
     public StoredRow Read(Key key) => inner.Read(key);

@@ -6,5 +6,8 @@ internal interface ICommitInterceptor
     /// <inheritdoc cref="IReplicaStore.IsCommitFree"/>
     bool IsCommitFree(IReplicaStore store) => false;
 
+    /// <summary>True if the store should report that only its reserve is left.</summary>
+    bool IsFull { get; }
+
     void Commit(IReplicaStore store);
 }

@@ -9,6 +9,8 @@ namespace DynamoKv.Web.Hosting.ScenarioNodes;
 /// </summary>
 internal sealed class ScenarioDisk(Latency latency, ChaosDisk faults, NodeTraceWriter trace) : ICommitInterceptor
 {
+    public bool IsFull => faults.IsFull;
+
     public bool IsCommitFree(IReplicaStore store) => store.IsCommitFree;
 
     public void Commit(IReplicaStore store)

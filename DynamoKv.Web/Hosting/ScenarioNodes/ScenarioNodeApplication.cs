@@ -98,7 +98,8 @@ internal static class ScenarioNodeApplication
             node.TraceFile, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0)));
         services.AddSingleton(new ScenarioLinks(node.Node, file.Network.ToOptions(file.Cluster), node.Seed));
         var diskRandom = new DeterministicRandom(node.Seed).Stream($"disk/{node.Node}");
-        services.AddSingleton(_ => new ChaosDisk { Random = diskRandom });
+        var hasReserve = settings.HostOptions.Profile.Has(ProtocolFeatures.DiskReserve);
+        services.AddSingleton(_ => new ChaosDisk { Random = diskRandom, HasReserve = hasReserve });
         services.AddSingleton<ITransport>(provider => new ScenarioTransport(
             provider.GetRequiredService<GrpcTransport>(), provider.GetRequiredService<ScenarioLinks>(),
             provider.GetRequiredService<NodeTraceWriter>(), provider.GetRequiredService<ILogger<ScenarioTransport>>()));

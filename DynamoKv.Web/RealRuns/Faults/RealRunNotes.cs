@@ -33,6 +33,13 @@ internal static class RealRunNotes
             yield return note;
         }
 
+        var hasDiskReserve = file.Cluster.Features.ApplyTo(ProtocolProfile.Production).Has(ProtocolFeatures.DiskReserve);
+        if (!hasDiskReserve && actions.Any(one => one is PlannedAction.FullDisk or PlannedAction.Do { Action: FullDiskAction }))
+        {
+            yield return "Without disk_reserve, a real node with a full disk fails the whole commit and stops serving "
+                + "until it has recovered. A simulated node rejects only the writes.";
+        }
+
         if (actions.Any(IsLifecycleChange) && actions.Any(RealRunSupport.IsHeldByNodes))
         {
             yield return "A node that starts or resumes receives the current faults just after it responds again. "
@@ -78,12 +85,6 @@ internal static class RealRunNotes
         {
             yield return "A crash kills the process, but the operating system keeps its page cache. As a result, "
                 + "'lose: unsynced' acts like 'lose: memory' and does not test a power failure.";
-        }
-
-        if (action is PlannedAction.FullDisk or PlannedAction.Do { Action: FullDiskAction })
-        {
-            yield return "On a full disk, a real node fails the whole commit and stops serving until it has "
-                + "recovered. A simulated node rejects only the writes.";
         }
 
         if (action is PlannedAction.Clock or PlannedAction.Do { Action: ClockAction })

@@ -182,13 +182,13 @@ internal sealed class AntiEntropyExchange(
         for (var taken = 0; taken < batchSize && remainingBytes > 0; taken++)
         {
             var (key, difference) = _keysToSynchronize.Dequeue();
-            if (parameters.ShouldPull(difference))
+            if (parameters.ShouldPull(difference) && !TrySkipPull())
             {
                 wanted.Add(key);
             }
 
             var held = parameters.ShouldPush(difference) ? local.Read(key) : null;
-            if (held is { IsEmpty: false })
+            if (held is { IsEmpty: false } && !TrySkipPush(held))
             {
                 offered.Add(new KeyVersions(key, held));
                 remainingBytes -= RowWeight.FromVersions(key, held).Bytes;
@@ -196,6 +196,22 @@ internal sealed class AntiEntropyExchange(
         }
 
         return new Message.SwapVersions(id, _requestNumber, _terms, offered.ToImmutable(), wanted.ToImmutable());
+    }
+
+    // Once a full disk has rejected a row, the exchange sends that node only deletes. Otherwise, every exchange would
+    // resend all the values that the node has missed. Its peers push the deletes in their own exchanges.
+    private bool TrySkipPull()
+    {
+        var isSkipped = _rejectedPulls > 0 && local.IsDiskFull;
+        _rejectedPulls += isSkipped ? 1 : 0;
+        return isSkipped;
+    }
+
+    private bool TrySkipPush(SiblingSet versions)
+    {
+        var isSkipped = _rejectedPushes > 0 && scope.HasDiskReserve && !DiskReserveRules.HasDelete(versions);
+        _rejectedPushes += isSkipped ? 1 : 0;
+        return isSkipped;
     }
 
     // The initiator merges in the same way as the peer, so it reuses the method of its own responder.

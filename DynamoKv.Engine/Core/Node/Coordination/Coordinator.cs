@@ -58,6 +58,9 @@ internal sealed class Coordinator
     /// <summary>The number of operations whose clients are still waiting for a response.</summary>
     public int InFlightCount => _readCoordinator.InFlightCount + _writeCoordinator.InFlightCount + _bulkWriteCoordinator.InFlightCount + _bulkBatcher.UnsentPutCount;
 
+    /// <inheritdoc cref="LocalReplica.IsDiskFull"/>
+    public bool IsDiskFull => _localReplica.IsDiskFull;
+
     private bool IsOverloaded => InFlightCount >= _scope.Options.MaxPendingOperations;
 
     /// <summary>

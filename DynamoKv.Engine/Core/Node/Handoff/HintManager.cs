@@ -115,8 +115,18 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
         return new Hint(target, key, merged, known?.KeptSince ?? scope.WallTime);
     }
 
+    private SiblingSet ReadVersions(NodeId target, Key key) =>
+        local.Store.ReadHint(target, key)?.Versions ?? SiblingSet.Empty;
+
     private bool TryWrite(OperationId? operation, Hint hint)
     {
+        if (local.IsDiskFull && !DiskReserveRules.MayUseReserve(ReadVersions(hint.Target, hint.Key), hint.Versions))
+        {
+            var reason = DiskReserveRules.DescribeRefusal(scope.Self);
+            scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, hint.Key, reason));
+            return false;
+        }
+
         try
         {
             local.Store.WriteHint(hint);

@@ -29,6 +29,8 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private readonly InFlightHints _inFlight = new(scope);
     private readonly HintRedirector _redirector = new(scope, local, hints);
     private readonly ResurrectionGuard _resurrectionGuard = new(scope, local);
+    // The targets whose disks have refused a hint in this interval. Refilling their windows would resend that hint.
+    private readonly HashSet<NodeId> _fullTargets = [];
     private bool _isDeliveryScheduled;
 
     /// <summary>Step 1, on the fallback node. Returns false if the node cannot store the hint.</summary>
@@ -63,6 +65,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private void DeliverToAllTargets()
     {
         _isDeliveryScheduled = false;
+        _fullTargets.Clear();
         foreach (var summary in local.Store.HintTargets)
         {
             hints.Policy.DropOldHints(summary.Target);
@@ -154,7 +157,10 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             scope.Outbox.Trace(new TraceEvent.HintDelivered(target, message.Key));
         }
 
-        Deliver(target);
+        if (!_fullTargets.Contains(target))
+        {
+            Deliver(target);
+        }
     }
 
     public void Handle(Message.OfHandoff message, NodeId sender)
@@ -204,6 +210,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             if (deliver.Target is null || deliver.Target == summary.Target)
             {
                 hintCount += summary.Count;
+                _fullTargets.Remove(summary.Target);
                 _inFlight.ForgetLost(summary.Target);
                 Deliver(summary.Target, evenIfDown: true);
             }
@@ -231,6 +238,12 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // The next interval tries again.
     private void HandleRefusal(Message.HintRefused message, NodeId sender)
     {
+        var areBothStaying = !scope.IsFormerMember(scope.Self) && scope.Placement?.Next?.HasMember(sender) != false;
+        if (scope.HasDiskReserve && areBothStaying)
+        {
+            _fullTargets.Add(sender); // Between such members, a full disk is the only reason to refuse.
+        }
+
         _inFlight.ForgetLost(sender);
         hints.Retirement.RecordResponse(sender, message.Key, storedDigest: null);
     }

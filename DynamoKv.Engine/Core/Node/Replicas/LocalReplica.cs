@@ -31,6 +31,9 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
     public StoreStatistics Statistics => store.Statistics;
 
+    /// <summary>True while the node stores only what <see cref="DiskReserveRules"/> allows.</summary>
+    public bool IsDiskFull => scope.HasDiskReserve && store.IsFull;
+
     public bool LastReadMissedCache { get; private set; }
 
     // The store calls this filter before it reads from disk.
@@ -132,6 +135,12 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <param name="isDurable">False to allow the write to be buffered in memory (Dynamo paper, section 6.1).</param>
     public bool Replace(OperationId? operation, Key key, SiblingSet versions, StoreReason reason, bool isDurable = true)
     {
+        if (IsDiskFull && !DiskReserveRules.MayUseReserve(Read(key) ?? SiblingSet.Empty, versions))
+        {
+            scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, key, DiskReserveRules.DescribeRefusal(scope.Self)));
+            return false;
+        }
+
         var isBuffered = !isDurable && _buffer.IsEnabled;
         if (!(isBuffered ? _buffer.TryAdd(key, versions) : TryWrite(operation, key, versions)))
         {

@@ -46,7 +46,7 @@ internal sealed class RequestForwarder(NodeScope scope, PeerProber peers, Respon
         }
         else if (message.Operation.Entry != scope.Self)
         {
-            scope.Outbox.Send(message.Operation.Entry, message); // This node relayed the request after a rollback.
+            scope.Outbox.Send(message.Operation.Entry, message); // This node relayed the request.
         }
     }
 

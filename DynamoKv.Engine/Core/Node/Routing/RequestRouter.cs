@@ -51,6 +51,11 @@ internal sealed class RequestRouter(
         }
 
         var selected = SelectCoordinator(request, primaries);
+        if (selected == scope.Self && ShouldPassOn(request, primaries))
+        {
+            selected = FindFirstAvailable(primaries.Remove(scope.Self)) ?? scope.Self;
+        }
+
         if (selected == scope.Self)
         {
             Coordinate(request, scope.Self, primaries, supportsBulk);
@@ -116,13 +121,17 @@ internal sealed class RequestRouter(
 
         var primaries = scope.GetPrimaryReplicas(message.Request.Key);
         var isWithheld = IsWithheld(message.Request);
-        if (!isWithheld && CanCoordinate(message.Request))
+        if (isWithheld)
+        {
+            Relay(message, FindFirstReachable(GetLaterPrimaries(primaries)), primaries, sender);
+        }
+        else if (ShouldPassOn(message.Request, primaries) && FindFirstAvailable(GetLaterPrimaries(primaries)) is { } next)
+        {
+            Relay(message, next, primaries, sender);
+        }
+        else if (CanCoordinate(message.Request))
         {
             Coordinate(message.Request, sender, primaries, supportsBulk);
-        }
-        else if (isWithheld)
-        {
-            Relay(message, primaries, sender);
         }
         else
         {
@@ -219,9 +228,21 @@ internal sealed class RequestRouter(
         return group.Contains(scope.Self) || canStoreHint;
     }
 
-    // Only later primary replicas are candidates, so that a request cannot circle among nodes that withhold the key.
+    // A coordinator must store its version before it replicates it, so a replica with a full disk passes a put on
+    // before it creates one. Conditional deletes follow, because they must meet the conditional puts of their key.
+    private bool ShouldPassOn(ClientRequest request, ImmutableArray<NodeId> primaries) =>
+        (request.Kind == OperationKind.Put || IsConditionalWrite(request))
+        && coordinator.IsDiskFull && primaries.Contains(scope.Self);
+
+    private NodeId? FindFirstAvailable(ImmutableArray<NodeId> primaries) =>
+        primaries.Where(IsAvailable).Cast<NodeId?>().FirstOrDefault();
+
+    // Only later primary replicas are candidates, so that a request cannot circle among nodes that pass it on.
     // The entry node is a candidate too, because all conditional writes to a key must reach the same coordinator.
-    private void Relay(Message.ForwardedRequest message, ImmutableArray<NodeId> primaries, NodeId sender)
+    private ImmutableArray<NodeId> GetLaterPrimaries(ImmutableArray<NodeId> primaries) =>
+        primaries[(primaries.IndexOf(scope.Self) + 1)..];
+
+    private void Relay(Message.ForwardedRequest message, NodeId? next, ImmutableArray<NodeId> primaries, NodeId sender)
     {
         var isDuplicate = !coordinator.TryClaim(message.Request);
         if (isDuplicate)
@@ -229,9 +250,9 @@ internal sealed class RequestRouter(
             return;
         }
 
-        if (FindFirstReachable(primaries[(primaries.IndexOf(scope.Self) + 1)..]) is { } next)
+        if (next is { } peer)
         {
-            scope.Outbox.Send(next, message);
+            scope.Outbox.Send(peer, message);
             return;
         }
 

@@ -14,6 +14,9 @@ internal sealed class PendingWrite(CoordinatedOperation operation, Tally tally, 
     /// <summary>True once the client has a response.</summary>
     public bool IsCompleted { get; set; }
 
+    /// <summary>True if a replica has refused the write because its disk is full.</summary>
+    public bool HasFullReplica { get; set; }
+
     /// <summary>
     /// True if the write was resent after completing. The replicas then have less time to respond, so a timeout does
     /// not indicate a failure.

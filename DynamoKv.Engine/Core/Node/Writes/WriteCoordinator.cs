@@ -119,6 +119,7 @@ internal sealed class WriteCoordinator(
         else
         {
             var missed = CreateQuorumMissedResponse(write.Operation, replicas, mayBeVisible: true);
+            missed = missed with { IsDiskFull = write.HasFullReplica };
             responses.Complete(write.Operation, missed, write.Version.Discarded);
         }
     }
@@ -155,6 +156,9 @@ internal sealed class WriteCoordinator(
         // After a retry on a newer ring, the sender may no longer be a replica, so it needs no fallback node.
         if (write.QuorumCounter.Asked.Contains(sender))
         {
+            // A fallback node gives the same reason at its limit of hints.
+            var isReplica = write.QuorumCounter.Replicas.IntendedOf(sender) is null;
+            write.HasFullReplica |= scope.HasDiskReserve && isReplica && message.Reason == RefusalReason.DiskFull;
             SendToFallbackNode(write, sender);
             RecordResponse(message.Operation, sender, isSuccess: false);
         }

@@ -44,6 +44,7 @@ internal static class ClientResponseCodec
             QuorumFailedField => new ClientResponse.QuorumMissed(operation, coordinator, replicas, body.ReadEnum<OperationKind>(1), body.ReadBool(2))
             {
                 IsKeyWithheld = body.ReadBool(3),
+                IsDiskFull = body.ReadBool(4),
             },
             TimedOutField => new ClientResponse.TimedOut(
                 operation, coordinator, replicas, body.ReadEnum<OperationKind>(1), TimeSpan.FromTicks(body.ReadInt64(2))),
@@ -98,6 +99,7 @@ internal static class ClientResponseCodec
                 writer.WriteInt64(1, (int)missed.Kind);
                 writer.WriteBool(2, missed.MayBeSeen);
                 writer.WriteBool(3, missed.IsKeyWithheld);
+                writer.WriteBool(4, missed.IsDiskFull);
                 break;
             case ClientResponse.TimedOut timedOut:
                 writer.WriteInt64(1, (int)timedOut.Kind);

@@ -48,7 +48,9 @@ internal static class ProfileGrammar
         Define("startup_anti_entropy", ProtocolFeatures.StartupAntiEntropy,
             "Whether a node compares its ranges with the other replicas as soon as it starts."),
         Define("safe_hints", ProtocolFeatures.SafeHints,
-            "Whether a node keeps an undelivered hint until W replicas confirm it, and refuses new hints at a limit."));
+            "Whether a node keeps an undelivered hint until W replicas confirm it, and refuses new hints at a limit."),
+        Define("disk_reserve", ProtocolFeatures.DiskReserve,
+            "Whether a node with a full disk still stores deletes and metadata, and lets another replica coordinate puts."));
 
     private static MappingField<FeatureOverrides> Define(string name, ProtocolFeatures feature, string summary) =>
         Fields.DefineOptional(

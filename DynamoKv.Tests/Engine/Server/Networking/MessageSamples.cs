@@ -111,7 +111,7 @@ internal static class MessageSamples
         new ClientResponse.Changed(Operation, B, Replicas, SampleContext),
         new ClientResponse.TooManySiblings(Operation, B, Replicas, 101, 100, SampleContext),
         .. Enum.GetValues<OperationKind>().Select(kind => new ClientResponse.QuorumMissed(Operation, B, Replicas, kind, MayBeSeen: true)),
-        new ClientResponse.QuorumMissed(Operation, B, Replicas, OperationKind.Get, false) { IsKeyWithheld = true },
+        new ClientResponse.QuorumMissed(Operation, B, Replicas, OperationKind.Get, false) { IsKeyWithheld = true, IsDiskFull = true },
         new ClientResponse.TimedOut(Operation, B, Replicas, OperationKind.Put, TimeSpan.FromSeconds(2)),
         new ClientResponse.Refused(Operation, B, Replicas, "R is more than N: ask for fewer replies. ä"),
         new ClientResponse.Overloaded(Operation, B, Replicas, 1_000),

@@ -97,18 +97,20 @@ public sealed class NodeFaultTests
 
     [Slow]
     [Fact]
-    public async Task Readiness_check_reports_a_full_disk_until_the_fault_is_healed()
+    public async Task A_full_disk_refuses_puts_but_not_reads_or_deletes_until_the_fault_is_healed()
     {
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
         Assert.Equal(200, (await node.PutAsync("before")).Status);
         await node.InjectFaultAsync(DiskFullFault);
-        await node.PutAsync("during");
-        await WaitUntilAsync(async () => (await node.SendAsync(HttpMethod.Get, "/health/ready")).Status == 503, "the node is not ready");
-        (await node.SendAsync(HttpMethod.Get, "/health/ready")).AssertProblem(503, "disk is full");
-        await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full");
-        await WaitUntilAsync(async () => (await node.SendAsync(HttpMethod.Get, "/health/ready")).Status == 200, "the node is ready again");
 
+        var refused = (await node.PutAsync("during")).AssertProblem(503, "disk is full");
+        Assert.Equal("no", refused["applied"].GetString());
+        Assert.Equal(200, (await node.SendAsync(HttpMethod.Get, "/health/ready")).Status);
         Assert.Equal(200, (await node.SendAsync(HttpMethod.Get, "/api/v1/data/before")).Status);
+        Assert.Equal(200, (await node.SendAsync(HttpMethod.Delete, "/api/v1/data/before")).Status);
+
+        await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full");
+        Assert.Equal(404, (await node.SendAsync(HttpMethod.Get, "/api/v1/data/during")).Status);
         Assert.Equal(200, (await node.PutAsync("after")).Status);
     }
 

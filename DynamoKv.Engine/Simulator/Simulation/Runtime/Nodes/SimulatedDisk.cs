@@ -7,7 +7,9 @@ internal sealed class CommitFailedException(string message) : Exception(message)
 
 /// <summary>Wraps and owns a replica store, applying disk faults and tracking uncommitted writes.</summary>
 /// <param name="auditsScans">True to audit scans and count corrupt rows, as a real disk does.</param>
-internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults, bool auditsScans = false) : IReplicaStore
+/// <param name="hasReserve">True if a full disk still accepts writes, and leaves it to the node to refuse them.</param>
+internal sealed class SimulatedDisk(
+    IReplicaStore inner, DiskFaults faults, bool auditsScans = false, bool hasReserve = false) : IReplicaStore
 {
     private readonly Dictionary<Key, SiblingSet> _committedRows = [];
     private readonly SortedDictionary<(NodeId Target, Key Key), Hint?> _committedHints = [];
@@ -20,6 +22,8 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults, bool
 
     /// <inheritdoc/>
     public NodeId Node => inner.Node;
+
+    bool IReplicaStore.IsFull => hasReserve && faults.IsFull;
 
     /// <inheritdoc/>
     public StoreStatistics Statistics =>
@@ -285,7 +289,7 @@ internal sealed class SimulatedDisk(IReplicaStore inner, DiskFaults faults, bool
     // Format the message only on failure, because formatting costs more than the write.
     private void ThrowIfFull<T>(T item, Func<T, string> describe)
     {
-        if (faults.IsFull)
+        if (faults.IsFull && !hasReserve)
         {
             // The whole message is hashed in the event log and must not change. LoggedText rewords it for display.
             throw new StoreFullException($"The disk of {Node} is full: {describe(item)} was not written.");

@@ -1,4 +1,5 @@
 // Tests which protocol features the random runs enable, and that the runs exercise them.
+using DynamoKv.Engine.Node.Replicas;
 using DynamoKv.Engine.Simulation.Swarm;
 
 namespace DynamoKv.Tests.Simulation.Swarm;
@@ -51,7 +52,11 @@ public sealed class SwarmProfileTests
     [Fact]
     public void Standard_runs_exercise_the_production_features_and_plain_runs_do_not()
     {
-        string[] expected = ["bulk put", "clock sample", "digest match", "hedged read", "send before commit"];
+        string[] expected =
+        [
+            "bulk put", "clock sample", "digest match", "hedged read", "refused value", "relayed put",
+            "send before commit",
+        ];
 
         Assert.Equal(expected, ObserveFeatures(SwarmProfile.Mixed, seeds: 40));
         Assert.Empty(ObserveFeatures(SwarmProfile.Plain, seeds: 5));
@@ -75,6 +80,9 @@ public sealed class SwarmProfileTests
             Message.OfOperation when entry.Cause > 0 && log[(int)entry.Cause - 1].What is WorldEvent.NodeCrashed =>
                 "send before commit",
             Message.BulkPut => "bulk put",
+            Message.ForwardedRequest forwarded when forwarded.Operation.Entry != entry.Node => "relayed put",
+            _ when entry is { What: TraceEvent.WriteRefused refused, Node: { } node }
+                && refused.Reason == DiskReserveRules.DescribeRefusal(node) => "refused value",
             Message.ReplicaGetMatched => "digest match",
             Message.OfMembership gossip when gossip.SenderWallTime != Instant.Zero => "clock sample",
             _ when (entry.What as TraceEvent.ClientAnswered)?.Response is ClientResponse.Read read
