@@ -53,13 +53,22 @@ public sealed class SwarmProfileTests
     public void Standard_runs_exercise_the_production_features_and_plain_runs_do_not()
     {
         string[] expected =
-        [
-            "bulk put", "clock sample", "digest match", "hedged read", "refused value", "relayed put",
-            "send before commit",
-        ];
+            ["bulk put", "clock sample", "digest match", "hedged read", "refused value", "send before commit"];
 
         Assert.Equal(expected, ObserveFeatures(SwarmProfile.Mixed, seeds: 40));
         Assert.Empty(ObserveFeatures(SwarmProfile.Plain, seeds: 5));
+    }
+
+    [Slow]
+    [Fact]
+    public void Standard_runs_make_a_replica_with_a_full_disk_relay_a_put()
+    {
+        var entries = Enumerable.Range(1, SwarmFixture.SeedCount)
+            .SelectMany(seed => SwarmKind.Default.RunSeed((ulong)seed, SwarmProfile.Mixed).Log);
+
+        // These runs roll back no disk, which is the only other reason to relay a request.
+        Assert.Contains(entries, entry => entry.What is WorldEvent.MessageSent { Message: Message.ForwardedRequest put }
+            && put.Operation.Entry != entry.Node);
     }
 
     private static bool IsProduction(ProtocolFeatures features) => features == ProtocolProfile.Production.Features;
@@ -80,7 +89,6 @@ public sealed class SwarmProfileTests
             Message.OfOperation when entry.Cause > 0 && log[(int)entry.Cause - 1].What is WorldEvent.NodeCrashed =>
                 "send before commit",
             Message.BulkPut => "bulk put",
-            Message.ForwardedRequest forwarded when forwarded.Operation.Entry != entry.Node => "relayed put",
             _ when entry is { What: TraceEvent.WriteRefused refused, Node: { } node }
                 && refused.Reason == DiskReserveRules.DescribeRefusal(node) => "refused value",
             Message.ReplicaGetMatched => "digest match",
