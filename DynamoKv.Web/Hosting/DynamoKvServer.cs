@@ -3,6 +3,7 @@ using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting.Blazor;
+using DynamoKv.Web.Hosting.Certificates;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
 using DynamoKv.Web.Hosting.Security;
@@ -215,6 +216,7 @@ public static class DynamoKvServer
         }
 
         services.AddTelemetry(options);
+        services.AddCertificateRenewal(options.Node);
         if (options.Node is not { StopsWithParent: true })
         {
             services.AddHostedService<StartupMessageService>(); // In a local cluster, the parent process prints this message.

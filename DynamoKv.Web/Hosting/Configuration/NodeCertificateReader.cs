@@ -33,6 +33,17 @@ internal static class NodeCertificateReader
         }
     }
 
+    /// <summary>Returns the PEM text that the files of the certificate and the key contain now.</summary>
+    /// <exception cref="SettingException">A file cannot be read.</exception>
+    public static (string Certificate, string Key) ReadCurrentPair(IConfigurationRoot configuration)
+    {
+        return (ReadCurrent(CertificateSetting), ReadCurrent(KeySetting));
+
+        string ReadCurrent(string name) => SecretFiles.ReadCurrent(configuration, name) is { Length: > 0 } text
+            ? LoadPem(name, text)!
+            : throw new SettingException($"The setting {name} is empty.");
+    }
+
     private static string? LoadPem(string name, string? text)
     {
         try

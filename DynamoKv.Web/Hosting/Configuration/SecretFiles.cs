@@ -34,8 +34,9 @@ internal static class SecretFiles
                     + $"Rename the file, or add the prefix '{IgnorePrefix}' to skip it.");
             }
 
-            configuration.AddInMemoryCollection(files.ToDictionary(
-                file => file.Name.Replace("__", ":", StringComparison.Ordinal), file => (string?)SettingsFileReader.Read(file.PhysicalPath!).TrimEnd('\n')));
+            configuration.Add(new SecretSource(files.ToDictionary(
+                file => file.Name.Replace("__", ":", StringComparison.Ordinal), file => file.PhysicalPath!,
+                StringComparer.OrdinalIgnoreCase)));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -43,8 +44,29 @@ internal static class SecretFiles
         }
     }
 
+    /// <summary>Returns a setting's value, and reads its file again if the value came from a secret file.</summary>
+    public static string? ReadCurrent(IConfigurationRoot configuration, string setting) =>
+        configuration.Providers.LastOrDefault(provider => provider.TryGet(setting, out _)) is SecretSource secrets
+            ? secrets.Read(setting)
+            : configuration[setting];
+
     // Names in the DynamoKv section are validated later, along with all other settings.
     private static bool IsSetting(string file) =>
         file.StartsWith(ServerOptions.SectionName + "__", StringComparison.OrdinalIgnoreCase)
         || FrameworkSettings.Contains(file.Replace("__", ":", StringComparison.Ordinal)) || file is CommandLine.NodeIdVariable or "PORT";
+
+    private sealed class SecretSource(Dictionary<string, string> paths) : ConfigurationProvider, IConfigurationSource
+    {
+        public IConfigurationProvider Build(IConfigurationBuilder builder)
+        {
+            foreach (var setting in paths.Keys)
+            {
+                Set(setting, Read(setting));
+            }
+
+            return this;
+        }
+
+        public string Read(string setting) => SettingsFileReader.Read(paths[setting]).TrimEnd('\n');
+    }
 }

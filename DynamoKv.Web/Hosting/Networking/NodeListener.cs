@@ -96,6 +96,8 @@ public sealed partial class NodeListener : IAsyncDisposable
                 listen.UseHttps(new HttpsConnectionAdapterOptions
                 {
                     ServerCertificate = certificates.Own,
+                    // The certificate can be renewed while the port is open.
+                    OnAuthenticate = (_, handshake) => handshake.ServerCertificateContext = certificates.ServerContext,
                     ClientCertificateMode = ClientCertificateMode.RequireCertificate,
                     ClientCertificateValidation = (certificate, _, _) => certificates.IsOfCluster(certificate),
                 });

@@ -32,7 +32,6 @@ internal static class TelemetryServices
         services.AddSingleton<IOperationObserver>(provider => provider.GetRequiredService<OperationMetrics>());
         services.AddSingleton<IHostWatch>(provider => provider.GetRequiredService<OperationMetrics>());
         services.AddSingleton<ServerMetrics>();
-        services.ConfigureOptions<HttpsCertificateMeter>();
         if (options.Node is not null)
         {
             services.AddSingleton<NodeSnapshotCache>();

@@ -1,0 +1,79 @@
+namespace DynamoKv.Web.Hosting.Certificates;
+
+/// <summary>
+/// Reloads renewed certificates, and logs each problem once. It polls the content of the files, because a file watcher
+/// misses the symbolic link that Kubernetes swaps, and changes on some mounted volumes.
+/// </summary>
+internal sealed partial class CertificateRenewalService(
+    IReadOnlyList<IRenewableCertificate> certificates, CertificateExpiryMonitor expiry, TimeProvider time,
+    ILogger<CertificateRenewalService> log) : BackgroundService
+{
+    public static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<IRenewableCertificate, string> _problems = [];
+    private string[] _warnings = [];
+
+    public void Check()
+    {
+        lock (_lock)
+        {
+            foreach (var certificate in certificates)
+            {
+                Reload(certificate);
+            }
+
+            string[] warnings = [.. expiry.GetWarnings()];
+            foreach (var warning in warnings.Except(_warnings))
+            {
+                LogExpiry(log, warning);
+            }
+
+            _warnings = warnings;
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(CheckInterval, time);
+        do
+        {
+            Check();
+        }
+        while (await timer.WaitForNextTickAsync(stoppingToken));
+    }
+
+    private void Reload(IRenewableCertificate certificate)
+    {
+        try
+        {
+            if (certificate.Reload() is { } renewed)
+            {
+                var end = renewed.NotAfter.ToUniversalTime().ToString("u", CultureInfo.InvariantCulture);
+                LogRenewed(log, certificate.Name, end);
+            }
+
+            _problems.Remove(certificate);
+        }
+        catch (Exception error) when (RenewalRules.IsFileProblem(error))
+        {
+            if (_problems.GetValueOrDefault(certificate) != error.Message)
+            {
+                _problems[certificate] = error.Message;
+                LogRejected(log, certificate.Name, error.Message.TrimEnd('.'));
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "Loaded the renewed {Certificate}, which expires at {Expiry}. New connections use it.")]
+    private static partial void LogRenewed(ILogger log, string certificate, string expiry);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Cannot reload the {Certificate}: {Reason}. The previous certificate stays in use. "
+        + "Correct the certificate and key files before the next restart.")]
+    private static partial void LogRejected(ILogger log, string certificate, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
+    private static partial void LogExpiry(ILogger log, string warning);
+}
