@@ -4,7 +4,7 @@ using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation;
 
-public sealed class FullDiskTests
+public sealed class FullDiskSimulationTests
 {
     private static readonly NodeId A = new("A"), B = new("B"), C = new("C");
     private static readonly Key[] Keys = [.. Enumerable.Range(0, 12).Select(number => Key.Of($"key-{number}"))];
