@@ -1,5 +1,6 @@
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving.Overload;
+using DynamoKv.Benchmarks.Serving.Soak;
 using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 
@@ -47,7 +48,10 @@ internal static class ServeCommand
 
         try
         {
-            return await RunPartsAsync(options) ? 0 : 1;
+            var run = options.Parts is [ServeOptions.SoakPart]
+                ? SoakBenchmark.RunAsync(Console.Out, options.SoakMinutes)
+                : RunPartsAsync(options);
+            return await run ? 0 : 1;
         }
         catch (InvalidOperationException error)
         {

@@ -5,6 +5,10 @@ namespace DynamoKv.Benchmarks.Serving;
 /// <summary>The command-line arguments of the "serve" command.</summary>
 public sealed record ServeOptions
 {
+    internal const string SoakPart = "soak";
+
+    private const int DefaultSoakMinutes = 45;
+    private const int MaxSoakMinutes = 7 * 24 * 60;
     private const int MinKeys = 1_000; // A batch or an etcd transaction must not wrap around the key space.
     private const int MaxRounds = 10_000;
     private const int MaxSeconds = 3_600;
@@ -22,6 +26,7 @@ public sealed record ServeOptions
 
     public static string Usage { get; } = $"""
         Usage: serve [<part>...] [<option>...]
+               serve soak [--minutes N]
         Parts (default: all):
           {string.Join(", ", PartNames)}
           --rounds N       Rounds per system, or per load for overload (default: 5)
@@ -40,6 +45,7 @@ public sealed record ServeOptions
                            (default: {CpuPerOperationBenchmark.DefaultConnections})
           --chart FILE     Writes an SVG chart of overload, for the fewest cores measured
           --nodes A,B      Cluster sizes for cpu (default: 3,5,9)
+          --minutes N      Duration of soak, which checks that resources level off (default: {DefaultSoakMinutes})
         """;
 
     /// <summary>The parts to run, in order. The "large" part is always first.</summary>
@@ -79,6 +85,8 @@ public sealed record ServeOptions
 
     public IReadOnlyList<int> ClusterSizes { get; private init; } = [3, 5, 9];
 
+    public int SoakMinutes { get; private init; } = DefaultSoakMinutes;
+
     private TimeSpan? SpecifiedWarmUp { get; init; }
 
     private IReadOnlyList<string>? WorkloadNames { get; init; }
@@ -112,6 +120,13 @@ public sealed record ServeOptions
         options.RequirePart(arguments, "--cores", "overload");
         options.RequirePart(arguments, "--chart", "overload");
         options.RequirePart(arguments, "--nodes", "cpu");
+        options.RequirePart(arguments, "--minutes", SoakPart);
+        if (parts.Contains(SoakPart)
+            && arguments.Any(argument => argument is not (SoakPart or "--minutes") && !argument.All(char.IsDigit)))
+        {
+            throw new FormatException("soak runs without other parts, and its only option is --minutes.");
+        }
+
         if (options.FindConflict() is { } conflict)
         {
             throw new FormatException(conflict);
@@ -139,6 +154,7 @@ public sealed record ServeOptions
             "--against" => this with { Baselines = [.. TakeList().Where(name => name != "none")] },
             "--cores" => this with { Cores = [.. TakeList().SelectMany(ParseCores).Distinct()] },
             "--connections" => this with { Connections = TakeNumber(1, SaturationSearch.MaxConnections) },
+            "--minutes" => this with { SoakMinutes = TakeNumber(1, MaxSoakMinutes) },
             "--chart" => this with { ChartPath = TakeValue() },
             "--nodes" => this with
             {
@@ -201,6 +217,6 @@ public sealed record ServeOptions
     };
 
     private static string ParsePart(string name) => FormerNamesOfLarge.Contains(name) ? "large"
-        : PartNames.Contains(name) ? name
+        : PartNames.Contains(name) || name == SoakPart ? name
         : throw new FormatException($"Unknown part '{name}'.");
 }

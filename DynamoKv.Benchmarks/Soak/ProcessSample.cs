@@ -21,7 +21,9 @@ public sealed record ProcessSample(double ElapsedMinutes, string Node, long Resi
         var pages = long.Parse(File.ReadAllText(procPath + "/statm").Split(' ')[1], CultureInfo.InvariantCulture);
         return new ProcessSample(
             minute, node.Id, pages * PageSizeBytes, Directory.EnumerateFileSystemEntries(procPath + "/fd").Count(), Directory.EnumerateDirectories(procPath + "/task").Count(),
-            new DirectoryInfo(Path.Combine(folder, node.Id)).EnumerateFiles().Sum(file => file.Length), inFlightRequests);
+            new DirectoryInfo(Path.Combine(folder, node.Id)).EnumerateFiles("*", SearchOption.AllDirectories)
+                .Sum(file => file.Exists ? file.Length : 0),
+            inFlightRequests);
     }
 
     /// <inheritdoc/>

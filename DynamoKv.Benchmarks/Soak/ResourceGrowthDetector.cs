@@ -26,24 +26,28 @@ public static class ResourceGrowthDetector
     public static IReadOnlyList<string> FindGrowth(IEnumerable<ProcessSample> samples) =>
         [.. samples.GroupBy(sample => sample.Node).Where(node => node.Count() >= MinSamples).SelectMany(FindGrowth)];
 
-    private static IEnumerable<string> FindGrowth(IGrouping<string, ProcessSample> node)
+    /// <summary>Returns a message if a series of values in chronological order grew, and nothing otherwise.</summary>
+    internal static IEnumerable<string> FindGrowth(string subject, string unit, long[] values, long allowance)
     {
-        var samples = node.OrderBy(sample => sample.ElapsedMinutes).ToArray();
-        foreach (var (name, selector, allowance) in TrackedResources)
+        var (early, late) = (GetQuarterMedian(values, 1), GetQuarterMedian(values, 3));
+        if (late > early + Math.Max(allowance, (long)(early * MaxGrowthFraction)))
         {
-            var (early, late) = (Median(GetQuarter(samples, 1), selector), Median(GetQuarter(samples, 3), selector));
-            if (late > early + Math.Max(allowance, (long)(early * MaxGrowthFraction)))
-            {
-                yield return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{node.Key} grew from {early:N0} {name} in the second quarter of the test to {late:N0} in the last quarter.");
-            }
+            yield return string.Create(
+                CultureInfo.InvariantCulture,
+                $"{subject} grew from {early:N0} {unit} in the second quarter of the test "
+                + $"to {late:N0} in the last quarter.");
         }
     }
 
-    private static ProcessSample[] GetQuarter(ProcessSample[] samples, int quarter) =>
-        samples[(samples.Length * quarter / 4)..(samples.Length * (quarter + 1) / 4)];
+    /// <summary>Returns the median of a quarter of a series. The first quarter has the number 0.</summary>
+    internal static T GetQuarterMedian<T>(T[] values, int quarter)
+    {
+        var part = values[(values.Length * quarter / 4)..(values.Length * (quarter + 1) / 4)];
+        return part.Order().ElementAt(part.Length / 2);
+    }
 
-    private static long Median(ProcessSample[] samples, Func<ProcessSample, long> selector) =>
-        samples.Select(selector).Order().ElementAt(samples.Length / 2);
+    private static IEnumerable<string> FindGrowth(IGrouping<string, ProcessSample> node) =>
+        TrackedResources.SelectMany(resource => FindGrowth(
+            node.Key, resource.Name, [.. node.OrderBy(sample => sample.ElapsedMinutes).Select(resource.Of)],
+            resource.Allowance));
 }

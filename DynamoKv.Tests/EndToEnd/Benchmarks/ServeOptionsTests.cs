@@ -52,7 +52,18 @@ public sealed class ServeOptionsTests
     public void A_part_without_a_selected_workload_is_skipped() =>
         Assert.Equal(["overload"], Parse("large overload cpu --workloads ledger").Parts);
 
+    [Fact]
+    public void Soak_runs_only_on_request()
+    {
+        Assert.DoesNotContain("soak", ServeOptions.Parse([]).Parts);
+        Assert.Equal(["soak"], Parse("soak").Parts);
+        Assert.Equal((45, 2), (Parse("soak").SoakMinutes, Parse("soak --minutes 2").SoakMinutes));
+    }
+
     [Theory]
+    [InlineData("--minutes 5", "--minutes applies only to soak")]
+    [InlineData("soak large", "soak runs without other parts")]
+    [InlineData("soak --rounds 2", "its only option is --minutes")]
     [InlineData("--keys", "--keys requires a value")]
     [InlineData("--against --quick", "--against requires a value")]
     [InlineData("--against valkey,", "without empty items")]
