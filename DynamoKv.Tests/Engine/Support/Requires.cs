@@ -49,6 +49,24 @@ internal static class Requires
         Assert.SkipUnless(probe.ExitCode == 0, "This machine does not allow unprivileged mount namespaces.");
     }
 
+    /// <summary>Tries to mount a tmpfs volume, because root in a container may not be allowed to.</summary>
+    public static void TmpfsMounts()
+    {
+        LinuxRoot();
+        var (mount, unmount) = (Program("mount"), Program("umount"));
+        var folder = Directory.CreateTempSubdirectory("dynamokv-");
+        var canMount = Succeeds(mount, "-t", "tmpfs", "tmpfs", folder.FullName) && Succeeds(unmount, folder.FullName);
+        folder.Delete();
+        Assert.SkipUnless(canMount, "This machine does not allow mounting a tmpfs volume.");
+
+        static bool Succeeds(string program, params string[] arguments)
+        {
+            using var probe = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true })!;
+            probe.WaitForExit();
+            return probe.ExitCode == 0;
+        }
+    }
+
     public static void NoDisplay(bool hasDisplay) =>
         Assert.SkipWhen(hasDisplay, "This test would open a window on your screen.");
 
