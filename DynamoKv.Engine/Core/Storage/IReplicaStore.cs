@@ -170,8 +170,8 @@ public interface IReplicaStore : IDisposable
     void Commit();
 
     /// <summary>
-    /// Uses idle time for maintenance that later commits would otherwise perform. Does not change readable data,
-    /// ignores failures, and returns immediately if nothing is pending.
+    /// Runs a bounded amount of maintenance. The host calls this at a fixed interval, also under load. Does not change
+    /// readable data, ignores failures, and returns immediately if nothing is pending.
     /// </summary>
     void Tidy()
     {

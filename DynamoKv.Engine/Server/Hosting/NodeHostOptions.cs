@@ -45,7 +45,7 @@ public sealed record NodeHostOptions
     /// <summary>How long a stopping node waits for requests in progress.</summary>
     public TimeSpan StopWithin { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long the input rate must stay low before the store runs maintenance.</summary>
+    /// <summary>The interval at which the store runs maintenance, whether the node is idle or busy.</summary>
     public TimeSpan IdleAfter { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Has no effect and is kept for compatibility. A node always runs on its own thread.</summary>

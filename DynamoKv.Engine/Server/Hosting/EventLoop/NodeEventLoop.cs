@@ -12,8 +12,6 @@ namespace DynamoKv.Engine.Hosting.EventLoop;
 /// </summary>
 internal sealed class NodeEventLoop
 {
-    private const int MaxIdleInputs = 64; // High enough that a small cluster's gossip traffic still counts as idle.
-
     private readonly EventLoopContext _context;
     private readonly HostClock _clock;
     private readonly NodeInbox _inbox;
@@ -24,7 +22,7 @@ internal sealed class NodeEventLoop
     private readonly NodeInputDispatcher _inputDispatcher;
     private readonly NodeOutputDispatcher _outputDispatcher;
     private readonly OperationNumberAllocator _operationNumbers = new();
-    private (TimeSpan At, long InputCount) _lastIdleCheck;
+    private TimeSpan _lastMaintenanceAt;
     private long _batchCount, _inputCount, _commitTicks, _startCount;
     private int _timerCount;
 
@@ -83,9 +81,10 @@ internal sealed class NodeEventLoop
             }
 
             _context.Options.ClaimFence?.ThrowIfClaimed();
-            if (!TryProcessBatch(incarnation))
+            var hadInputs = TryProcessBatch(incarnation);
+            MaintainStoreIfDue(incarnation.Store);
+            if (!hadInputs)
             {
-                MaintainStoreIfIdle(incarnation.Store);
                 var (nextTimer, nextDrainCheck) = (incarnation.Timers.NextDueAt, drain?.NextCheckAt);
                 _alarm.SleepUntil(nextDrainCheck < nextTimer ? nextDrainCheck : nextTimer ?? nextDrainCheck);
             }
@@ -141,17 +140,11 @@ internal sealed class NodeEventLoop
         _inputDispatcher.RunInspections(incarnation.Node);
     }
 
-    private void MaintainStoreIfIdle(IReplicaStore store)
+    private void MaintainStoreIfDue(IReplicaStore store)
     {
-        if (_clock.Elapsed - _lastIdleCheck.At < _context.Options.IdleAfter)
+        if (_clock.Elapsed - _lastMaintenanceAt >= _context.Options.IdleAfter)
         {
-            return;
-        }
-
-        var isIdle = _inputCount - _lastIdleCheck.InputCount <= MaxIdleInputs;
-        _lastIdleCheck = (_clock.Elapsed, _inputCount);
-        if (isIdle)
-        {
+            _lastMaintenanceAt = _clock.Elapsed;
             store.Tidy();
         }
     }

@@ -26,10 +26,13 @@ internal sealed class FlushedRowWriter(
 
     public bool IsBufferTooLarge => changes.Index.Bytes > MaxBufferBytes;
 
-    private long MaxBufferBytes => IsStoreSmall ? 0 : getCounts().EstimatedBytes / StoreToBufferRatio;
+    /// <summary>True to merge the whole buffer, because its rows may hide much larger ones in the table.</summary>
+    public bool IsDraining { get; set; }
 
-    // One memtable already covers as much of such a store as a full change buffer would.
-    private bool IsStoreSmall => getCounts().Keys <= (long)StoreToBufferRatio * options.FoldAfterRows
+    private long MaxBufferBytes => IsStoreSmall || IsDraining ? 0 : getCounts().EstimatedBytes / StoreToBufferRatio;
+
+    /// <summary>True if one memtable covers as much of the store as a full change buffer would.</summary>
+    public bool IsStoreSmall => getCounts().Keys <= (long)StoreToBufferRatio * options.FoldAfterRows
         || getCounts().EstimatedBytes <= StoreToBufferRatio * options.MaxMemtableBytes;
 
     /// <summary>Writes a row or adds it to <see cref="Block"/>. Rows must arrive in key order.</summary>

@@ -7,25 +7,32 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// <remarks>A database from an older release supports this only after <see cref="Compact"/>.</remarks>
 internal sealed class FreeSpaceReclaimer(SqliteConnection connection, SqliteCheckpointScheduler checkpoints)
 {
-    private const int IdlePages = 1_024, BusyPages = 64, CommitsPerCheck = 64;
+    private const int PagesPerStep = 1_024, PagesPerCommit = 64, CommitsPerCheck = 64;
 
     // Under load, the commit log frees and reuses many pages in each cycle.
-    private const int SparePagesWhenIdle = 256, SparePagesWhenBusy = 8_192;
+    private const int SparePagesAfterStep = 256, SparePagesAfterCommit = 8_192;
 
     private readonly bool _isEnabled = connection.QuerySingle<int>("PRAGMA auto_vacuum") != 0;
+    private readonly long _pageBytes = connection.QuerySingle<long>("PRAGMA page_size");
     private long _commitCount;
 
-    public bool HasIdleWork => HasFreePages(SparePagesWhenIdle, share: 0.1);
+    /// <summary>The size of the pages that are in use.</summary>
+    public long UsedBytes => _pageBytes
+        * (connection.QuerySingle<long>("PRAGMA page_count") - connection.QuerySingle<long>("PRAGMA freelist_count"));
+
+    /// <param name="neededBytes">Free space that will soon be reused, and is therefore kept.</param>
+    public bool HasSurplus(long neededBytes) =>
+        HasFreePages(SparePagesAfterStep + (neededBytes / _pageBytes), share: 0.1);
 
     /// <summary>Call inside a transaction.</summary>
-    public void ReclaimWhileIdle() => Reclaim(IdlePages);
+    public void ReclaimStep() => Reclaim(PagesPerStep);
 
-    /// <summary>Call before each commit, so that a node that is never idle shrinks too.</summary>
+    /// <summary>Call before each commit, so that a high write rate also returns space faster.</summary>
     public void ReclaimOccasionally()
     {
-        if (++_commitCount % CommitsPerCheck == 0 && HasFreePages(SparePagesWhenBusy, share: 0.5))
+        if (++_commitCount % CommitsPerCheck == 0 && HasFreePages(SparePagesAfterCommit, share: 0.5))
         {
-            Reclaim(BusyPages);
+            Reclaim(PagesPerCommit);
         }
     }
 
@@ -45,7 +52,7 @@ internal sealed class FreeSpaceReclaimer(SqliteConnection connection, SqliteChec
         }
     }
 
-    private bool HasFreePages(int count, double share) => _isEnabled
+    private bool HasFreePages(long count, double share) => _isEnabled
         && connection.QuerySingle<long>("PRAGMA freelist_count") is var free && free > count
         && free > share * connection.QuerySingle<long>("PRAGMA page_count");
 

@@ -24,7 +24,7 @@ internal sealed class Memtable
     private readonly RowArena _arena = new();
     private readonly RowIndex _index;
     private readonly List<int> _rowOffsets = []; // In allocation order.
-    private (long LastId, long Bytes, int Keys, int Rows) _committed;
+    private (long LastId, long Bytes, long FreedBytes, int Keys, int Rows) _committed;
     private long _allocatedBytes; // Excludes rows that overwrote an earlier row in place.
 
     public Memtable() => (_index, Keys) = (new RowIndex(_arena), new SortedKeyRuns(_arena));
@@ -41,6 +41,9 @@ internal sealed class Memtable
 
     /// <summary>The approximate number of bytes written, including rows that were later overwritten.</summary>
     public long WrittenBytes { get; private set; }
+
+    /// <summary>How far the memtable's rows shrank the stored data from its peak. A flush frees this space.</summary>
+    public long FreedBytes { get; private set; }
 
     /// <summary>The approximate fraction of the data that has not been overwritten. Always greater than 0.</summary>
     public double LiveFraction => Math.Min(1, Math.Max((Keys.Count + 1.0) / (LogRowCount + 1), _allocatedBytes / (WrittenBytes + 1.0)));
@@ -73,6 +76,9 @@ internal sealed class Memtable
         UpdateTotals(row.Id, key.Bytes.Length + row.Bytes.Length);
     }
 
+    /// <param name="bytes">By how much a new row is smaller than the row it replaces. Negative if it is larger.</param>
+    public void RecordFreedBytes(long bytes) => FreedBytes = Math.Max(0, FreedBytes + bytes);
+
     public void AddRowWithUnreadableKey(long id, int bytes)
     {
         UnreadableKeyRowIds.Add(id);
@@ -83,7 +89,7 @@ internal sealed class Memtable
     {
         _arena.Commit();
         Keys.Seal(isLast: false);
-        _committed = (LastId, WrittenBytes, Keys.Count, _rowOffsets.Count);
+        _committed = (LastId, WrittenBytes, FreedBytes, Keys.Count, _rowOffsets.Count);
     }
 
     /// <summary>Discards uncommitted rows. Rollbacks are rare, so the index is simply rebuilt.</summary>
@@ -98,7 +104,7 @@ internal sealed class Memtable
 
         _arena.Rollback();
         Keys.Truncate(_committed.Keys);
-        (LastId, WrittenBytes) = (_committed.LastId, _committed.Bytes);
+        (LastId, WrittenBytes, FreedBytes) = (_committed.LastId, _committed.Bytes, _committed.FreedBytes);
     }
 
     public void Reset(long startId)
@@ -108,8 +114,8 @@ internal sealed class Memtable
         _arena.Clear();
         UnreadableKeyRowIds.Clear();
         Keys.Clear();
-        (StartId, LastId, WrittenBytes, _allocatedBytes) = (startId, startId, 0, 0);
-        _committed = (startId, 0, 0, 0);
+        (StartId, LastId, WrittenBytes, FreedBytes, _allocatedBytes) = (startId, startId, 0, 0, 0);
+        _committed = (startId, 0, 0, 0, 0);
     }
 
     private void UpdateTotals(long id, int bytes)

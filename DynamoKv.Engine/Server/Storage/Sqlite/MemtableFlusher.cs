@@ -7,6 +7,11 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// <remarks>
 /// The log is truncated only from the front, and only after the affected keys are flushed. Replay therefore yields the
 /// same rows after a crash at any point.
+/// <para>
+/// Deletes add few bytes to a memtable but can free many. When a flush would free much space, it therefore starts early
+/// and runs faster. If the log is a large part of the store, such a flush follows the order of the log instead, so that
+/// the table can reuse the log's pages at once.
+/// </para>
 /// </remarks>
 internal sealed class MemtableFlusher(
     FlushedRowWriter table, SqliteCommitLog log, Memtables memtables, SqliteStoreOptions options,
@@ -21,6 +26,13 @@ internal sealed class MemtableFlusher(
     // Bounds a flush step when most keys are skipped or bypass the change buffer.
     private const int MaxKeysPerBlock = 512;
 
+    // A flush is due when it would free this share of the stored data, and at least this many bytes.
+    private const int StoreToFreedRatio = 16, MinFreedBytes = 4 << 20;
+
+    // While a flush is due, each logged row pays for flushing this many.
+    private const int FlushedRowsPerLoggedRow = 4;
+
+    private (long Rows, long Bytes) _sinceCommit;
     private FlushProgress _progress, _committedProgress;
     private SortedKeyMerger? _remainingKeys;
 
@@ -32,8 +44,28 @@ internal sealed class MemtableFlusher(
             (double)memtables.Active.WrittenBytes / options.FoldAfterBytes),
         memtables.Active.WrittenBytes / (1.0 + Math.Min(options.MaxMemtableBytes, getCounts().EstimatedBytes)));
 
+    private long MaxMemtableBytes =>
+        Math.Max(options.FoldAfterBytes, Math.Min(options.MaxMemtableBytes, getCounts().EstimatedBytes));
+
+    private long MaxFreedBytes =>
+        Math.Min(MaxMemtableBytes, Math.Max(MinFreedBytes, getCounts().EstimatedBytes / StoreToFreedRatio));
+
+    /// <summary>True if the logged rows keep too much space of the rows that they replaced in use.</summary>
+    public bool IsHoldingSpace => memtables.FreedBytes > MaxFreedBytes;
+
+    /// <summary>How much the commit log can still grow before it is truncated.</summary>
+    public long RemainingLogBytes => Math.Max(0, (2 * MaxMemtableBytes) - memtables.WrittenBytes);
+
     /// <summary>True if repeated crashes left more unflushed rows than the limits allow.</summary>
     public bool IsOverfull => memtables.Frozen is null && ActiveFillRatio > 2;
+
+    /// <summary>Counts a row that was added to the active memtable.</summary>
+    public void RecordWrite(RowWeight before, RowWeight after)
+    {
+        var freed = default(StoreCounts).Replace(after, before).EstimatedBytes;
+        memtables.Active.RecordFreedBytes(freed);
+        _sinceCommit = (_sinceCommit.Rows + 1, _sinceCommit.Bytes + Math.Max(before.Bytes, after.Bytes));
+    }
 
     /// <summary>Flushes part of the frozen memtable, in proportion to how much the active memtable has grown.</summary>
     /// <remarks>
@@ -43,6 +75,14 @@ internal sealed class MemtableFlusher(
     {
         if (memtables.Frozen is not { } frozen)
         {
+            return;
+        }
+
+        if (IsHoldingSpace)
+        {
+            // The second term finishes the flush before the active memtable has added or freed half of its limit.
+            FlushChunkInPlace((FlushedRowsPerLoggedRow * _sinceCommit.Rows)
+                + (long)Math.Ceiling(frozen.LogRowCount * 2.0 * _sinceCommit.Bytes / MaxMemtableBytes));
             return;
         }
 
@@ -56,47 +96,69 @@ internal sealed class MemtableFlusher(
     }
 
     /// <summary>Flushes about the given number of rows, regardless of the write rate.</summary>
-    public void FlushChunk(int limit)
+    public void FlushChunk(long limit)
     {
-        if (memtables.Frozen is null && memtables.Active.LogRowCount > 0)
-        {
-            Freeze();
-        }
-
-        if (memtables.Frozen is not { } frozen)
+        if (FreezeIfNeeded() is not { } frozen)
         {
             return;
         }
 
-        FlushUpTo(frozen, _progress.FlushedKeys + (long)limit);
+        FlushUpTo(frozen, _progress.FlushedKeys + limit);
         if (_progress.FlushedKeys == frozen.Keys.Count)
         {
-            TrimLogTo(frozen, _progress.TrimmedTo + ((long)limit * TrimmedRowsPerFlushedRow));
+            TrimLogTo(frozen, _progress.TrimmedTo + (limit * TrimmedRowsPerFlushedRow));
+        }
+    }
+
+    /// <summary>Like <see cref="FlushChunk"/>, but needs little temporary space.</summary>
+    public void FlushChunkInPlace(long limit)
+    {
+        if (FreezeIfNeeded() is { } frozen && frozen.WrittenBytes > MaxFreedBytes && table.IsStoreSmall
+            && _progress.FlushedKeys < frozen.Keys.Count)
+        {
+            FlushInLogOrder(frozen, Math.Min(frozen.LastId, _progress.TrimmedTo + limit));
+        }
+        else
+        {
+            FlushChunk(limit);
         }
     }
 
     public void Commit()
     {
+        _sinceCommit = default;
         _committedProgress = _progress;
         if (memtables.Frozen is { } frozen && _progress.TrimmedTo >= frozen.LastId)
         {
             memtables.ReleaseFrozen();
         }
 
-        if (memtables.Frozen is null && ActiveFillRatio >= 1)
+        if (memtables.Frozen is null && (ActiveFillRatio >= 1 || IsHoldingSpace))
         {
             Freeze();
         }
     }
 
     /// <summary>Defers the remaining rows after a row fails to flush.</summary>
-    public void Postpone() => _remainingKeys = GetKeysAfter(memtables.Frozen!, _progress.LastKey);
+    public void Postpone() =>
+        _remainingKeys = memtables.Frozen is { } frozen ? GetKeysAfter(frozen, _progress.LastKey) : null;
 
     public void Rollback()
     {
         table.Rollback();
+        _sinceCommit = default;
         _progress = _committedProgress;
-        _remainingKeys = memtables.Frozen is { } frozen ? GetKeysAfter(frozen, _committedProgress.LastKey) : null;
+        Postpone();
+    }
+
+    private Memtable? FreezeIfNeeded()
+    {
+        if (memtables.Frozen is null && memtables.Active.LogRowCount > 0)
+        {
+            Freeze();
+        }
+
+        return memtables.Frozen;
     }
 
     private void Freeze()
@@ -160,6 +222,18 @@ internal sealed class MemtableFlusher(
         {
             table.Add(RawRow.Create(key.Bytes, row.Bytes.Span, row.Weight));
         }
+    }
+
+    private void FlushInLogOrder(Memtable frozen, long lastId)
+    {
+        while (_progress.TrimmedTo < lastId)
+        {
+            TrimLogTo(frozen, log.CopyNextRecordTo(table, _progress.TrimmedTo, lastId, IsNeeded));
+        }
+
+        // A row with an unreadable key is kept, so that the corruption stays detectable.
+        bool IsNeeded(long id, RowKey? readKey) => readKey is not { } key
+            || (key.CompareTo(_progress.LastKey) > 0 && memtables.TryGet(key, out var newest) && newest.Id == id);
     }
 
     private void TrimLogTo(Memtable frozen, long target)

@@ -13,6 +13,12 @@ internal sealed class Memtables
     /// <summary>The approximate number of commit log rows. Some flushed rows may already be truncated.</summary>
     public long LogRowCount => Active.LogRowCount + (Frozen?.LogRowCount ?? 0);
 
+    /// <summary>The approximate size of the commit log.</summary>
+    public long WrittenBytes => Active.WrittenBytes + (Frozen?.WrittenBytes ?? 0);
+
+    /// <summary>The space that flushing both memtables will free.</summary>
+    public long FreedBytes => Active.FreedBytes + (Frozen?.FreedBytes ?? 0);
+
     public bool TryGet(RowKey key, out CommitLogRow row) =>
         Active.TryGet(key, out row) || (Frozen is { } frozen && frozen.TryGet(key, out row));
 

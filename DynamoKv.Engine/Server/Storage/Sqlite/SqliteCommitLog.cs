@@ -121,6 +121,35 @@ internal sealed class SqliteCommitLog(SqliteConnection connection, bool isBounde
         }
     }
 
+    /// <summary>Copies the selected rows of the first record after an ID to the table, up to another ID.</summary>
+    /// <returns>The ID up to which the log has been read.</returns>
+    public long CopyNextRecordTo(FlushedRowWriter table, long afterId, long lastId, Func<long, RowKey?, bool> isNeeded)
+    {
+        try
+        {
+            if (!_find.Bind(1, afterId + 1).Step())
+            {
+                return lastId;
+            }
+
+            var logRecord = new CommitLogRecordReader(_find);
+            while (logRecord.TryReadNext(out var id, out var row) && id <= lastId)
+            {
+                if (id > afterId
+                    && isNeeded(id, RowCodec.DecodeKeyOrNull(row.Key) is { } key ? _codec.ToRowKey(key) : null))
+                {
+                    table.Overwrite(row);
+                }
+            }
+
+            return Math.Min(logRecord.RecordId, lastId);
+        }
+        finally
+        {
+            _find.Reset();
+        }
+    }
+
     /// <summary>Replays the entire log into a memtable when the store is opened.</summary>
     public void Replay(Memtable memtable, CorruptRowTracker corruptRows)
     {

@@ -46,6 +46,8 @@ internal sealed class SqliteHintTable : IDisposable
 
     public bool IsEmpty => _counts.Count == 0;
 
+    public long Bytes => _counts.Values.Sum(target => target.Bytes);
+
     public IReadOnlyList<Hint> GetByKey(Key key) => ReadPage(_selectByKey.Bind(1, ToUtf8(key)), int.MaxValue);
 
     public IReadOnlyList<Hint> GetByTarget(NodeId target, int limit) =>

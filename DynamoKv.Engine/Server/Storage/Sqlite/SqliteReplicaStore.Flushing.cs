@@ -13,20 +13,21 @@ internal sealed partial class SqliteReplicaStore
 
     internal int MemtableKeyCount => _rows.MemtableKeyCount;
 
-    // Flushes one chunk of the commit log to the table, then checkpoints SQLite's WAL.
+    private SqliteMaintenance Maintenance => field ??= new(_rows, _freeSpace, _checkpoints, _maintenanceChunkRows);
+
     public void Tidy()
     {
         ThrowIfUnusable();
-        if (!IsCommitFree)
+        try
         {
-            return;
+            if (IsCommitFree)
+            {
+                Maintenance.Run(_counts.EstimatedBytes + _hints.Bytes, TryCommit);
+            }
         }
-
-        FlushChunkAndCommit(_maintenanceChunkRows);
-        ShrinkWhileIdle();
-        if (!_isFailed)
+        catch (SqliteException error)
         {
-            _checkpoints.Checkpoint();
+            _ = HandleCommitFailure(error);
         }
     }
 
@@ -41,7 +42,14 @@ internal sealed partial class SqliteReplicaStore
         for (var before = long.MaxValue; _rows.UnflushedRowCount < before && _rows.UnflushedRowCount > 0 && !_isFailed;)
         {
             before = _rows.UnflushedRowCount;
-            FlushChunkAndCommit(int.MaxValue);
+            try
+            {
+                TryCommit(() => FlushRows(int.MaxValue));
+            }
+            catch (SqliteException error)
+            {
+                _ = HandleCommitFailure(error);
+            }
         }
     }
 
@@ -81,61 +89,38 @@ internal sealed partial class SqliteReplicaStore
         }
     }
 
-    private void ShrinkWhileIdle()
+    /// <summary>Commits maintenance work. Returns false if the disk is too full for all of it.</summary>
+    private bool TryCommit(Action work)
     {
-        try
-        {
-            if (!_isFailed && (_freeSpace.HasIdleWork || _rows.Writer.IsBufferTooLarge))
-            {
-                BeginIfNeeded();
-                _rows.Writer.MergeChanges(_maintenanceChunkRows);
-                _freeSpace.ReclaimWhileIdle();
-                CommitTransaction();
-                _checkpoints.Truncate();
-            }
-        }
-        catch (SqliteException error)
-        {
-            _ = HandleCommitFailure(error);
-        }
-    }
-
-    private void FlushChunkAndCommit(int limit)
-    {
-        if (_rows.UnflushedRowCount == 0)
-        {
-            return;
-        }
-
         try
         {
             BeginIfNeeded();
-            FlushRows(limit);
+            var isComplete = TryRun(work);
             CommitTransaction();
+            return isComplete;
         }
-        catch (SqliteException error)
+        catch (SqliteException error) when (error.SqliteErrorCode == raw.SQLITE_FULL)
         {
             _ = HandleCommitFailure(error);
+            return false;
         }
     }
 
     /// <summary>Flushes up to the limit (null: the per-commit amount). A full disk postpones the flush.</summary>
-    private void FlushRows(int? limit)
+    private void FlushRows(int? limit) =>
+        TryRun(limit is { } rows ? () => _rows.Flusher.FlushChunk(rows) : _rows.Flusher.FlushIncrementally);
+
+    private bool TryRun(Action work)
     {
         try
         {
-            if (limit is { } rows)
-            {
-                _rows.Flusher.FlushChunk(rows);
-            }
-            else
-            {
-                _rows.Flusher.FlushIncrementally();
-            }
+            work();
+            return true;
         }
         catch (SqliteException error) when (error.SqliteErrorCode == raw.SQLITE_FULL && IsInTransaction)
         {
             _rows.Flusher.Postpone();
+            return false;
         }
     }
 }

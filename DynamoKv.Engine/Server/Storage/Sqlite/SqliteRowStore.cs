@@ -20,9 +20,11 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// </remarks>
 internal sealed class SqliteRowStore : IDisposable
 {
-    /// <summary>Values this large bypass the commit log. They fill whole pages, so logging only adds a write.</summary>
+    /// <summary>
+    /// Values this large bypass the commit log. They fill whole pages, so logging only adds a write. A write that
+    /// replaces such a value bypasses the log too, so that the same commit frees those pages.
+    /// </summary>
     public const int DirectWriteThresholdBytes = 4 << 10;
-
 
     private readonly SqliteConnection _connection;
     private readonly CorruptRowTracker _corruptRows = new();
@@ -79,6 +81,12 @@ internal sealed class SqliteRowStore : IDisposable
     /// <summary>The approximate number of rows in the commit log.</summary>
     public long UnflushedRowCount => _memtables.LogRowCount;
 
+    /// <summary>The approximate size of the commit log.</summary>
+    public long UnflushedBytes => _memtables.WrittenBytes;
+
+    /// <summary>The ID of the newest row in the commit log.</summary>
+    public long LastLogId => _memtables.Active.LastId;
+
     /// <summary>The number of keys in the memtables. A key that is in both memtables counts twice.</summary>
     public int MemtableKeyCount => _memtables.Active.Keys.Count + (_memtables.Frozen?.Keys.Count ?? 0);
 
@@ -121,15 +129,18 @@ internal sealed class SqliteRowStore : IDisposable
         {
             RemoveInPlace(rowKey);
         }
-        // Bypass the commit log only if neither it nor the change buffer has an older row that would hide this write.
-        else if ((BypassesLog || versions.TotalValueBytes >= DirectWriteThresholdBytes)
-            && !_memtables.TryGet(rowKey, out _) && !_changes.Contains(rowKey.Bytes))
+        else if ((BypassesLog || versions.TotalValueBytes >= DirectWriteThresholdBytes) && CanBypassLog(rowKey))
         {
             _tableWriter.Apply(RawRow.Create(rowKey.Bytes, RowCodec.Encode(versions).Span, after));
+        }
+        else if (before.Bytes - rowKey.Bytes.Length >= DirectWriteThresholdBytes && CanBypassLog(rowKey))
+        {
+            ReplaceLargeRow(RawRow.Create(rowKey.Bytes, RowCodec.Encode(versions).Span, after));
         }
         else
         {
             Append(rowKey, new CommitLogRow(_memtables.Active.LastId + 1, RowCodec.Encode(versions), after));
+            _flusher.RecordWrite(before, after);
         }
 
         _corruptRows.MarkRepaired(key);
@@ -215,6 +226,22 @@ internal sealed class SqliteRowStore : IDisposable
         if (found < _getCounts().Keys)
         {
             throw SqliteErrors.Corrupt($"a scan found only {found} of {_getCounts().Keys} rows");
+        }
+    }
+
+    // An older row in the commit log or the change buffer would hide a write to the table.
+    private bool CanBypassLog(RowKey key) => !_memtables.TryGet(key, out _) && !_changes.Contains(key.Bytes);
+
+    private void ReplaceLargeRow(in RawRow row)
+    {
+        try
+        {
+            _tableWriter.Apply(row);
+        }
+        catch (SqliteException) when (IsInTransaction)
+        {
+            _rollback.Execute(); // The large row may already be removed, so abort the transaction.
+            throw;
         }
     }
 

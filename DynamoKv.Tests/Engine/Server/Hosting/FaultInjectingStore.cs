@@ -39,6 +39,9 @@ internal sealed class StoreFaultInjector : IDisposable
     /// <summary>The key whose row is reported as corrupt, or null if no row is corrupt.</summary>
     public string? CorruptKey { get; set; }
 
+    /// <summary>Completes when the store first runs maintenance.</summary>
+    public TaskCompletionSource Maintained { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     public void BeforeWrite(Key key)
     {
         if (key.Text == UnwritableKey)
@@ -124,7 +127,11 @@ internal sealed class FaultInjectingStore(IReplicaStore inner, StoreFaultInjecto
         inner.Commit();
     }
 
-    public void Tidy() => inner.Tidy();
+    public void Tidy()
+    {
+        inner.Tidy();
+        faults.Maintained.TrySetResult();
+    }
 
     public void Dispose() => inner.Dispose();
 }
