@@ -25,7 +25,8 @@ internal sealed partial class SqliteReplicaStore
     public IReadOnlyList<Key> HintKeysAfter(Key? after, int limit) =>
         ExecuteRead(() => _hints.GetKeysAfter(after, limit), "read its hints");
 
-    public void WriteHint(Hint hint) => ExecuteWrite(() => _hints.Write(hint), "write a hint");
+    public void WriteHint(Hint hint) =>
+        ExecuteWrite(() => _hints.Write(hint), "write a hint", hint.Versions.TotalValueBytes);
 
     public void RemoveHint(NodeId target, Key key) => ExecuteWrite(() => _hints.Remove(target, key), "remove a hint");
 
@@ -49,7 +50,7 @@ internal sealed partial class SqliteReplicaStore
         }
     }
 
-    private void ExecuteWrite(Action change, string operation)
+    private void ExecuteWrite(Action change, string operation, long bytes = 0)
     {
         ThrowIfUnusable();
         try
@@ -57,6 +58,7 @@ internal sealed partial class SqliteReplicaStore
             BeginIfNeeded();
             _checkpoints.RecordTableChange();
             change();
+            _space?.RecordWrite(bytes);
         }
         catch (SqliteException error) when (error.SqliteErrorCode == raw.SQLITE_FULL && IsInTransaction)
         {

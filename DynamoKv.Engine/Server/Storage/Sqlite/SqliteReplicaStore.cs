@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Storage.Files;
+using DynamoKv.Engine.Storage.Sqlite.Reserve;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
@@ -15,9 +16,10 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
     private readonly StoreLock _lock;
     private readonly SqliteCheckpointScheduler _checkpoints;
     private readonly SqliteRowStore _rows;
+    private readonly SqliteSpaceMeter? _space;
     private readonly SqliteHintTable _hints;
     private readonly SqliteMetadataTable _metadata;
-    private readonly SqliteStatement _begin, _commit, _rollback, _saveHeader;
+    private readonly SqliteTransactions _transactions;
     private StoreCounts _counts, _committedCounts;
     private long _incarnation, _committedIncarnation;
     private bool _isMarkedClean, _isFailed, _isClosed;
@@ -39,14 +41,10 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         _checkpoints = new SqliteCheckpointScheduler(connection, options);
         _rows = new SqliteRowStore(connection, _checkpoints, options, () => _counts);
         _freeSpace = new FreeSpaceReclaimer(connection, _checkpoints);
+        _space = options.Reserve is { } reserve ? new(reserve, connection, _rows, _checkpoints, () => _counts) : null;
         _hints = new SqliteHintTable(connection);
         _metadata = new SqliteMetadataTable(connection);
-        _begin = new SqliteStatement(connection, "BEGIN IMMEDIATE");
-        _commit = new SqliteStatement(connection, "COMMIT");
-        _rollback = new SqliteStatement(connection, "ROLLBACK");
-        _saveHeader = new SqliteStatement(connection, """
-            UPDATE store SET incarnation = ?1, keys = ?2, tombstones = ?3, bytes = ?4, is_clean = 0 WHERE id = 1
-            """);
+        _transactions = new SqliteTransactions(connection);
     }
 
     public NodeId Node => _files.Node;
@@ -67,6 +65,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
     internal SqliteConnection Connection => _connection;
 
     private bool IsInTransaction => _connection.IsInTransaction();
+
+    public bool IsFull => !_isClosed && _space is { IsFull: true };
 
     public long Incarnation => _incarnation;
 
@@ -110,6 +110,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
             var before = _lastRowWeight is { } seen && seen.Key == key ? seen.Weight : _rows.GetWeight(key);
             var after = RowWeight.FromVersions(key, versions);
             _rows.Write(key, versions, before, after);
+            _space?.RecordWrite(after.Bytes);
             _counts = _counts.Replace(before, after);
             _lastRowWeight = (key, after);
         }
@@ -161,6 +162,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         try
         {
             BeginIfNeeded();
+            _space?.MeasureIfDue();
             _rows.Write();
             FlushRows(limit: null);
             _freeSpace.ReclaimOccasionally();
@@ -171,6 +173,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
             throw HandleCommitFailure(error);
         }
 
+        _space?.FlushIfNearlyFull(TryFlushToTable);
         if (Array.Find(_openFiles, file => file.HasMoved) is { } moved)
         {
             throw FailPermanently($"'{moved.Path}' was deleted, moved or replaced while node '{Node}' was running, so "
@@ -188,28 +191,46 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
 
         _isClosed = true;
         Rollback();
-        MarkClean();
+        if (!_isFailed && !_isMarkedClean)
+        {
+            _transactions.TryMarkClean();
+        }
+
         _rows.Dispose();
         _hints.Dispose();
         _metadata.Dispose();
-        _begin.Dispose();
-        _commit.Dispose();
-        _rollback.Dispose();
-        _saveHeader.Dispose();
+        _transactions.Dispose();
         _connection.Dispose();
         _lock.Dispose();
     }
 
     private void CommitTransaction()
     {
-        _saveHeader.Bind(1, _incarnation)
-            .Bind(2, _counts.Keys).Bind(3, _counts.Tombstones).Bind(4, _counts.Bytes).Execute();
-        _commit.Execute();
+        _transactions.Commit(_incarnation, _counts);
         _rows.Commit();
         _isMarkedClean = false;
         _committedCounts = _counts;
         _committedIncarnation = _incarnation;
         _checkpoints.AfterCommit();
+        _space?.AfterCommit();
+    }
+
+    // The caller's writes are already committed, so a failure here must not fail them.
+    private bool TryFlushToTable(int rows)
+    {
+        try
+        {
+            BeginIfNeeded();
+            _rows.Flusher.FlushChunk(rows);
+            _rows.Writer.DrainChanges(rows);
+            CommitTransaction();
+            return true;
+        }
+        catch (SqliteException error)
+        {
+            _ = HandleCommitFailure(error);
+            return false;
+        }
     }
 
     private void BeginIfNeeded()
@@ -217,7 +238,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         if (!IsInTransaction)
         {
             _rows.ReadLock.Release();
-            _begin.Execute();
+            _transactions.Begin();
         }
     }
 
@@ -230,11 +251,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         _rows.Rollback();
         try
         {
-            if (IsInTransaction)
-            {
-                _rollback.Execute();
-            }
-
+            _transactions.RollbackIfOpen();
             if (!_isClosed)
             {
                 _rows.ReloadAfterRollback();
@@ -252,6 +269,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
     private Exception HandleCommitFailure(SqliteException error)
     {
         _isFailed = error.SqliteErrorCode != raw.SQLITE_FULL;
+        _space?.AfterFailedCommit(isDiskFull: !_isFailed);
         Rollback();
         return FailIfCorrupt(error) ?? SqliteErrors.FromOperationError(
             error, $"Node '{Node}' could not commit, so its writes since the previous commit were not saved to disk");
@@ -275,23 +293,6 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
     {
         (_isFailed, PermanentFailure) = (true, reason);
         return new StoreFailedException(reason);
-    }
-
-    private void MarkClean()
-    {
-        if (_isFailed || _isMarkedClean)
-        {
-            return;
-        }
-
-        try
-        {
-            StoreHeader.MarkClean(_connection);
-        }
-        catch (SqliteException)
-        {
-            // Safe to ignore: without the clean-shutdown flag, the next open just runs an integrity check.
-        }
     }
 
     private void ThrowIfUnusable()

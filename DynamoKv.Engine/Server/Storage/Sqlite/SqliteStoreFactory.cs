@@ -13,9 +13,20 @@ public sealed class SqliteStoreFactory(string folder, SqliteStoreOptions? option
     /// <inheritdoc />
     /// <exception cref="StoreFailedException">The disk cannot be read or written.</exception>
     /// <exception cref="StoreFullException">The disk is too full to create the database.</exception>
-    public IReplicaStore Open(NodeId node) => _openStores.GetValueOrDefault(node)?.PermanentFailure is { } reason
-        ? throw new StoreRefusedException(reason)
-        : _openStores[node] = SqliteStoreOpener.Open(new StoreFiles(folder, node), _options, RecoveryObserver);
+    public IReplicaStore Open(NodeId node)
+    {
+        try
+        {
+            return _openStores.GetValueOrDefault(node)?.PermanentFailure is { } reason
+                ? throw new StoreRefusedException(reason)
+                : _openStores[node] = SqliteStoreOpener.Open(new StoreFiles(folder, node), _options, RecoveryObserver);
+        }
+        catch (StoreFullException)
+        {
+            _options.Reserve?.OnDiskFull(); // The next attempt can use the ballast's space.
+            throw;
+        }
+    }
 
     /// <inheritdoc />
     public void Erase(NodeId node)

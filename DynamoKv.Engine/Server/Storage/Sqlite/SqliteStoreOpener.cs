@@ -22,6 +22,7 @@ internal static class SqliteStoreOpener
         var storeLock = CreateAndLockFolder(files);
         try
         {
+            options = options.Reserve?.PrepareToOpen(options) ?? options;
             CreateIfMissing(files, options);
             var connection = OpenValidatedConnection(files, options, observer);
             return OpenStore(files, connection, storeLock, options, observer);

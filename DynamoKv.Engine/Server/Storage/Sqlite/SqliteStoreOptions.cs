@@ -1,4 +1,6 @@
 // Settings for a node's SQLite database.
+using DynamoKv.Engine.Storage.Sqlite.Reserve;
+
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>Specifies which failures an acknowledged write survives.</summary>
@@ -63,4 +65,7 @@ public sealed record SqliteStoreOptions
 
     /// <summary>Lets a memtable exceed its other limits, up to this size or that of the stored data.</summary>
     internal long MaxMemtableBytes { get; init; }
+
+    /// <summary>The reserve of the node's disk, or null if the store may fill the disk.</summary>
+    internal DiskReserve? Reserve { get; init; }
 }

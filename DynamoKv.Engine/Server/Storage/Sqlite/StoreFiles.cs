@@ -18,5 +18,8 @@ internal sealed class StoreFiles(string root, NodeId node)
     /// <summary>All files that an interrupted database creation may leave behind.</summary>
     public IEnumerable<string> TemporaryFiles => [TemporaryDatabase, TemporaryDatabase + "-journal", TemporaryDatabase + "-wal", TemporaryDatabase + "-shm"];
 
+    /// <summary>A file that holds no data, and that the node deletes when it needs the space.</summary>
+    public string Ballast => Path.Combine(Folder, "ballast");
+
     public string LockFile => Path.Combine(Folder, "replica.lock");
 }

@@ -1,0 +1,194 @@
+using DynamoKv.Engine.Storage.Files;
+using DynamoKv.Engine.Storage.Sqlite;
+using DynamoKv.Engine.Storage.Sqlite.Reserve;
+using static DynamoKv.Tests.Storage.TestRows;
+
+namespace DynamoKv.Tests.Storage.Sqlite;
+
+/// <summary>Tests the reserve and the ballast on a fake volume that holds the store's real files.</summary>
+public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
+{
+    private const long Mebibyte = 1 << 20, VolumeBytes = 80 * Mebibyte;
+
+    private readonly ManualTimeProvider _time = new();
+    private long _foreignBytes, _minAvailableBytes = long.MaxValue;
+    private int _measurementCount;
+
+    private long AvailableBytes =>
+        VolumeBytes - _foreignBytes - Directory.GetFiles(Files.Folder).Sum(DiskSpace.GetFileBytes);
+
+    [Theory]
+    [InlineData(160, 16, 8)]
+    [InlineData(1 << 20, 64, 16)]
+    [Limit("Disk reserve")]
+    [Limit("Ballast file")]
+    public void Reserve_and_ballast_scale_with_the_volume_up_to_a_limit(long volume, long reserve, long ballast)
+    {
+        var budget = new DiskBudget { Volume = new(volume * Mebibyte, 0) };
+
+        Assert.Equal((reserve * Mebibyte, ballast * Mebibyte), (budget.ReserveBytes, budget.FullBallastBytes));
+    }
+
+    [Theory]
+    [InlineData(3_000, 100, false)]
+    [InlineData(900, 100, true)]
+    [InlineData(50_000, 900_000, true)]
+    public void Large_volume_is_nearly_full_only_if_little_space_is_left_for_its_data(long free, long data, bool warns)
+    {
+        var budget = new DiskBudget(
+            new(1L << 40, free * Mebibyte), new() { PageBytes = data * Mebibyte }, data * Mebibyte, 0, 0);
+
+        Assert.Equal(warns ? DiskLevel.NearlyFull : DiskLevel.Normal, budget.GetLevel(DiskLevel.Normal));
+    }
+
+    [Fact]
+    public void Free_pages_count_as_room_but_cannot_hold_the_write_ahead_log()
+    {
+        var full = new DiskBudget(new(160 * Mebibyte, 15 * Mebibyte), default, 0, 0, BallastBytes: 8 * Mebibyte);
+        var emptied = full with { Usage = new() { FreePageBytes = 60 * Mebibyte } };
+        var squeezed = emptied with { Volume = new(160 * Mebibyte, 7 * Mebibyte) };
+
+        Assert.Equal(
+            [true, false, true],
+            new[] { full, emptied, squeezed }.Select(budget => budget.GetLevel(DiskLevel.Full) == DiskLevel.Full));
+    }
+
+    [Theory]
+    [InlineData(100, 1_000)]
+    [InlineData(150_000, 4)]
+    public void Deleting_half_of_the_keys_of_a_full_store_makes_room(int valueBytes, int rowsPerCommit)
+    {
+        using var store = OpenWithReserve();
+        var (value, count) = (CreateValue(new string('v', valueBytes)), 0);
+        while (!store.IsFull)
+        {
+            Write(count++, value);
+        }
+
+        Assert.InRange(new FileInfo(Files.Database).Length, VolumeBytes * 6 / 10, VolumeBytes);
+        foreach (var versions in new[] { CreateTombstone(2), SiblingSet.Empty })
+        {
+            for (var index = 0; index < count / 2; index++)
+            {
+                Write(index, versions);
+            }
+        }
+
+        store.Commit();
+        Assert.False(store.IsFull);
+        Assert.True(_minAvailableBytes > 0, $"The store needed {-_minAvailableBytes} bytes more than the volume has.");
+
+        void Write(int index, SiblingSet versions)
+        {
+            store.Write(ToKey($"key-{index:D7}"), versions);
+            if (index % rowsPerCommit == 0)
+            {
+                store.Commit();
+            }
+        }
+    }
+
+    [Fact]
+    public void Uncommitted_writes_fill_the_store()
+    {
+        using var store = OpenWithReserve();
+        var (value, count) = (CreateValue(new string('v', 1 << 20)), 0);
+        while (!store.IsFull && count < 80)
+        {
+            store.Write(ToKey($"key-{count++}"), value);
+        }
+
+        store.Commit();
+
+        Assert.InRange(count, 20, 40);
+        Assert.True(_minAvailableBytes > 0);
+    }
+
+    [Fact]
+    public void Store_releases_and_recreates_its_ballast_without_a_commit()
+    {
+        using var store = OpenWithReserve();
+        Assert.Equal((false, 4 * Mebibyte), Observe());
+
+        _foreignBytes = AvailableBytes;
+        Assert.Equal((true, 0), Observe());
+
+        _foreignBytes = 0;
+        Assert.Equal((false, 4 * Mebibyte), Observe());
+
+        (bool, long) Observe()
+        {
+            _time.Advance(TimeSpan.FromSeconds(1));
+            return (store.IsFull, DiskSpace.GetFileBytes(Files.Ballast));
+        }
+    }
+
+    [Fact]
+    public void Ballast_is_released_before_the_database_opens_on_a_full_volume()
+    {
+        using (var store = OpenWithReserve())
+        {
+            Assert.False(store.IsFull);
+        }
+
+        Assert.True(File.Exists(Files.Ballast));
+        _foreignBytes = AvailableBytes;
+
+        using var reopened = OpenWithReserve();
+
+        Assert.False(File.Exists(Files.Ballast));
+    }
+
+    [Fact]
+    public void Store_without_a_ballast_opens_on_a_nearly_full_volume_and_creates_none()
+    {
+        CommitRows(("cart", "milk"));
+        _foreignBytes = AvailableBytes - (5 * Mebibyte);
+
+        using var store = OpenWithReserve();
+
+        Assert.Equal((true, false), (store.IsFull, File.Exists(Files.Ballast)));
+    }
+
+    [Fact]
+    public void Disabled_reserve_removes_the_ballast_and_is_never_full()
+    {
+        CommitRows(("cart", "milk"));
+        File.WriteAllText(Files.Ballast, "ballast");
+        using var store = OpenWithReserve(isEnabled: false);
+        Assert.False(File.Exists(Files.Ballast));
+
+        _foreignBytes = AvailableBytes;
+
+        Assert.False(store.IsFull);
+    }
+
+    [Fact]
+    public void Small_writes_do_not_measure_the_volume()
+    {
+        using var store = OpenWithReserve();
+        Assert.False(store.IsFull);
+        var before = _measurementCount;
+
+        for (var index = 0; index < 100 && !store.IsFull; index++)
+        {
+            store.Write(ToKey($"key-{index}"), CreateValue("value"));
+            store.Commit();
+        }
+
+        Assert.Equal(before, _measurementCount);
+    }
+
+    private SqliteReplicaStore OpenWithReserve(bool isEnabled = true) => OpenStore(new()
+    {
+        Durability = SqliteDurability.Normal,
+        Reserve = new(Files, _time, Measure) { IsEnabled = isEnabled },
+    });
+
+    private VolumeSpace? Measure(string folder)
+    {
+        _measurementCount++;
+        _minAvailableBytes = Math.Min(_minAvailableBytes, AvailableBytes);
+        return new(VolumeBytes, Math.Max(0, AvailableBytes));
+    }
+}
