@@ -28,9 +28,17 @@ internal static class CompactCommand
 
     private static long Compact(StoreFiles files)
     {
-        using (var store = SqliteStoreOpener.Open(files, SqliteStoreOptions.Default))
+        try
         {
+            using var store = SqliteStoreOpener.Open(files, SqliteStoreOptions.Default);
             store.Compact();
+        }
+        catch (StoreFullException full)
+        {
+            throw new StoreFullException(
+                FormattableString.Invariant($"{full.Message} Compaction needs up to {2 * GetSize(files):N0} free bytes ")
+                + "for two copies of the data. A running node reuses the space of deleted keys without compaction.",
+                full);
         }
 
         return GetSize(files);

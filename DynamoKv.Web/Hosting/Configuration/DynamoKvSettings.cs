@@ -156,6 +156,9 @@ internal sealed class StorageSection
     /// Default: an eighth of the available memory, from 384MiB to 1GiB.
     /// </summary>
     public string? Memory { get; init; }
+
+    /// <summary>Stop storing new values just before the disk is full, and keep a ballast file.</summary>
+    public bool ReserveSpace { get; init; } = true;
 }
 
 /// <summary>Node and client credentials. Not a record, whose ToString would print the secrets.</summary>

@@ -53,6 +53,9 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
     /// <summary>The rows that the memtable holds before it is flushed, or null to follow the memory budget.</summary>
     public int? MemtableRows { get; init; }
 
+    /// <summary>Whether the node keeps a reserve of disk space and a ballast file.</summary>
+    internal bool ReservesSpace { get; init; } = true;
+
     internal MemoryBudget Memory { get; init; } = MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes);
 
     public SqliteStoreOptions SqliteOptions => Memory.ApplyTo(

@@ -67,6 +67,7 @@ internal static partial class NodeSettingsFactory
             DataFolder = storage.Kind == "memory" ? null : storage.Folder ?? NodeSettings.GetDefaultDataFolder(),
             SyncsEveryCommit = storage.Durability == "full",
             MemtableRows = storage.MemtableRows,
+            ReservesSpace = storage.ReserveSpace,
             Memory = storage.Memory is { } size
                 ? MemoryBudget.Parse(size)
                 : MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes),

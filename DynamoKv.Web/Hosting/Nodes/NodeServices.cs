@@ -2,7 +2,9 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Hosting.Members;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Engine.Storage.Sqlite;
+using DynamoKv.Engine.Storage.Sqlite.Reserve;
 using DynamoKv.Web.Hosting.Chaos;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Telemetry;
@@ -59,21 +61,40 @@ internal static partial class NodeServices
             Rack = settings.DeclaredRack,
             WorkBounds = settings.WorkBounds,
         });
+        AddDiskReserve(services, settings);
         services.AddHostedService<NodeRunner>();
         services.AddHostedService<IdleMemoryTrimmer>();
         services.Configure<HostOptions>(options => options.ShutdownTimeout = ShutdownTimeout);
     }
 
+    private static void AddDiskReserve(IServiceCollection services, NodeSettings settings)
+    {
+        if (settings.DataFolder is not { } folder)
+        {
+            return;
+        }
+
+        services.AddSingleton(provider => new DiskReserve(
+            new StoreFiles(folder, settings.Id), provider.GetRequiredService<TimeProvider>(), DiskSpace.Measure)
+        {
+            IsEnabled = settings.ReservesSpace,
+        });
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DiskSpaceMonitor>(provider, settings.Id));
+        services.AddSingleton<IResourceMonitor>(provider => provider.GetRequiredService<DiskSpaceMonitor>());
+        services.AddHostedService(provider => provider.GetRequiredService<DiskSpaceMonitor>());
+    }
+
     private static IStoreFactory CreateStoreFactory(NodeSettings settings, IServiceProvider provider)
     {
-        var stores = CreateStoreFactory(settings, new StorageRecoveryLogger(
+        var stores = CreateStoreFactory(settings, provider.GetService<DiskReserve>(), new StorageRecoveryLogger(
             provider.GetRequiredService<ILogger<StorageRecoveryLogger>>(),
             provider.GetRequiredService<NodeStartup>().OnRecoveryStarted));
         return provider.GetService<ChaosDisk>() is { } disk ? new ChaosStoreFactory(stores, disk) : stores;
     }
 
-    private static IStoreFactory CreateStoreFactory(NodeSettings settings, StorageRecoveryLogger recovery) => settings.DataFolder is { } folder
-        ? new SqliteStoreFactory(folder, settings.SqliteOptions) { RecoveryObserver = recovery }
+    private static IStoreFactory CreateStoreFactory(
+        NodeSettings settings, DiskReserve? reserve, StorageRecoveryLogger recovery) => settings.DataFolder is { } folder
+        ? new SqliteStoreFactory(folder, settings.SqliteOptions with { Reserve = reserve }) { RecoveryObserver = recovery }
         : new MemoryStoreFactory { KeepsBytes = ProtocolProfile.Production.Has(ProtocolFeatures.EncodedRows) };
 
     private static NodeHost CreateHost(IServiceProvider provider)
