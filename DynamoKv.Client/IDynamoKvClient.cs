@@ -44,6 +44,7 @@ public interface IDynamoKvClient
         CancellationToken cancellationToken = default);
 
     /// <summary>Lists the live keys that start with a prefix, sorted by their UTF-8 bytes.</summary>
+    /// <remarks>Each request does bounded work, so many deleted or expired keys take several requests.</remarks>
     /// <exception cref="DynamoKvException">The listing failed, or too few nodes responded to complete it.</exception>
     IAsyncEnumerable<string> ListKeysAsync(string? prefix = null, CancellationToken cancellationToken = default);
 

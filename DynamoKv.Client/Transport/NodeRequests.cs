@@ -11,6 +11,7 @@ internal static class NodeRequests
     public const int KeysPerPage = 1_000;
 
     private const string ApiPath = "/api/v1";
+    private const string ShortPagesHeader = "X-Dynamo-Short-Pages";
 
     // Canonicalization would remove the keys "." and "..".
     private static readonly UriCreationOptions ExactPath = new()
@@ -64,7 +65,11 @@ internal static class NodeRequests
         var query = AddParameter("", "limit", KeysPerPage);
         query = AddParameter(query, "prefix", string.IsNullOrEmpty(prefix) ? null : Escape(prefix, "prefix"));
         query = AddParameter(query, "cursor", cursor is null ? null : Escape(cursor, "cursor"));
-        return Create(HttpMethod.Get, $"{root}/keys{query}");
+        var request = Create(HttpMethod.Get, $"{root}/keys{query}");
+
+        // Otherwise, a long run of deleted or expired keys could outlast the attempt. Older nodes ignore the header.
+        request.Headers.Add(ShortPagesHeader, "true");
+        return request;
     }
 
     public static HttpRequestMessage CreateBatch(string root, IReadOnlyList<BatchOperation> operations)

@@ -12,7 +12,9 @@ internal static class KeyPlacementEndpoints
     {
         routes.MapApi("GET", "/keys", ListKeysAsync, ApiQueryParameters.Prefix, ApiQueryParameters.Limit, ApiQueryParameters.Cursor)
             .Describe<KeysAnswer>(ApiTag.Data, "listKeys", "List keys",
-                "Returns one page of live keys, sorted by their UTF-8 bytes.", 400, 404);
+                "Returns one page of live keys, sorted by their UTF-8 bytes. On the last page, next_cursor is null.",
+                400, 404)
+            .WithMetadata(ShortPagesHeader.Instance);
         routes.MapApi("GET", "/keys/{key}/preference-list", GetPreferenceList)
             .Describe<PreferenceListAnswer>(ApiTag.Diagnostics, "getPreferenceList", "Get a key's preference list",
                 "Returns the nodes in ring order from the key's position: first the primary replicas, then the fallback nodes.",
@@ -27,8 +29,10 @@ internal static class KeyPlacementEndpoints
     {
         var prefix = call.Query.GetText(ApiQueryParameters.Prefix.Name) ?? "";
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
-        var page = await KeyListing.ListAsync(call.Session, call.LatestSnapshot, prefix, ParseCursor(call), limit, call.CancellationToken);
-        var next = page.IsLastPage ? null : PageCursor.Encode(page.Rows[^1].Key.Text);
+        var budget = ShortPagesHeader.ParseBudget(call.Http.Request);
+        var page = await KeyListing.ListAsync(
+            call.Session, call.LatestSnapshot, prefix, ParseCursor(call), limit, budget, call.CancellationToken);
+        var next = page.NextAfter is { } after ? PageCursor.Encode(after.Text) : null;
         var coverage = new CoverageInfo(
             page.RespondingNodeCount, page.IsComplete ? page.RespondingNodeCount : page.TotalNodeCount,
             [.. page.UnresponsiveNodes.Select(node => node.Value)]);

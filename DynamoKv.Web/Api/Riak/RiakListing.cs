@@ -71,10 +71,11 @@ internal static class RiakListing
     {
         var session = call.Session;
         await session.RefreshAsync(call.Cancellation);
-        for (KeyListPage? page = null; page is not { IsLastPage: true };)
+        for (KeyListPage? page = null; page is not { NextAfter: null };)
         {
             page = await KeyListing.ListAsync(
-                session, session.Current.Head, prefix, page?.Rows[^1].Key, PageRows, call.Cancellation);
+                session, session.Current.Head, prefix, page?.NextAfter, PageRows, ListingBudget.Unlimited,
+                call.Cancellation);
             if (!page.IsComplete)
             {
                 throw new RiakApiException(

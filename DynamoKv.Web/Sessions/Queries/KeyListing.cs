@@ -9,11 +9,24 @@ namespace DynamoKv.Web.Sessions.Queries;
 /// The keys that have a live value, with versions merged across the responding nodes. A key whose copies are all
 /// corrupt has no versions.
 /// </param>
+/// <param name="NextAfter">The live or deleted key after which the next page starts, or null on the last page.</param>
 /// <param name="UnresponsiveNodes">The nodes that did not respond, or that withhold their rows.</param>
-public sealed record KeyListPage(ImmutableArray<NodeRow> Rows, bool IsLastPage, int RespondingNodeCount, ImmutableArray<NodeId> UnresponsiveNodes, int TotalNodeCount)
+public sealed record KeyListPage(
+    ImmutableArray<NodeRow> Rows, Key? NextAfter, int RespondingNodeCount, ImmutableArray<NodeId> UnresponsiveNodes,
+    int TotalNodeCount)
 {
     /// <summary>True if the responding nodes include a member of every write quorum.</summary>
     public bool IsComplete { get; init; }
+}
+
+/// <summary>The work after which a page of keys ends, even if it is short or empty.</summary>
+/// <param name="Keys">The number of keys to examine, including deleted and expired ones.</param>
+/// <param name="Bytes">The size of the values to read, counting the largest copy of each key.</param>
+public sealed record ListingBudget(long Keys, long Bytes)
+{
+    public static ListingBudget Unlimited { get; } = new(long.MaxValue, long.MaxValue);
+
+    public static ListingBudget Bounded { get; } = new(Keys: 5_000, Bytes: 16 << 20);
 }
 
 /// <summary>Lists the live keys of a cluster, one page at a time.</summary>
@@ -23,10 +36,12 @@ public static class KeyListing
     /// Returns a page of live keys. Versions are merged across nodes first, because a tombstone on one node may
     /// supersede a value on another.
     /// </summary>
+    /// <remarks>This node enforces the budget as it merges, so its peers need no support for it.</remarks>
     /// <param name="head">The latest snapshot, which determines the nodes to query.</param>
     /// <param name="after">The exclusive start key, or null to start at the first key.</param>
     public static async Task<KeyListPage> ListAsync(
-        IReadOnlyCluster session, ClusterSnapshot head, string prefix, Key? after, int limit, CancellationToken cancellation)
+        IReadOnlyCluster session, ClusterSnapshot head, string prefix, Key? after, int limit, ListingBudget budget,
+        CancellationToken cancellation)
     {
         var up = head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id)
             .Where(node => session.GetNodeStatus(node) is not { Audit: not null }).ToList();
@@ -34,24 +49,34 @@ public static class KeyListing
         var live = ImmutableArray.CreateBuilder<NodeRow>();
         var rules = VersionRules.For(session.Options.VersionMode);
         var query = new RowQuery(after, prefix, limit + 1) { IsKeyListing = true };
-        await foreach (var row in RowScanner.ScanMergedAsync(session.Rows, up, rules, session.Now, query, unresponsive, cancellation))
+        var rows = RowScanner.ScanWithSizesAsync(
+            session.Rows, up, rules, session.Now, query, unresponsive, cancellation);
+        var (keys, bytes) = (0L, 0L);
+        Key? nextAfter = null;
+        await foreach (var (row, storedBytes) in rows)
         {
             if (row.Versions.HasLiveValue || row.Versions.IsEmpty)
             {
+                if (live.Count == limit)
+                {
+                    nextAfter = live[^1].Key;
+                    break;
+                }
+
                 live.Add(row);
             }
 
-            if (live.Count > limit)
+            (keys, bytes) = (keys + 1, bytes + storedBytes);
+            if (keys >= budget.Keys || bytes >= budget.Bytes)
             {
+                nextAfter = row.Key;
                 break;
             }
         }
 
-        var isLast = live.Count <= limit;
-        live.Count = Math.Min(live.Count, limit);
         up.RemoveAll(unresponsive.Contains);
         ImmutableArray<NodeId> missing = [.. head.Nodes.Keys.Except(up).Order()];
-        return new KeyListPage(live.ToImmutable(), isLast, up.Count, missing, head.Nodes.Count)
+        return new KeyListPage(live.ToImmutable(), nextAfter, up.Count, missing, head.Nodes.Count)
         {
             IsComplete = missing.IsEmpty || KeyListingCoverage.OverlapsWriteQuorums(
                 session.Ring, session.Options.Quorum, [.. up.Select(session.GetNodeStatus).OfType<NodeSnapshot>()]),

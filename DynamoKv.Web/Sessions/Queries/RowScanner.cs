@@ -49,9 +49,18 @@ public static class RowScanner
     /// </summary>
     /// <param name="unresponsive">Collects the nodes that stop responding. If null, the scan throws instead.</param>
     /// <exception cref="NodeUnresponsiveException">A node stopped responding and no collection was given.</exception>
-    public static async IAsyncEnumerable<NodeRow> ScanMergedAsync(
-        IClusterRowReader rows, IReadOnlyCollection<NodeId> nodes, VersionRules rules, Instant now, RowQuery query, ICollection<NodeId>? unresponsive,
-        [EnumeratorCancellation] CancellationToken cancellation)
+    public static IAsyncEnumerable<NodeRow> ScanMergedAsync(
+        IClusterRowReader rows, IReadOnlyCollection<NodeId> nodes, VersionRules rules, Instant now, RowQuery query,
+        ICollection<NodeId>? unresponsive, CancellationToken cancellation) =>
+        ScanWithSizesAsync(rows, nodes, rules, now, query, unresponsive, cancellation).Select(one => one.Row);
+
+    /// <summary>
+    /// Like <see cref="ScanMergedAsync"/>, but adds the size of each key's largest copy. That size includes the expired
+    /// and superseded values, which the nodes had to read although the merged row omits them.
+    /// </summary>
+    internal static async IAsyncEnumerable<(NodeRow Row, long StoredBytes)> ScanWithSizesAsync(
+        IClusterRowReader rows, IReadOnlyCollection<NodeId> nodes, VersionRules rules, Instant now, RowQuery query,
+        ICollection<NodeId>? unresponsive, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var scans = nodes.Select(node => (Node: node, Rows: ScanNodeAsync(rows, node, query, cancellation).GetAsyncEnumerator(cancellation))).ToList();
         try
@@ -64,17 +73,19 @@ public static class RowScanner
             while (scans.Count > 0)
             {
                 var key = scans.Select(one => one.Rows.Current.Key).Min(Utf8KeyOrder.Instance);
-                var versions = SiblingSet.Empty;
+                var (versions, storedBytes) = (SiblingSet.Empty, 0L);
                 for (var index = scans.Count - 1; index >= 0; index--)
                 {
                     if (scans[index].Rows.Current.Key == key)
                     {
-                        versions = rules.Merge(versions, scans[index].Rows.Current.Versions);
+                        var copy = scans[index].Rows.Current.Versions;
+                        versions = rules.Merge(versions, copy);
+                        storedBytes = Math.Max(storedBytes, copy.TotalValueBytes);
                         await AdvanceAsync(scans, index, unresponsive);
                     }
                 }
 
-                yield return new NodeRow(key, versions.AsOf(now));
+                yield return (new NodeRow(key, versions.AsOf(now)), storedBytes);
             }
         }
         finally

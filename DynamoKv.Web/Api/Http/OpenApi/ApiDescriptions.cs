@@ -14,6 +14,7 @@ internal static class ApiDescriptions
         - `Content-Range`: Partial writes are not supported and return 400.
         - `Transfer-Encoding`: Anything except `chunked` returns 501.
         - `X-Dynamo-Details`: `true` adds operation details to the response.
+        - `X-Dynamo-Short-Pages`: `true` bounds the work for a page of keys, which can then be short or empty.
 
         ## Text encodings
 

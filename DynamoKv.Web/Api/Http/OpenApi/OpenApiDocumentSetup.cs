@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 using DynamoKv.Web.Api.Data;
+using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.Sessions.Hosting;
@@ -90,6 +91,11 @@ internal static partial class OpenApiDocumentSetup
             {
                 AddWriteHeaders(operation, isPut: method == "PUT");
             }
+        }
+
+        if (metadata.OfType<ShortPagesHeader>().Any())
+        {
+            operation.Parameters.Add(CreateHeaderParameter(ShortPagesHeader.Name, ShortPagesHeader.Description));
         }
 
         if (metadata.OfType<RequestBodyMetadata>().FirstOrDefault() is { } body)

@@ -9,7 +9,7 @@ public sealed record KeyAddress(string Run)
 
     public string Prefix { get; init; } = "";
 
-    /// <summary>The last key of the previous page, or null for the first page.</summary>
+    /// <summary>The key at which the previous page ended, or null for the first page.</summary>
     public Key? After { get; init; }
 
     public bool ShowsHistory { get; init; }

@@ -42,9 +42,12 @@ public sealed partial class KeyList : IDisposable
     {
         _ when _isLoading => KeyText.Loading,
         null or { IsComplete: false } => null,
+        _ when IsShortPage => null,
         { UnresponsiveNodes.IsEmpty: true } => KeyText.ListComplete,
         _ => TextTemplate.Format(KeyText.ListCompleteWithout, TextTemplate.FormatList(_page.UnresponsiveNodes)),
     };
+
+    private bool IsShortPage => _page is { NextAfter: not null, Rows.Length: < PageSize };
 
     private (string Prefix, Key? After) Position => (Address.Prefix, Address.After);
 
@@ -75,7 +78,8 @@ public sealed partial class KeyList : IDisposable
         {
             await Session.RefreshAsync(_lifetime.Token);
             _askedNodes = [.. UpNodes];
-            page = await KeyListing.ListAsync(Session, Session.Current.Head, prefix, after, PageSize, _lifetime.Token);
+            page = await KeyListing.ListAsync(
+                Session, Session.Current.Head, prefix, after, PageSize, ListingBudget.Bounded, _lifetime.Token);
         }
         catch (OperationCanceledException)
         {
@@ -121,9 +125,9 @@ public sealed partial class KeyList : IDisposable
             _previousPages.Clear();
         }
 
-        if (_page is { IsLastPage: false, Rows: [.., var last] })
+        if (_page?.NextAfter is { } next)
         {
-            _previousPages[(Address.Prefix, last.Key)] = Address.After;
+            _previousPages[(Address.Prefix, next)] = Address.After;
         }
     }
 

@@ -1,5 +1,6 @@
 // Tests the list, the addresses and the history of the Keys page.
 using Bunit;
+using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.UI.Cluster.Keys;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
@@ -28,6 +29,29 @@ public sealed class KeyPagesTests : ComponentTestBase
         Assert.Equal(second, Follow(page, "[rel=prev]"));
         Assert.Equal(first, Follow(page, "[rel=prev]"));
         Assert.Contains(KeyText.ListComplete, page.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_short_or_empty_page_is_not_shown_as_the_end_of_the_list()
+    {
+        var session = Sessions.ListingRows.CreateAroundExpired(2 * ListingBudget.Bounded.Keys).Attach(Harness.Main);
+        var address = new KeyAddress(session.Name);
+        var list = BunitContext.Render<KeyList>(
+            parameters => parameters.Add(it => it.Session, session).Add(it => it.Address, address));
+
+        foreach (var (note, end) in new[] { (KeyText.ShortPage, "m004998"), (KeyText.SkippedPage, "m009998") })
+        {
+            list.WaitForAssertion(() => Assert.Equal(note, Assert.Single(list.FindAll(".no-keys")).TextContent));
+            Assert.DoesNotContain(KeyText.ListComplete, list.Markup, StringComparison.Ordinal);
+            address = address with { After = Key.Of(end) };
+            Assert.Equal(address.ToUrl(), list.Find("[rel=next]").GetAttribute("href"));
+            list.Render(parameters => parameters.Add(it => it.Address, address));
+        }
+
+        list.WaitForAssertion(() => Assert.Equal("z", list.Find("tbody th a").TextContent));
+        Assert.Empty(list.FindAll(".no-keys"));
+        Assert.False(list.Find("[rel=next]").HasAttribute("href"));
+        Assert.EndsWith("after=m004998", list.Find("[rel=prev]").GetAttribute("href"), StringComparison.Ordinal);
     }
 
     [Fact]
