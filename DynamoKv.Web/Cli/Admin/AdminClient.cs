@@ -126,21 +126,16 @@ internal sealed class AdminClient : IDisposable
     private async Task SelectServerAsync()
     {
         (var candidates, _candidates) = (_candidates, []);
-        var (errors, selected) = (new List<string>(), candidates.Length > 1 ? null : Url);
-        foreach (var url in candidates.Length > 1 ? candidates : [])
+        if (candidates.Length <= 1)
         {
-            try
-            {
-                using var probe = new AdminClient(url, _token, _options with { Timeout = _options.ConnectTimeout });
-                await probe.GetAsync("/health/ready");
-                selected = url;
-                break;
-            }
-            catch (Exception error) when (error is ServerUnreachableException or RequestRejectedException)
-            {
-                errors.Add(error.Message);
-                selected ??= error is RequestRejectedException ? url : null;
-            }
+            return;
+        }
+
+        // The short probes come first, so that a long --timeout does not delay the failover from a frozen server.
+        var (selected, errors) = await ProbeAsync(candidates, _options.ShortConnectTimeout);
+        if (selected is null && _options.ConnectTimeout > _options.ShortConnectTimeout)
+        {
+            (selected, errors) = await ProbeAsync(candidates, _options.ConnectTimeout);
         }
 
         if (selected != Url)
@@ -148,6 +143,29 @@ internal sealed class AdminClient : IDisposable
             Url = selected ?? throw new ServerUnreachableException(string.Join(Environment.NewLine, errors));
             await Notes.WriteLineAsync($"{errors[0]} Using {Url} instead.");
         }
+    }
+
+    /// <summary>Selects the first server that is ready, or else the first one that responds.</summary>
+    private async Task<(string? Selected, List<string> Errors)> ProbeAsync(string[] candidates, TimeSpan timeout)
+    {
+        var errors = new List<string>();
+        string? responding = null;
+        foreach (var url in candidates)
+        {
+            try
+            {
+                using var probe = new AdminClient(url, _token, _options with { Timeout = timeout });
+                await probe.GetAsync("/health/ready");
+                return (url, errors);
+            }
+            catch (Exception error) when (error is ServerUnreachableException or RequestRejectedException)
+            {
+                errors.Add(error.Message);
+                responding ??= error is RequestRejectedException ? url : null;
+            }
+        }
+
+        return (responding, errors);
     }
 
     private async Task<JsonElement> SendAsync(HttpMethod method, string path, HttpContent? body)

@@ -45,7 +45,8 @@ internal sealed class AdminCommand : CliCommand
             + $"Default: read the access token from the {AdminClient.TokenEnvironmentVariable} environment variable."),
         CliOptions.CreateString("--ca", "file",
             "PEM file with the CA certificates to trust for HTTPS. Default: the system trust store."),
-        CliOptions.CreateString("--timeout", "value", "Time to wait for a response, in seconds. Default: 30."),
+        CliOptions.CreateString("--timeout", "value",
+            "Time to wait for a connection and a response, in seconds. Default: 30, and 5 to connect."),
         CliOptions.CreateFlag("--json", "Print JSON instead of a table."),
     ];
 

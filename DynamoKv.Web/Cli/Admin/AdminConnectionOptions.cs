@@ -9,16 +9,32 @@ namespace DynamoKv.Web.Cli.Admin;
 /// <param name="TrustedRoots">The trusted root certificates, or null to use the system trust store.</param>
 internal sealed record AdminConnectionOptions(TimeSpan Timeout, X509Certificate2Collection? TrustedRoots)
 {
-    private static readonly TimeSpan MaxConnectTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DefaultConnectTimeout = TimeSpan.FromSeconds(5);
 
     public static AdminConnectionOptions Default { get; } = new(AdminClient.DefaultTimeout, TrustedRoots: null);
 
-    public TimeSpan ConnectTimeout => Timeout < MaxConnectTimeout ? Timeout : MaxConnectTimeout;
+    /// <summary>True if the user specified the timeout, which then also applies to connecting.</summary>
+    public bool IsTimeoutExplicit { get; init; }
+
+    /// <summary>The time to connect if --timeout does not extend it.</summary>
+    public TimeSpan ShortConnectTimeout => Timeout < DefaultConnectTimeout ? Timeout : DefaultConnectTimeout;
+
+    public TimeSpan ConnectTimeout => IsTimeoutExplicit ? Timeout : ShortConnectTimeout;
+
+    /// <summary>
+    /// The time to connect within an attempt of a data command. It must end before the attempt does, so that a write
+    /// that was never sent can fail over.
+    /// </summary>
+    public TimeSpan AttemptConnectTimeout =>
+        ConnectTimeout / 2 > ShortConnectTimeout ? ConnectTimeout / 2 : ShortConnectTimeout;
 
     /// <summary>Parses the --timeout and --ca options.</summary>
     public static AdminConnectionOptions Parse(IReadOnlyDictionary<string, string> options) => new(
         options.TryGetValue("timeout", out var text) ? ParseTimeout(text) : Default.Timeout,
-        options.TryGetValue("ca", out var file) ? LoadCertificates(file) : null);
+        options.TryGetValue("ca", out var file) ? LoadCertificates(file) : null)
+    {
+        IsTimeoutExplicit = text is not null,
+    };
 
     /// <summary>Creates a handler that does not follow redirects, because requests carry the access token.</summary>
     public SocketsHttpHandler CreateHandler()

@@ -22,7 +22,8 @@ internal sealed class DataConnectionOptions
     public static Option[] CreateOptions() =>
     [
         .. AdminCommand.CreateCommonOptions().Where(option => option.Name is "--url" or "--token-file" or "--ca"),
-        CliOptions.CreateString("--timeout", "value", "Time to wait for each attempt, in seconds. Default: 30."),
+        CliOptions.CreateString("--timeout", "value",
+            "Time to wait for each attempt, in seconds. Connecting can take half of it. Default: 30, and 5 to connect."),
     ];
 
     /// <exception cref="SettingException">An option is invalid, or a file cannot be read.</exception>
@@ -33,7 +34,7 @@ internal sealed class DataConnectionOptions
         {
             Token = AdminCommand.ReadToken(_values, context) is { Length: > 0 } token ? token : null,
             AttemptTimeout = connection.Timeout,
-            ConnectTimeout = connection.ConnectTimeout,
+            ConnectTimeout = connection.AttemptConnectTimeout,
         };
         if (options.Token?.Any(character => character is < ' ' or > '~') == true)
         {
