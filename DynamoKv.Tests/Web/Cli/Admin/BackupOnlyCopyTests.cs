@@ -38,6 +38,29 @@ public sealed class BackupOnlyCopyTests : IAsyncDisposable
 
     [Slow]
     [Fact]
+    public async Task A_backup_waits_for_a_hint_whose_target_is_running_but_still_suspected()
+    {
+        var key = await StartFourNodesAsync();
+        await _nodes.StopAsync(1);
+        await _nodes.SucceedAsync(0, "PUT", $"data/{key}?w=3");
+        await _nodes.StopAsync(0);
+        Partition([3], [[Ids[3]], [Ids[1]]]);
+        await _nodes.StartAsync(1, "a/node-2", "--enable-chaos");
+        await _nodes.SucceedAsync(3, "GET", "hints?via=node-4", "\"reachable\":false");
+        await using var errors = new WaitNoteWriter();
+
+        var backup = CliRunner.RunAsync(
+            ["backup", "--all", "--out", Folder, "--url", _nodes.Url(3)], TextWriter.Null, errors);
+        await Task.WhenAny(backup, errors.Waiting.Task);
+        var faults = _nodes.Get<NodeFaultRegistry>(3);
+        faults.Heal(Assert.Single(((INodeFaultInjector)faults).ActiveFaults).Id, "test");
+
+        Assert.True(await backup == 0, errors.ToString());
+        Assert.Contains(key, File.ReadAllText(Path.Combine(Folder, "node-2.backup")), StringComparison.Ordinal);
+    }
+
+    [Slow]
+    [Fact]
     public async Task The_hints_for_one_stopped_member_do_not_fail_a_backup()
     {
         var key = await StartFourNodesAsync();
@@ -90,6 +113,21 @@ public sealed class BackupOnlyCopyTests : IAsyncDisposable
         {
             _nodes.Get<NodeFaultRegistry>(slot).Inject(
                 new PartitionAction("partition", groups), NodeFaultRegistry.MaxDuration, "test", isShared: false);
+        }
+    }
+
+    private sealed class WaitNoteWriter : StringWriter
+    {
+        public TaskCompletionSource Waiting { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public override Task WriteLineAsync(string? value)
+        {
+            if (value?.StartsWith("Waiting", StringComparison.Ordinal) == true)
+            {
+                Waiting.TrySetResult();
+            }
+
+            return base.WriteLineAsync(value);
         }
     }
 }

@@ -66,8 +66,7 @@ internal static class ClusterBackup
         var members = await ListMembersAsync(call.Client);
 
         // Hints are listed first, because a hint that is delivered later may reach a member that is already saved.
-        var hints = await Task.WhenAll(
-            members.Select(member => PendingHintQuery.FindTargetsAsync(call.Client, member.Node, member.Url)));
+        var hints = await PendingHintQuery.FindTargetsAsync(call, members);
         var saved = new SavedMembers(
             [], [], [], [], [.. hints.SelectMany(targets => targets ?? []).Distinct().Order(StringComparer.Ordinal)]);
         foreach (var (index, (node, url)) in members.Index())
