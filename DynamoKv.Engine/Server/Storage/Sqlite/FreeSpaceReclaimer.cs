@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// <remarks>A database from an older release supports this only after <see cref="Compact"/>.</remarks>
 internal sealed class FreeSpaceReclaimer(SqliteConnection connection, SqliteCheckpointScheduler checkpoints)
 {
-    private const int PagesPerStep = 1_024, PagesPerCommit = 64, CommitsPerCheck = 64;
+    private const int BytesPerStep = 8 << 20, PagesPerCommit = 64, CommitsPerCheck = 64;
 
     // Under load, the commit log frees and reuses many pages in each cycle.
     private const int SparePagesAfterStep = 256, SparePagesAfterCommit = 8_192;
@@ -25,7 +25,7 @@ internal sealed class FreeSpaceReclaimer(SqliteConnection connection, SqliteChec
         HasFreePages(SparePagesAfterStep + (neededBytes / _pageBytes), share: 0.1);
 
     /// <summary>Call inside a transaction.</summary>
-    public void ReclaimStep() => Reclaim(PagesPerStep);
+    public void ReclaimStep() => Reclaim((int)(BytesPerStep / _pageBytes));
 
     /// <summary>Call before each commit, so that a high write rate also returns space faster.</summary>
     public void ReclaimOccasionally()
