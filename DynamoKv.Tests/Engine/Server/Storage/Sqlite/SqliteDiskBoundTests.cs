@@ -69,6 +69,29 @@ public sealed class SqliteDiskBoundTests : SqliteStoreTestBase
         Assert.Equal(_rows, reopened.Scan(null, int.MaxValue).ToDictionary());
     }
 
+    [Theory]
+    [InlineData(100_000)]
+    [SlowData(3_000)]
+    public void Commits_alone_reuse_the_space_of_deleted_values(int valueBytes)
+    {
+        const int RoundBytes = 2 * Mebibyte;
+        using var store = OpenStore(ScaledDown with { FoldAfterRows = Defaults.FoldAfterRows });
+        for (var round = 0; round < 12; round++)
+        {
+            var keys = Enumerable.Range(0, RoundBytes / valueBytes).Select(number => ToKey($"{round}-{number}"));
+            foreach (var versions in new[] { CreateSized(valueBytes), CreateTombstone(2) })
+            {
+                foreach (var batch in keys.Chunk(20))
+                {
+                    Array.ForEach(batch, key => Write(store, key, versions));
+                    store.Commit();
+                }
+            }
+        }
+
+        Assert.InRange(GetUsedBytes(store), 0, (4 * _retainedBytes) + (4 * MemtableBytes));
+    }
+
     [Fact]
     public void Deleting_a_large_value_frees_its_pages_in_the_same_commit()
     {
