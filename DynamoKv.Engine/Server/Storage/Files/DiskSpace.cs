@@ -1,3 +1,4 @@
+// Measures volumes and files.
 namespace DynamoKv.Engine.Storage.Files;
 
 /// <summary>The size of a volume, and the part of it that this process can still use.</summary>

@@ -54,9 +54,10 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
     }
 
     [Theory]
-    [InlineData(100, 1_000)]
-    [InlineData(150_000, 4)]
-    public void Deleting_half_of_the_keys_of_a_full_store_makes_room(int valueBytes, int rowsPerCommit)
+    [InlineData(100, 1_000, 1, true)]
+    [InlineData(100, 1_000, 2, false)] // SQLite merges pages only if they are less than a third full.
+    [InlineData(150_000, 4, 2, true)]
+    public void Deleting_half_of_the_keys_fits_in_the_reserve(int valueBytes, int rowsPerCommit, int step, bool resumes)
     {
         using var store = OpenWithReserve();
         var (value, count) = (CreateValue(new string('v', valueBytes)), 0);
@@ -70,12 +71,12 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
         {
             for (var index = 0; index < count / 2; index++)
             {
-                Write(index, versions);
+                Write(index * step, versions);
             }
         }
 
         store.Commit();
-        Assert.False(store.IsFull);
+        Assert.Equal(resumes, !store.IsFull);
         Assert.True(_minAvailableBytes > 0, $"The store needed {-_minAvailableBytes} bytes more than the volume has.");
 
         void Write(int index, SiblingSet versions)
