@@ -36,7 +36,8 @@ internal static class CompactCommand
         catch (StoreFullException full)
         {
             throw new StoreFullException(
-                FormattableString.Invariant($"{full.Message} Compaction needs up to {2 * GetSize(files):N0} free bytes ")
+                full.Message
+                + FormattableString.Invariant($" Compaction needs up to {2 * GetSize(files):N0} free bytes ")
                 + "for two copies of the data. A running node reuses the space of deleted keys without compaction.",
                 full);
         }

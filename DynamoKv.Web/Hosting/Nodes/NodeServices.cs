@@ -93,8 +93,12 @@ internal static partial class NodeServices
     }
 
     private static IStoreFactory CreateStoreFactory(
-        NodeSettings settings, DiskReserve? reserve, StorageRecoveryLogger recovery) => settings.DataFolder is { } folder
-        ? new SqliteStoreFactory(folder, settings.SqliteOptions with { Reserve = reserve }) { RecoveryObserver = recovery }
+        NodeSettings settings, DiskReserve? reserve, StorageRecoveryLogger recovery) =>
+        settings.DataFolder is { } folder
+        ? new SqliteStoreFactory(folder, settings.SqliteOptions with { Reserve = reserve })
+        {
+            RecoveryObserver = recovery,
+        }
         : new MemoryStoreFactory { KeepsBytes = ProtocolProfile.Production.Has(ProtocolFeatures.EncodedRows) };
 
     private static NodeHost CreateHost(IServiceProvider provider)

@@ -32,8 +32,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
     {
         _files = files;
         _openFiles = [new(files.Database), new(files.WriteAheadLog)];
-        _connection = connection;
-        _lock = storeLock;
+        (_connection, _lock) = (connection, storeLock);
         _maintenanceChunkRows = options.TidyRows;
         _counts = _committedCounts = header.Counts;
         _incarnation = _committedIncarnation = header.Incarnation;

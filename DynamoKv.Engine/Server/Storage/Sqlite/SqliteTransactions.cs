@@ -16,7 +16,8 @@ internal sealed class SqliteTransactions(SqliteConnection connection) : IDisposa
 
     public void Commit(long incarnation, StoreCounts counts)
     {
-        _saveHeader.Bind(1, incarnation).Bind(2, counts.Keys).Bind(3, counts.Tombstones).Bind(4, counts.Bytes).Execute();
+        _saveHeader.Bind(1, incarnation)
+            .Bind(2, counts.Keys).Bind(3, counts.Tombstones).Bind(4, counts.Bytes).Execute();
         _commit.Execute();
     }
 
