@@ -38,15 +38,15 @@ public sealed class BackupOnlyCopyTests : IAsyncDisposable
 
     [Slow]
     [Fact]
-    public async Task A_backup_waits_for_a_hint_whose_target_is_running_but_still_suspected()
+    public async Task A_backup_waits_for_a_hint_whose_target_has_just_restarted()
     {
         var key = await StartFourNodesAsync();
         await _nodes.StopAsync(1);
         await _nodes.SucceedAsync(0, "PUT", $"data/{key}?w=3");
         await _nodes.StopAsync(0);
-        Partition([3], [[Ids[3]], [Ids[1]]]);
+        Partition([3], [[Ids[3]], [Ids[1], Ids[2]]]);
         await _nodes.StartAsync(1, "a/node-2", "--enable-chaos");
-        await _nodes.SucceedAsync(3, "GET", "hints?via=node-4", "\"reachable\":false");
+        await _nodes.SucceedAsync(3, "GET", "hints?via=node-4", key);
         await using var errors = new WaitNoteWriter();
 
         var backup = CliRunner.RunAsync(

@@ -2,7 +2,6 @@ using System.Text.Json;
 using DynamoKv.Client;
 using DynamoKv.Client.Transport;
 using DynamoKv.Tests.Api;
-using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.Sessions.Registry;
@@ -47,16 +46,24 @@ public sealed class ShortKeyPageTests : IAsyncDisposable
     [Fact]
     public async Task The_client_asks_for_short_pages_and_continues_past_an_empty_one()
     {
-        var transport = new HttpNodeTransport(_server.Client, new DynamoKvClientOptions());
+        var patience = TimeSpan.FromMinutes(2);
+        var options = new DynamoKvClientOptions
+        {
+            Nodes = { Address },
+            ConnectTimeout = patience,
+            AttemptTimeout = patience,
+        };
+        var transport = new HttpNodeTransport(_server.Client, options);
+        using var client = new DynamoKvClient(options);
 
         var first = await transport.ListKeysAsync(Address, null, null, Token);
         var second = await transport.ListKeysAsync(Address, null, first.NextCursor, Token);
-        var output = await CliRunner.RunAndGetOutputAsync("keys", "--url", Address.GetLeftPart(UriPartial.Authority));
+        var all = await client.ListKeysAsync(null, Token).ToListAsync(Token);
 
         Assert.Equal(["a"], first.Keys);
         Assert.Empty(second.Keys);
         Assert.NotNull(second.NextCursor);
-        Assert.Equal("a\nz\n", output);
+        Assert.Equal(["a", "z"], all);
     }
 
     private async Task<string> GetPageAsync(string? header)
