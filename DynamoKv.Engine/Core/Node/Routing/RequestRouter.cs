@@ -125,7 +125,8 @@ internal sealed class RequestRouter(
         {
             Relay(message, FindFirstReachable(GetLaterPrimaries(primaries)), primaries, sender);
         }
-        else if (ShouldPassOn(message.Request, primaries) && FindFirstAvailable(GetLaterPrimaries(primaries)) is { } next)
+        else if (ShouldPassOn(message.Request, primaries)
+            && FindFirstAvailable(GetLaterPrimaries(primaries)) is { } next)
         {
             Relay(message, next, primaries, sender);
         }
