@@ -6,10 +6,11 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// and returns space at any load.
 /// </remarks>
 internal sealed class SqliteMaintenance(
-    SqliteRowStore rows, FreeSpaceReclaimer freeSpace, SqliteCheckpointScheduler checkpoints, int chunkRows)
+    SqliteRowStore rows, FreeSpaceReclaimer freeSpace, SqliteRepacker repacker, SqliteCheckpointScheduler checkpoints,
+    int chunkRows)
 {
     // Each chunk has its own transaction, which keeps the WAL small.
-    private const int MaxChunksPerRun = 8;
+    private const int MaxChunksPerRun = 8, MaxRepackStepsPerRun = 16;
 
     // SQLite keeps pages a third full, so a higher ratio means that the change buffer hides larger rows.
     private const int MaxUsedToRetainedRatio = 3;
@@ -17,8 +18,9 @@ internal sealed class SqliteMaintenance(
     private long _lastLogId = rows.LastLogId;
 
     /// <param name="retainedBytes">The size of the rows and hints.</param>
+    /// <param name="isShortOfSpace">True to also repack pages, which costs too much to do all the time.</param>
     /// <param name="tryCommit">Runs an action in a transaction, and returns false if the transaction failed.</param>
-    public void Run(long retainedBytes, Func<Action, bool> tryCommit)
+    public void Run(long retainedBytes, bool isShortOfSpace, Func<Action, bool> tryCommit)
     {
         var isPacedByCommits = rows.LastLogId - _lastLogId > chunkRows;
         _lastLogId = rows.LastLogId;
@@ -35,6 +37,13 @@ internal sealed class SqliteMaintenance(
             {
                 break;
             }
+        }
+
+        repacker.RecordSize(retainedBytes);
+        var steps = isShortOfSpace ? MaxRepackStepsPerRun : 0;
+        while (steps > 0 && repacker.HasWork && tryCommit(repacker.Step))
+        {
+            steps--;
         }
 
         var neededBytes = isPacedByCommits ? rows.Flusher.RemainingLogBytes : 0;

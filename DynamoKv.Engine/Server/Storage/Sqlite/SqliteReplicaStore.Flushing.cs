@@ -13,7 +13,8 @@ internal sealed partial class SqliteReplicaStore
 
     internal int MemtableKeyCount => _rows.MemtableKeyCount;
 
-    private SqliteMaintenance Maintenance => field ??= new(_rows, _freeSpace, _checkpoints, _maintenanceChunkRows);
+    private SqliteMaintenance Maintenance =>
+        field ??= new(_rows, _freeSpace, new(_connection, _checkpoints), _checkpoints, _maintenanceChunkRows);
 
     public void Tidy()
     {
@@ -22,7 +23,7 @@ internal sealed partial class SqliteReplicaStore
         {
             if (IsCommitFree)
             {
-                Maintenance.Run(_counts.EstimatedBytes + _hints.Bytes, TryCommit);
+                Maintenance.Run(_counts.EstimatedBytes + _hints.Bytes, _space is { IsEnforced: true }, TryCommit);
             }
         }
         catch (SqliteException error)

@@ -31,7 +31,8 @@ internal sealed class SqliteSpaceMeter(
         }
     }
 
-    private bool IsEnforced => reserve.IsEnabled && reserve.Level != DiskLevel.Normal;
+    /// <summary>True while the reserve is enabled and the disk is nearly full or full.</summary>
+    public bool IsEnforced => reserve.IsEnabled && reserve.Level != DiskLevel.Normal;
 
     public void RecordWrite(long bytes)
     {

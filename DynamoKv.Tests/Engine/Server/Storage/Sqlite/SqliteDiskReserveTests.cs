@@ -54,10 +54,11 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
     }
 
     [Theory]
-    [InlineData(100, 1_000, 1, true)]
-    [InlineData(100, 1_000, 2, false)] // SQLite merges pages only if they are less than a third full.
-    [InlineData(150_000, 4, 2, true)]
-    public void Deleting_half_of_the_keys_fits_in_the_reserve(int valueBytes, int rowsPerCommit, int step, bool resumes)
+    [SlowData(100, 1_000, 1)]
+    [SlowData(100, 1_000, 2)]
+    [InlineData(1_500, 100, 2)]
+    [InlineData(150_000, 4, 2)]
+    public void Deleting_half_of_the_keys_fits_in_the_reserve_and_makes_room(int valueBytes, int rowsPerCommit, int step)
     {
         using var store = OpenWithReserve();
         var (value, count) = (CreateValue(new string('v', valueBytes)), 0);
@@ -76,7 +77,17 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
         }
 
         store.Commit();
-        Assert.Equal(resumes, !store.IsFull);
+        for (var run = 0; run < 50; run++)
+        {
+            _time.Advance(TimeSpan.FromSeconds(2));
+            store.Tidy();
+        }
+
+        Assert.False(store.IsFull);
+        var kept = Enumerable.Range(0, count).Except(Enumerable.Range(0, count / 2).Select(index => index * step));
+        var rows = store.Scan(null, count);
+        Assert.Equal(kept.Select(index => $"key-{index:D7}"), rows.Select(row => row.Key.Text));
+        Assert.True(rows.All(row => row.Value.Equals(value)));
         Assert.True(_minAvailableBytes > 0, $"The store needed {-_minAvailableBytes} bytes more than the volume has.");
 
         void Write(int index, SiblingSet versions)
