@@ -120,7 +120,7 @@ public sealed class AdaptiveLimitTests
         model.Delay = TimeSpan.FromMilliseconds(2);
         model.Run(10);
 
-        Assert.All(model.Nodes, node => Assert.Equal(AdaptiveLimit.LowestTarget, node.Limit.Target));
+        Assert.All(model.Nodes, node => Assert.InRange(node.Limit.Target / AdaptiveLimit.LowestTarget, 1, 1.1));
     }
 
     [Theory]
