@@ -23,7 +23,8 @@ public static class ApiEndpoints
     private const string Root = "/api/v1";
     private const string RunPattern = "/runs/{run}";
 
-    internal static void AddApi(this IServiceCollection services, int maxWebSocketReaders, TimeSpan idleTimeout, SpoolSpace spool)
+    internal static void AddApi(
+        this IServiceCollection services, int maxWebSocketReaders, TimeSpan idleTimeout, SpoolSpace spool)
     {
         services.AddSingleton(new StreamLimits(idleTimeout));
         services.AddSingleton(spool);

@@ -16,7 +16,8 @@ public static class LiveServices
     public static IServiceCollection AddLiveSession(this IServiceCollection services, LiveOptions options)
     {
         services.AddSingleton(options);
-        services.AddSingleton(provider => new WorkLimiter(options.WorkBounds, provider.GetRequiredService<TimeProvider>()));
+        services.AddSingleton(
+            provider => new WorkLimiter(options.WorkBounds, provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<LocalMemberClient>();
         services.AddSingleton<PeerRequestHandler>();
         services.AddSingleton<LiveSession>();

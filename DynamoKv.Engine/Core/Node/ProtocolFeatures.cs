@@ -48,6 +48,6 @@ internal enum ProtocolFeatures
     /// <summary>A removed member that rejoins audits its old rows and hints (docs/adr/0068).</summary>
     RejoinAudit = 8192,
 
-    /// <summary>A node with a full disk still stores deletes and metadata, and passes puts on (docs/adr/0072).</summary>
+    /// <summary>A full node still stores deletes and metadata, and passes puts on (docs/adr/0072).</summary>
     DiskReserve = 16384,
 }

@@ -70,7 +70,8 @@ internal sealed class ConditionalImport(ApiRequestContext call)
         var quorum = call.Session.Options.Quorum;
         var overlappingQuorum = Math.Min(quorum.N - quorum.W + 1, call.Client.Ring.Members.Length);
         var options = overlappingQuorum > quorum.R ? RequestOptions.None with { Read = overlappingQuorum } : RequestOptions.None;
-        var response = await call.StreamClient.SubmitAsync(new ClientRequest.Get(default, key, options), call.CancellationToken);
+        var response = await call.StreamClient.SubmitAsync(
+            new ClientRequest.Get(default, key, options), call.CancellationToken);
         return response as ClientResponse.Read ?? throw CreateError(response);
     }
 
@@ -83,7 +84,8 @@ internal sealed class ConditionalImport(ApiRequestContext call)
         }
 
         var seen = onlyIfAbsent ? null : context;
-        var response = await call.StreamClient.SubmitAsync(new ClientRequest.Put(default, key, RequestOptions.None, content, seen, onlyIfAbsent), call.CancellationToken);
+        var response = await call.StreamClient.SubmitAsync(
+            new ClientRequest.Put(default, key, RequestOptions.None, content, seen, onlyIfAbsent), call.CancellationToken);
         return response switch
         {
             ClientResponse.Written => true,

@@ -23,7 +23,8 @@ internal sealed class DataConnectionOptions
     [
         .. AdminCommand.CreateCommonOptions().Where(option => option.Name is "--url" or "--token-file" or "--ca"),
         CliOptions.CreateString("--timeout", "value",
-            "Time to wait for each attempt, in seconds. Connecting can take half of it. Default: 30, and 5 to connect."),
+            "Time to wait for each attempt, in seconds. Connecting can take half of it. "
+            + "Default: 30, and 5 to connect."),
     ];
 
     /// <exception cref="SettingException">An option is invalid, or a file cannot be read.</exception>

@@ -167,7 +167,8 @@ internal sealed class LocalMemberClient(
     public IAsyncEnumerable<TraceBatch> StreamTraceAsync(CancellationToken cancellation) => _traceFeed.SubscribeAsync(cancellation);
 
     private string[] GetOverloadWarnings() => limiter.Status.IsRefusing
-        ? [$"{Node} is overloaded, and is refusing requests that it cannot start in time. Reduce the load or add members."]
+        ? [$"{Node} is overloaded, and is refusing requests that it cannot start in time. "
+            + "Reduce the load or add members."]
         : [];
 
     private async Task<VectorClock> GetMergedClockAsync(CancellationToken cancellation)

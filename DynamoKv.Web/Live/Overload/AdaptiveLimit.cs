@@ -7,7 +7,7 @@ namespace DynamoKv.Web.Live.Overload;
 /// <remarks>
 /// The limit changes once per round, which lasts about one round trip. It grows while the round's median latency is
 /// below the <see cref="Target"/>, and is cut otherwise. A median ignores the requests that wait for one failed member.
-/// A delay that does not fall with the load is no queue, so it becomes the baseline, which raises the target.
+/// A delay that does not fall with the load is not a queue. It becomes the baseline, and raises the target.
 /// </remarks>
 /// <param name="maximum">The upper bound from the node's settings.</param>
 internal sealed class AdaptiveLimit(int maximum)

@@ -23,7 +23,8 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
 {
     /// <summary>Returns <see cref="ClientResponse.Overloaded"/> if the request could not start in time.</summary>
     /// <exception cref="NodeBusyException">The queue of large puts is full. The put was not attempted.</exception>
-    public Task<ClientResponse> SubmitAsync(ClientRequest request, CapacitySource source, CancellationToken cancellation)
+    public Task<ClientResponse> SubmitAsync(
+        ClientRequest request, CapacitySource source, CancellationToken cancellation)
     {
         var response = source == CapacitySource.Caller
             ? SendAsync(request, cancellation)

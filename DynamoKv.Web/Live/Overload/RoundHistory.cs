@@ -11,10 +11,11 @@ internal readonly record struct Round(TimeSpan Median, int Load)
 
     private const double MaxDeviation = 0.1;
 
-    public bool IsAboutAsFastAs(TimeSpan latency) => Median != TimedOut && Math.Abs((latency / Median) - 1) <= MaxDeviation;
+    public bool IsAboutAsFastAs(TimeSpan latency) =>
+        Median != TimedOut && Math.Abs((latency / Median) - 1) <= MaxDeviation;
 }
 
-/// <summary>Collects the latencies of the current round, and remembers the last three rounds. Not thread-safe.</summary>
+/// <summary>Collects the latencies of the current round, and keeps the last three rounds. Not thread-safe.</summary>
 internal sealed class RoundHistory
 {
     // Two cuts reduce the load by more than this factor, but one cut does not.

@@ -7,7 +7,8 @@ namespace DynamoKv.Web.Live.Overload;
 /// <param name="MaxInFlight">The highest value of the adaptive limit.</param>
 /// <param name="MaxStreamWeight">The most work that batches and imports may have in flight.</param>
 /// <param name="MaxWaitingRequests">The most single requests that may wait, apart from large puts.</param>
-internal sealed record WorkBounds(int MaxInFlight = 10_000, int MaxStreamWeight = 2_048, int MaxWaitingRequests = 10_000);
+internal sealed record WorkBounds(
+    int MaxInFlight = 10_000, int MaxStreamWeight = 2_048, int MaxWaitingRequests = 10_000);
 
 /// <summary>The limiter's state at one moment. Weights are in units of one small request.</summary>
 /// <param name="IsRefusing">True if a request was refused within <see cref="WorkLimiter.RefusalMemory"/>.</param>
@@ -247,7 +248,8 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         _limit.RecordStart(_queue.InFlight, Now);
     }
 
-    private int CountWaitingWithTimeout() => _queue.CountWaiting(WorkLane.Small) + _queue.CountWaiting(WorkLane.LargeGet);
+    private int CountWaitingWithTimeout() =>
+        _queue.CountWaiting(WorkLane.Small) + _queue.CountWaiting(WorkLane.LargeGet);
 
     private void CountRefusal()
     {

@@ -33,8 +33,8 @@ internal static class RealRunNotes
             yield return note;
         }
 
-        var hasDiskReserve = file.Cluster.Features.ApplyTo(ProtocolProfile.Production).Has(ProtocolFeatures.DiskReserve);
-        if (!hasDiskReserve && actions.Any(one => one is PlannedAction.FullDisk or PlannedAction.Do { Action: FullDiskAction }))
+        if (!file.Cluster.Features.ApplyTo(ProtocolProfile.Production).Has(ProtocolFeatures.DiskReserve)
+            && actions.Any(one => one is PlannedAction.FullDisk or PlannedAction.Do { Action: FullDiskAction }))
         {
             yield return "Without disk_reserve, a real node with a full disk fails the whole commit and stops serving "
                 + "until it has recovered. A simulated node rejects only the writes.";

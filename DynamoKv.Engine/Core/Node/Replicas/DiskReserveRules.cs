@@ -18,7 +18,7 @@ internal static class DiskReserveRules
         return added.Count == 0 || added.Exists(sibling => sibling.IsTombstone);
     }
 
-    /// <summary>Returns false if a node with a full disk would refuse the versions, unless it already has them.</summary>
+    /// <summary>Returns false if a full node would refuse the versions, unless it already has them.</summary>
     public static bool HasDelete(SiblingSet versions) => versions.LiveCount < versions.Count;
 
     public static string DescribeRefusal(NodeId node) => $"The disk of {node} is full, so it stores no new values.";

@@ -137,7 +137,8 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     {
         if (IsDiskFull && !DiskReserveRules.MayUseReserve(Read(key) ?? SiblingSet.Empty, versions))
         {
-            scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, key, DiskReserveRules.DescribeRefusal(scope.Self)));
+            var refusal = DiskReserveRules.DescribeRefusal(scope.Self);
+            scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, key, refusal));
             return false;
         }
 

@@ -48,7 +48,8 @@ internal sealed class VersionFactory(
         // Never replicate a version that the coordinator failed to store, because later contexts would appear to
         // include it.
         var self = new Participation(operation.Replicas.Nodes, [], [scope.Self], [], operation.RequiredResponses);
-        var missed = new ClientResponse.QuorumMissed(request.Operation, scope.Self, self, request.Kind, MayBeSeen: false);
+        var missed = new ClientResponse.QuorumMissed(
+            request.Operation, scope.Self, self, request.Kind, MayBeSeen: false);
         responses.Complete(operation, missed with { IsDiskFull = local.IsDiskFull });
         return null;
     }

@@ -30,7 +30,7 @@ internal sealed class SqliteRepacker(SqliteConnection connection, SqliteCheckpoi
 
     public bool HasWork => _tableIndex < Tables.Length;
 
-    /// <summary>Starts another pass if the last one has ended and enough data has been deleted since it began.</summary>
+    /// <summary>Starts another pass if the last one has ended, and the data has shrunk since it began.</summary>
     public void RecordSize(long retainedBytes)
     {
         _peakBytes = Math.Max(_peakBytes, retainedBytes);

@@ -50,7 +50,8 @@ internal static class ProfileGrammar
         Define("safe_hints", ProtocolFeatures.SafeHints,
             "Whether a node keeps an undelivered hint until W replicas confirm it, and refuses new hints at a limit."),
         Define("disk_reserve", ProtocolFeatures.DiskReserve,
-            "Whether a node with a full disk still stores deletes and metadata, and lets another replica coordinate puts."));
+            "Whether a node with a full disk still stores deletes and metadata, "
+            + "and lets another replica coordinate puts."));
 
     private static MappingField<FeatureOverrides> Define(string name, ProtocolFeatures feature, string summary) =>
         Fields.DefineOptional(

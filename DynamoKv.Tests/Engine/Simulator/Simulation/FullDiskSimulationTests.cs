@@ -111,7 +111,8 @@ public sealed class FullDiskSimulationTests
         var conditional = new RequestOptions { OnlyIfUnchanged = true };
         Fill(run, order[0]);
 
-        Assert.IsType<ClientResponse.Written>(Send(run, order[2], Put(Keys[0], context) with { Options = conditional }));
+        Assert.IsType<ClientResponse.Written>(
+            Send(run, order[2], Put(Keys[0], context) with { Options = conditional }));
         Assert.IsType<ClientResponse.Changed>(
             Send(run, order[0], new ClientRequest.Delete(default, Keys[0], conditional, context)));
     }
@@ -155,7 +156,8 @@ public sealed class FullDiskSimulationTests
         Assert.InRange(run.GetEvents<TraceEvent.WriteRefused>().Count(), 6, 6 * 5);
         run.Apply(new HealAction("full-A"));
         run.RunFor(1000);
-        Assert.Equal(keys[..6].Order(), run.Rows(A).Where(row => row.Value.HasLiveValue).Select(row => row.Key).Order());
+        Assert.Equal(
+            keys[..6].Order(), run.Rows(A).Where(row => row.Value.HasLiveValue).Select(row => row.Key).Order());
     }
 
     private static SimulationRun Start(int nodeCount, bool hasAntiEntropy = true)

@@ -2,7 +2,7 @@ using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Tests.Live.Overload;
 
-/// <summary>Tests the controller against <see cref="QueueingModel"/>, whose capacity is 3,000 requests per second.</summary>
+/// <summary>Tests the controller against <see cref="QueueingModel"/>, in simulated time.</summary>
 public sealed class AdaptiveLimitTests
 {
     private const int ManyClients = 5_000;

@@ -62,7 +62,8 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
             DiskFaults.Metadata = DiskMetadata.Empty.WithNote(ReplicaRebuild.MarkerName, [1]);
         }
 
-        var (auditsScans, hasReserve) = (Profile.Has(ProtocolFeatures.EncodedRows), Profile.Has(ProtocolFeatures.DiskReserve));
+        var auditsScans = Profile.Has(ProtocolFeatures.EncodedRows);
+        var hasReserve = Profile.Has(ProtocolFeatures.DiskReserve);
         (_disk, IsDiskErased) = (new SimulatedDisk(store, DiskFaults, auditsScans, hasReserve), false);
         var nodeRandom = world.RootRandom.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_incarnation}"));
         var environment = new NodeEnvironment(Profile, IsPeerDisconnected)

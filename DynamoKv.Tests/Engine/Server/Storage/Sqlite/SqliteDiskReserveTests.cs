@@ -58,7 +58,8 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
     [SlowData(100, 1_000, 2)]
     [InlineData(1_500, 100, 2)]
     [InlineData(150_000, 4, 2)]
-    public void Deleting_half_of_the_keys_fits_in_the_reserve_and_makes_room(int valueBytes, int rowsPerCommit, int step)
+    public void Deleting_half_of_the_keys_fits_in_the_reserve_and_makes_room(
+        int valueBytes, int rowsPerCommit, int step)
     {
         using var store = OpenWithReserve();
         var (value, count) = (CreateValue(new string('v', valueBytes)), 0);
