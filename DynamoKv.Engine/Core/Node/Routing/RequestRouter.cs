@@ -125,8 +125,7 @@ internal sealed class RequestRouter(
         {
             Relay(message, FindFirstReachable(GetLaterPrimaries(primaries)), primaries, sender);
         }
-        else if (ShouldPassOn(message.Request, primaries)
-            && FindFirstAvailable(GetLaterPrimaries(primaries)) is { } next)
+        else if (FindReplicaToPassOnTo(message.Request) is { } next)
         {
             Relay(message, next, primaries, sender);
         }
@@ -234,6 +233,11 @@ internal sealed class RequestRouter(
     private bool ShouldPassOn(ClientRequest request, ImmutableArray<NodeId> primaries) =>
         (request.Kind == OperationKind.Put || IsConditionalWrite(request))
         && coordinator.IsDiskFull && primaries.Contains(scope.Self);
+
+    private NodeId? FindReplicaToPassOnTo(ClientRequest forwarded) =>
+        GetRequestedPrimaries(forwarded) is var primaries && ShouldPassOn(forwarded, primaries)
+            ? FindFirstAvailable(GetLaterPrimaries(primaries))
+            : null;
 
     private NodeId? FindFirstAvailable(ImmutableArray<NodeId> primaries) =>
         primaries.Where(IsAvailable).Cast<NodeId?>().FirstOrDefault();

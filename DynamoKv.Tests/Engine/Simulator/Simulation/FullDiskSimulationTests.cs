@@ -59,6 +59,18 @@ public sealed class FullDiskSimulationTests
     }
 
     [Fact]
+    public void A_put_for_fewer_replicas_is_not_passed_on_beyond_them()
+    {
+        using var run = Start(3);
+        var order = run.Ring.PreferenceListOf(Keys[0], 3);
+        var put = Put(Keys[0]) with { Options = new RequestOptions(Write: 1, Read: 1, Replicas: 1) };
+        Fill(run, order[0]);
+
+        Assert.True(FailedResponses.IsUnapplied(Send(run, order[2], put)));
+        Assert.All(run.Nodes, node => Assert.Empty(run.Hints(node)));
+    }
+
+    [Fact]
     public void Full_nodes_serve_reads_and_deletes_and_reap_the_tombstones()
     {
         using var run = Start(3);
