@@ -6,8 +6,10 @@ using DynamoKv.Web.Sessions.Monitoring;
 namespace DynamoKv.Web.Live;
 
 /// <summary>Sends a session's reads and writes to the node in this process.</summary>
+/// <param name="maxWait">The longest wait for capacity, or null for each request's own timeout.</param>
 internal sealed class LocalDataClient(
-    LiveSession session, LocalMemberClient member, CapacitySource source = CapacitySource.Queue) : IDataClient
+    LiveSession session, LocalMemberClient member, CapacitySource source = CapacitySource.Queue,
+    TimeSpan? maxWait = null) : IDataClient
 {
     public INodeHost Host => member.Host;
 
@@ -19,7 +21,7 @@ internal sealed class LocalDataClient(
 
     public CapacitySource Capacity => source;
 
-    public LocalDataClient With(CapacitySource capacity) => new(session, member, capacity);
+    public LocalDataClient With(CapacitySource capacity, TimeSpan? wait = null) => new(session, member, capacity, wait);
 
     public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation) =>
         request is ClientRequest.Delete delete
@@ -27,5 +29,5 @@ internal sealed class LocalDataClient(
             : SubmitToMemberAsync(request, cancellation);
 
     private Task<ClientResponse> SubmitToMemberAsync(ClientRequest request, CancellationToken cancellation) =>
-        member.SubmitAsync(request, source, cancellation);
+        member.SubmitAsync(request, source, maxWait, cancellation);
 }

@@ -17,8 +17,11 @@ internal sealed class MultiStepClient(LocalDataClient local) : IDataClient
     public IOperationObserver? OperationObserver => local.OperationObserver;
 
     /// <summary>Wraps the client if its requests wait for the local node's limiter.</summary>
-    public static IDataClient For(IDataClient client) =>
-        client is LocalDataClient { Capacity: CapacitySource.Queue } local ? new MultiStepClient(local) : client;
+    /// <param name="timeout">The HTTP request's timeout, if its first step may have another one.</param>
+    public static IDataClient For(IDataClient client, TimeSpan? timeout = null) =>
+        client is LocalDataClient { Capacity: CapacitySource.Queue } local
+            ? new MultiStepClient(local.With(CapacitySource.Queue, timeout))
+            : client;
 
     public async Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation) =>
         _firstResponse switch

@@ -29,12 +29,13 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         ImportExportEndpoints.RequireNdjsonBody(httpContext.Request);
         var body = new NdjsonLineReader(IdleTimeoutBodyStream.Open(httpContext, call.Time), ImportLine.MaxBytes);
         var window = new ImportWindow(RecordOutcomeAsync);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(httpContext.RequestAborted);
         try
         {
             await foreach (var line in body.ReadAsync(httpContext.RequestAborted))
             {
                 _lineCount++;
-                await StartLineAsync(window, body.LineNumber, line);
+                await StartLineAsync(window, body.LineNumber, line, stop.Token);
             }
 
             await window.DrainAsync();
@@ -52,18 +53,24 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
                 $"{error} The import stopped at line {_pendingLineNumber:N0} ({_importedCount:N0} imported, {_failedCount:N0} failed). Up "
                 + $"to {ImportWindow.MaxLines} more lines may also have been written. Run the import again.");
         }
+        finally
+        {
+            // A line that still waits for capacity must not be written after the response.
+            await stop.CancelAsync();
+            await window.WaitForRemainingAsync();
+        }
 
         await WriteResponseAsync(httpContext);
     }
 
-    private Task StartLineAsync(ImportWindow window, long number, ReadOnlyMemory<byte>? bytes)
+    private Task StartLineAsync(ImportWindow window, long number, ReadOnlyMemory<byte>? bytes, CancellationToken stop)
     {
         try
         {
             var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLine.TooLongMessage);
             var line = ImportLine.Parse(text);
             return window.StartAsync(
-                new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(line, text.Length));
+                new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(line, text.Length, stop));
         }
         catch (ApiException problem)
         {
@@ -71,10 +78,10 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         }
     }
 
-    private async Task<ImportOutcome> ImportAsync(ImportLine line, int bytes)
+    private async Task<ImportOutcome> ImportAsync(ImportLine line, int bytes, CancellationToken stop)
     {
         var (limiter, weight) = (call.StreamLimiter, WorkWeights.FromBytes(bytes));
-        await (limiter?.AcquireForStreamAsync(weight, call.CancellationToken) ?? Task.CompletedTask);
+        await (limiter?.AcquireForStreamAsync(weight, stop) ?? Task.CompletedTask);
         try
         {
             return await (_conditionalImport?.ImportLineAsync(line) ?? PutAsync(line));

@@ -43,6 +43,11 @@ internal sealed class ImportWindow(Func<InFlightImportLine, Task<ImportOutcome>,
         }
     }
 
+    /// <summary>Waits for the lines that are still in flight after a failure, and ignores their outcomes.</summary>
+    public async Task WaitForRemainingAsync() =>
+        await Task.WhenAll(_inFlight.Select(Task (line) => line.Outcome))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
     private Task CompleteOldestAsync()
     {
         var (line, outcome) = _inFlight.Dequeue();

@@ -112,16 +112,20 @@ internal static class RiakQueryParser
     }
 
     /// <summary>Returns the requested timeout, capped at the cluster's maximum, or null to use the default.</summary>
-    public static TimeSpan? ParseTimeout(RiakRequestContext call)
-    {
-        if ((call.Query.GetText("timeout") ?? call.Query.GetText("timeout_ms")) is not { } text)
-        {
-            return null;
-        }
+    public static TimeSpan? ParseTimeout(RiakRequestContext call) =>
+        (call.Query.GetText("timeout") ?? call.Query.GetText("timeout_ms")) is { } text
+            ? ToTimeout(call, text) ?? throw RiakApiException.BadRequest($"Bad timeout value \"{text}\"")
+            : null;
 
+    /// <summary>Like <see cref="ParseTimeout"/>, but leaves it to the endpoint to report an invalid value.</summary>
+    public static TimeSpan? FindValidTimeout(RiakRequestContext call) =>
+        ToTimeout(call, call.Query["timeout"].FirstOrDefault() ?? call.Query["timeout_ms"].FirstOrDefault());
+
+    private static TimeSpan? ToTimeout(RiakRequestContext call, string? text)
+    {
         if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var wait) || wait < 1)
         {
-            throw RiakApiException.BadRequest($"Bad timeout value \"{text}\"");
+            return null;
         }
 
         var maxTimeout = call.Session.Options.MaxRequestTimeout;

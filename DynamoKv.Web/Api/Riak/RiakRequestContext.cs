@@ -13,7 +13,7 @@ internal sealed class RiakRequestContext
         Http = http;
         Name = name;
         Session = http.RequestServices.GetRequiredService<IRunRegistry>().Main;
-        _client = client ?? MultiStepClient.For(Session.GetClient(null));
+        _client = client ?? MultiStepClient.For(Session.GetClient(null), RiakQueryParser.FindValidTimeout(this));
     }
 
     public HttpContext Http { get; }

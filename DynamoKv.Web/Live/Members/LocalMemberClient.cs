@@ -150,12 +150,12 @@ internal sealed class LocalMemberClient(
         host.LookAsync(node => node.MerkleTree(position, levels), cancellation);
 
     public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation) =>
-        SubmitAsync(request, CapacitySource.Queue, cancellation);
+        SubmitAsync(request, CapacitySource.Queue, maxWait: null, cancellation);
 
     /// <inheritdoc cref="LimitedRequestSender.SubmitAsync"/>
     public Task<ClientResponse> SubmitAsync(
-        ClientRequest request, CapacitySource source, CancellationToken cancellation) =>
-        _sender.SubmitAsync(request, source, cancellation);
+        ClientRequest request, CapacitySource source, TimeSpan? maxWait, CancellationToken cancellation) =>
+        _sender.SubmitAsync(request, source, maxWait, cancellation);
 
     public Task<CommandAnswer> SendCommandAsync(NodeCommand command, CancellationToken cancellation) =>
         host.SendCommandAsync(command, cancellation);

@@ -23,17 +23,16 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
 {
     /// <summary>Returns <see cref="ClientResponse.Overloaded"/> if the request could not start in time.</summary>
     /// <exception cref="NodeBusyException">The queue of large puts is full. The put was not attempted.</exception>
+    /// <param name="maxWait">The longest wait for capacity, or null for the request's own timeout.</param>
+    /// <remarks>A caller that holds the capacity waits for the node, so that it releases none too early.</remarks>
     public Task<ClientResponse> SubmitAsync(
-        ClientRequest request, CapacitySource source, CancellationToken cancellation)
-    {
-        var response = source == CapacitySource.Caller
+        ClientRequest request, CapacitySource source, TimeSpan? maxWait, CancellationToken cancellation) =>
+        source == CapacitySource.Caller
             ? SendAsync(request, cancellation)
-            : AdmitAndSendAsync(request, source, cancellation);
-        return response.WaitAsync(cancellation);
-    }
+            : AdmitAndSendAsync(request, source, maxWait, cancellation).WaitAsync(cancellation);
 
     private async Task<ClientResponse> AdmitAndSendAsync(
-        ClientRequest request, CapacitySource source, CancellationToken cancellation)
+        ClientRequest request, CapacitySource source, TimeSpan? maxWait, CancellationToken cancellation)
     {
         var bytes = limiter.Weights.EstimateBytes(request);
         var (lane, weight) = (SelectLane(request, bytes), WorkWeights.FromBytes(bytes));
@@ -44,7 +43,7 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
         else if (!limiter.TryAcquire(lane, weight))
         {
             var arrivedAt = limiter.Now;
-            if (await WaitAsync(request, lane, bytes, cancellation) is not { } granted)
+            if (await WaitAsync(request, lane, bytes, maxWait, cancellation) is not { } granted)
             {
                 return Refuse(request, limiter.Now - arrivedAt);
             }
@@ -64,12 +63,13 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
 
     // A write that starts late could replace a newer one, so a request waits at most for its timeout. Refusing large
     // puts would make their clients upload them again, so their queue is bounded by its size instead.
-    private Task<int?> WaitAsync(ClientRequest request, WorkLane lane, int bytes, CancellationToken cancellation)
+    private Task<int?> WaitAsync(
+        ClientRequest request, WorkLane lane, int bytes, TimeSpan? maxWait, CancellationToken cancellation)
     {
         var isLargePut = lane == WorkLane.LargePut;
         var work = new WaitingWork(
             lane, () => WorkWeights.FromBytes(limiter.Weights.EstimateBytes(request)), isLargePut ? bytes : 0);
-        var timeout = isLargePut ? Timeout.InfiniteTimeSpan : host.Options.GetTimeout(request.Options);
+        var timeout = isLargePut ? Timeout.InfiniteTimeSpan : maxWait ?? host.Options.GetTimeout(request.Options);
         return limiter.WaitAsync(work, timeout, cancellation);
     }
 

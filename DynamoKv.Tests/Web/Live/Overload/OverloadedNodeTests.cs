@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Networking;
 using DynamoKv.Web.Api.Data;
@@ -36,6 +37,36 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
         Assert.Equal(("1", "no"), (reply.Headers["Retry-After"], reply["applied"].GetString()));
         ReleaseCapacity();
         Assert.Equal(404, (await _server.GetAsync($"{Data}/refused")).Status);
+    }
+
+    [Fact]
+    public async Task The_reads_before_a_Riak_put_wait_at_most_for_the_timeout_of_the_put()
+    {
+        using var value = ServerFixture.CreateTextContent("v", "text/plain");
+
+        Assert.Equal(503, (await _server.SendAsync(HttpMethod.Put, "/buckets/new/keys/k?timeout=20", value)).Status);
+
+        ReleaseCapacity();
+        Assert.Equal(404, (await _server.GetAsync("/buckets/new/keys/k")).Status);
+    }
+
+    [Fact]
+    public async Task A_failed_import_withdraws_its_waiting_lines()
+    {
+        // The invalid line widens the import's window. The last line does not fit beside the unit that stays in use.
+        using var lines = ServerFixture.CreateTextContent($$"""
+            invalid
+            {"key":"fails","value":"v"}
+            {"key":"waits","value":"{{new string('v', 1 << 20)}}"}
+            """, "application/x-ndjson");
+        _server.Cluster.GetHost(LiveClusterHarness.N2).NextRequestFailure = new NodeBusyException("The node is busy.");
+        _limiter.Release(WorkLane.Stream, AllCapacity - 1);
+
+        var reply = await _server.SendAsync(HttpMethod.Post, "/api/v1/import", lines);
+        var waiting = _limiter.Status.WaitingStreams;
+        _limiter.AcquireImmediately(WorkLane.Stream, AllCapacity - 1);
+
+        Assert.Equal((503, 0), (reply.Status, waiting));
     }
 
     [Fact]
