@@ -30,8 +30,10 @@ internal static class HealthSentence
             DescribeNodes(nodes, memberCount, isCut: cuts.Length > 0),
             DescribeNetwork(cuts, isSplit: keys.Sides.Length > 1),
             .. DescribeLimits(keys, mayHaveOtherSides),
+
+            // A member that is up may still refuse requests, so a shortage rules out any promise.
             shortages is [] || keys.Risk != RequestRisk.None ? DescribeOtherRequests(keys) : null,
-            isSettled ? DescribeStop(placement, session.Options) : AdviseAgainstStop(nodes),
+            !isSettled ? AdviseAgainstStop(nodes) : shortages is [] ? DescribeStop(placement, session.Options) : null,
             placement.Quorum.GetShortageWarning(memberCount),
             .. NodeHealthSummary.GetRebuildWarnings(session, cluster),
         ];

@@ -5,6 +5,7 @@ using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.UI.Cluster;
 
 namespace DynamoKv.Tests.Live.Overload;
 
@@ -80,6 +81,21 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
         Assert.Single(
             ClusterStatusText.GetLines(viewer, viewer.Current.Head, LiveClusterHarness.N1),
             line => line.StartsWith("n2 is overloaded, and is refusing requests", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_Cluster_page_names_the_node_and_does_not_say_that_a_node_can_be_stopped()
+    {
+        (await _server.GetAsync($"{Data}/any?timeout_ms=1")).AssertProblem(503);
+        var viewer = _server.Cluster[LiveClusterHarness.N1];
+        await viewer.RefreshAsync(TestContext.Current.CancellationToken);
+        var dashboard = new DashboardModel(viewer);
+
+        dashboard.Update(viewer.Current);
+
+        Assert.StartsWith("n2 is overloaded", dashboard.Health.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Stopping a node", dashboard.Health.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("can be", dashboard.Health.Text, StringComparison.Ordinal);
     }
 
     [Theory]
