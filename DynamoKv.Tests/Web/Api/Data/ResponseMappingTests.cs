@@ -111,7 +111,7 @@ public sealed class ResponseMappingTests(ScriptedServer server) : IClassFixture<
     [Fact]
     public async Task An_overloaded_node_returns_503() =>
         (await Get(new ClientResponse.Overloaded(Operation, A, OneOfThreeAcknowledged, 10))).AssertProblem(
-            503, "overloaded", "10 operations", "Retry");
+            503, "overloaded", "did not start the request", "Retry");
 
     [Fact]
     public async Task Deleting_a_missing_key_returns_404() =>

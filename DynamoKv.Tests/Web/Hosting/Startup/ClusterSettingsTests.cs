@@ -78,17 +78,19 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
         Assert.Equal(0, await CliRunner.RunAsync([.. get, "--json"], output, output));
     }
 
-    [Fact]
-    public async Task A_connect_timeout_reports_the_time_that_passed()
+    [Theory]
+    [InlineData(5)]
+    [SlowData(7, "--timeout=7")]
+    public async Task A_connect_timeout_reports_the_time_that_passed(int seconds, params string[] options)
     {
         // The listener never answers the TLS handshake, which counts toward the connect timeout.
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         using var output = new StringWriter();
-        string[] status = ["admin", "status", $"--url=https://{listener.LocalEndpoint}", "--timeout=60"];
+        string[] status = ["admin", "status", $"--url=https://{listener.LocalEndpoint}", .. options];
 
         Assert.Equal(3, await CliRunner.RunAsync(status, output, output));
-        Assert.Contains("did not respond within 5 s.", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains($"did not respond within {seconds} s.", output.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
