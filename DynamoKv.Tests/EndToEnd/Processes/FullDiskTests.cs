@@ -7,7 +7,7 @@ using DynamoKv.Web.RealRuns.Processes;
 namespace DynamoKv.Tests.Processes;
 
 /// <summary>Tests real nodes whose volumes are full, and both ways to make them accept values again.</summary>
-[Collection(ProcessCollection.Name)]
+[Collection(TimedProcessCollection.Name)]
 public sealed class FullDiskTests : IDisposable
 {
     private const int VolumeMebibytes = 160;
