@@ -62,13 +62,15 @@ public sealed class NodeCertificates : IDisposable
     /// <exception cref="CryptographicException">The authorities do not accept the certificate.</exception>
     internal void Renew(X509Certificate2 certificate) => _current = Accept(certificate, _authorities);
 
+    /// <summary>Copies a certificate and its key, because some platforms cannot use a key loaded from PEM.</summary>
+    internal static X509Certificate2 CopyForTls(X509Certificate2 certificate) =>
+        X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), null);
+
     private static Credential Accept(X509Certificate2 own, X509Certificate2Collection authorities)
     {
         if (GetChainExpirations(own, authorities) is { } ends)
         {
-            // Some platforms cannot use a key that was loaded directly from PEM.
-            var usable = X509CertificateLoader.LoadPkcs12(own.Export(X509ContentType.Pkcs12), null);
-            return new Credential(usable, ends.Min(), ends.Length > 1 ? ends.Skip(1).Min() : null);
+            return new Credential(CopyForTls(own), ends.Min(), ends.Length > 1 ? ends.Skip(1).Min() : null);
         }
 
         var (from, until) = (own.NotBefore.ToUniversalTime(), own.NotAfter.ToUniversalTime());

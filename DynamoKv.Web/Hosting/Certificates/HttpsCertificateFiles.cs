@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using DynamoKv.Engine.Networking;
 
 namespace DynamoKv.Web.Hosting.Certificates;
 
@@ -79,7 +80,6 @@ internal sealed class HttpsCertificateFiles : IRenewableCertificate
         using var pair = _password is null
             ? X509Certificate2.CreateFromPem(first.ExportCertificatePem(), key)
             : X509Certificate2.CreateFromEncryptedPem(first.ExportCertificatePem(), key, _password);
-        // Some platforms cannot use a key that was loaded directly from PEM.
-        return (X509CertificateLoader.LoadPkcs12(pair.Export(X509ContentType.Pkcs12), null), chain);
+        return (NodeCertificates.CopyForTls(pair), chain);
     }
 }
