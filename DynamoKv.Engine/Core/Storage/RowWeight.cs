@@ -14,8 +14,11 @@ internal readonly record struct RowWeight(int Keys, int Tombstones, long Bytes)
 /// <summary>Running totals for a store, so that reading the statistics never scans the rows.</summary>
 internal readonly record struct StoreCounts(long Keys, long Tombstones, long Bytes)
 {
+    /// <summary>The estimated size of one row's clocks and headers.</summary>
+    internal const int RowOverheadBytes = 64;
+
     /// <summary>The size including each row's clocks and headers, which <see cref="Bytes"/> excludes.</summary>
-    public long EstimatedBytes => Bytes + (Keys * 64);
+    public long EstimatedBytes => Bytes + (Keys * RowOverheadBytes);
 
     public StoreCounts Replace(RowWeight before, RowWeight after) => new(
         Keys + after.Keys - before.Keys,

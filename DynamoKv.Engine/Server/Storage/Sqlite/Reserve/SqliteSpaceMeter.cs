@@ -8,9 +8,6 @@ internal sealed class SqliteSpaceMeter(
     DiskReserve reserve, SqliteConnection connection, SqliteRowStore rows, SqliteCheckpointScheduler checkpoints,
     Func<StoreCounts> getCounts)
 {
-    // The clocks and headers of a row, as in StoreCounts.EstimatedBytes.
-    private const int RowOverheadBytes = 64;
-
     // Unmeasured writes can take at most this fraction of the reserve, plus one value.
     private const int MeasurementsPerReserve = 32;
 
@@ -37,8 +34,8 @@ internal sealed class SqliteSpaceMeter(
     public void RecordWrite(long bytes)
     {
         _rowsSinceFlush++;
-        _uncommittedBytes += bytes + RowOverheadBytes;
-        _bytesUntilMeasurement -= bytes + RowOverheadBytes;
+        _uncommittedBytes += bytes + StoreCounts.RowOverheadBytes;
+        _bytesUntilMeasurement -= bytes + StoreCounts.RowOverheadBytes;
     }
 
     public void MeasureIfDue()
