@@ -11,7 +11,7 @@ internal static class PictureGeometry
           const [width, height] = (surface.dataset.size ?? '').split('x').map(Number);
           const fitsWidth = width <= surface.clientWidth + 1 && width >= surface.offsetWidth - 16; // a scrollbar may have come and gone
           return !surface.checkVisibility() || fitsWidth && Math.abs(height - surface.clientHeight) <= 1;
-        })
+        }) && !document.querySelector('.chart-stack:not([data-ready])') // charts ignore input until their script starts
         """;
 
     private const string FindProblemsScript =
