@@ -60,6 +60,9 @@ public sealed record ScenarioFile
     /// <summary>The parameters to vary. Every combination runs with the same seeds.</summary>
     public ImmutableArray<SweepAxis> Sweep { get; init; } = [];
 
+    /// <summary>True if each cell of the sweep also changes its <see cref="DependentFields"/>.</summary>
+    internal bool AdaptsToSweep { get => field && !Sweep.IsEmpty; init; }
+
     /// <summary>The metrics that the experiment shows, most important first. Empty for the default metrics.</summary>
     internal ImmutableArray<string> Charts { get; init; } = [];
 

@@ -152,6 +152,14 @@ internal static class ScenarioReference
         sweep: { cluster.quorum.w: [1, 2], faults.wipe.crash.lose: [memory, disk] }
         ```
 
+        A sweep changes only the fields that it names. For example, nodes that `cluster.nodes` adds are on neither side of a partition, and the results warn about them. With `adapt_to_sweep: true`, which the experiment form sets, each row also makes these changes:
+
+        | Swept field | Changes with it |
+        |---|---|
+        | `cluster.nodes`, as a number | Added nodes join the racks and the sides of partitions in turn. A joining node gets an unused name, and a rolling fault is shortened if it would not finish. |
+        | `cluster.quorum.n` | R and W are lowered to N. |
+        | `cluster.service.time` | If capacity was unlimited, `cluster.service.background` gets the same time. |
+
         ## hunt
 
         A hunt replaces the scenario's faults with generated ones. Ordinary runs ignore this section.

@@ -3,6 +3,7 @@ using System.Numerics;
 using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;
+using Changes = System.Collections.Immutable.ImmutableArray<(string Path, DynamoKv.Engine.Scenarios.Text.TextNode Value)>;
 
 namespace DynamoKv.Engine.Scenarios;
 
@@ -25,7 +26,9 @@ public static class SweepCells
     public const int MaxCells = 10_000;
 
     private static readonly string[] NonSweepableFields =
-        ["dynamokv", "name", "title", "summary", "explanation", "seed", "repeat", "sweep", "charts"];
+    [
+        "dynamokv", "name", "title", "summary", "explanation", "seed", "repeat", "sweep", "adapt_to_sweep", "charts",
+    ];
 
     /// <summary>Returns all cells, with the last parameter varying fastest, or one cell without a sweep.</summary>
     public static ImmutableArray<SweepCell> Of(ScenarioFile file)
@@ -74,6 +77,12 @@ public static class SweepCells
             return;
         }
 
+        if (file.AdaptsToSweep && DependentFields.Exist(axis.Path))
+        {
+            ValidateAdapted(file, axis, scope);
+            return;
+        }
+
         string? lastReportedError = null; // An error in the path would otherwise be repeated for every value.
         foreach (var value in axis.Values)
         {
@@ -108,6 +117,17 @@ public static class SweepCells
         }
     }
 
+    private static void ValidateAdapted(ScenarioFile file, SweepAxis axis, ScenarioParseContext scope)
+    {
+        foreach (var (value, cell) in axis.Values.Zip(TryBuildCells(file with { Sweep = [axis] })))
+        {
+            if (cell.Error is not null)
+            {
+                scope.ReportError(value, $"sweep: {cell.Error}");
+            }
+        }
+    }
+
     private static string FormatPathPrefix(string path) => path.Length == 0 ? "" : $"{path}: ";
 
     // Sweep cells are built from the serialized file, where equivalent fields are normalized ('rate' becomes 'mean').
@@ -117,19 +137,36 @@ public static class SweepCells
 
     private static IEnumerable<ConversionResult<SweepCell>> TryBuildCells(ScenarioFile file)
     {
-        var root = (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(file with { Sweep = [] }));
-        return EnumerateCombinations(file.Sweep).Select(combination => TryBuildCell(root, combination));
+        var root = ToTree(file);
+        return EnumerateCombinations(file.Sweep).Select(swept =>
+        {
+            var (start, changes) = file.AdaptsToSweep ? Adapt(file, swept) : (root, swept);
+            return TryBuildCell(start, changes, [.. swept.Select(one => (one.Path, YamlFlowFormatter.Format(one.Value)))]);
+        });
     }
 
-    private static ConversionResult<SweepCell> TryBuildCell(TextNode.Mapping root, ImmutableArray<(SweepAxis Axis, TextNode Value)> combination)
+    private static TextNode.Mapping ToTree(ScenarioFile file) =>
+        (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(file with { Sweep = [] }));
+
+    // The dependent fields come first, so that a field that is also swept keeps its swept value.
+    private static (TextNode.Mapping Root, Changes Changes) Adapt(ScenarioFile file, Changes swept)
     {
-        ImmutableArray<(string Path, string Value)> values = [.. combination.Select(one => (one.Axis.Path, YamlFlowFormatter.Format(one.Value)))];
-        foreach (var (axis, value) in combination)
+        var count = swept.Max(one => DependentFields.ReadNodeCount(one.Path, one.Value));
+        var others = swept.RemoveAll(one => DependentFields.ReadNodeCount(one.Path, one.Value) is not null);
+        var dependents = others.SelectMany(one => DependentFields.List(file, one.Path, YamlFlowFormatter.Format(one.Value)))
+            .Select(one => (one.Path, YamlText.ParseValue(one.Value)));
+        return (ToTree(count is null ? file : ClusterResizer.Resize(file, count.Value)), [.. dependents, .. others]);
+    }
+
+    private static ConversionResult<SweepCell> TryBuildCell(
+        TextNode.Mapping root, Changes changes, ImmutableArray<(string Path, string Value)> values)
+    {
+        foreach (var (path, value) in changes)
         {
-            var (changed, pathError) = SweepPath.Set(root, axis.Path, value);
+            var (changed, pathError) = SweepPath.Set(root, path, value);
             if (pathError is not null)
             {
-                return ConversionResult<SweepCell>.Failure($"Invalid path '{axis.Path}': {pathError}");
+                return ConversionResult<SweepCell>.Failure($"Invalid path '{path}': {pathError}");
             }
 
             root = changed!;
@@ -140,7 +177,7 @@ public static class SweepCells
             : ConversionResult<SweepCell>.Failure($"with {string.Join(", ", values.Select(one => $"{one.Path} = {one.Value}"))}: {string.Join(' ', problems.Select(problem => problem.Reason))}");
     }
 
-    private static IEnumerable<ImmutableArray<(SweepAxis Axis, TextNode Value)>> EnumerateCombinations(ImmutableArray<SweepAxis> axes) => axes.Aggregate(
-        Enumerable.Repeat(ImmutableArray<(SweepAxis, TextNode)>.Empty, 1),
-        (before, axis) => before.SelectMany(combination => axis.Values.Select(value => combination.Add((axis, value)))));
+    private static IEnumerable<Changes> EnumerateCombinations(ImmutableArray<SweepAxis> axes) => axes.Aggregate(
+        Enumerable.Repeat(Changes.Empty, 1),
+        (before, axis) => before.SelectMany(changes => axis.Values.Select(value => changes.Add((axis.Path, value)))));
 }

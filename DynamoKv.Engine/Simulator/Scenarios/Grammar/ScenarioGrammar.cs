@@ -55,6 +55,10 @@ internal static class ScenarioGrammar
             ScalarCodecs.Integer(1, ScenarioFile.MaxRepeat), file => file.Repeat, (file, repeat) => file with { Repeat = repeat }),
         ScenarioFields.Define("sweep", "Fields to vary, such as `faults.ahead.clock.offset: [1s, 5s]`. Refer to list items by ID or position. Every combination of values runs with the same seeds.",
             new SweepCodec(), file => file.Sweep, (file, sweep) => file with { Sweep = sweep }),
+        ScenarioFields.Define("adapt_to_sweep",
+            "Whether partitions, racks and other fields follow a swept number of nodes, N or service time, "
+                + "as they do in the experiment form.",
+            ScalarCodecs.Boolean, file => file.AdaptsToSweep, (file, adapts) => file with { AdaptsToSweep = adapts }),
         ScenarioFields.Define("charts",
             "Metrics that the experiment page shows and the commands plot, most important first. They are listed in `docs/reference/measures.md`.",
             ChartGrammar.Charts, file => file.Charts, (file, charts) => file with { Charts = charts }),

@@ -15,6 +15,11 @@ public static class YamlText
 
     public const int MaxDepth = 64;
 
+    /// <summary>Parses the value of one field.</summary>
+    /// <exception cref="TextException">The text is not a YAML value.</exception>
+    internal static TextNode ParseValue(string text) =>
+        ((TextNode.Mapping)Parse($"value: {text.ReplaceLineEndings(" ")}")).Find("value")!;
+
     /// <summary>Parses YAML or JSON text into a syntax tree.</summary>
     /// <exception cref="TextException">The text is invalid, too long or nested too deeply.</exception>
     public static TextNode Parse(string text)

@@ -35,7 +35,8 @@ public sealed class ScenarioSchemaTests
 
         Assert.Equal(
             ["dynamokv", "name", "title", "summary", "explanation", "theme", "seed", "until", "settle", "cluster",
-                "network", "workload", "background", "faults", "by_hand", "assert", "repeat", "sweep", "charts", "hunt"],
+                "network", "workload", "background", "faults", "by_hand", "assert", "repeat", "sweep",
+                "adapt_to_sweep", "charts", "hunt"],
             schema["properties"]!.AsObject().Select(property => property.Key));
         Assert.False(schema["additionalProperties"]!.GetValue<bool>());
         Assert.Contains("pareto", schema["$defs"]!["distribution"]!.ToJsonString(), StringComparison.Ordinal);

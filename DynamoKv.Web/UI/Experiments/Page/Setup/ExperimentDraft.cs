@@ -98,7 +98,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     public string? CompareEveryQuorum()
     {
         var n = File.Cluster.Node.Quorum.N;
-        return QuorumSweep.Check(n) ?? Apply(File with { Sweep = QuorumSweep.Create(n) });
+        return QuorumSweep.Check(n) ?? Apply(WithSweep(File, QuorumSweep.Create(n)));
     }
 
     /// <summary>Compares a setting in place of one of the sweep's fields.</summary>
@@ -116,7 +116,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         // A field can be swept only if its section exists.
         var (file, error) = new ScenarioTree(File with { Sweep = [] }).Set(
             setting.Path.EndsWith(".enabled", StringComparison.Ordinal) ? Get(setting) == "false" ? [(setting.Path, "true")] : []
-            : setting.Path.StartsWith("cluster.service.", StringComparison.Ordinal) && File.Cluster.Service is null
+            : setting == ExperimentSettings.Background && File.Cluster.Service is null
                 ? GetChanges(ExperimentSettings.Capacity, "2ms")
                 : []);
         if (file is null)
@@ -124,16 +124,15 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             return error;
         }
 
-        var tree = new ScenarioTree(file);
-        var results = candidates.Select(value => (Value: value, tree.Set([(setting.Path, value)]).Error)).ToList();
-        var valid = results.Where(one => one.Error is null).Take(InitialValues).Select(one => ScenarioTree.ParseValue(one.Value)).ToList();
+        var results = candidates.Select(value => (Value: value, Error: CheckValue(file, setting, value))).ToList();
+        var valid = results.Where(one => one.Error is null).Take(InitialValues).Select(one => YamlText.ParseValue(one.Value)).ToList();
         return valid.Count == 0
             ? results[0].Error
-            : Apply(file with { Sweep = others.Insert(Math.Min(index, others.Length), new SweepAxis(setting.Path, [.. valid])) });
+            : Apply(WithSweep(file, others.Insert(Math.Min(index, others.Length), new(setting.Path, [.. valid]))));
     }
 
     public string? StopComparing(int index) =>
-        Apply(File with { Sweep = ComparesEveryQuorum ? [] : File.Sweep.RemoveAt(index) });
+        Apply(WithSweep(File, ComparesEveryQuorum ? [] : File.Sweep.RemoveAt(index)));
 
     public string? AddValue(int index, string value)
     {
@@ -142,7 +141,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             var axis = File.Sweep[index];
             var setting = ExperimentSettings.Find(File, axis.Path);
             var compared = axis.Values.Select(ScenarioTree.FormatValue);
-            var node = ScenarioTree.ParseValue(SettingNotation.Parse(setting, value, compared));
+            var node = YamlText.ParseValue(SettingNotation.Parse(setting, value, compared));
             return axis.Values.Any(known => ScenarioTree.FormatValue(known) == ScenarioTree.FormatValue(node))
                 ? SetupText.DuplicateValue
                 : SetValues(index, axis.Values.Add(node));
@@ -218,14 +217,8 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             return error;
         }
 
-        var quorum = File.Cluster.Node.Quorum;
         var sweep = ComparesEveryQuorum ? QuorumSweep.Create(n) : [.. File.Sweep.Select(axis => LimitQuorums(axis, n))];
-        return Apply(
-            File with { Sweep = sweep },
-            Limit(ExperimentSettings.N, n), Limit(ExperimentSettings.R, quorum.R), Limit(ExperimentSettings.W, quorum.W));
-
-        (string, string) Limit(ExperimentSetting field, int size) =>
-            (field.Path, IsMajority(field) ? Get(field) : TextTemplate.Format("{0}", Math.Min(size, n)));
+        return Apply(File with { Sweep = sweep }, GetChanges(ExperimentSettings.N, TextTemplate.Format("{0}", n)));
     }
 
     private string? SetSites(int count)
@@ -256,16 +249,23 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     private string? FindSiteLatency() =>
         SiteLayout.GetLatencyPaths(File).Select(Tree.Get).Distinct().ToList() is [var shared] ? shared : null;
 
-    // Limited capacity also applies to recovery, unless the scenario already says otherwise.
     private (string Path, string Value)[] GetChanges(ExperimentSetting setting, string value) =>
-        setting != ExperimentSettings.Capacity ? [(setting.Path, value)]
-        : value.Length == 0 ? [("cluster.service", "")]
-        : File.Cluster.Service is ServiceOptions ? [(setting.Path, value)]
-        : [(setting.Path, value), (ExperimentSettings.Background.Path, value)];
+        setting == ExperimentSettings.Capacity && value.Length == 0
+            ? [("cluster.service", "")]
+            : [(setting.Path, value), .. DependentFields.List(File, setting.Path, value)];
 
     private string? SetValues(int index, ImmutableArray<TextNode> values) => values.IsEmpty
         ? StopComparing(index)
-        : Apply(File with { Sweep = File.Sweep.SetItem(index, File.Sweep[index] with { Values = values }) });
+        : Apply(WithSweep(File, File.Sweep.SetItem(index, File.Sweep[index] with { Values = values })));
+
+    private static ScenarioFile WithSweep(ScenarioFile file, ImmutableArray<SweepAxis> sweep) =>
+        file with { Sweep = sweep, AdaptsToSweep = sweep.Any(axis => DependentFields.Exist(axis.Path)) };
+
+    // A comparison does not start with a value of N that would lower R or W.
+    private static string? CheckValue(ScenarioFile file, ExperimentSetting setting, string value) =>
+        DependentFields.ReadNodeCount(setting.Path, YamlText.ParseValue(value)) is { } count
+            ? new ScenarioTree(ClusterResizer.Resize(file, count)).Set([]).Error
+            : new ScenarioTree(file).Set([(setting.Path, value)]).Error;
 
     private static SweepAxis LimitQuorums(SweepAxis axis, int n) =>
         (axis.Path == ExperimentSettings.R.Path || axis.Path == ExperimentSettings.W.Path)

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Text;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
 
@@ -11,7 +12,7 @@ internal static class QuorumSweep
     private static readonly string[] Paths = [ExperimentSettings.R.Path, ExperimentSettings.W.Path];
 
     public static ImmutableArray<SweepAxis> Create(int n) =>
-        [.. Paths.Select(path => new SweepAxis(path, [.. GetSizes(n).Select(ScenarioTree.ParseValue)]))];
+        [.. Paths.Select(path => new SweepAxis(path, [.. GetSizes(n).Select(YamlText.ParseValue)]))];
 
     public static bool IsUsedBy(ScenarioFile file)
     {

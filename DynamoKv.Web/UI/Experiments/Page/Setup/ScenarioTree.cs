@@ -11,10 +11,6 @@ internal sealed partial class ScenarioTree(ScenarioFile file)
 
     private readonly TextNode.Mapping _root = (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(file));
 
-    /// <exception cref="TextException">The text is not a YAML value.</exception>
-    public static TextNode ParseValue(string text) =>
-        ((TextNode.Mapping)YamlText.Parse($"value: {text.ReplaceLineEndings(" ")}")).Find("value")!;
-
     /// <summary>Formats a value, with a constant distribution as a plain duration.</summary>
     public static string FormatValue(TextNode value) => ConstantRegex().Replace(YamlFlowFormatter.Format(value), "$1");
 
@@ -37,7 +33,7 @@ internal sealed partial class ScenarioTree(ScenarioFile file)
         {
             foreach (var (path, value) in changes.Select(one => ToSwitch(one.Path, one.Value)))
             {
-                var (changed, error) = value.Length == 0 ? Remove(root, path) : SweepPath.Set(root, path, ParseValue(value));
+                var (changed, error) = value.Length == 0 ? Remove(root, path) : SweepPath.Set(root, path, YamlText.ParseValue(value));
                 if (error is not null)
                 {
                     return (null, error);

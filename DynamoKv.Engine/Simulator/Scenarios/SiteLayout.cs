@@ -1,7 +1,6 @@
-using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation.Planning;
 
-namespace DynamoKv.Web.UI.Experiments.Page.Setup;
+namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Reads and changes a scenario's sites, which are racks with their own latency between them.</summary>
 internal static class SiteLayout
@@ -16,7 +15,7 @@ internal static class SiteLayout
     /// <summary>Returns the path of the added latency of each link between sites.</summary>
     public static IEnumerable<string> GetLatencyPaths(ScenarioFile file) => file.Network.Links.Index()
         .Where(link => ConnectsSites(link.Item, file))
-        .Select(link => TextTemplate.Format("network.links.{0}.add", link.Index + 1));
+        .Select(link => string.Create(CultureInfo.InvariantCulture, $"network.links.{link.Index + 1}.add"));
 
     /// <summary>Divides the nodes into sites. The caller sets the latency of the new links.</summary>
     public static ScenarioFile Divide(ScenarioFile file, int count)

@@ -1,9 +1,7 @@
-using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
-using DynamoKv.Web.UI.Experiments.Page.Faults;
 
-namespace DynamoKv.Web.UI.Experiments.Page.Setup;
+namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Changes the number of nodes, and adapts the racks and faults that depend on them.</summary>
 internal static class ClusterResizer
@@ -33,7 +31,7 @@ internal static class ClusterResizer
         }
 
         var resized = file with { Cluster = cluster };
-        var faults = file.Faults.Select(fault => FaultTiming.Refit(fault, file, resized));
+        var faults = file.Faults.Select(fault => RollingFaults.Refit(fault, file, resized));
         return resized with { Faults = [.. faults.Select(fault => fault with { What = Adapt(fault.What) })] };
 
         PlannedAction Adapt(PlannedAction action) => action switch
