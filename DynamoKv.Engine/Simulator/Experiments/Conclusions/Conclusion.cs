@@ -29,6 +29,7 @@ internal sealed class Conclusion
             [DescribeRestarts(), UnmeasuredHarm.Describe(Table), DescribeMissingPrecondition(), DescribeSimilarRows()];
         Notes = [.. notes.OfType<string>()];
         Warnings = [.. SkippedActionWarnings.Describe(Table)];
+        Warnings = [.. Warnings, .. SetupWarnings.Describe([.. Table.Rows.Select(row => row.Cell)], Names)];
     }
 
     public ImpactTable Table { get; }
