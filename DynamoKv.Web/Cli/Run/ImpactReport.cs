@@ -23,7 +23,11 @@ internal static class ImpactReport
         }
 
         text.WriteLine();
-        WriteWrapped(text, $"Conclusion: {conclusion.Text}", maxWidth);
+        foreach (var (index, line) in conclusion.Lines.Index())
+        {
+            WriteWrapped(text, index == 0 ? $"Conclusion: {line}" : line, maxWidth);
+        }
+
         foreach (var warning in conclusion.Warnings)
         {
             WriteWrapped(text, $"Warning: {warning}", maxWidth);

@@ -8,8 +8,6 @@ internal sealed class Conclusion
 {
     public const string NoDifference = "No column differs significantly between the rows.";
 
-    private const int MinSeedsToCompare = 5;
-
     /// <param name="cells">The cells of one scenario. Must not be empty.</param>
     /// <param name="isComplete">True if every seed has finished.</param>
     public Conclusion(ImmutableArray<SweepCellReport> cells, bool isComplete)
@@ -24,7 +22,8 @@ internal sealed class Conclusion
             return;
         }
 
-        Headline = new HeadlineWriter(Table, Names).Write();
+        Claims = HeadlineClaims.Select(Table);
+        (Headline, Subhead) = new HeadlineWriter(Table, Names).Write(Claims);
         string?[] notes =
             [DescribeRestarts(), UnmeasuredHarm.Describe(Table), DescribeMissingPrecondition(), DescribeSimilarRows()];
         Notes = [.. notes.OfType<string>()];
@@ -36,7 +35,14 @@ internal sealed class Conclusion
 
     public CellNames Names { get; }
 
+    /// <summary>The cells that the headline and the subhead restate.</summary>
+    public ImmutableArray<HeadlineClaim> Claims { get; } = [];
+
+    /// <summary>Sentences on the red cells or, if there are none, on the harm that was not seen.</summary>
     public string Headline { get; }
+
+    /// <summary>The headline's second line, with the gray cells and their baselines. Null if there are none.</summary>
+    public string? Subhead { get; }
 
     /// <summary>
     /// Sentences on a restart, on what was not measured, on a missing precondition, and on rows that do not differ.
@@ -46,8 +52,13 @@ internal sealed class Conclusion
     /// <summary>Sentences on the actions that did not happen. Show them wherever the table is shown.</summary>
     public ImmutableArray<string> Warnings { get; } = [];
 
-    /// <summary>The headline, followed by the notes.</summary>
-    public string Text => string.Join(' ', Notes.Prepend(Headline));
+    /// <summary>The headline and, if there is one, the subhead. The notes continue the last line.</summary>
+    public ImmutableArray<string> Lines => Subhead is null
+        ? [string.Join(' ', Notes.Prepend(Headline))]
+        : [Headline, string.Join(' ', Notes.Prepend(Subhead))];
+
+    /// <summary>The <see cref="Lines"/> as one paragraph.</summary>
+    public string Text => string.Join(' ', Lines);
 
     /// <summary>Returns the conclusion of a sweep, or null if the report is of something else or has no workload.</summary>
     /// <param name="hasAllCells">False if the report covers only some of the sweep's cells.</param>
@@ -68,7 +79,8 @@ internal sealed class Conclusion
     private string? DescribeSimilarRows()
     {
         var canCompare = Table is { IsComplete: true, Rows.Length: > 1 }
-            && Table.Rows.All(row => row.Impact!.Runs >= MinSeedsToCompare);
+            && Table.Rows.All(row => row.Impact!.Runs >= RowComparer.MinSeeds)
+            && !Claims.Any(claim => claim.NamesRow);
         return canCompare && !RowComparer.Differ(Table.Rows) ? NoDifference : null;
     }
 

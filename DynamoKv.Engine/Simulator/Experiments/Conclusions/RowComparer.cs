@@ -9,6 +9,9 @@ namespace DynamoKv.Engine.Experiments.Conclusions;
 /// </summary>
 internal static class RowComparer
 {
+    /// <summary>With fewer seeds, a test can show neither that rows differ nor that they are alike.</summary>
+    public const int MinSeeds = 5;
+
     private const double Level = 0.05;
     private const double MinFactor = 1.05;
 

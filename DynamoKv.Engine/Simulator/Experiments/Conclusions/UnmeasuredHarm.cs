@@ -38,7 +38,8 @@ internal static class UnmeasuredHarm
         foreach (var harm in (Harm[])[Harm.WriteLatency, Harm.ReadLatency])
         {
             var extended = main.Select(period => PeriodPieces.Extend(period, periods, harm.GetMetric()));
-            if (extended.Any(period => period[harm] is null && HasSuccesses(period, harm)))
+            var hasOnlyMedian = row[harm].Value is null && row[harm.GetMedian()!.Value].Value is not null;
+            if (hasOnlyMedian || extended.Any(period => period[harm] is null && HasSuccesses(period, harm)))
             {
                 yield return (GetName(harm), IsPartial: row[harm].Value is not null);
             }

@@ -48,11 +48,27 @@ internal sealed record CellImpact
 
     public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
 
-    public int FaultPeriodCount => Periods.Count(period => period.Id is { HasFault: true, Piece: <= 1 });
+    /// <summary>The number of periods with a fault. Its pieces count once, also if older runs have it whole.</summary>
+    public int FaultPeriodCount => Periods.Select(period => period.Id).Where(id => id.HasFault)
+        .DistinctBy(id => id with { Piece = 0, Origin = null }).Count();
 
     /// <summary>Returns a period, or a piece together with the following ones up to a given piece.</summary>
     public PeriodImpact? Find(PeriodId id, int lastPiece = 0) =>
         Periods.FirstOrDefault(period => period.Id == id) is { } found ? PeriodPieces.ExtendTo(found, Periods, lastPiece) : null;
+
+    /// <summary>Returns the period or the joined pieces that cover the same time as a period of other runs.</summary>
+    /// <remarks>Runs of older versions have other IDs, and keep some periods whole that now have pieces.</remarks>
+    public PeriodImpact? FindSameTime(PeriodImpact other)
+    {
+        var candidates = Periods.Where(period => (period.Id.Kind, period.Id.Fault) == (other.Id.Kind, other.Id.Fault))
+            .ToList();
+        return (from first in candidates
+                where first.Estimates.From == other.Estimates.From
+                from last in candidates
+                let joined = PeriodPieces.ExtendTo(first, Periods, last.Id.Piece)
+                where joined.Estimates.Until == other.Estimates.Until
+                select joined).FirstOrDefault();
+    }
 }
 
 /// <summary>The estimates of one period, and the counts behind those that are fractions.</summary>

@@ -76,6 +76,14 @@ internal static class ImpactColumns
         _ => null,
     };
 
+    /// <summary>Returns the p99 that shares a column with a median, or null for any other harm.</summary>
+    public static Harm? GetP99(this Harm harm) => harm switch
+    {
+        Harm.WriteMedian => Harm.WriteLatency,
+        Harm.ReadMedian => Harm.ReadLatency,
+        _ => null,
+    };
+
     /// <summary>Returns the failures among the requests that a harm concerns.</summary>
     public static Harm GetFailures(this Harm harm) =>
         harm is Harm.LostWrites or Harm.FailedWrites or Harm.WriteMedian or Harm.WriteLatency

@@ -11,8 +11,8 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
     private const double UnseenEvents = 3.689;
 
     /// <summary>Estimates a harm in its worst period.</summary>
-    public ImpactValue Estimate(Harm harm) => Estimate(
-        harm, ImpactColumns.OverTime.Contains(harm) ? WorstPeriod.Find(cell.Periods, harm.GetMetric()) : null);
+    public ImpactValue Estimate(Harm harm) =>
+        Estimate(harm, ImpactColumns.OverTime.Contains(harm) ? FindWorstPeriod(harm) : null);
 
     /// <summary>Estimates a harm in a given period. Lost writes, siblings and recovery cover the whole run.</summary>
     public ImpactValue Estimate(Harm harm, PeriodImpact? period) => harm switch
@@ -22,6 +22,17 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
         Harm.Recovery => EstimateRecovery(),
         _ => EstimateInPeriod(harm, period),
     };
+
+    // A median above every known p99 comes from a period with too few requests for a p99. The worst p99 is in that
+    // period, so it is unknown.
+    private PeriodImpact? FindWorstPeriod(Harm harm)
+    {
+        var worst = WorstPeriod.Find(cell.Periods, harm.GetMetric());
+        return harm.GetMedian() is { } median && FindWorstPeriod(median) is { } slowest
+            && slowest[median]?.Value > worst?[harm]?.Value
+                ? slowest
+                : worst;
+    }
 
     private ImpactValue EstimateInPeriod(Harm harm, PeriodImpact? period)
     {
@@ -41,6 +52,8 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
             Seconds = period.Id.Kind == RunPeriod.All ? null : period.Seconds,
             PerRun = harm.IsShare() ? (double)cell.Periods.Sum(one => one.Counts[harm].Hits) / cell.Runs : null,
             Before = cell.Before?[harm]?.Value,
+            P99 = FindP99(harm, period),
+            P99Before = FindP99(harm, cell.Before),
             Guarantee = isUnseen ? HarmGuarantee.ForStaleReads(file) : null,
             Causes =
             [
@@ -51,6 +64,9 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
             ],
         };
     }
+
+    private static double? FindP99(Harm median, PeriodImpact? period) =>
+        median.GetP99() is { } p99 ? period?[p99]?.Value : null;
 
     private string? GetName(PeriodImpact period)
     {

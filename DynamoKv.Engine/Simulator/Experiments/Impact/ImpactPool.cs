@@ -56,7 +56,8 @@ internal sealed class ImpactPool
             [
                 .. _periods.Select(pool => pool.Value.Estimate(pool.Key))
                     .OrderBy(period => (period.Estimates.From, period.Id.Kind, period.Id.Stage))
-                    .ThenBy(period => period.Id.Fault, StringComparer.Ordinal),
+                    .ThenBy(period => period.Id.Fault, StringComparer.Ordinal)
+                    .ThenBy(period => period.Id.Piece),
             ],
             Seeds = [.. _seeds.Values],
         };

@@ -43,11 +43,6 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
     public ImpactValue this[Harm harm, PeriodId period] =>
         impact is null ? this[harm] : new ImpactEstimator(cell.File, impact).Estimate(harm, impact.Find(period));
 
-    // Stored runs of older versions have other IDs, so periods are matched by their faults and times.
-    private static bool IsSamePeriod(PeriodImpact one, PeriodImpact other) =>
-        (one.Id.Kind, one.Id.Fault, one.Estimates.From, one.Estimates.Until)
-        == (other.Id.Kind, other.Id.Fault, other.Estimates.From, other.Estimates.Until);
-
     private ImpactValue Estimate(Harm harm)
     {
         if (impact is null)
@@ -67,9 +62,8 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
             return value with { WithoutFaults = estimator.Estimate(harm) };
         }
 
-        var own = impact.Find(value.Period)!;
-        return Baseline.Periods.FirstOrDefault(other => IsSamePeriod(own, other)) is { } same
-            ? value with { WithoutFaults = estimator.Estimate(harm, Baseline.Find(same.Id, value.LastPiece)) }
+        return Baseline.FindSameTime(impact.Find(value.Period, value.LastPiece)!) is { } same
+            ? value with { WithoutFaults = estimator.Estimate(harm, same) }
             : value;
     }
 }

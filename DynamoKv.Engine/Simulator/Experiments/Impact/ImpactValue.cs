@@ -11,6 +11,7 @@ internal sealed record ImpactValue(Harm Harm)
     private const double MinMarkedShare = 0.001;
     private const double MatchingBaselineShare = 0.8;
     private const double MinSimilarShare = 0.5;
+    private const double MinMedianRiseMilliseconds = 5;
 
     /// <summary>The period that the value covers. Lost writes, siblings and recovery belong to the whole run.</summary>
     public PeriodId Period { get; init; } = PeriodId.WholeRun;
@@ -42,6 +43,12 @@ internal sealed record ImpactValue(Harm Harm)
 
     /// <summary>The value before the first fault, or null if there is no such period.</summary>
     public double? Before { get; init; }
+
+    /// <summary>For a median, the p99 of the same period, if it is known.</summary>
+    public double? P99 { get; init; }
+
+    /// <summary>For a median, the p99 before the first fault, if it is known.</summary>
+    public double? P99Before { get; init; }
 
     /// <summary>
     /// The seconds for which a run waited in vain for its replicas to get in sync, or null if none did.
@@ -76,7 +83,8 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>True for lost data, a share that is not rare, a doubled latency, and an unfinished recovery.</summary>
     public bool IsMarked => Harm switch
     {
-        _ when Harm.IsLatency() => Value > 0 && Value >= 2 * (Before ?? Baseline),
+        _ when Harm.IsMedian() => HasDoubled && IsNoticeableRise,
+        _ when Harm.IsLatency() => HasDoubled,
         Harm.Siblings => false,
         Harm.Recovery => AtLeast is not null,
         _ => Size > 0 && !IsRare,
@@ -133,6 +141,12 @@ internal sealed record ImpactValue(Harm Harm)
 
     /// <summary>The value without its period, or the reason why there is none.</summary>
     public string? Amount => Value is { } number ? (IsLowerBound ? "at least " : "") + Format(number) : Note;
+
+    private bool HasDoubled => Value > 0 && Value >= 2 * (Before ?? Baseline);
+
+    // A median is often near zero, where any delay doubles it.
+    private bool IsNoticeableRise => Value - (Before ?? Baseline) >= MinMedianRiseMilliseconds
+        || Value > (Before is null ? WithoutFaults?.P99 : P99Before);
 
     // The length of a piece says nothing about the harm's duration.
     private string? LengthText =>

@@ -3,11 +3,11 @@ using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
-/// <summary>Splits a period without a stated duration into pieces of 5, 10, 20 s and so on, and joins them again.</summary>
-/// <remarks>A piece does not depend on the run's length, so a longer run cannot dilute the harm in it.</remarks>
+/// <summary>Splits a period into pieces of 5, 10, 20 s and so on, and joins them again.</summary>
+/// <remarks>A piece does not depend on what follows, so a longer run or fault cannot dilute the harm in it.</remarks>
 internal static class PeriodPieces
 {
-    private const long FirstLength = 5_000_000;
+    public const long FirstLength = 5_000_000;
 
     // One slow request would otherwise decide a median.
     private const int MinRequests = 20;
@@ -62,7 +62,7 @@ internal static class PeriodPieces
         ? null
         : all.FirstOrDefault(other => other.Id == period.Id with { Piece = period.LastPiece + 1 });
 
-    // Only the percentiles of the result are estimated.
+    // Only the percentiles and the shares of harm are estimated for the result.
     private static PeriodImpact Join(PeriodImpact first, PeriodImpact next)
     {
         var joined = first with
@@ -75,7 +75,12 @@ internal static class PeriodPieces
         };
         var values = MetricCatalog.OverTime.Select(metric => metric.Quantile is { } quantile
             ? SlicePool.EstimatePercentile(joined.GetLatencies(metric.IsForWrites), quantile)
-            : null);
+            : EstimateShare(joined, metric));
         return joined with { Estimates = first.Estimates with { Until = next.Estimates.Until, Values = [.. values] } };
     }
+
+    private static MetricValue? EstimateShare(PeriodImpact period, MetricDefinition metric) =>
+        period.Counts.FirstOrDefault(one => one.Key.GetMetric() == metric).Value is { Trials: > 0 } counts
+            ? new MetricValue(counts.Share, counts.Wilson())
+            : null;
 }

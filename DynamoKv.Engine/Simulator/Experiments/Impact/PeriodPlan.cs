@@ -92,8 +92,8 @@ internal static class PeriodPlan
             : precedesFaults ? new(RunPeriod.Before) : period;
     }
 
-    // Names the event that starts a window without a stated duration. Returns null if the window stays whole, as do
-    // the pooled windows of a repeating fault or of bursts.
+    // Names the event from which a window's pieces are counted. Returns null if the window stays whole, as do a short
+    // fault and the pooled windows of a repeating fault or of bursts.
     private static string? FindOrigin(long from, PeriodId period, List<FaultTimes> faults, RateTime? rate)
     {
         if (faults.Exists(fault => fault.Repeats && fault.FirstStart <= from && from < fault.LastEnd)
@@ -106,11 +106,12 @@ internal static class PeriodPlan
         var ending = faults.FindAll(fault => fault.LastEnd == from);
         if (starting.Count > 0)
         {
-            return starting.FindAll(fault => fault.IsOpenEnded) is [_, ..] open ? $"of {JoinNames(open)}" : null;
+            return starting.FindAll(fault => fault.HasPieces) is [_, ..] split ? $"of {JoinNames(split)}" : null;
         }
 
+        var isInSplitFault = faults.Exists(fault => fault.HasPieces && fault.IsActiveAt(from));
         return ending.Count > 0 ? period.Kind == RunPeriod.After ? "after" : $"after {JoinNames(ending)}"
-            : rate is { IsOpenEnded: true } ? rate.Value.Name
+            : rate is { } current && (current.IsOpenEnded || isInSplitFault) ? current.Name
             : null;
     }
 
@@ -161,6 +162,9 @@ internal static class PeriodPlan
         public bool IsOpenEnded { get; }
 
         public bool Repeats { get; }
+
+        /// <summary>False for a fault whose stated duration fits in one piece.</summary>
+        public bool HasPieces => IsOpenEnded || LastEnd - FirstStart > PeriodPieces.FirstLength;
 
         /// <summary>The alternating starts and ends, in ascending order.</summary>
         public List<long> Bounds { get; } = [];

@@ -113,6 +113,7 @@ public sealed class ReportPageTests : ExperimentTestBase
         var html = (string)download[1]!;
         Assert.Equal("outage-report.html", download[0]);
         Assert.Equal([page.Find(".experiment-headline").TextContent.Trim()], Read(html, ".headline"));
+        Assert.Equal([page.Find(".experiment-subhead").TextContent], Read(html, ".subhead"));
         Assert.Contains("Why.", Read(html, "p"));
         Assert.Contains("100% without the fault", Read(html, "td.baseline small"));
     }

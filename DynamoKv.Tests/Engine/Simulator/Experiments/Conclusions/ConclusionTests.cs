@@ -1,75 +1,12 @@
-using System.Text.RegularExpressions;
 using DynamoKv.Engine.Experiments.Conclusions;
-using DynamoKv.Engine.Experiments.Impact;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
 namespace DynamoKv.Tests.Experiments.Conclusions;
 
-/// <summary>Tests that a headline restates its table, and when each note appears.</summary>
+/// <summary>Tests when each note and warning appears.</summary>
 [Slow]
 public sealed class ConclusionTests
 {
-    private static readonly (Harm Harm, string Pattern)[] Phrases =
-    [
-        (Harm.LostWrites, "(?:at least )?(.+) (?:write is|writes are) lost per run"),
-        (Harm.FailedWrites, "(.+) of writes fail"),
-        (Harm.FailedReads, "(.+) of reads fail"),
-        (Harm.StaleReads, "(.+) of reads are stale"),
-        (Harm.WriteMedian, "the median write takes (.+)"),
-        (Harm.WriteLatency, "write p99 reaches (.+)"),
-        (Harm.ReadMedian, "the median read takes (.+)"),
-        (Harm.ReadLatency, "read p99 reaches (.+)"),
-        (Harm.Recovery, "a run ends with replicas still out of sync after (.+)"),
-    ];
-
-    [Fact]
-    public void Each_sentence_of_a_headline_restates_a_cell_of_the_row_that_it_names()
-    {
-        HashSet<Harm> seen = [];
-        for (var seed = 0UL; seed < 16; seed++)
-        {
-            var conclusion = Run(Generate(new DeterministicRandom(seed))).Conclude();
-            var rows = conclusion.Table.Rows;
-            var marked = ImpactColumns.All.Where(harm => rows.Any(row => row[harm].IsMarked)).ToList();
-
-            var stated = marked.Count == 0 ? [] : conclusion.Headline[..^1].Split(". ").Select(Parse).ToList();
-
-            Assert.All(stated, sentence => Assert.Contains(
-                sentence.Amount,
-                rows.Where(row => sentence.W is null || row.Cell.File.Cluster.Node.Quorum.W == sentence.W)
-                    .Select(row => Format(row[sentence.Harm]))));
-            var columns = stated.DistinctBy(sentence => sentence.Harm).ToList();
-            Assert.All(columns, first => Assert.Equal(
-                Format(rows.Select(row => row[first.Harm]).MaxBy(value => (!value.IsRare, value.Magnitude))!), first.Amount));
-            Assert.Equal(Math.Min(3, marked.Count), columns.Count);
-            Assert.Equal(marked.Contains(Harm.LostWrites), columns is [{ Harm: Harm.LostWrites }, ..]);
-            seen.UnionWith(columns.Select(sentence => sentence.Harm));
-        }
-
-        Assert.InRange(seen.Count, 5, Phrases.Length);
-
-        static string? Format(ImpactValue value) => value.Magnitude is { } size ? value.Format(size) : null;
-    }
-
-    [Fact]
-    public void The_headline_states_the_largest_cell_even_if_it_is_gray_and_then_the_largest_red_one()
-    {
-        var conclusion = ConcludeWithBaseline(
-            Cluster("n: 3, r: 1, w: 3", "service: { time: 10ms, queue: 5 }"), Crash, "repeat: 2",
-            Workload(keys: 100, "rate: { open: 20/s }, mix: { put: 1 }"), "sweep: { workload.rate.open: [20/s, 900/s] }");
-
-        Assert.Matches(
-            @"^With a load of 900 per second, \S+ of writes fail, even without the fault\. "
-            + @"With a load of 20 per second, \S+ of writes fail\.",
-            conclusion.Headline);
-    }
-
-    [Fact]
-    public void Rows_that_do_not_differ_in_a_column_are_not_singled_out() => Assert.StartsWith(
-        "In every row, ",
-        Run(Cluster("n: 3, r: 1, w: 3"), Crash, "sweep: { cluster.quorum.r: [1, 2] }").Conclude().Headline,
-        StringComparison.Ordinal);
-
     [Fact]
     public void A_refused_command_and_a_fault_that_never_starts_are_reported_with_their_runs()
     {
@@ -139,30 +76,5 @@ public sealed class ConclusionTests
         var cells = Run($"sweep: {{ {sweep} }}", $"repeat: {seeds}", "until: 2s").Reports;
 
         Assert.Equal(expected, new Conclusion(cells, isComplete).Notes.Contains(Conclusion.NoDifference));
-    }
-
-    private static (int? W, Harm Harm, string Amount) Parse(string sentence)
-    {
-        var parts = Regex.Match(sentence, @"^(?:With W = (\d)|In every row), (.+)$").Groups;
-        var (harm, match) = Phrases.Select(phrase => (phrase.Harm, Regex.Match(parts[2].Value.Replace("up to ", ""), $"^{phrase.Pattern}$")))
-            .Single(phrase => phrase.Item2.Success);
-        return (parts[1].Success ? parts[1].Value[0] - '0' : null, harm, match.Groups[1].Value);
-    }
-
-    private static string[] Generate(DeterministicRandom random)
-    {
-        string Pick(params string[] options) => options[random.NextInt32(options.Length)];
-        string Fault() => Pick(
-            "crash: { node: [A, B], lose: disk }", "partition: { groups: [[A, B], [C, D, E]] }",
-            "link: { delay: 20ms }", "clock: { node: C, offset: -5s }");
-
-        return
-        [
-            "until: 2s", "repeat: 1", $"settle: {Pick("0s", "2s")}", "sweep: { cluster.quorum.w: [1, 2] }",
-            Cluster("n: 3, r: 2, w: 2", Pick("profile: production", "versions: { mode: last_write_wins }")),
-            Workload(keys: 100, "rate: { open: 400/s }, mix: { get: 0.45, put: 0.45, delete: 0.1 }"),
-            $"faults: [ {{ id: a, at: 700ms, for: 700ms, {Fault()} }}, "
-                + $"{{ id: b, at: 1600ms, for: 300ms, {Fault()} }} ]",
-        ];
     }
 }

@@ -46,6 +46,33 @@ public sealed class ImpactMarkTests
         Assert.Equal((expected, expected.EndsWith('%')), (value.Text, value.IsMarked));
     }
 
+    [Theory]
+    [InlineData(0, 1, 20.0, false)]
+    [InlineData(0, 4.9, null, false)]
+    [InlineData(0, 5, 20.0, true)]
+    [InlineData(1, 3, 3.0, false)]
+    [InlineData(1, 3, 2.9, true)]
+    [InlineData(10, 19, 12.0, false)]
+    public void A_doubled_median_is_marked_only_if_it_rose_by_5_ms_or_exceeds_the_earlier_p99(
+        double earlier, double median, double? earlierP99, bool isMarked)
+    {
+        var value = new ImpactValue(Harm.ReadMedian) { Value = median };
+
+        Assert.Equal(isMarked, (value with { Before = earlier, P99Before = earlierP99 }).IsMarked);
+        Assert.Equal(
+            isMarked, (value with { WithoutFaults = value with { Value = earlier, P99 = earlierP99 } }).IsMarked);
+    }
+
+    [Fact, Slow]
+    public void A_median_that_rises_little_is_marked_if_it_exceeds_the_measured_p99_before_the_fault()
+    {
+        var median = Run("network: { latency: 100us }", "faults: [ { id: f, at: 1s, for: 1s, link: { delay: 1ms } } ]")
+            .Reports[0].Impact![Harm.WriteMedian];
+
+        Assert.InRange(median.Value!.Value, 1, 5);
+        Assert.True(median.IsMarked);
+    }
+
     [Fact, Slow]
     public void The_median_shows_the_cost_of_a_slow_disk_that_the_p99_hides()
     {
@@ -83,7 +110,9 @@ public sealed class ImpactMarkTests
 
         var row = conclusion.Table.Rows[0];
         var baseline = row[Harm.StaleReads].BaselineText;
-        Assert.Equal($"{row[Harm.StaleReads].Amount} of reads are stale, even without the fault.", conclusion.Headline);
+        Assert.Equal("No request failed, and no lost write was seen.", conclusion.Headline);
+        Assert.Equal(
+            $"{row[Harm.StaleReads].Amount} of reads are stale ({baseline} without the fault).", conclusion.Subhead);
         Assert.Equal([$"{baseline} without the fault"], new ImpactCell(row, Harm.StaleReads).ListDetails(isBrief: true));
     }
 
@@ -96,7 +125,7 @@ public sealed class ImpactMarkTests
 
         var details = new ImpactCell(conclusion.Table.Rows[0], Harm.ReadLatency).ListDetails(isBrief: true);
         Assert.EndsWith(expected, Assert.Single(details), StringComparison.Ordinal);
-        Assert.Contains("Read p99 reaches", conclusion.Headline, StringComparison.Ordinal);
+        Assert.Contains("read p99 reaches", conclusion.Headline, StringComparison.Ordinal);
         Assert.Empty(conclusion.Notes);
     }
 

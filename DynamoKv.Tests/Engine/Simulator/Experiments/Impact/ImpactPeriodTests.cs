@@ -42,10 +42,19 @@ public sealed class ImpactPeriodTests
 
     [Theory]
     [InlineData("", "faults: [ { id: j, at: 2s, join: { node: F } } ]", "0, 2 of j, 7 of j, 17 of j, 37 of j")]
-    [InlineData("", "faults: [ { id: c, at: 2s, for: 20s, crash: { node: C } } ]", "0, 2, 22 after, 27 after, 37 after")]
+    [InlineData(
+        "", "faults: [ { id: c, at: 2s, for: 20s, crash: { node: C } } ]",
+        "0, 2 of c, 7 of c, 17 of c, 22 after, 27 after, 37 after")]
+    [InlineData("", "faults: [ { id: c, at: 30s, for: 5s, crash: { node: C } } ]", "0, 30, 35 after")]
+    [InlineData(
+        "", "faults: [ { id: c, at: 9s, for: 14s, in_turn: 2s, crash: { node: [A, B] } } ]", "0, 9, 23, 25, 39 after")]
+    [InlineData(
+        ", changes: [ { at: 26s, to: 99/s }, { at: 38s, to: 9/s } ]",
+        "faults: [ { id: c, at: 25s, for: 15s, crash: { node: C } } ]",
+        "0, 25 of c, 26 at 99/s, 31 at 99/s, 38 at 9/s")]
     [InlineData(", changes: [ { at: 10s, to: 99/s }, { at: 30s, to: 9/s } ]", "", "0, 10, 30 at 9/s, 35 at 9/s")]
     [InlineData(", bursts: { every: 15s, for: 1s, to: 99/s }", "", "0, 15, 16, 30, 31")]
-    public void Only_a_period_without_a_stated_duration_is_split_into_pieces(string rate, string faults, string expected)
+    public void Long_and_open_ended_periods_have_pieces_unless_they_repeat(string rate, string faults, string expected)
     {
         var file = Read("until: 40s", Workload(keys: 5, $"rate: {{ open: 9/s{rate} }}"), faults);
 
@@ -133,6 +142,37 @@ public sealed class ImpactPeriodTests
 
         static IEnumerable<(PeriodId, double, double)> ListPeriods(ScenarioFile file) =>
             Measure(file).Periods.Select(period => (period.Id, period.Estimates.From, period.Estimates.Until));
+    }
+
+    [Fact, Slow]
+    public void Runs_that_an_older_version_stored_with_a_whole_fault_keep_their_baseline_and_merge_with_new_ones()
+    {
+        var file = Read("until: 10s", "faults: [ { id: f, at: 1s, for: 8s, crash: { node: [A, B] } } ]");
+        var run = SweepCellRunner.Run(file, seed: 1, TestContext.Current.CancellationToken);
+        var whole = run.Timeline!.Periods.Select(slice => new PeriodSlice(
+            slice.Period == RunPeriod.During ? new(RunPeriod.During, "f", Stage: 1) : new(slice.Period!.Value), slice));
+        var pool = new ImpactPool();
+        pool.Add(run.Impact! with { Seed = 2, PlannedPeriods = [.. whole] }, run.Timeline);
+
+        var older = new ImpactRow(new SweepCell([], file), pool.Estimate()) { Baseline = Measure(RemoveFaults(file)) };
+        pool.Add(run.Impact, run.Timeline);
+        var merged = new ImpactRow(older.Cell, pool.Estimate());
+
+        Assert.Equal((0, 0), (older[Harm.FailedWrites].Period.Piece, older[Harm.FailedWrites].Baseline));
+        Assert.Equal(
+            (1, older[Harm.FailedWrites].PerRun), (merged.Impact!.FaultPeriodCount, merged[Harm.FailedWrites].PerRun));
+        Assert.True(merged[Harm.FailedWrites].IsRed);
+    }
+
+    [Fact, Slow]
+    public void A_p99_is_unknown_if_the_median_of_a_short_fault_is_above_every_known_p99()
+    {
+        var conclusion = Run("faults: [ { id: f, at: 2s, for: 400ms, link: { delay: 30ms } } ]").Conclude();
+
+        var row = conclusion.Table.Rows[0];
+        Assert.True(row[Harm.WriteMedian].Value > row.Impact!.Before![Harm.WriteLatency]!.Value);
+        Assert.Equal((null, "too few"), (row[Harm.WriteLatency].Value, row[Harm.WriteLatency].Note));
+        Assert.Contains("Write p99 and read p99 could not be measured.", conclusion.Notes);
     }
 
     [Fact, Slow]

@@ -3,7 +3,7 @@ using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
 namespace DynamoKv.Tests.Experiments.Impact;
 
-/// <summary>Tests on ten fixed scenarios that other rows, harmless faults and longer runs do not dilute a row's harm.</summary>
+/// <summary>Tests that other rows, harmless faults, longer runs and longer faults do not dilute a row's harm.</summary>
 [Slow]
 public sealed class PeriodPropertyTests
 {
@@ -86,6 +86,31 @@ public sealed class PeriodPropertyTests
         Assert.NotEmpty(pairs);
         Assert.All(pairs, pair => Assert.True(
             pair.Longer.Value >= pair.Shorter.Value, $"{pair.Shorter.Harm}: {pair.Shorter.Text}, then {pair.Longer.Text}"));
+    }
+
+    // Stale reads are left out, because the end of a fault causes some: a node returns with old data.
+    [Theory]
+    [InlineData(Split)]
+    [InlineData("pause: { node: [A, B] }")]
+    [InlineData("crash: { node: [A, B, C] }")]
+    public void A_longer_fault_does_not_lower_a_value_from_a_piece_that_the_shorter_fault_completed(string fault)
+    {
+        var rows = Run(
+            "cluster: { profile: production, ring: { tokens: 16 } }", "repeat: 2", "until: 37s", "settle: 0s",
+            Workload(keys: 100, "rate: { open: 30/s }"), $"faults: [ {{ id: f, at: 1s, for: 5s, {fault} }} ]",
+            "sweep: { faults.f.for: [5s, 15s, 35s] }").Reports.Select(cell => cell.Impact!).ToList();
+
+        var pairs =
+            (from pair in rows.Zip(rows.Skip(1))
+             from harm in ImpactColumns.OverTime.Remove(Harm.StaleReads)
+             where pair.First[harm] is { IsMarked: true, Period.HasFault: true }
+             select (Shorter: pair.First[harm], Longer: pair.Second[harm])).ToList();
+
+        // The end of the shorter fault changes the outcome of the requests that are then in flight.
+        Assert.NotEmpty(pairs);
+        Assert.All(pairs, pair => Assert.True(
+            pair.Longer.Value >= 0.9 * pair.Shorter.Value,
+            $"{pair.Shorter.Harm}: {pair.Shorter.Text}, then {pair.Longer.Text}"));
     }
 
     private static ImpactRow RunRow(string quorum, string fault, string otherFault = "", string sweep = "") => Run(

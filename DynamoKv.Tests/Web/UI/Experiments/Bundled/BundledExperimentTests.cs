@@ -30,7 +30,9 @@ public sealed class BundledExperimentTests
         var page = File.ReadAllLines(Repository.GetPath("docs/experiment/ask-a-question.md"));
 
         Assert.Equal(expected, page.Where(line => line.StartsWith("| W = ", StringComparison.Ordinal)));
-        Assert.Contains(page, line => line.Contains($"\"{conclusion.Headline}\"", StringComparison.Ordinal));
+        Assert.All(
+            [conclusion.Headline, conclusion.Subhead],
+            quoted => Assert.Contains(page, line => line.Contains($"\"{quoted}\"", StringComparison.Ordinal)));
     }
 
     [Fact]

@@ -93,6 +93,7 @@ internal sealed partial class ReportPage
     {
         var names = section.ListRowNames();
         AppendElement("p", section.Conclusion?.Headline ?? "", "headline");
+        AppendElement("p", section.Conclusion?.Subhead ?? "", "subhead");
         AppendElement("p", section.File.Explanation);
         if (section.Conclusion is { } conclusion)
         {
