@@ -21,19 +21,24 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
         var scenario = file with
         {
             Seed = options.Seed ?? file.Seed,
-            Workload = HuntWorkload.From(file),
+
+            // Faults are aimed at the replicas of each key, and both the search and the shrinker change the seed.
+            Workload = HuntWorkload.From(file.WithFixedPlacement()),
             Background = null,
             Faults = [],
             ManualActions = [],
             Assertions = [],
             Repeat = 1,
         };
-        if ((FindOptionProblem(options) ?? FindFileProblem(file, scenario, options)) is { } problem)
+        var (assertions, assertionNotes) = file.Assertions.IsEmpty && scenario.Workload is not null
+            ? HarmAssertions.Choose(scenario)
+            : (file.Assertions, []);
+        if ((FindOptionProblem(options) ?? FindFileProblem(file, scenario, assertions, options)) is { } problem)
         {
             return new(scenario, [], problem);
         }
 
-        var candidates = file.Assertions
+        var candidates = assertions
             .Where(assertion => options.Assertion is { } id ? assertion.Id == id : assertion.Expect != Expected.Any)
             .Select(assertion => (Assertion: assertion, Obstacle: FindObstacle(assertion, scenario)))
             .ToList();
@@ -46,9 +51,12 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
             ],
         };
         string[] obstacles = [.. candidates.Select(candidate => candidate.Obstacle).OfType<string>()];
-        return scenario.Assertions.IsEmpty
-            ? new(scenario, [], obstacles[0])
-            : new(scenario, [.. DescribeChanges(file), .. obstacles, .. FindFaultObstacles(file).Distinct()], null);
+        ImmutableArray<string> notes =
+        [
+            .. options.Assertion is null ? assertionNotes : [],
+            .. DescribeChanges(file), .. obstacles, .. FindFaultObstacles(file).Distinct(),
+        ];
+        return scenario.Assertions.IsEmpty ? new(scenario, [], obstacles[0]) : new(scenario, notes, null);
     }
 
     private static string? FindOptionProblem(HuntOptions options) => options switch
@@ -59,18 +67,13 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
         _ => null,
     };
 
-    private static string? FindFileProblem(ScenarioFile file, ScenarioFile scenario, HuntOptions options)
+    private static string? FindFileProblem(
+        ScenarioFile file, ScenarioFile scenario, ImmutableArray<Assertion> assertions, HuntOptions options)
     {
         if (!file.Sweep.IsEmpty)
         {
             return "The scenario has a sweep, but a hunt tests one configuration. "
-                + "Remove 'sweep', and set the values that you want to test.";
-        }
-
-        if (file.Assertions.IsEmpty)
-        {
-            return "The scenario has no assertion, so no run can fail. "
-                + "Add one under 'assert', such as { id: kept, kind: no_lost_acked_writes }.";
+                + "Remove 'sweep', or choose a cell with 'dynamokv hunt FILE --cell'.";
         }
 
         if (scenario.Workload is null)
@@ -79,29 +82,23 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
                 + "Add 'workload' with 'clients' or a 'script'.";
         }
 
-        if (file.IsPlacedPerSeed)
-        {
-            return "The scenario has 'workload.keys.placement: per_seed', but a hunt aims its faults at the replicas "
-                + "of each key and changes the seed while it shrinks a failure. Remove 'placement'.";
-        }
-
-        return FindSelectionProblem(file, options.Assertion)
+        return FindSelectionProblem(assertions, options.Assertion)
             ?? FindLimitProblem(file)
             ?? (ScenarioFileValidator.FindFirstError(scenario) is { } error
                 ? $"The scenario is not valid without its own faults, which a hunt replaces. {error}"
                 : null);
     }
 
-    private static string? FindSelectionProblem(ScenarioFile file, string? id)
+    private static string? FindSelectionProblem(ImmutableArray<Assertion> assertions, string? id)
     {
         if (id is null)
         {
-            return file.Assertions.All(assertion => assertion.Expect == Expected.Any)
+            return assertions.All(assertion => assertion.Expect == Expected.Any)
                 ? "Every assertion has 'expect: any', so no run can fail. Remove 'expect' from at least one of them."
                 : null;
         }
 
-        string[] known = [.. file.Assertions.Select(assertion => assertion.Id)];
+        string[] known = [.. assertions.Select(assertion => assertion.Id)];
         return known.Contains(id) ? null : $"Unknown assertion '{id}'. {NearestWord.Advice(id, known)}";
     }
 
@@ -165,6 +162,11 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
         if (file.Background is not null)
         {
             yield return "The clients in 'background' ran as a 'workload' with the same settings.";
+        }
+
+        if (file.IsPlacedPerSeed)
+        {
+            yield return "Every run used the 'fixed' placement of the keys instead of 'per_seed'.";
         }
 
         if (file.Repeat > 1)

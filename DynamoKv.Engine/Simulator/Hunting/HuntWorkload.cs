@@ -28,6 +28,18 @@ internal static class HuntWorkload
         return workload.Clients == 0 && script.IsEmpty ? null : workload with { Script = script };
     }
 
+    /// <summary>Returns a few clients that conflict on a few keys, and send requests as the workload's do.</summary>
+    public static WorkloadPart Shorten(WorkloadPart workload) => new()
+    {
+        Clients = 3,
+        Pace = new ClientPace.Open(10),
+        Keys = new KeyPart { Count = 2 },
+        Puts = workload.Puts,
+        Retry = workload.Retry,
+        Request = workload.Request,
+        Coordination = workload.Coordination,
+    };
+
     private static WorkloadPart? FromBackground(ScenarioFile file) =>
         file.Background is not { } load || load.Start.SinceStart >= (load.Stop?.SinceStart ?? file.Until) ? null : new()
         {

@@ -79,6 +79,11 @@ public sealed record ScenarioFile
     internal RingOptions GetRingOptions(ulong seed) =>
         IsPlacedPerSeed ? Cluster.Ring with { TokenSeed = seed } : Cluster.Ring;
 
+    /// <summary>Returns the scenario with "workload.keys.placement: fixed", whose ring ignores the seed.</summary>
+    internal ScenarioFile WithFixedPlacement() => Workload is { Keys.IsPlacedPerSeed: true } workload
+        ? this with { Workload = workload with { Keys = workload.Keys with { IsPlacedPerSeed = false } } }
+        : this;
+
     public Scenario ToScenario(ulong? seed = null) => new()
     {
         Name = Name,

@@ -93,6 +93,7 @@ internal static class ChallengeGrammar
         var (start, problem) = FixItScenario.Configure(scenario, rules, ChallengeAnswer.Empty.Settings);
         return problem ?? FixItScenario.Configure(scenario, rules, rules.Solution).Error
             ?? rules.Guarantees.Select(one => ScenarioHunt.FindProblem(start!, new() { Assertion = one.Assertion }))
+                .Concat(rules.Guarantees.Select(one => FindUnknownAssertion(one.Assertion, scenario)))
                 .Concat(rules.Budgets.Select(one => FindUnknownAssertion(one.Assertion, scenario)))
                 .FirstOrDefault(found => found is not null);
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Hunting.Search;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -38,6 +39,9 @@ internal sealed class HuntCommand : OfflineCommand
     private readonly Option<string> _assertionOption = CliOptions.CreateString(
         "--assert", "id", "Check only this assertion. Default: every assertion without 'expect: any'.");
 
+    private readonly Option<string> _cellOption = CliOptions.CreateString(
+        "--cell", "name", "Cell of the sweep to hunt in, such as 'r = 1, w = 2'. Required if there is a sweep.");
+
     private readonly Option<bool> _noRemediesOption =
         CliOptions.CreateFlag("--no-remedies", "Do not test which changes to the configuration prevent the failure.");
 
@@ -49,11 +53,13 @@ internal sealed class HuntCommand : OfflineCommand
         Add(_scenarioArgument);
         AddOptions(
             _runsOption, _durationOption, _seedOption, _parallelismOption, _folderOption, _assertionOption,
-            _noRemediesOption, _profileOption);
+            _cellOption, _noRemediesOption, _profileOption);
     }
 
     public override string HelpNotes => """
         The hunt keeps the scenario's cluster, workload and assertions, and replaces its faults with random ones.
+        Without assertions, it looks for lost writes, undone deletes and, if the quorums promise
+        fresh reads, stale reads.
         Press Ctrl+C to stop and keep the best result so far.
 
         Exit codes:
@@ -88,7 +94,8 @@ internal sealed class HuntCommand : OfflineCommand
         };
         var profile = result.GetValue(_profileOption);
         var source = ProfileOption.Apply(ScenarioSource.Load(path), profile);
-        var file = source.File;
+        var cell = SelectCell(source, result.GetValue(_cellOption));
+        var file = cell?.File ?? source.File;
         if (ScenarioHunt.FindProblem(file, options) is { } problem)
         {
             throw InputFile.CreateError($"{path}: {problem}");
@@ -106,8 +113,16 @@ internal sealed class HuntCommand : OfflineCommand
         var progress = new HuntProgressPrinter(context.Error, isTerminal, options.Time);
         var hunt = await ScenarioHunt.RunAsync(file, options, progress.Report, stop.Token);
         progress.ClearLine();
-        return await ReportAsync(hunt, new HuntTextReport(hunt, options, source, profile), folder, context);
+        return await ReportAsync(hunt, new HuntTextReport(hunt, options, source, profile, cell), folder, context);
     }
+
+    // Returns null if the scenario has no sweep.
+    private static SweepCell? SelectCell(ScenarioSource source, string? name) =>
+        name is not null ? CellOption.Find([source.File], name)
+        : source.File.Sweep.IsEmpty ? null
+        : throw InputFile.CreateError(
+            $"{source.Path}: The scenario has a sweep, but a hunt tests one cell. "
+            + CellOption.DescribeChoices(source.File));
 
     private static async Task<int> ReportAsync(
         HuntResult hunt, HuntTextReport report, HuntFolder folder, CommandContext context)

@@ -1,13 +1,16 @@
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Hunting.Remedies;
 using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Cli.Data;
 
 namespace DynamoKv.Web.Cli.Hunt;
 
 /// <summary>Lays out the result of a hunt as lines of text.</summary>
 /// <param name="profile">The value of --profile, or null if it was not specified.</param>
-internal sealed class HuntTextReport(HuntResult result, HuntOptions options, ScenarioSource input, string? profile)
+/// <param name="cell">The cell that --cell selected, or null if the scenario has no sweep.</param>
+internal sealed class HuntTextReport(
+    HuntResult result, HuntOptions options, ScenarioSource input, string? profile, SweepCell? cell)
 {
     public IEnumerable<string> DescribeNoFailure() =>
     [
@@ -46,7 +49,9 @@ internal sealed class HuntTextReport(HuntResult result, HuntOptions options, Sce
 
     private static string FormatPath(string path) => DataText.QuoteForShell(path.StartsWith('-') ? $"./{path}" : path);
 
-    private string FormatInput() => FormatPath(input.Path) + (profile is null ? "" : $" --profile {profile}");
+    private string FormatInput() => FormatPath(input.Path)
+        + (cell is null ? "" : $" {CellOption.Format(cell)}")
+        + (profile is null ? "" : $" --profile {profile}");
 
     private ImmutableArray<string> DescribeAssumptions() => profile is null && ProfileOption.IsOmitted(input)
         ? result.Assumptions.Add(ProfileOption.Advice)

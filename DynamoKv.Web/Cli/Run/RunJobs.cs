@@ -3,7 +3,6 @@ using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
-using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -28,40 +27,11 @@ internal sealed record RunJob(ScenarioFile File, SweepCell Cell, ulong Seed)
 /// <summary>Lists the runs of a set of scenarios in the order used for sharding.</summary>
 internal static class RunJobs
 {
-    private const int MaxListedCells = 12;
-
     /// <summary>Returns a job for each sweep cell and seed, optionally limited to one named cell.</summary>
     public static IEnumerable<RunJob> FromScenarios(IEnumerable<ScenarioFile> scenarios, string? cell) =>
         from file in scenarios
         from one in SweepCells.Of(file)
-        where cell is null || MatchesTitle(one, cell)
+        where cell is null || CellOption.Matches(one, cell)
         from index in Enumerable.Range(0, file.Repeat)
         select new RunJob(file, one, unchecked(file.Seed + (ulong)index));
-
-    /// <summary>Verifies that a named sweep cell exists. The error lists the available cells.</summary>
-    public static void ValidateCellName(IEnumerable<ScenarioFile> scenarios, string? cell)
-    {
-        if (cell is null)
-        {
-            return;
-        }
-
-        SweepCell[] all = [.. scenarios.SelectMany(file => SweepCells.Of(file)).Where(one => !one.Values.IsEmpty)];
-        if (all.Any(one => MatchesTitle(one, cell)))
-        {
-            return;
-        }
-
-        string[] titles = [.. all.Select(one => one.Label).Take(MaxListedCells)];
-        throw new SettingException(titles.Length == 0
-            ? $"Unknown cell '{cell}'. The scenario does not define a sweep."
-            : $"Unknown cell '{cell}'. Available cells: "
-                + $"{string.Join("; ", titles)}{(all.Length > MaxListedCells ? "; and others" : "")}.");
-    }
-
-    // Ignores spaces, so "r=1,w=2" matches "r = 1, w = 2".
-    private static bool MatchesTitle(SweepCell cell, string name) =>
-        RemoveSpaces(cell.Title) == RemoveSpaces(name) || RemoveSpaces(cell.Label) == RemoveSpaces(name);
-
-    private static string RemoveSpaces(string title) => title.Replace(" ", "", StringComparison.Ordinal);
 }

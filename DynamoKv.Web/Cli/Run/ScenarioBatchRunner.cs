@@ -32,7 +32,11 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             return ExitCodes.Inconclusive;
         }
 
-        RunJobs.ValidateCellName(sources.Select(source => source.File), arguments.Cell);
+        if (arguments.Cell is { } cell)
+        {
+            _ = CellOption.Find(sources.Select(source => source.File), cell);
+        }
+
         if (arguments.MeasuresBaseline)
         {
             BaselineJob.ValidateNeeded(sources.Select(source => source.File), arguments.Cell);

@@ -45,6 +45,26 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
     public static bool HasSets(ScenarioFile file) => file.Workload is { } workload
         && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptAsk.Add));
 
+    /// <summary>Returns why a read quorum can miss an acknowledged write, or null if it cannot.</summary>
+    public static HarmGuarantee? FindOverlapRisk(ScenarioFile file)
+    {
+        const string LostDisk = "A replica that lost its disk no longer has the writes that it acknowledged.";
+
+        var (node, disks) = (file.Cluster.Node, CountLostDisks(file));
+        var rebuilds = node.AntiEntropy is not null && Has(file, ProtocolFeatures.ReplicaRebuild);
+        return node switch
+        {
+            { Quorum.Overlaps: false } => Allow(
+                Exemption.WeakQuorums,
+                "R + W is not greater than N, so a read can miss the replicas that have a write."),
+            { Handoff.IsSloppy: true } =>
+                Allow(Exemption.WeakQuorums, "With sloppy quorums, a read and a write can use different nodes."),
+            _ when disks >= node.Quorum.W => Allow(Exemption.LostDisks, LostDisk),
+            _ when disks > 0 && !rebuilds => Allow(Exemption.UndetectedLoss, LostDisk),
+            _ => null,
+        };
+    }
+
     // A delete is as durable as a put for as long as its tombstone exists.
     private static HarmGuarantee? FindDeleteRisk(ScenarioFile file)
     {
@@ -64,25 +84,6 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
 
     private static bool Has(ScenarioFile file, ProtocolFeatures feature) =>
         file.Cluster.Features.ApplyTo(file.Cluster.Profile).Has(feature);
-
-    private static HarmGuarantee? FindOverlapRisk(ScenarioFile file)
-    {
-        const string LostDisk = "A replica that lost its disk no longer has the writes that it acknowledged.";
-
-        var (node, disks) = (file.Cluster.Node, CountLostDisks(file));
-        var rebuilds = node.AntiEntropy is not null && Has(file, ProtocolFeatures.ReplicaRebuild);
-        return node switch
-        {
-            { Quorum.Overlaps: false } => Allow(
-                Exemption.WeakQuorums,
-                "R + W is not greater than N, so a read can miss the replicas that have a write."),
-            { Handoff.IsSloppy: true } =>
-                Allow(Exemption.WeakQuorums, "With sloppy quorums, a read and a write can use different nodes."),
-            _ when disks >= node.Quorum.W => Allow(Exemption.LostDisks, LostDisk),
-            _ when disks > 0 && !rebuilds => Allow(Exemption.UndetectedLoss, LostDisk),
-            _ => null,
-        };
-    }
 
     private static HarmGuarantee? FindClockRisk(ScenarioFile file) =>
         CountLostDisks(file) > 0 && file.Faults.Any(fault => fault.What is PlannedAction.Clock)

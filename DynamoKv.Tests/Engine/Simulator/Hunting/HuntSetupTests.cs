@@ -10,15 +10,15 @@ public sealed class HuntSetupTests
 {
     private const string Load = "workload: { clients: 1 }\n";
     private const string Kept = "assert: [{ id: kept, kind: no_lost_acked_writes }]\n";
+    private const string Strict = "cluster: { quorum: { n: 3, r: 2, w: 2, sloppy: false } }\n";
     private const string Crash = "faults: [{ id: down, at: 1ms, for: 1ms, crash: { node: A } }]\n";
     private const string Recovered = "{ id: back, kind: recovered, after: down, within: 1s, max: 1s }";
 
     [Theory]
-    [InlineData(Load, "no assertion")]
+    [InlineData("", "no workload")]
     [InlineData(Kept, "no workload")]
     [InlineData(Kept + "by_hand: [{ at: 1ms, crash: { node: A } }]", "no workload")]
     [InlineData(Load + Kept + "sweep: { cluster.quorum.r: [1, 2] }", "has a sweep")]
-    [InlineData(Kept + "workload: { clients: 1, keys: { placement: per_seed } }", "placement: per_seed")]
     [InlineData(Load + "assert: [{ id: a, kind: durable, expect: any }]", "expect: any")]
     [InlineData(Load + Crash + $"assert: [{Recovered}]", "refers to fault 'down'")]
     [InlineData(Load + Kept + "cluster: { gossip: off }\nhunt: { faults: [membership] }", "need gossip")]
@@ -30,6 +30,33 @@ public sealed class HuntSetupTests
         "adds node F")]
     public void Refuses_a_scenario_with_the_reason(string text, string reason) =>
         Assert.Contains(reason, HuntSetup.Create(Read(text), new HuntOptions()).Problem, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(Load + Strict, "no-lost-writes no-stale-reads")]
+    [InlineData(Load + "cluster: { quorum: { n: 3, r: 1, w: 2, sloppy: false } }", "no-lost-writes")]
+    [InlineData(Load + "cluster: { quorum: { n: 3, r: 3, w: 3, sloppy: true } }", "no-lost-writes")]
+    [InlineData(Strict + "workload: { clients: 1, request: { r: 1 } }", "no-lost-writes")]
+    [InlineData(Strict + "workload: { clients: 1, mix: { put: 1 } }", "no-lost-writes")]
+    [InlineData("workload: { clients: 1, mix: { put: 0.5, delete: 0.5 } }", "no-lost-writes no-undone-deletes")]
+    [InlineData("workload: { clients: 1, put: { modify: add_to_set } }", "no-lost-additions")]
+    [InlineData(
+        Load + Strict + "faults: [{ id: f, at: 1ms, crash: { node: [A, B], lose: disk } }]",
+        "no-lost-writes no-stale-reads")]
+    [InlineData(Load + Strict + Kept, "kept")]
+    public void Without_assertions_it_checks_what_the_workload_and_the_quorums_promise(string text, string ids) =>
+        Assert.Equal(
+            ids.Split(' '), HuntSetup.Require(Read(text), new HuntOptions()).Scenario.Assertions.Select(one => one.Id));
+
+    [Fact]
+    public void Uses_the_fixed_placement_for_every_seed_and_says_so()
+    {
+        var file = Read(Kept + "workload: { clients: 1, keys: { placement: per_seed } }");
+
+        var setup = HuntSetup.Require(file, new HuntOptions());
+
+        Assert.Equal(file.Cluster.Ring, setup.Scenario.ToScenario(seed: 7).Ring);
+        Assert.Contains("'fixed' placement", Assert.Single(setup.Notes), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Refuses_impossible_options()

@@ -28,6 +28,8 @@ public sealed class HuntCommandTests : IDisposable
           - { id: gone, kind: no_resurrection }
         """;
 
+    private const string Sweep = "\nsweep: { cluster.quorum.r: [1, 3] }";
+
     private readonly RunCommandWorkspace _workspace = new();
     private readonly string _input;
 
@@ -174,6 +176,7 @@ public sealed class HuntCommandTests : IDisposable
     [InlineData("--for 1m --runs 5", "only one")]
     [InlineData("--out=", "Expected a folder")]
     [InlineData("--assert frsh", "Did you mean 'fresh'?")]
+    [InlineData("--cell r=1", "does not define a sweep")]
     [InlineData("other.yaml", "exactly one scenario file")]
     [Limit("Length of a hunt")]
     public async Task Invalid_options_are_refused(string options, string expected) =>
@@ -182,13 +185,42 @@ public sealed class HuntCommandTests : IDisposable
     [Theory]
     [InlineData(null, "does not exist")]
     [InlineData("dynamokv: 1\nname: x\nfautls: []", "line 3")]
-    [InlineData("dynamokv: 1\nname: x\nworkload: { clients: 1 }", "no assertion")]
+    [InlineData("dynamokv: 1\nname: x", "no workload")]
+    [InlineData(Scenario + Sweep, "--cell 'r = 1'. Available cells: r = 1; r = 3.")]
     public async Task A_file_that_cannot_be_hunted_is_refused_with_the_reason(string? text, string expected)
     {
         var path = text is null ? _workspace.GetPath("bad.yaml") : _workspace.WriteScenario("bad.yaml", text);
 
         Assert.Contains(expected, await GetErrorAsync(path, "--out", Folder), StringComparison.Ordinal);
         Assert.False(Directory.Exists(Folder));
+    }
+
+    [Theory]
+    [InlineData("r=1", 1)]
+    [InlineData("r = 3", 0)]
+    public async Task The_chosen_cell_is_hunted_and_named_in_the_next_command(string cell, int expected)
+    {
+        _workspace.WriteScenario("small.yaml", Scenario + Sweep);
+
+        var (code, output, _) = await HuntAsync("--cell", cell, "--assert", "fresh", "--runs", "40", "--no-remedies");
+
+        Assert.Equal(expected, code);
+        Assert.Contains($" --cell 'r = {cell[^1]}' --seed ", output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("r = 2")]
+    [InlineData("r")]
+    [InlineData(" ")]
+    [InlineData("r = 1\e[2J")]
+    public async Task An_unknown_cell_is_refused_with_the_choices(string cell)
+    {
+        _workspace.WriteScenario("small.yaml", Scenario + Sweep);
+
+        var error = await GetErrorAsync(_input, "--cell", cell);
+
+        Assert.EndsWith("Available cells: r = 1; r = 3.", error, StringComparison.Ordinal);
+        Assert.DoesNotContain('\e', error);
     }
 
     [Fact]

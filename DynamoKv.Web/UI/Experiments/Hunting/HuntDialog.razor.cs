@@ -39,7 +39,7 @@ public sealed partial class HuntDialog : IDisposable
 
     [Parameter, EditorRequired] public ScenarioFile Scenario { get; set; } = null!;
 
-    /// <summary>True to offer a guarantee and a workload if the scenario has none, instead of refusing it.</summary>
+    /// <summary>True to offer a guarantee and a workload if the scenario has none.</summary>
     [Parameter] public bool IsInLab { get; set; }
 
     [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
@@ -49,6 +49,8 @@ public sealed partial class HuntDialog : IDisposable
     [Inject] private IJSRuntime Browser { get; set; } = null!;
 
     private HuntFailure? Failure => _result?.Hunt.Minimal;
+
+    private bool HasChoices => _setup is { Guarantees.Count: > 0 };
 
     private string Heading => _stage switch
     {
@@ -85,8 +87,8 @@ public sealed partial class HuntDialog : IDisposable
     protected override Task OnInitializedAsync()
     {
         _setup = IsInLab ? new LabHuntSetup(Scenario) : null;
-        _guarantee = _setup?.Guarantees is [var first, ..] ? first : null;
-        return _guarantee is null ? SearchAsync() : Task.CompletedTask;
+        _guarantee = _setup is { OffersAnyHarm: false, Guarantees: [var first, ..] } ? first : null;
+        return HasChoices ? Task.CompletedTask : SearchAsync();
     }
 
     /// <inheritdoc/>
@@ -106,7 +108,7 @@ public sealed partial class HuntDialog : IDisposable
             return;
         }
 
-        var file = _guarantee is null ? Scenario : _setup!.CreateScenario(_guarantee);
+        var file = _setup?.CreateScenario(_guarantee) ?? Scenario;
         var runs = Hosting.HasServer ? FirstRunsOnServer : FirstRunsInBrowser;
 
         // A longer search uses another seed, so that it does not repeat the runs that have already passed.

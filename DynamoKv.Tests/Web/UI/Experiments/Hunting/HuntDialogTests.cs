@@ -91,10 +91,11 @@ public sealed class HuntDialogTests : ComponentTestBase
     [Fact]
     public async Task The_editor_explains_why_a_scenario_cannot_be_hunted()
     {
-        await HuntInEditorAsync(PageHuntScenarios.WithoutAssertions);
+        const string WithoutWorkload = "dynamokv: 1\nname: idle\n";
+        await HuntInEditorAsync(WithoutWorkload);
 
         WaitForHeading(HuntText.NotSearched);
-        var file = ScenarioReader.Require(PageHuntScenarios.WithoutAssertions);
+        var file = ScenarioReader.Require(WithoutWorkload);
         Assert.Equal(ScenarioHunt.FindProblem(file, new HuntOptions()), _page.Find(".hunt [role=alert]").TextContent);
     }
 
@@ -145,6 +146,23 @@ public sealed class HuntDialogTests : ComponentTestBase
         Assert.Same(file.Workload, setup.CreateScenario(setup.Guarantees[0]).Workload);
         Assert.Null(setup.WorkloadNote);
         Assert.Empty(new LabHuntSetup(ScenarioReader.Require(PageHuntScenarios.Failing)).Guarantees);
+    }
+
+    [Fact]
+    public void A_long_run_without_assertions_is_hunted_with_a_small_workload_that_keeps_its_deletes()
+    {
+        var setup = new LabHuntSetup(ScenarioReader.Require("""
+            dynamokv: 1
+            name: busy
+            workload: { clients: auto, rate: { open: 5000/s }, mix: { put: 0.8, delete: 0.2 } }
+            """));
+
+        var scenario = HuntSetup.Require(setup.CreateScenario(null), new HuntOptions()).Scenario;
+
+        Assert.True(setup.OffersAnyHarm);
+        Assert.NotNull(setup.WorkloadNote);
+        Assert.InRange(ScenarioRunner.RunToEnd(scenario, 1).History.Operations.Length, 1, 200);
+        Assert.Contains(HarmAssertions.NoUndoneDeletes, scenario.Assertions);
     }
 
     [Fact]

@@ -29,10 +29,8 @@ internal sealed record HarmHunt(ScenarioFile Scenario, bool AddsPartition)
             Settle = TimeSpan.FromSeconds(1),
             Cluster = row.Cluster,
             Network = row.Network,
-            Workload = Shorten(row.Workload ?? new WorkloadPart()),
-            Assertions = harm == Harm.LostWrites
-                ? [CreateLossAssertion(row)]
-                : [new Assertion.StaleReads { Id = "no-stale-reads" }],
+            Workload = HuntWorkload.Shorten(row.Workload ?? new WorkloadPart()),
+            Assertions = [harm == Harm.LostWrites ? GetLossAssertion(row) : HarmAssertions.NoStaleReads],
             Hunt = new HuntPart
             {
                 Faults = [.. limits.Keys],
@@ -44,9 +42,8 @@ internal sealed record HarmHunt(ScenarioFile Scenario, bool AddsPartition)
         return new HarmHunt(scenario, addsPartition);
     }
 
-    private static Assertion CreateLossAssertion(ScenarioFile row) => row.Workload?.Puts == PutMode.AddToSet
-        ? new Assertion.SetComplete { Id = "no-lost-additions" }
-        : new Assertion.NoLostWrites { Id = "no-lost-writes" };
+    private static Assertion GetLossAssertion(ScenarioFile row) =>
+        row.Workload?.Puts == PutMode.AddToSet ? HarmAssertions.NoLostAdditions : HarmAssertions.NoLostWrites;
 
     // A hunt counts each affected node as one fault.
     private static SortedDictionary<HuntFaultKind, int> CountFaults(ScenarioFile row)
@@ -65,15 +62,4 @@ internal sealed record HarmHunt(ScenarioFile Scenario, bool AddsPartition)
 
         return counts;
     }
-
-    private static WorkloadPart Shorten(WorkloadPart workload) => new()
-    {
-        Clients = 3,
-        Pace = new ClientPace.Open(10),
-        Keys = new KeyPart { Count = 2 },
-        Puts = workload.Puts,
-        Retry = workload.Retry,
-        Request = workload.Request,
-        Coordination = workload.Coordination,
-    };
 }
