@@ -86,6 +86,11 @@ internal sealed class ComparisonBuilder(string simulatedPath, string realFolder,
             simulated.AddRange(MatchingSimulation.Run(source.File, calibrated, real, cancellationToken));
         }
 
+        if (real.Any(runs => runs is { IsReal: true, Scenario.IsPlacedPerSeed: true }))
+        {
+            _notes.Add("Both sides used the 'fixed' placement of the keys instead of 'per_seed'.");
+        }
+
         if (Calibrate is null)
         {
             _notes.Add("The simulation used the latencies in the scenario file. To measure them, add --calibrate.");

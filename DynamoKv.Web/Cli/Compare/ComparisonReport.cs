@@ -16,16 +16,16 @@ internal sealed record ComparisonReport(ImmutableArray<RunSetComparison> Compari
         : Comparisons.Any(comparison => comparison.VerdictsAgree is null) ? ExitCodes.Inconclusive
         : ExitCodes.Success;
 
-    public string Conclusion => Comparisons is [var only]
-        ? only.VerdictsAgree switch
-        {
-            true => "The verdicts agree.",
-            false => "The verdicts disagree.",
-            null when only.Assertions.IsEmpty => "The scenario has no assertions, so there are no verdicts to compare.",
-            null => "The comparison of the verdicts is inconclusive.",
-        }
-        : $"Of {Comparisons.Length} comparisons, the verdicts agree in {Count(true)}, disagree in {Count(false)}, and "
-            + $"are inconclusive in {Count(null)}.";
+    public string Conclusion => Comparisons switch
+    {
+        _ when Comparisons.All(comparison => comparison.Assertions.IsEmpty) =>
+            "There are no assertions, so only the metrics were compared.",
+        [{ VerdictsAgree: true }] => "The verdicts agree.",
+        [{ VerdictsAgree: false }] => "The verdicts disagree.",
+        [_] => "The comparison of the verdicts is inconclusive.",
+        _ => $"Of {Comparisons.Length} comparisons, the verdicts agree in {Count(true)}, disagree in {Count(false)}, "
+            + $"and are inconclusive in {Count(null)}.",
+    };
 
     public string SummaryCaption => $"Summary ({Comparisons[0].Left.Name} / {Comparisons[0].Right.Name})";
 
@@ -35,8 +35,8 @@ internal sealed record ComparisonReport(ImmutableArray<RunSetComparison> Compari
         .. Comparisons.Select(comparison => (string[])
         [
             GetName(comparison.Left),
-            comparison.VerdictsAgree is null
-                ? "inconclusive"
+            comparison.Assertions.IsEmpty ? "none"
+                : comparison.VerdictsAgree is null ? "inconclusive"
                 : $"{comparison.Assertions.Count(one => one.Agrees == true)} of {comparison.Assertions.Length} agree",
             .. SummarizedMetrics.Select(name => comparison.Metrics.Single(metric => metric.Name == name))
                 .Select(metric => $"{metric.FormatValue(metric.Left)} / {metric.FormatValue(metric.Right)}"),

@@ -19,14 +19,17 @@ internal static class MatchingSimulation
         .. from cells in SweepCells.Of(file).Zip(SweepCells.Of(calibrated ?? file))
            join other in others
                on (file.Name, cells.First.Title) equals (other.Records[0].Scenario, other.Records[0].Cell)
-           let simulated = ProductionScenario.From(cells.Second.File)
+           let simulated = Match(cells.Second.File, other)
            select new RunSet("simulated", Measure(simulated, other.Records, cancellationToken))
            {
                // The measured latencies stand for those of the file, so they do not make it a different scenario.
-               Scenario = ProductionScenario.From(cells.First.File),
+               Scenario = Match(cells.First.File, other),
                FindHistory = record => Replay(simulated, record.Seed),
            },
     ];
+
+    private static ScenarioFile Match(ScenarioFile file, RunSet other) =>
+        ProductionScenario.From(other.IsReal ? file.WithFixedPlacement() : file);
 
     private static RunRecord[] Measure(
         ScenarioFile file, IReadOnlyList<RunRecord> others, CancellationToken cancellationToken) =>

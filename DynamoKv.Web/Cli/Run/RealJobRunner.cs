@@ -41,11 +41,13 @@ internal sealed class RealJobRunner(
     private async Task<string?> TryRunAsync(
         RunJob job, ResultsFolder? folder, PooledRuns records, CancellationToken cancellationToken)
     {
+        // The recording must name the placement that the nodes had, because the Lab draws its ring from the file.
+        var file = job.Cell.File.WithFixedPlacement();
         RealRunResult result;
         try
         {
             cancellationToken.ThrowIfCancellationRequested();
-            result = await execute(job.Cell.File, job.Seed, isTerminal ? ShowTime() : null, cancellationToken);
+            result = await execute(file, job.Seed, isTerminal ? ShowTime() : null, cancellationToken);
         }
         catch (Exception failure) when (failure is RealRunException or OperationCanceledException)
         {
@@ -58,7 +60,7 @@ internal sealed class RealJobRunner(
 
         var record = result.Record with { Scenario = job.File.Name, Cell = job.Cell.Title };
         records.Add(record);
-        folder?.AddRealRun(record, job.Cell.File, result);
+        folder?.AddRealRun(record, file, result);
         if (record.Real is { OverloadedBecause: { } overload })
         {
             await errors.WriteLineAsync($"  Overloaded: {overload}");

@@ -17,9 +17,16 @@ internal sealed class RealRunPreparation(RunArguments arguments, TextWriter erro
     public bool CheckSupport(IEnumerable<ScenarioSource> sources) =>
         Print(sources, "", RealScenarioRunner.FindProblems) == 0;
 
-    /// <summary>Prints the accepted differences between real runs of the scenarios and their simulation.</summary>
-    public void PrintNotes(IEnumerable<ScenarioSource> sources)
+    /// <summary>Prints the cells of each sweep, and how real runs of the scenarios differ from simulations.</summary>
+    public void PrintNotes(IReadOnlyList<ScenarioSource> sources)
     {
+        foreach (var source in sources.Where(source => arguments.Cell is null && !source.File.Sweep.IsEmpty))
+        {
+            errors.WriteLine(DataText.EscapeInvisible(
+                $"Note: {source.Path}: Every cell of the sweep runs in turn. "
+                + CellOption.DescribeChoices(source.File)));
+        }
+
         Print(sources, "Note: ", RealRunSupport.FindNotes);
         if (OperatingSystem.IsWindows())
         {

@@ -16,6 +16,12 @@ internal static class RealRunNotes
                 + "to production.";
         }
 
+        if (file.IsPlacedPerSeed)
+        {
+            yield return "Real nodes derive their tokens from their names, so every run uses the 'fixed' placement of "
+                + "the keys instead of 'per_seed'.";
+        }
+
         if (FindUndeployableFields(file.Cluster).ToList() is [_, ..] fields)
         {
             yield return $"This run applies {string.Join(", ", fields)} in a way that 'dynamokv node' has no option "

@@ -57,12 +57,6 @@ internal static class RealRunSupport
         {
             yield return "cluster.gossip: Real nodes learn the membership through gossip. Turn gossip on.";
         }
-
-        if (file.IsPlacedPerSeed)
-        {
-            yield return "workload.keys.placement: Real nodes derive their tokens from their names, so the placement "
-                + "cannot depend on the seed. Remove this field.";
-        }
     }
 
     private static IEnumerable<string> FindManualProblems(ScenarioFile file, int index)

@@ -68,7 +68,7 @@ internal static class ModelWarnings
         FreeHotKey => $"Unlimited capacity{where} hides the cost of a hot key. "
             + "Set 'cluster.service.time' to the time per request.",
         _ => $"The confidence intervals{where} hold for only one placement of the keys. "
-            + "Set 'workload.keys.placement: per_seed' to vary it.",
+            + "Set 'workload.keys.placement: per_seed' to vary it in simulations.",
     };
 
     private static string DescribeGrowth(IEnumerable<SweepCellReport> cells) =>

@@ -39,6 +39,12 @@ internal static class RunSetWarnings
                 : "The two sides ran different versions of the scenario.";
         }
 
+        if (left.Scenario is not null && right.Scenario is not null && IsPlacedPerSeed(left) != IsPlacedPerSeed(right))
+        {
+            yield return "The two sides placed the keys on different nodes, because only one used "
+                + "'placement: per_seed'. Real runs always use 'fixed'. Simulate with that placement too.";
+        }
+
         if (!left.Records.Select(run => run.Seed).ToHashSet().SetEquals(right.Records.Select(run => run.Seed)))
         {
             yield return "The two sides ran different seeds, so they drew different operations and faults.";
@@ -54,6 +60,8 @@ internal static class RunSetWarnings
                 + "Set 'cluster.profile: production' in the scenario, and remove 'cluster.features'.";
         }
     }
+
+    private static bool IsPlacedPerSeed(RunSet runs) => runs is { IsReal: false, Scenario.IsPlacedPerSeed: true };
 
     private static string CountRuns(int count, RunSet runs) => string.Create(
         CultureInfo.InvariantCulture,
@@ -76,15 +84,16 @@ internal static class RunSetWarnings
         },
     };
 
-    private static string Normalize(ScenarioFile file) => ScenarioWriter.Write(ProductionScenario.From(file) with
-    {
-        Title = "",
-        Summary = "",
-        Explanation = "",
-        Theme = "",
-        Seed = 0,
-        Repeat = 1,
-        Sweep = [],
-        Hunt = null,
-    });
+    private static string Normalize(ScenarioFile file) => ScenarioWriter.Write(
+        ProductionScenario.From(file).WithFixedPlacement() with
+        {
+            Title = "",
+            Summary = "",
+            Explanation = "",
+            Theme = "",
+            Seed = 0,
+            Repeat = 1,
+            Sweep = [],
+            Hunt = null,
+        });
 }

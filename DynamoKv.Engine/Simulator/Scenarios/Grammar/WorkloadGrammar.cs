@@ -64,7 +64,7 @@ internal static class WorkloadGrammar
         KeyFields.Define("placement",
             "Which nodes store each key. With `fixed`, every seed has the same ring. With `per_seed`, the seed "
             + "chooses the nodes' tokens, so results over seeds cover many placements. Cells with the same seed "
-            + "share a placement. Real runs, hunts and challenges need `fixed`.",
+            + "share a placement. Real runs and hunts use `fixed` instead, and challenges require it.",
             ScalarCodecs.Choice(("fixed", false), ("per_seed", true)), part => part.IsPlacedPerSeed,
             (part, isPerSeed) => part with { IsPlacedPerSeed = isPerSeed }))
     {

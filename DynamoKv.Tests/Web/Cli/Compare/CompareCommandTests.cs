@@ -81,6 +81,36 @@ public sealed class CompareCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task An_experiment_without_assertions_is_compared_by_its_metrics_with_the_fixed_placement()
+    {
+        const string Experiment = """
+            dynamokv: 1
+            name: placed
+            until: 1s
+            settle: 100ms
+            cluster: { nodes: 5, ring: { tokens: 4 }, quorum: { w: 3, sloppy: false }, profile: production }
+            workload: { clients: auto, rate: { open: 100/s }, keys: { count: 10, placement: per_seed } }
+            faults: [{ id: down, at: 0s, crash: { node: B } }]
+            """;
+        var file = await RunAsRealAsync(Experiment.Replace("per_seed", "fixed"));
+        _workspace.WriteScenario("real/placed.yaml", Experiment);
+        _workspace.WriteScenario("scenario.yaml", Experiment);
+        var simulated = _workspace.GetPath("simulated");
+        await RunCommandWorkspace.RunAsync(file, "--out", simulated);
+
+        var (_, output) = await CompareAsync(file, Real);
+        var (_, unmatched) = await CompareAsync(simulated, Real);
+
+        Assert.Matches(@"Availability +(\S+% \(.*?\)) +\1 +0 points", output);
+        Assert.Contains("the same results on both sides", output);
+        Assert.Contains("Both sides used the 'fixed' placement", output);
+        Assert.Contains("only the metrics were compared", output);
+        Assert.DoesNotContain("Warning", output);
+        Assert.Contains("Warning: The two sides placed the keys on different nodes", unmatched);
+        Assert.DoesNotContain("different versions", unmatched);
+    }
+
+    [Fact]
     public async Task Overloaded_run_exits_with_2()
     {
         var file = await RunAsRealAsync(Scenario);

@@ -32,6 +32,7 @@ public sealed class RealRunCommandTests : IDisposable
 
     private readonly RunCommandWorkspace _workspace = new();
     private readonly List<ulong> _executedSeeds = [];
+    private readonly List<ScenarioFile> _executedFiles = [];
 
     public void Dispose() => _workspace.Dispose();
 
@@ -42,6 +43,20 @@ public sealed class RealRunCommandTests : IDisposable
 
         Assert.Contains("\nProtocol: as real nodes.\n", output, StringComparison.Ordinal);
         Assert.DoesNotContain("--profile", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_experiment_runs_every_cell_with_the_fixed_placement_and_lists_the_cells()
+    {
+        var experiment = Scenario.Replace("count: 2", "count: 2, placement: per_seed", StringComparison.Ordinal)
+            + "sweep: { cluster.quorum.w: [1, 2] }";
+
+        var (code, output) = await RunAsync("out", repeat: 1, _ => OnSchedule, experiment);
+
+        Assert.Equal(ExitCodes.Success, code);
+        Assert.Equal([false, false], _executedFiles.Select(file => file.IsPlacedPerSeed));
+        Assert.Contains("'fixed' placement", output, StringComparison.Ordinal);
+        Assert.Contains("Available cells: w = 1; w = 2.", output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -190,6 +205,7 @@ public sealed class RealRunCommandTests : IDisposable
             RunReal = (file, seed, _, _) =>
             {
                 _executedSeeds.Add(seed);
+                _executedFiles.Add(file);
                 return Task.FromResult(Simulate(file, seed, scheduleOf(seed)));
             },
         };

@@ -60,13 +60,12 @@ public sealed class RealRunSupportTests
     }
 
     [Fact]
-    public void Accepts_automatic_clients_but_not_a_placement_per_seed()
+    public void Accepts_automatic_clients_and_notes_that_the_placement_is_fixed()
     {
         var file = Read("workload: { clients: auto, keys: { placement: per_seed } }");
 
-        var problem = Assert.Single(RealRunSupport.FindProblems(file));
-
-        Assert.StartsWith("workload.keys.placement: ", problem, StringComparison.Ordinal);
+        Assert.Empty(RealRunSupport.FindProblems(file));
+        Assert.Contains(RealRunSupport.FindNotes(file), note => note.Contains("'fixed'", StringComparison.Ordinal));
     }
 
     [Theory]
