@@ -17,8 +17,10 @@ internal static class ImpactReport
         text.WriteLine();
         WriteWrapped(text, $"Impact in {scenario}{ImpactWording.DescribePeriod(rows)}:", maxWidth);
         CreateTable(conclusion.Table).Write(text, maxWidth);
-        foreach (var note in ImpactWording.ListNotes(rows))
+        WriteDetails(text, rows, maxWidth);
+        foreach (var (index, note) in ImpactWording.ListNotes(rows).Index())
         {
+            text.Write(index == 0 ? "\n" : "");
             WriteWrapped(text, note, maxWidth);
         }
 
@@ -51,25 +53,35 @@ internal static class ImpactReport
 
     private static TextTable CreateTable(ImpactTable impact)
     {
-        var table = new TextTable(["Cell", .. impact.Columns.Select(ImpactWording.GetHeading)]);
+        const string Blank = " "; // The table would print an empty cell as a dash.
+        var table = new TextTable(["Cell", .. impact.Columns.Select(GetHeading)]);
         foreach (var row in impact.Rows)
         {
-            ImpactCell[] cells = [.. impact.Columns.Select(column => new ImpactCell(row, column))];
-            var label = row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label;
-            table.Add([label, .. cells.Select(ImpactWording.Format)]);
-            AddDetails("failures per run", [.. cells.Select(cell => cell.Main.FailedPerRunText)]);
-            AddDetails("omitted, as they fail", [.. cells.Select(cell => cell.OmittedText)]);
-            AddDetails("latency before", [.. cells.Select(cell => cell.BeforeText)]);
-            AddDetails(row.BaselineLabel, [.. cells.Select(cell => cell.BaselineText)]);
+            var cells = impact.Columns.Select(column => new ImpactCell(row, column).Lines).ToList();
+            table.Add([GetLabel(row), .. cells.Select(lines => lines[0].Text)]);
+            if (cells.Exists(lines => lines.Length > 1))
+            {
+                table.Add([Blank, .. cells.Select(lines => lines is [_, var second] ? second.Text : Blank)]);
+            }
         }
 
         return table;
+    }
 
-        void AddDetails(string name, string?[] details)
+    private static string GetHeading(Harm column) =>
+        column == Harm.LostWrites ? "Lost writes per run" : column.GetColumnHeading();
+
+    private static string GetLabel(ImpactRow row) => row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label;
+
+    private static void WriteDetails(TextWriter text, ImmutableArray<ImpactRow> rows, int? maxWidth)
+    {
+        foreach (var row in rows)
         {
-            if (details.Any(detail => detail is not null))
+            if (ImpactWording.ListDetails(row).ToList() is [_, ..] details)
             {
-                table.Add([$"  {name}", .. details]);
+                text.WriteLine();
+                WriteWrapped(text, $"Details of {GetLabel(row)}:", maxWidth);
+                details.ForEach(detail => WriteWrapped(text, $"- {detail}", maxWidth));
             }
         }
     }

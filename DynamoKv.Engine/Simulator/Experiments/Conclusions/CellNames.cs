@@ -14,6 +14,22 @@ internal sealed class CellNames
         _axes = [.. SweepNames.GetParameterLabels(cells[0].Values).Select(ChooseWords)];
     }
 
+    /// <summary>The compared settings, such as "Write quorum". Empty if nothing is swept.</summary>
+    public string Heading
+    {
+        get
+        {
+            var text = string.Join(", ", _axes.Select(words => words.Label ?? words.Heading));
+            return _axes is [{ Label: null }, ..] ? ValueWords.Capitalize(text) : text;
+        }
+    }
+
+    /// <summary>Returns the name of a row under the <see cref="Heading"/>, such as "5" for five nodes.</summary>
+    public string GetShortName(int cell) => string.Join(", ", _axes.Select((words, axis) =>
+        _axes.Length > 1 && words.Label is null
+            ? words.GetName(GetValue(cell, axis))
+            : words.GetShortName(GetValue(cell, axis))));
+
     /// <summary>Returns the name of a row, such as "R = 1, W = 2". Empty if nothing is swept.</summary>
     public string GetName(int cell) =>
         string.Join(", ", _axes.Select((words, axis) => words.GetName(GetValue(cell, axis))));
@@ -34,7 +50,7 @@ internal sealed class CellNames
         var values = _cells.Select(cell => cell.Values[axis].Value).Distinct().ToList();
         var isShared = _cells[0].Values.Count(one => SettingWords.Find(one.Path).Phrase == words.Phrase) > 1;
         return (isShared && words.Phrase != "{0}") || values.Select(words.Format).Distinct().Count() < values.Count
-            ? new SettingWords($"{label} = {{0}}", value => value, $"{label} = {{0}}")
+            ? new SettingWords($"{label} = {{0}}", value => value, $"{label} = {{0}}") { Label = label }
             : words;
     }
 }

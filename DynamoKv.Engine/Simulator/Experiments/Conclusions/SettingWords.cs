@@ -56,13 +56,24 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ["faults.clock.offset"] = Amount("an offset of {0}"),
     };
 
+    /// <summary>The name of a known field in lower case, such as "write quorum".</summary>
+    public string? Heading { get; private init; }
+
+    /// <summary>The field as the scenario writes it, if there are no words for it. Otherwise null.</summary>
+    public string? Label { get; init; }
+
     /// <summary>Formats a value for a sentence, if its name is too terse for one.</summary>
     private Func<string, string>? FormatInPhrase { get; init; }
 
     /// <summary>Returns the words for a field. An unknown field is named as it is written.</summary>
     /// <param name="label">The name of the path among the sweep's other paths.</param>
-    public static SettingWords Find(string path, string? label = null) => Known.GetValueOrDefault(Generalize(path))
-        ?? Named($"{label ?? path} = {{0}}", IsNodeField(path) ? value => value : FormatUnknown);
+    public static SettingWords Find(string path, string? label = null)
+    {
+        label ??= path;
+        return Known.GetValueOrDefault(Generalize(path)) is { } known
+            ? known with { Heading = SettingHeadings.Find(path) ?? label }
+            : Named($"{label} = {{0}}", IsNodeField(path) ? value => value : FormatUnknown) with { Label = label };
+    }
 
     /// <summary>Removes the ID from the path of a fault's field, and ".enabled" from the path of a switch.</summary>
     public static string Generalize(string path) => path.ToLowerInvariant().Split('.') switch
@@ -73,6 +84,14 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
     };
 
     public string GetName(string value) => ValueWords.Capitalize(Fill(Name, Format(value)));
+
+    /// <summary>Names a value under the field's heading. A quorum keeps its letter, and a factor its sign.</summary>
+    public string GetShortName(string value) => this switch
+    {
+        { Label: not null } => Format(value),
+        { Name: "N = {0}" or "R = {0}" or "W = {0}" or "{0}× slower" } => GetName(value),
+        _ => ValueWords.Capitalize(Format(value)),
+    };
 
     /// <summary>Names a value inside a sentence, such as "a timeout of 5 ms".</summary>
     public string GetPhrase(string value)

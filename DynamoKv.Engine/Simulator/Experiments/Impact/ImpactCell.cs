@@ -1,74 +1,60 @@
+// The text of one cell of the impact table, which the page, the report and the terminal share.
 namespace DynamoKv.Engine.Experiments.Impact;
 
-/// <summary>One cell of the impact table. A latency cell has the median and the p99, and any other cell one value.</summary>
+/// <summary>One line of a cell.</summary>
+/// <param name="Value">The value that the line states, or null if the line only adds to the one above it.</param>
+internal sealed record ImpactLine(string Text, ImpactValue? Value = null);
+
+/// <summary>A cell of the impact table. A latency cell has the p99 and the median, and any other one value.</summary>
 /// <param name="Column">One of <see cref="ImpactTable.Columns"/>.</param>
 internal sealed record ImpactCell(ImpactRow Row, Harm Column)
 {
-    public const string Separator = " · ";
-
-    // A latency of so few requests would make the row look faster than one that serves them all.
-    private const double MostlyFailedShare = 0.75;
-
-    /// <summary>The values, of which a median comes first. A missing median is omitted.</summary>
+    /// <summary>The values, of which a p99 comes first. A missing median is omitted.</summary>
     public ImmutableArray<ImpactValue> Values =>
-        Column.GetMedian() is { } median && Row[median].Value is not null ? [Row[median], Row[Column]] : [Row[Column]];
+        Column.GetMedian() is { } median && Row[median].Value is not null ? [Row[Column], Row[median]] : [Row[Column]];
 
-    /// <summary>The value that gives the cell its color. A p99 goes before a median of the same color.</summary>
-    public ImpactValue Main => Values.Reverse().MaxBy(value => (value.IsRed, value.IsMarked))!;
+    /// <summary>The value that gives the cell its color. A known p99 goes before a median of the same color.</summary>
+    public ImpactValue Main => Values.MaxBy(value => (value.IsRed, value.IsMarked, value.Value is not null))!;
 
-    /// <summary>The text of each value, such as "8" and "790 ms", without the period of a latency.</summary>
-    public ImmutableArray<string> Amounts => Column.IsLatency()
-        ? ShareUnit([.. Values.Select(value => value.Amount ?? "")])
-        : [Main.Phrases[0]];
-
-    /// <summary>The words that follow the <see cref="Amounts"/>, between which a line may break.</summary>
-    public ImmutableArray<string> PeriodPhrases => Column.IsLatency()
-        ? Main is { IsMarked: true, PeriodName: { } name } ? [name] : []
-        : Main.Phrases[1..];
-
-    /// <summary>Such as "62% for 10 s" or "8 · 790 ms, first 5 s after".</summary>
-    public string Text => string.Join(Main.PhraseSeparator, PeriodPhrases.Prepend(string.Join(Separator, Amounts)));
-
-    /// <summary>For a marked latency, the earlier values that it is compared with. Otherwise null.</summary>
-    public string? BeforeText => Main.BeforeText is null
-        ? null
-        : Join(Values.Select(value => value.Before is { } before ? value.Format(before) : null));
-
-    /// <summary>The baselines of the marked values, or null if there are none.</summary>
-    public string? BaselineText => Values.RemoveAll(value => value.BaselineText is null) switch
+    /// <summary>One or two short lines, such as "62%" and "149 per run". They name no fault and no period.</summary>
+    public ImmutableArray<ImpactLine> Lines
     {
-        [var only] when Values.Length > 1 => $"{(only.Harm.IsMedian() ? "median" : "p99")} {only.BaselineText}",
-        var marked => Join(marked.Select(value => value.BaselineText)),
-    };
+        get
+        {
+            if (Column.IsLatency() && Main.Value is not null)
+            {
+                return [.. Values.Select(value => new ImpactLine(FormatLatency(value), value))];
+            }
 
-    /// <summary>For a latency, the share of requests that failed if it is most of them. Otherwise null.</summary>
-    public string? OmittedText =>
-        Column.IsLatency() && Values.Any(value => value.Value is not null)
-        && Row[Column.GetFailures()] is { Value: > MostlyFailedShare } failures
-            ? failures.Amount
-            : null;
-
-    /// <summary>Returns the small lines that a table shows under the values.</summary>
-    /// <param name="isBrief">True to omit the baseline, unless the cell's mark depends on it.</param>
-    public IEnumerable<string> ListDetails(bool isBrief = false)
-    {
-        var showsBaseline = !isBrief || Main.OccursWithoutFaults || Main.LacksEarlierLatency;
-        string?[] details =
-        [
-            Main.FailedPerRunText is { } count ? $"{count} per run" : null,
-            OmittedText is { } failed ? $"omits {failed} that fail" : null,
-            BeforeText is { } before ? $"{before} before" : null,
-            showsBaseline && BaselineText is { } baseline ? $"{baseline} {Row.BaselineLabel}" : null,
-        ];
-        return details.OfType<string>();
+            var first = new ImpactLine(FormatAmount(Main), Main);
+            return FormatAddition(Main) is { } addition ? [first, new(addition)] : [first];
+        }
     }
 
-    private static string? Join(IEnumerable<string?> amounts) =>
-        amounts.OfType<string>().ToImmutableArray() is [_, ..] known ? string.Join(Separator, ShareUnit(known)) : null;
+    private static string FormatLatency(ImpactValue value) =>
+        $"{(value.Harm.IsMedian() ? "median" : "p99")} {(value.Value is { } time ? value.Format(time) : "–")}";
 
-    private static ImmutableArray<string> ShareUnit(ImmutableArray<string> amounts) =>
-        amounts is [var first, var second] && first.Split(' ') is [var number, var unit]
-        && second.EndsWith($" {unit}", StringComparison.Ordinal)
-            ? [number, second]
-            : amounts;
+    private static string FormatAmount(ImpactValue value) => value switch
+    {
+        { RecoveryLimit: { } limit } => $"over {value.Format(limit)}",
+        { AtLeast: { } least } => $"at least {value.Format(least)}",
+        { Harm: Harm.LostWrites, Value: null, Note: not ImpactRow.NotMeasured } => "unknown",
+        { IsRuledOut: true } => "ruled out",
+        { Guarantee: not null } => "none seen",
+        { IsRare: true } => $"{value.PerRunText} per run",
+        _ => value.Amount ?? "",
+    };
+
+    private string? FormatAddition(ImpactValue value) => value switch
+    {
+        { Harm: Harm.Recovery } => value.UnrecoveredRuns > 0 && Row.Impact!.Runs is > 1 and var runs
+            ? string.Create(CultureInfo.InvariantCulture, $"in {value.UnrecoveredRuns} of {runs} runs")
+            : null,
+        { Harm: Harm.Siblings, Value: > 0 } when Row.Impact!.MostSiblings is { } most =>
+            string.Create(CultureInfo.InvariantCulture, $"up to {most}"),
+        { FailedPerRunText: { } count, MatchesBaseline: false } => $"{count} per run",
+        { IsMarked: true, WithoutFaults: { Size: { } size } baseline } =>
+            $"normally {(baseline.IsLowerBound ? "≥ " : "")}{value.Format(size)}",
+        _ => null,
+    };
 }

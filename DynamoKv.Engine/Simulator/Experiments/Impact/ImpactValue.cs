@@ -136,9 +136,6 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>The number of failed requests that a table shows beside a marked share. Otherwise null.</summary>
     public string? FailedPerRunText => Harm.IsFailure() && IsMarked ? PerRunText : null;
 
-    /// <summary>For a marked latency, the earlier value that it is compared with. Otherwise null.</summary>
-    public string? BeforeText => Harm.IsLatency() && IsMarked && Before is { } before ? Format(before) : null;
-
     /// <summary>The value without its period, or the reason why there is none.</summary>
     public string? Amount => Value is { } number ? (IsLowerBound ? "at least " : "") + Format(number) : Note;
 

@@ -14,6 +14,20 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
     private const int MaxClicks = 8;
     private const int MaxClicksFromTheLab = 10;
 
+    /// <summary>Lists the cells and row names that wrap, have more than two lines, or do not fit.</summary>
+    private const string FindWrappedCellsScript = """
+        () => {
+            const table = document.querySelector('.impact-table');
+            const wraps = text => text.offsetHeight > 1.5 * parseFloat(getComputedStyle(text).lineHeight);
+            return [
+                ...[...table.querySelectorAll('.impact-line, tbody th label > span')].filter(wraps),
+                ...[...table.querySelectorAll('.impact-value')]
+                    .filter(cell => cell.children.length > 2 || cell.scrollWidth > cell.clientWidth),
+                ...(table.offsetWidth > table.parentElement.clientWidth + 1 ? [table] : []),
+            ].map(element => element.innerText);
+        }
+        """;
+
     private static readonly LocatorAssertionsToContainTextOptions Patiently = new() { Timeout = 180_000 };
 
     [Fact]
@@ -25,7 +39,7 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.CloseMenuAsync();
 
         // A quorum needs a round trip to another site.
-        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"· [1-4]\d\d ms"));
+        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"p99 [1-4]\d\d ms"));
         await Expect(user.GetValue(ResultText.AllRequests, "lost_writes")).ToHaveTextAsync("Ruled out");
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
     });
@@ -38,10 +52,11 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.ClickButtonAsync("Keys: 20, uniform");
         await user.ClickButtonAsync("1");
         await user.CloseMenuAsync();
-        await Expect(user.GetValue("W = 2", "failed_writes")).ToContainTextAsync("after", Patiently);
+        await Expect(user.GetValue("W = 2", "failed_writes")).ToContainTextAsync(new Regex(@"% \d+ per run"), Patiently);
         await user.ClickAsync(user.GetValue("W = 2", "failed_writes"));
 
-        await Expect(user.Details).ToContainTextAsync("limit of 100 siblings");
+        await Expect(user.Details).ToContainTextAsync("limit of 100 siblings", Patiently);
+        await Expect(page.Locator(".chart-outline i").First).ToBeVisibleAsync();
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
     });
 
@@ -101,6 +116,12 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
                 "() => ['html', '.experiment-results', '.experiment-fields'].map(one => document.querySelector(one)).some(box => box.scrollHeight > box.clientHeight)"))
             {
                 problems.Add($"{name} scrolls.");
+            }
+
+            if (path.Contains("questions", StringComparison.Ordinal))
+            {
+                var cells = await page.EvaluateAsync<string[]>(FindWrappedCellsScript);
+                problems.AddRange(cells.Select(text => $"In {name}, '{text}' does not fit its cell."));
             }
 
             await page.SetViewportSizeAsync(375, 720);

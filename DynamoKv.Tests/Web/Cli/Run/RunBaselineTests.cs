@@ -35,7 +35,7 @@ public sealed class RunBaselineTests : IDisposable
         var output = await RunIntoAsync("all", "--baseline");
 
         var (harmless, skewed) = (ReadImpact("all", row: 0), ReadImpact("all", row: 1));
-        Assert.Contains("without the fault", output, StringComparison.Ordinal);
+        Assert.Contains("Without the fault:", output, StringComparison.Ordinal);
         Assert.NotEqual(harmless["lost_writes"], skewed["lost_writes"]);
         Assert.Equal(harmless["lost_writes"], skewed["lost_writes_baseline"]);
         Assert.Equal(3, File.ReadAllLines(GetBaselinesPath("all")).Length);
@@ -68,11 +68,11 @@ public sealed class RunBaselineTests : IDisposable
 
         await RunIntoAsync("out", "--repeat", "1", "--resume", "--baseline");
         var kept = await RunIntoAsync("out", "--repeat", "1", "--resume");
-        Assert.Contains("without the fault", kept, StringComparison.Ordinal);
+        Assert.Contains("Without the fault:", kept, StringComparison.Ordinal);
 
         var output = await RunIntoAsync("out", "--repeat", "2", "--resume");
         Assert.Contains(BaselineStore.MissingSeedsOmission, output, StringComparison.Ordinal);
-        Assert.DoesNotContain("without the fault", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("Without the fault:", output, StringComparison.Ordinal);
     }
 
     [Slow]

@@ -97,7 +97,7 @@ public sealed class RunPrintingTests : IDisposable
         await RunAsync(Outage, null, "--out", Folder, "--baseline");
 
         Assert.StartsWith(ReadHeadline(), Read("conclusion.txt"), StringComparison.Ordinal);
-        Assert.Contains("0% without the fault", FindInReport("<small>(.*?)</small>"));
+        Assert.EndsWith("Without the fault: 0%.", FindInReport("<dd>(.*?)</dd>")[0], StringComparison.Ordinal);
         Assert.Equal("Successful requests over time", FindInReport("<svg[^>]*>\n<title>(.*?)</title>")[0]);
         Assert.Equal([Outage], FindInReport("<pre[^>]*>(.*?)</pre>"));
         Assert.DoesNotMatch("<script|<link|src=|href=", Read("report.html"));

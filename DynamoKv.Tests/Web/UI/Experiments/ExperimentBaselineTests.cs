@@ -69,9 +69,7 @@ public sealed class ExperimentBaselineTests : ExperimentTestBase
 
         var page = RenderExperiment($"{overlapping}\ncharts: [failed_writes]");
 
-        Assert.Equal(
-            ["100%", "for 1 s", "during skew + crash"],
-            page.FindAll("[data-metric=failed_writes] .impact-phrases > span").Select(phrase => phrase.TextContent));
+        Assert.Equal("100%", page.Find("[data-metric=failed_writes] .impact-line").TextContent.Trim());
         Assert.Equal("100%", page.Find(".period-values td.is-during").TextContent.Trim());
     }
 
@@ -79,7 +77,7 @@ public sealed class ExperimentBaselineTests : ExperimentTestBase
     {
         page.Find("[data-metric=failed_writes] > button").Click();
         page.WaitForAssertion(
-            () => Assert.Contains("without the fault: 0%", page.Find(".impact").TextContent, StringComparison.Ordinal),
+            () => Assert.Contains("Without the fault: 0%", page.Find(".impact").TextContent, StringComparison.Ordinal),
             Eventually.Timeout);
     }
 

@@ -41,12 +41,12 @@ public sealed class ReportPageTests : ExperimentTestBase
         "Protocol: as real nodes.", Read(Run(Healthy) with { IsReal = true }, ".note")[0], StringComparison.Ordinal);
 
     [Fact]
-    public void A_value_has_its_confidence_interval()
+    public void A_marked_value_has_its_confidence_interval()
     {
         var section = Run(Crash);
         var failed = section.Conclusion!.Table.Rows[0][Harm.FailedWrites];
 
-        Assert.Contains($"CI {failed.Interval!.Value.Format(failed.Format)}", Read(section, "td.marked small"));
+        Assert.Contains(failed.Interval!.Value.Format(failed.Format), Read(section, "dd")[0], StringComparison.Ordinal);
     }
 
     [Theory]
@@ -115,7 +115,7 @@ public sealed class ReportPageTests : ExperimentTestBase
         Assert.Equal([page.Find(".experiment-headline").TextContent.Trim()], Read(html, ".headline"));
         Assert.Equal([page.Find(".experiment-subhead").TextContent], Read(html, ".subhead"));
         Assert.Contains("Why.", Read(html, "p"));
-        Assert.Contains("100% without the fault", Read(html, "td.baseline small"));
+        Assert.Contains("normally 100%", Read(html, "td.is-baseline small"));
     }
 
     private static ReportSection Run(string text) => ReportSection.Create(

@@ -25,6 +25,7 @@ public sealed partial class ExperimentPage : IDisposable
     private ExperimentExplanation _explanation = null!;
     private TextEditor? _editor;
     private ResultCharts? _charts;
+    private (double From, double Until)? _selectedTime;
     private string? _loadedUrl;
     private string? _loadError;
     private string? _invalidDraftId;
@@ -110,6 +111,7 @@ public sealed partial class ExperimentPage : IDisposable
         }
 
         (_loadedUrl, _draft, _loadError, _invalidDraftId) = (url, null, ExperimentPageText.NotFound, null);
+        _selectedTime = null;
         _results.Dispose();
         try
         {

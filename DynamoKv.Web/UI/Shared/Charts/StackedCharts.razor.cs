@@ -34,6 +34,10 @@ public sealed partial class StackedCharts : IAsyncDisposable
     [Parameter]
     public RenderFragment<ChartPoint>? Tooltip { get; set; }
 
+    /// <summary>A range of the x-axis to outline in every chart, or null for none.</summary>
+    [Parameter]
+    public (double From, double Until)? Outline { get; set; }
+
     /// <summary>False if the page names the series and the faults itself.</summary>
     [Parameter]
     public bool ShowsLegend { get; set; } = true;

@@ -24,8 +24,11 @@ public sealed class BundledExperimentTests
     {
         // The manual's table has all of the file's seeds, but the shared results have only the first few.
         var conclusion = ExpectedPageResults.Run(Find("a-node-crashes").Scenario).Conclude();
-        var expected = conclusion.Table.Rows.Select(row =>
-            $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", conclusion.Table.Columns.Select(column => new ImpactCell(row, column).Text))} |");
+        var expected =
+            from row in conclusion.Table.Rows
+            let cells = conclusion.Table.Columns.Select(column => new ImpactCell(row, column).Lines)
+            let texts = cells.Select(lines => string.Join(", ", lines.Select(line => line.Text)))
+            select $"| {row.Cell.Label.ToUpperInvariant()} | {string.Join(" | ", texts)} |";
 
         var page = File.ReadAllLines(Repository.GetPath("docs/experiment/ask-a-question.md"));
 

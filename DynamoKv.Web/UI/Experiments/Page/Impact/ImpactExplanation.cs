@@ -8,6 +8,9 @@ namespace DynamoKv.Web.UI.Experiments.Page.Impact;
 /// <summary>Explains one value of the impact table: its interval, causes, period and baseline.</summary>
 internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
 {
+    // A latency of so few requests would make the row look faster than one that serves them all.
+    private const double MostlyFailedShare = 0.75;
+
     private readonly ImpactValue _value = row[harm];
 
     public string Heading => _value switch
@@ -38,17 +41,28 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         },
         _value.Amount!);
 
-    public IEnumerable<string> ListSentences()
-    {
-        string?[] sentences = row.Impact is null
-            ? [ImpactText.NotMeasured]
-            :
-            [
-                DescribeLossKinds(), DescribeReason(), .. _value.Causes.Select(DescribeCause), DescribePeriod(),
-                DescribeOnlyFault(), DescribeBefore(), DescribeBaseline(),
-            ];
-        return sentences.OfType<string>();
-    }
+    /// <summary>True for a latency that says little, because most requests of its kind failed in some period.</summary>
+    public bool OmitsMostRequests =>
+        harm.IsLatency() && _value.Value is not null && row[harm.GetFailures()].Value > MostlyFailedShare;
+
+    /// <summary>The time of the value, the faults that were active then, and the kinds of harm.</summary>
+    public string Findings => Join(
+    [
+        new ImpactTime(row, _value).Describe(), DescribeLossKinds(), .. _value.Causes.Select(DescribeCause),
+        OmitsMostRequests ? TextTemplate.Format(ImpactText.OmitsFailures, row[harm.GetFailures()].Amount) : null,
+    ]);
+
+    /// <summary>What the value means, or why it is missing.</summary>
+    public string? Meaning => row.Impact is null ? ImpactText.NotMeasured : DescribeReason();
+
+    /// <summary>The values before the faults and without them.</summary>
+    public string Comparisons => Join([DescribeBefore(), DescribeBaseline()]);
+
+    /// <summary>The heading, the findings and the comparisons as one paragraph.</summary>
+    public string Summary => Join([$"{ValueWords.Capitalize(Heading)}.", Findings, Comparisons]);
+
+    private static string Join(string?[] sentences) =>
+        string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));
 
     private string? DescribeReason() => _value switch
     {
@@ -97,46 +111,16 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         string PerRun(long count) => _value.Format((double)count / row.Impact.Runs);
     }
 
-    private string? DescribePeriod()
-    {
-        if (_value is not { PeriodName: not null, Value: > 0 })
-        {
-            return null;
-        }
-
-        var times = row.Impact!.Find(_value.Period, _value.LastPiece)!.Estimates;
-        return TextTemplate.Format(ImpactText.WorstPeriod, _value.PeriodName, times.From, times.Until);
-    }
-
-    private string? DescribeOnlyFault()
-    {
-        if (_value is not { PeriodName: not null, Value: > 0 } || row.Impact!.FaultPeriodCount != 1)
-        {
-            return null;
-        }
-
-        var fault = row.Impact.Periods.First(period => period.Id.HasFault).Id;
-        return fault.Piece > 0 || fault == _value.Period
-            ? null
-            : TextTemplate.Format(ImpactText.DuringOnlyFault, row[harm, fault].Text);
-    }
-
     private string? DescribeBefore() =>
         _value is { Guarantee: null, Before: { } before, Period.Kind: not RunPeriod.Before }
             ? TextTemplate.Format(
-                row.Impact!.FaultPeriodCount switch
-                {
-                    0 => ImpactText.BeforeRateChange,
-                    1 => ImpactText.BeforeFault,
-                    _ => ImpactText.BeforeFaults,
-                },
+                !row.HasFaults ? ImpactText.BeforeRateChange
+                : row.Cell.File.Faults.Length > 1 ? ImpactText.BeforeFaults
+                : ImpactText.BeforeFault,
                 _value.Format(before))
             : null;
 
-    private string? DescribeBaseline() => _value switch
-    {
-        { BaselineText: { } text } => TextTemplate.Format(ImpactText.Baseline, row.BaselineLabel, text),
-        { IsMarked: true } => row.BaselineOmission,
-        _ => null,
-    };
+    private string? DescribeBaseline() => _value.BaselineText is { } text
+        ? TextTemplate.Format(ImpactText.Baseline, ValueWords.Capitalize(row.BaselineLabel), text)
+        : null;
 }

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Web.UI.Experiments.Page.Impact;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Report;
 
@@ -16,18 +17,12 @@ internal static class ImpactWording
         return ", in the worst period of each value";
     }
 
-    public static string GetHeading(Harm column) => column.GetMedian() is { } median
-        ? $"{median.GetHeading()}{ImpactCell.Separator}p99"
-        : column.GetHeading();
-
-    public static string Format(ImpactCell cell) => cell.Main switch
-    {
-        { Harm: Harm.LostWrites, Value: > 0 } => $"{cell.Text} per run",
-        { Harm: Harm.Siblings, Value: > 0 } when cell.Row.Impact!.MostSiblings is { } most => $"{cell.Text} (up to {most})",
-        { Causes: [var only] } => $"{cell.Text} ({only.Cause.GetName()})",
-        { Causes: [var main, ..] } => $"{cell.Text} (mainly {main.Cause.GetName()})",
-        _ => cell.Text,
-    };
+    /// <summary>Explains each marked value of a row, and each latency that omits most requests.</summary>
+    public static IEnumerable<string> ListDetails(ImpactRow row) =>
+        from value in row.Values
+        let explanation = new ImpactExplanation(row, value.Harm)
+        where value.IsMarked || (explanation.OmitsMostRequests && value.Harm.IsMedian())
+        select explanation.Summary;
 
     public static IEnumerable<string> ListNotes(ImmutableArray<ImpactRow> rows)
     {
@@ -36,7 +31,7 @@ internal static class ImpactWording
             from row in rows
             let guarantee = row[harm].Guarantee
             where guarantee is not null
-            select $"{harm.GetHeading()}, {row[harm].Text}: {guarantee.Reason}";
+            select $"{harm.GetHeading()}, {new ImpactCell(row, harm).Lines[0].Text}: {guarantee.Reason}";
         var canHideLoss = rows.Any(row => row.MayHideLosses);
         var omissions = rows.Select(row => row.BaselineOmission).OfType<string>();
         return guarantees.Concat(omissions).Distinct().Concat(canHideLoss ? [ImpactTable.HiddenLossNote] : []);

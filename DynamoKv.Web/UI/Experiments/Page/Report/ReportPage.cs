@@ -1,7 +1,5 @@
 using System.Net;
-using System.Text.RegularExpressions;
 using DynamoKv.Engine.Experiments.Conclusions;
-using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios.Reports;
@@ -10,30 +8,27 @@ using DynamoKv.Web.Sessions.Archive;
 namespace DynamoKv.Web.UI.Experiments.Page.Report;
 
 /// <summary>Renders results as one offline HTML page, with a section for each scenario.</summary>
-internal sealed partial class ReportPage
+internal sealed class ReportPage
 {
     public const string FileName = "report.html";
 
     // The shared style stacks a table's cells on narrow screens, but these tables need their columns, so they scroll.
     private const string Style = """
-        <style>
         .headline{font-size:1.25rem;font-weight:700;margin:.8rem 0 .4rem}
         .note{font-size:.9rem;margin:.3rem 0}
+        .subhead{color:light-dark(#555e6d,#b4bbc6)}
+        .warning{margin:.3rem 0}
+        .warning::before{content:"\26A0\FE0E  " / ""}
         .wide{overflow-x:auto;overflow-wrap:normal;margin:1rem 0}
         .wide thead{display:table-header-group}
         .wide tr{display:table-row}
         .wide :is(th,td){display:table-cell;padding:.3rem .6rem}
         .wide tbody th{white-space:nowrap}
-        .wide small{display:block;font-weight:400;min-width:6.5rem}
-        .marked{font-weight:700;background:light-dark(#fadbd7,#4a1f1b)}
-        .slight{font-weight:400;background:light-dark(#fdf3f2,#2a1917)}
-        .baseline{font-weight:400;background:color-mix(in srgb,CanvasText 9%,Canvas)}
         .plots{margin:1rem 0}
         .plots svg{width:100%;max-width:36rem;border-radius:.4rem}
         pre{overflow-x:auto;padding:.6rem;background:color-mix(in srgb,CanvasText 7%,Canvas)}
         summary{cursor:pointer;padding:.3rem 0}
         pre+h1{margin-top:3rem}
-        </style>
 
         """;
 
@@ -62,7 +57,7 @@ internal sealed partial class ReportPage
 
     private void AppendHead(string title) => _page
         .Append(ReplayTemplate.HeadHtml)
-        .Replace("</head>", Style + "</head>")
+        .Replace("</head>", $"<style>\n{Style}{ReportImpactTable.Style}</style>\n</head>")
         .Replace("{{title}}", Encode(title));
 
     private void AppendIntroduction(ReportSection section)
@@ -95,6 +90,13 @@ internal sealed partial class ReportPage
         AppendElement("p", section.Conclusion?.Headline ?? "", "headline");
         AppendElement("p", section.Conclusion?.Subhead ?? "", "subhead");
         AppendElement("p", section.File.Explanation);
+        AppendElement("p", string.Join(' ', section.Conclusion?.Notes ?? []));
+        string[] warnings = [.. section.Conclusion?.Warnings ?? [], .. ModelWarnings.Describe(section.Report.Cells)];
+        foreach (var warning in warnings)
+        {
+            AppendElement("p", $"Warning: {warning}", "bad warning");
+        }
+
         if (section.Conclusion is { } conclusion)
         {
             AppendImpact(conclusion, names);
@@ -105,11 +107,6 @@ internal sealed partial class ReportPage
         }
 
         AppendNote("Latencies cover only successful requests, from their scheduled start.");
-        foreach (var warning in ModelWarnings.Describe(section.Report.Cells))
-        {
-            AppendElement("p", $"Warning: {warning}", "open");
-        }
-
         if (AssertionRows.List("Cell", names.Zip(section.Report.Cells)) is { Length: > 1 } assertions)
         {
             AppendElement("h2", "Assertions");
@@ -121,58 +118,24 @@ internal sealed partial class ReportPage
 
     private void AppendImpact(Conclusion conclusion, ImmutableArray<string> names)
     {
-        var (rows, columns) = (conclusion.Table.Rows, conclusion.Table.Columns);
-        var cells = rows.Select(row => columns.Select(column => FormatImpactCell(new ImpactCell(row, column))));
-        AppendElement("p", string.Join(' ', conclusion.Notes));
-        foreach (var warning in conclusion.Warnings)
-        {
-            AppendElement("p", $"Warning: {warning}", "open");
-        }
-
-        AppendTable("Impact", ["Cell", .. columns.Select(ImpactWording.GetHeading)], names.Zip(cells));
-        AppendNote($"The table shows the impact{ImpactWording.DescribePeriod(rows)}. A triangle marks harm. In a gray "
-            + "cell, most of the harm also occurs without the faults. CI is the 95% confidence interval.");
-        foreach (var note in ImpactWording.ListNotes(rows))
+        _page.Append(ReportImpactTable.Render(conclusion, names));
+        AppendNote("A cross marks lost data, and a triangle other harm. In a gray cell, most of the harm also occurs "
+            + "without the faults. \"Normally\" is the value without them.");
+        foreach (var note in ImpactWording.ListNotes(conclusion.Table.Rows))
         {
             AppendNote(note);
         }
     }
 
-    private static string FormatImpactCell(ImpactCell cell)
-    {
-        var value = cell.Main;
-        List<string> details = [.. cell.ListDetails()];
-        if (value is { Value: not null, IsRuledOut: false, Interval: { } interval })
-        {
-            var subject = !value.Harm.IsLatency() ? "" : value.Harm.IsMedian() ? "median " : "p99 ";
-            details.Insert(0, $"{subject}CI {interval.Format(value.Format)}");
-        }
-
-        var content = EncodeWithUnits(ImpactWording.Format(cell))
-            + string.Concat(details.Select(detail => $"<small>{EncodeWithUnits(detail)}</small>"));
-        var style = value switch
-        {
-            { MatchesBaseline: true } => "baseline",
-            { IsSlight: true } => "bad slight",
-            _ => "bad",
-        };
-        return value.IsMarked ? $"<td class=\"marked {style}\">&#9650;&nbsp;{content}" : $"<td>{content}";
-    }
-
     private void AppendTable(string label, IReadOnlyList<string[]> table)
     {
-        var rows = table.Skip(1).Select(row => (row[0], row[1..].Select(cell => $"<td>{Encode(cell)}")));
-        AppendTable(label, table[0], rows);
-    }
-
-    private void AppendTable(string label, string[] headers, IEnumerable<(string Name, IEnumerable<string> Html)> rows)
-    {
         _page.Append($"<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"{label}\"><table><thead><tr>")
-            .AppendJoin("", headers.Select(header => $"<th scope=\"col\">{Encode(header)}"))
+            .AppendJoin("", table[0].Select(header => $"<th scope=\"col\">{Encode(header)}"))
             .Append("</thead><tbody>\n");
-        foreach (var (name, cells) in rows)
+        foreach (var row in table.Skip(1))
         {
-            _page.Append($"<tr><th scope=\"row\">{Encode(name)}").AppendJoin("", cells).Append('\n');
+            _page.Append($"<tr><th scope=\"row\">{Encode(row[0])}")
+                .AppendJoin("", row[1..].Select(cell => $"<td>{Encode(cell)}")).Append('\n');
         }
 
         _page.Append("</tbody></table></div>\n");
@@ -211,9 +174,4 @@ internal sealed partial class ReportPage
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
-
-    private static string EncodeWithUnits(string text) => SpaceBeforeUnitRegex().Replace(Encode(text), "&nbsp;");
-
-    [GeneratedRegex(@"(?<=\d) (?=m?s\b)")]
-    private static partial Regex SpaceBeforeUnitRegex();
 }

@@ -1,0 +1,24 @@
+using DynamoKv.Engine.Experiments.Conclusions;
+using DynamoKv.Engine.Experiments.Impact;
+
+namespace DynamoKv.Web.UI.Experiments.Page.Impact;
+
+/// <summary>The text that the page's impact table shares with the report's.</summary>
+internal static class ImpactLabels
+{
+    /// <summary>Returns the words under a column's heading, such as "at worst".</summary>
+    public static string GetScope(ImpactTable table, Harm column) => column switch
+    {
+        Harm.LostWrites => ImpactText.PerRun,
+        Harm.Siblings => ImpactText.OfReads,
+        Harm.Recovery when !table.HasFaults => ImpactText.AfterLastWrite,
+        Harm.Recovery =>
+            table.Rows.Any(row => row.Cell.File.Faults.Length > 1) ? ImpactText.AfterFaults : ImpactText.AfterFault,
+        _ => table.Rows.Any(row => row.HasPeriods) ? ImpactText.AtWorst : ImpactText.WholeRun,
+    };
+
+    /// <summary>Capitalizes a line that is only words, such as "Ruled out".</summary>
+    public static string Format(ImpactLine line) => line is { Value: not null } && !line.Text.Any(char.IsAsciiDigit)
+        ? ValueWords.Capitalize(line.Text)
+        : line.Text;
+}

@@ -1,0 +1,89 @@
+using System.Net;
+using DynamoKv.Engine.Experiments.Conclusions;
+using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Web.UI.Experiments.Page.Impact;
+
+namespace DynamoKv.Web.UI.Experiments.Page.Report;
+
+/// <summary>Renders the impact table of a report, and the details of its marked cells.</summary>
+internal static class ReportImpactTable
+{
+    public const string Style = """
+        .impact table{font-size:.9rem;line-height:1.3}
+        .impact :is(th,td){padding:.25rem .6rem;vertical-align:middle;white-space:nowrap}
+        .impact thead th{vertical-align:top}
+        .impact tr>:first-child{white-space:normal;min-width:7rem}
+        .impact td>*,.impact small{display:block}
+        .impact small{font-size:.8rem;font-weight:400;color:light-dark(#555e6d,#b4bbc6)}
+        .impact [data-symbol]{font-weight:700}
+        .impact [data-symbol]::before{content:attr(data-symbol) " "}
+        .impact td.is-harm{background:light-dark(#f8e6e5,#3d1d1a)}
+        .impact td.is-slight{background:light-dark(#fdf3f2,#2a1917)}
+        .impact td.is-baseline{background:color-mix(in srgb,CanvasText 7%,Canvas)}
+        .impact td.is-lost{background:light-dark(#b3261e,#ff8a80)}
+        .impact td.is-lost>*{color:Canvas}
+        .impact td>.is-harm{color:light-dark(#b3261e,#ff8a80)}
+        .impact td>.is-ruled-out{color:light-dark(#00693e,#5fd39a)}
+        .impact td>.is-baseline{color:light-dark(#555e6d,#b4bbc6)}
+        .impact td>:is(.is-slight,.is-baseline,.is-ruled-out){font-weight:400}
+        .cell-details{font-size:.9rem}
+        .cell-details dt{font-weight:700;margin-top:.4rem}
+        .cell-details dd{margin:.2rem 0 .2rem 1rem}
+
+        """;
+
+    /// <param name="names">The full name of each row.</param>
+    public static string Render(Conclusion conclusion, ImmutableArray<string> names)
+    {
+        var table = conclusion.Table;
+        var html = new StringBuilder("<div class=\"wide impact\" role=\"group\" tabindex=\"0\" aria-label=\"Impact\">");
+        var heading = conclusion.Names.Heading;
+        html.Append("<table><thead><tr>").Append(heading.Length == 0 ? "<td>" : $"<th scope=\"col\">{Encode(heading)}");
+        foreach (var column in table.Columns)
+        {
+            var scope = ImpactLabels.GetScope(table, column);
+            html.Append($"<th scope=\"col\">{column.GetColumnHeading()} <small>{scope}</small>");
+        }
+
+        html.Append("</thead><tbody>\n");
+        foreach (var (index, row) in table.Rows.Index())
+        {
+            var name = heading.Length == 0 ? names[index] : conclusion.Names.GetShortName(index);
+            html.Append($"<tr><th scope=\"row\">{Encode(name)}")
+                .AppendJoin("", table.Columns.Select(column => RenderCell(new ImpactCell(row, column)))).Append('\n');
+        }
+
+        return html.Append("</tbody></table></div>\n").Append(RenderDetails(table, names)).ToString();
+    }
+
+    private static string RenderCell(ImpactCell cell)
+    {
+        var headings = cell.Values.Select(value => new ImpactExplanation(cell.Row, value.Harm).Heading);
+        return $"<td{RenderClass(ImpactMark.Choose(cell.Main))} title=\"{Encode(string.Join(". ", headings))}\">"
+            + string.Concat(cell.Lines.Select(RenderLine));
+    }
+
+    private static string RenderLine(ImpactLine line, int index)
+    {
+        var mark = ImpactMark.Choose(line.Value);
+        var element = index == 0 ? "span" : "small";
+        var symbol = mark.Symbol is null ? "" : $" data-symbol=\"{Encode(mark.Symbol)}\"";
+        return $"<{element}{RenderClass(mark)}{symbol}>{Encode(ImpactLabels.Format(line))}</{element}>";
+    }
+
+    private static string RenderClass(ImpactMark mark) => mark.Style is null ? "" : $" class=\"{mark.Style}\"";
+
+    private static string RenderDetails(ImpactTable table, ImmutableArray<string> names)
+    {
+        var rows = string.Concat(
+            from row in table.Rows.Index()
+            let details = ImpactWording.ListDetails(row.Item).Select(text => $"<dd>{Encode(text)}</dd>\n").ToList()
+            where details.Count > 0
+            select $"<dt>{Encode(names[row.Index])}</dt>\n{string.Concat(details)}");
+        return rows.Length == 0
+            ? ""
+            : $"<details class=\"cell-details\"><summary>Details of the marked cells</summary><dl>\n{rows}</dl></details>\n";
+    }
+
+    private static string Encode(string text) => WebUtility.HtmlEncode(text);
+}
