@@ -15,14 +15,8 @@ internal sealed class CellNames
     }
 
     /// <summary>The compared settings, such as "Write quorum". Empty if nothing is swept.</summary>
-    public string Heading
-    {
-        get
-        {
-            var text = string.Join(", ", _axes.Select(words => words.Label ?? words.Heading));
-            return _axes is [{ Label: null }, ..] ? ValueWords.Capitalize(text) : text;
-        }
-    }
+    public string Heading =>
+        ValueWords.Capitalize(string.Join(", ", _axes.Select(words => words.Label ?? words.Heading)));
 
     /// <summary>Returns the name of a row under the <see cref="Heading"/>, such as "5" for five nodes.</summary>
     public string GetShortName(int cell) => string.Join(", ", _axes.Select((words, axis) =>

@@ -39,10 +39,6 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
 
     public ImpactValue this[Harm harm] => Values[(int)harm];
 
-    /// <summary>Returns a value in a given period, which may not be the period that the table shows.</summary>
-    public ImpactValue this[Harm harm, PeriodId period] =>
-        impact is null ? this[harm] : new ImpactEstimator(cell.File, impact).Estimate(harm, impact.Find(period));
-
     private ImpactValue Estimate(Harm harm)
     {
         if (impact is null)

@@ -39,7 +39,8 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.CloseMenuAsync();
 
         // A quorum needs a round trip to another site.
-        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms")).ToHaveTextAsync(new Regex(@"p99 [1-4]\d\d ms"));
+        await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms"))
+            .ToHaveTextAsync(new Regex(@"p99 [1-4]\d\d ms"));
         await Expect(user.GetValue(ResultText.AllRequests, "lost_writes")).ToHaveTextAsync("Ruled out");
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
     });
@@ -52,7 +53,8 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await user.ClickButtonAsync("Keys: 20, uniform");
         await user.ClickButtonAsync("1");
         await user.CloseMenuAsync();
-        await Expect(user.GetValue("W = 2", "failed_writes")).ToContainTextAsync(new Regex(@"% \d+ per run"), Patiently);
+        await Expect(user.GetValue("W = 2", "failed_writes"))
+            .ToContainTextAsync(new Regex(@"%\s*\d+ per run"), Patiently);
         await user.ClickAsync(user.GetValue("W = 2", "failed_writes"));
 
         await Expect(user.Details).ToContainTextAsync("limit of 100 siblings", Patiently);

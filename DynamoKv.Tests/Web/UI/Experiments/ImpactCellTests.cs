@@ -117,7 +117,7 @@ public sealed class ImpactCellTests : ExperimentTestBase
     [InlineData("cluster.nodes: [5, 9]", "Nodes", "5")]
     [InlineData("cluster.quorum.w: [1, 2]", "Write quorum", "W = 1")]
     [InlineData("cluster.quorum.r: [1, 2], cluster.quorum.w: [2, 3]", "Read quorum, write quorum", "R = 1, W = 2")]
-    [InlineData("cluster.gossip.fanout: [1, 2]", "fanout", "1")]
+    [InlineData("cluster.gossip.fanout: [1, 2]", "Fanout", "1")]
     public void The_heading_names_the_compared_setting(string sweep, string heading, string firstRow)
     {
         var names = new CellNames([.. Run($"sweep: {{ {sweep} }}").Cells.Select(cell => cell.Cell)]);

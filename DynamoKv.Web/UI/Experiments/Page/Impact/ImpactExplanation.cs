@@ -48,7 +48,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     /// <summary>The time of the value, the faults that were active then, and the kinds of harm.</summary>
     public string Findings => Join(
     [
-        new ImpactTime(row, _value).Describe(), DescribeLossKinds(), .. _value.Causes.Select(DescribeCause),
+        new ImpactTime(row, _value).Describe(), DescribeLossKinds(), DescribeCauses(),
         OmitsMostRequests ? TextTemplate.Format(ImpactText.OmitsFailures, row[harm.GetFailures()].Amount) : null,
     ]);
 
@@ -79,6 +79,10 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         _ => harm.IsLatency() ? ImpactText.LatencyMeaning : null,
     };
 
+    private string? DescribeCauses() => ImpactLabels.JoinClauses(_value.Causes.Select(DescribeCause)) is { } causes
+        ? TextTemplate.Format(ImpactText.Causes, causes)
+        : null;
+
     private string DescribeCause((FailureCause Cause, long Count) failures)
     {
         var share = (double)failures.Count / _value.Causes.Sum(one => one.Count);
@@ -95,7 +99,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             ? TextTemplate.Format("W = {0}", request?.Write ?? node.Quorum.W)
             : TextTemplate.Format("R = {0}", request?.Read ?? node.Quorum.R);
         var amount = _value.Causes.Length == 1 ? ImpactText.All : _value.Format(share);
-        return ValueWords.Capitalize(TextTemplate.Format(template, amount, quorum, node.MaxSiblings));
+        return TextTemplate.Format(template, amount, quorum, node.MaxSiblings);
     }
 
     private string? DescribeLossKinds()

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Experiments.Impact;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Impact;
 
-/// <summary>The text that the page's impact table shares with the report's.</summary>
+/// <summary>The wording that the impact table and its details share between the page and the report.</summary>
 internal static class ImpactLabels
 {
     /// <summary>Returns the words under a column's heading, such as "at worst".</summary>
@@ -21,4 +21,12 @@ internal static class ImpactLabels
     public static string Format(ImpactLine line) => line is { Value: not null } && !line.Text.Any(char.IsAsciiDigit)
         ? ValueWords.Capitalize(line.Text)
         : line.Text;
+
+    /// <summary>Joins clauses with commas and a final "and". Returns null if there are none.</summary>
+    public static string? JoinClauses(IEnumerable<string> clauses) => clauses.ToArray() switch
+    {
+        [] => null,
+        [var only] => only,
+        [.. var others, var last] => TextTemplate.Format(ImpactText.ClausesAnd, string.Join(", ", others), last),
+    };
 }

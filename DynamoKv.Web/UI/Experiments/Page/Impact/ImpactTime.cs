@@ -43,14 +43,8 @@ internal sealed class ImpactTime(ImpactRow row, ImpactValue value)
         return TextTemplate.Format(template, time, faults ?? DescribeNoFault(), value.Period.Rate);
     }
 
-    private string? Describe(IEnumerable<string> ids) =>
-        ids.SelectMany(id => _file.Faults.Where(fault => fault.Id == id)).Select(FaultStates.Describe)
-                .Distinct().ToArray() switch
-        {
-            [] => null,
-            [var only] => only,
-            [.. var others, var last] => TextTemplate.Format(ImpactText.ClausesAnd, string.Join(", ", others), last),
-        };
+    private string? Describe(IEnumerable<string> ids) => ImpactLabels.JoinClauses(
+        ids.SelectMany(id => _file.Faults.Where(fault => fault.Id == id)).Select(FaultStates.Describe).Distinct());
 
     // These periods come from each run's log, which numbers the faults.
     private string? DescribeUnplanned() => ActiveFaults.ListNames(value.Period) switch

@@ -80,9 +80,8 @@ internal static class ReportImpactTable
             let details = ImpactWording.ListDetails(row.Item).Select(text => $"<dd>{Encode(text)}</dd>\n").ToList()
             where details.Count > 0
             select $"<dt>{Encode(names[row.Index])}</dt>\n{string.Concat(details)}");
-        return rows.Length == 0
-            ? ""
-            : $"<details class=\"cell-details\"><summary>Details of the marked cells</summary><dl>\n{rows}</dl></details>\n";
+        const string Summary = "<summary>Details of the marked cells</summary>";
+        return rows.Length == 0 ? "" : $"<details class=\"cell-details\">{Summary}<dl>\n{rows}</dl></details>\n";
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
