@@ -24,7 +24,7 @@ internal static class RowComparer
     {
         if (rows.Any(row => row[harm].Value is null))
         {
-            return rows.Any(row => row[harm].Text != rows[0][harm].Text);
+            return rows.Any(row => row[harm].Amount != rows[0][harm].Amount);
         }
 
         var lowest = rows.MinBy(row => row[harm].Value)!;

@@ -38,7 +38,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
     {
         var value = period is null
             ? new ImpactValue(harm)
-            : new ImpactValue(harm) { Period = period.Id, LastPiece = period.LastPiece, PeriodName = GetName(period) };
+            : new ImpactValue(harm) { Period = period.Id, LastPiece = period.LastPiece };
         if (period?[harm] is not { } found)
         {
             return value with { Note = ExplainMissingValue(harm, period) };
@@ -67,25 +67,6 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
 
     private static double? FindP99(Harm median, PeriodImpact? period) =>
         median.GetP99() is { } p99 ? period?[p99]?.Value : null;
-
-    private string? GetName(PeriodImpact period)
-    {
-        var id = period.Id;
-        if (id.Piece > 0)
-        {
-            return PeriodPieces.GetName(period);
-        }
-
-        var faults = id.Kind switch
-        {
-            RunPeriod.Before => "before",
-            RunPeriod.During when id.HasFault && cell.FaultPeriodCount > 1 => $"during {id.Fault}".TrimEnd(),
-            RunPeriod.Between => "between faults",
-            RunPeriod.After => "after",
-            _ => null,
-        };
-        return faults is null || id.Rate is null ? faults ?? id.Rate : $"{faults}, {id.Rate}";
-    }
 
     private ImpactValue EstimateLostWrites()
     {

@@ -19,9 +19,6 @@ internal sealed record ImpactValue(Harm Harm)
     /// <inheritdoc cref="PeriodImpact.LastPiece"/>
     public int LastPiece { get; init; }
 
-    /// <summary>A name such as "after" or "during crash". Null for the whole run and for the only fault.</summary>
-    public string? PeriodName { get; init; }
-
     /// <summary>The period's length per run. Null for the whole run, and if it is unknown.</summary>
     public double? Seconds { get; init; }
 
@@ -111,23 +108,6 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>True for a marked fraction below 1%.</summary>
     public bool IsSlight => IsMarked && Harm.IsShare() && Value < SlightShare;
 
-    /// <summary>The value as a table shows it, such as "1.5% for 10 s after" or "none seen".</summary>
-    public string Text => string.Join(PhraseSeparator, Phrases);
-
-    /// <summary>A comma keeps a value apart from the numbers in the name of a piece.</summary>
-    public string PhraseSeparator => Period.Piece > 0 ? ", " : " ";
-
-    /// <summary>The parts of <see cref="Text"/>, between which a line may break.</summary>
-    public ImmutableArray<string> Phrases => this switch
-    {
-        { Value: null } => [Note ?? ""],
-        { IsRuledOut: true } => ["ruled out"],
-        { Guarantee: not null } => ["none seen"],
-        { IsRare: true } => [$"{PerRunText} per run"],
-        { IsMarked: true } => [.. new[] { Amount, LengthText, PeriodName }.OfType<string>()],
-        _ => [Format(Value.Value)],
-    };
-
     /// <summary>The baseline of a marked cell as a table shows it, or null if there is none.</summary>
     public string? BaselineText => IsMarked ? WithoutFaults?.Amount : null;
 
@@ -144,10 +124,6 @@ internal sealed record ImpactValue(Harm Harm)
     // A median is often near zero, where any delay doubles it.
     private bool IsNoticeableRise => Value - (Before ?? Baseline) >= MinMedianRiseMilliseconds
         || Value > (Before is null ? WithoutFaults?.P99 : P99Before);
-
-    // The length of a piece says nothing about the harm's duration.
-    private string? LengthText =>
-        Period.Piece == 0 && Seconds is { } seconds ? $"for {ImpactNumbers.Format(MetricUnit.Seconds, seconds)}" : null;
 
     /// <summary>
     /// Returns true if this value reads like a larger one, or is at least half of it and their confidence intervals

@@ -22,14 +22,6 @@ internal static class PeriodPieces
         }
     }
 
-    /// <summary>Names a piece by its position, such as "first 5 s after" or "5 to 15 s of join".</summary>
-    public static string GetName(PeriodImpact piece)
-    {
-        var (start, length) = (GetOffset(piece.Id.Piece) / 1e6, piece.Seconds ?? 0);
-        var end = ImpactNumbers.Format(MetricUnit.Seconds, start + length);
-        return string.Create(CultureInfo.InvariantCulture, $"{(start == 0 ? "first" : $"{start} to")} {end} {piece.Id.Origin}");
-    }
-
     public static bool HasEnoughRequests(PeriodImpact period, MetricDefinition metric) =>
         metric.Quantile is not { } quantile
         || period.GetLatencies(metric.IsForWrites).Total >= Math.Max(MinRequests, TimeCounts.NeededFor(quantile));

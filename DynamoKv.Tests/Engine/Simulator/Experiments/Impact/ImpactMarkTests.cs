@@ -36,14 +36,14 @@ public sealed class ImpactMarkTests
     }
 
     [Theory]
-    [InlineData(0.0009, 5, "5 per run")]
-    [InlineData(0.02, 0.7, "0.7 per run")]
-    [InlineData(0.001, 1, "0.1%")]
-    public void A_rare_failure_is_an_unmarked_count(double share, double perRun, string expected)
+    [InlineData(0.0009, 5, true)]
+    [InlineData(0.02, 0.7, true)]
+    [InlineData(0.001, 1, false)]
+    public void A_rare_failure_is_an_unmarked_count(double share, double perRun, bool isRare)
     {
         var value = new ImpactValue(Harm.FailedWrites) { Value = share, PerRun = perRun };
 
-        Assert.Equal((expected, expected.EndsWith('%')), (value.Text, value.IsMarked));
+        Assert.Equal((isRare, !isRare), (value.IsRare, value.IsMarked));
     }
 
     [Theory]
@@ -130,7 +130,7 @@ public sealed class ImpactMarkTests
         var lost = row[Harm.LostWrites];
         Assert.True(row.Impact!.Clients.Final > 3 * row.Baseline!.Clients.Final);
         Assert.True(lost.Value < lost.Baseline / 2);
-        Assert.StartsWith("at least ", lost.Text, StringComparison.Ordinal);
+        Assert.StartsWith("at least ", lost.Amount, StringComparison.Ordinal);
     }
 
     [Fact, Slow]

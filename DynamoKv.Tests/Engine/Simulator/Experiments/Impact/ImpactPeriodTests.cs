@@ -73,7 +73,7 @@ public sealed class ImpactPeriodTests
             "until: 6s", "repeat: 2")
             .Reports[0].Impact!;
 
-        Assert.EndsWith(" for 1 s at 500/s", row[Harm.WriteLatency].Text, StringComparison.Ordinal);
+        Assert.Equal((1, "at 500/s"), (row[Harm.WriteLatency].Seconds, row[Harm.WriteLatency].Period.Rate));
         Assert.True(row[Harm.WriteLatency].IsRed);
         Assert.False(row.HasFaults);
     }
@@ -85,7 +85,7 @@ public sealed class ImpactPeriodTests
             "until: 16s", "repeat: 1", Workload(keys: 100, "rate: { open: 10/s }, mix: { put: 1 }"),
             "faults: [ { id: lag, at: 0s, link: { delay: 30ms } } ]").Table.Rows[0][Harm.WriteLatency];
 
-        Assert.Equal(("first 15 s of lag", 2), (value.PeriodName, value.WithoutFaults!.LastPiece));
+        Assert.Equal((1, 2, 2), (value.Period.Piece, value.LastPiece, value.WithoutFaults!.LastPiece));
     }
 
     [Fact, Slow]
@@ -111,7 +111,7 @@ public sealed class ImpactPeriodTests
 
         var row = results.Reports[0].Impact!;
         Assert.InRange(alone.Value!.Value, 0.1, 1);
-        Assert.Equal($"{alone.Text} during a", row[Harm.FailedWrites].Text);
+        Assert.Equal((alone.Value, "a"), (row[Harm.FailedWrites].Value, row[Harm.FailedWrites].Period.Fault));
 
         var fields = ReadCsv(results)[0];
         Assert.Equal(("1", "8.1"), (fields["during_from_s"], fields["during_until_s"]));
@@ -128,7 +128,7 @@ public sealed class ImpactPeriodTests
             "faults: [ { id: f, at: 2s, for: 500ms, slow: { node: C, by: 1ms } } ]").Reports[0].Impact!;
 
         Assert.True(row[Harm.FailedWrites].IsMarked);
-        Assert.EndsWith("% for 0.5 s before", row[Harm.FailedWrites].Text, StringComparison.Ordinal);
+        Assert.Equal((0.5, RunPeriod.Before), (row[Harm.FailedWrites].Seconds, row[Harm.FailedWrites].Period.Kind));
     }
 
     [Theory, Slow]
@@ -188,17 +188,19 @@ public sealed class ImpactPeriodTests
     }
 
     [Theory, Slow]
-    [InlineData("at: 1s, for: 500ms", "100% for 0.5 s", 50)]
-    [InlineData("at: 1s, for: 2s", "100% for 2 s", 200)]
-    [InlineData("every: 1s, between: [0s, 2500ms], for: 500ms", "100% for 1 s", 100)]
-    [InlineData("on: { event: request.entered, nth: 50 }, for: 1s", "100% for 1 s", 100)]
-    public void An_outage_shows_its_length_and_its_failures_per_run(string time, string expected, double failures)
+    [InlineData("at: 1s, for: 500ms", 0.5, 50)]
+    [InlineData("at: 1s, for: 2s", 2, 200)]
+    [InlineData("every: 1s, between: [0s, 2500ms], for: 500ms", 1, 100)]
+    [InlineData("on: { event: request.entered, nth: 50 }, for: 1s", 1, 100)]
+    public void An_outage_shows_its_length_and_its_failures_per_run(string time, double seconds, double failures)
     {
         var results = Run(
             Workload(keys: 100, "rate: { open: 100/s }, mix: { put: 1 }"), "network: { latency: 10us }",
             $"faults: [ {{ id: a, {time}, crash: {{ node: all }} }} ]");
 
-        Assert.Equal(expected, results.Reports[0].Impact![Harm.FailedWrites].Text);
+        var failed = results.Reports[0].Impact![Harm.FailedWrites];
+        Assert.Equal("100%", failed.Amount);
+        Assert.Equal(seconds, failed.Seconds!.Value, tolerance: 0.01);
         var perRun = double.Parse(ReadCsv(results)[0]["failed_writes_per_run"], CultureInfo.InvariantCulture);
         Assert.InRange(perRun, failures * 0.8, failures * 1.2);
     }

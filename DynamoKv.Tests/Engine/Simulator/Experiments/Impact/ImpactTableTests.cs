@@ -66,7 +66,7 @@ public sealed class ImpactTableTests
 
         Assert.Equal(
             (RunPeriod.During, RunPeriod.After), (row[Harm.FailedReads].Period.Kind, row[Harm.StaleReads].Period.Kind));
-        Assert.EndsWith("%, first 1 s after", row[Harm.StaleReads].Text, StringComparison.Ordinal);
+        Assert.Equal((1, 1), (row[Harm.StaleReads].Period.Piece, row[Harm.StaleReads].Seconds));
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class ImpactTableTests
     {
         var lost = RunRow(Workload(keys: 5, "mix: { get: 1 }"), "repeat: 1")[Harm.LostWrites];
 
-        Assert.Equal((null, "unknown", false), (lost.Value, lost.Text, lost.IsRuledOut));
+        Assert.Equal((null, "unknown", false), (lost.Value, lost.Amount, lost.IsRuledOut));
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class ImpactTableTests
 
         var row = new CellResults(cell.Cell, [(seed, run with { Impact = stored })]).Report.Impact!;
 
-        Assert.Equal("unknown", row[Harm.LostWrites].Text);
+        Assert.Equal("unknown", row[Harm.LostWrites].Amount);
         Assert.Equal(
             cell.Report.Timeline.Periods.Max(period => period[MetricCatalog.FailedWrites]!.Value),
             row[Harm.FailedWrites].Value);
@@ -148,7 +148,7 @@ public sealed class ImpactTableTests
             Cluster("n: 3, r: 2, w: 2", "transfers: { batch_keys: 1, keys_per_second: 1 }"), Workload(keys: 1000),
             "faults: [ { id: f, at: 2s, join: { node: F } } ]", "sweep: { settle: [1s, 60s] }", "repeat: 2").Reports;
 
-        Assert.Equal("not within 2 s in 2 of 2 runs", cells[0].Impact![Harm.Recovery].Text);
+        Assert.Equal("not within 2 s in 2 of 2 runs", cells[0].Impact![Harm.Recovery].Amount);
         Assert.InRange(cells[1].Impact![Harm.Recovery].Value!.Value, 5, 60);
     }
 

@@ -43,7 +43,7 @@ public sealed class PeriodPropertyTests
         Assert.Equal(Describe(alone), Describe(compared));
 
         static List<(string, double?, double?)> Describe(ImpactRow row) =>
-            [.. row.Values.Select(value => (value.Text, value.Value, value.PerRun))];
+            [.. row.Values.Select(value => (value.Amount, value.Value, value.PerRun))];
     }
 
     [Theory]
@@ -85,7 +85,7 @@ public sealed class PeriodPropertyTests
 
         Assert.NotEmpty(pairs);
         Assert.All(pairs, pair => Assert.True(
-            pair.Longer.Value >= pair.Shorter.Value, $"{pair.Shorter.Harm}: {pair.Shorter.Text}, then {pair.Longer.Text}"));
+            pair.Longer.Value >= pair.Shorter.Value, $"{pair.Shorter.Harm}: {pair.Shorter.Amount}, then {pair.Longer.Amount}"));
     }
 
     // Stale reads are left out, because the end of a fault causes some: a node returns with old data.
@@ -110,7 +110,7 @@ public sealed class PeriodPropertyTests
         Assert.NotEmpty(pairs);
         Assert.All(pairs, pair => Assert.True(
             pair.Longer.Value >= 0.9 * pair.Shorter.Value,
-            $"{pair.Shorter.Harm}: {pair.Shorter.Text}, then {pair.Longer.Text}"));
+            $"{pair.Shorter.Harm}: {pair.Shorter.Amount}, then {pair.Longer.Amount}"));
     }
 
     private static ImpactRow RunRow(string quorum, string fault, string otherFault = "", string sweep = "") => Run(

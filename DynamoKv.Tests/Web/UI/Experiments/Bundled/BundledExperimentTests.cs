@@ -49,7 +49,7 @@ public sealed class BundledExperimentTests
         from question in Questions
         from row in question.Table.Rows
         where row[Harm.Recovery].Value is null
-        select $"{question.Scenario.Name}: {row[Harm.Recovery].Text}");
+        select $"{question.Scenario.Name}: {row[Harm.Recovery].Amount}");
 
     [Fact]
     public void Every_question_leaves_space_for_the_impact_table() => Assert.All(Questions, question =>
