@@ -42,7 +42,7 @@ public sealed class PeriodPropertyTests
 
         Assert.Equal(Describe(alone), Describe(compared));
 
-        static List<(string, double?, double?)> Describe(ImpactRow row) =>
+        static List<(string?, double?, double?)> Describe(ImpactRow row) =>
             [.. row.Values.Select(value => (value.Amount, value.Value, value.PerRun))];
     }
 

@@ -1,7 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
-using DynamoKv.Web.UI.Experiments.Page.Setup;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Faults;
 

@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Text;
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
