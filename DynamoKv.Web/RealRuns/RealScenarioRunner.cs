@@ -99,6 +99,7 @@ internal static class RealScenarioRunner
             Faults = faults.Applied,
             PlannedFaultEnds = timeline.FaultEnds,
             UnstartedFaults = timeline.UnstartedFaults,
+            PlannedChanges = timeline.PlannedChanges,
             InterruptedBecause = interruption,
         };
         inspect?.Invoke(cluster, clock, observations);

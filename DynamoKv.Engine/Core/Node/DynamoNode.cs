@@ -316,6 +316,8 @@ public sealed class DynamoNode : INodeRoles
 
     internal bool IsRebuilding => _rebuild.RemainingSources.Any();
 
+    internal MembershipView View => _membership.View;
+
     internal ulong MembershipDigest => _membership.View.Digest;
 
     /// <summary>True while a client is waiting for an operation that this node coordinates.</summary>

@@ -72,6 +72,9 @@ public sealed record ScenarioFile
     /// <summary>For a baseline, the times of the faults that it omits. They still divide it into periods.</summary>
     internal FaultPeriod? RemovedFaults { get; init; }
 
+    /// <summary>True for graded work, in which a blocked join or leave is dropped, so that no grade changes.</summary>
+    internal bool TriesChangesOnce { get; init; }
+
     /// <summary>True for "workload.keys.placement: per_seed".</summary>
     internal bool IsPlacedPerSeed => Workload is { Keys.IsPlacedPerSeed: true };
 
@@ -98,6 +101,7 @@ public sealed record ScenarioFile
         Clients = Workload?.ToOptions(Instant.After(Until)),
         Workload = Background,
         Faults = Faults,
+        TriesChangesOnce = TriesChangesOnce,
         ManualActions = ManualActions,
         HealAllAt = Instant.After(Until),
     };

@@ -121,6 +121,14 @@ internal static class ScenarioReference
           - { id: stall, on: { event: versions.stored }, for: 1s, pause: { node: event.node } }
         ```
 
+        A cluster makes one membership change at a time. If another change blocks a `join` or `leave`, the fault \
+        waits and is retried, in order, until the run ends. It also waits for a plan that was staged by hand. A \
+        warning names a join or leave that was refused for another reason or did not finish. In `by_hand`, lessons, \
+        challenges and grading, a change is tried only once.
+
+        An experiment also warns about a skipped fault, such as a crash of a node that is already down, about a \
+        crash or pause that another action ended early, and about a `forget` that did not finish.
+
         ## by_hand
 
         Each entry is one manual action, such as a request, a fault or an admin command. Nodes are given by name, \

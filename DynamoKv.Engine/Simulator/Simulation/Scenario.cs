@@ -42,6 +42,9 @@ public sealed record Scenario
     /// <summary>Planned faults, which can select nodes by role and can be triggered by events.</summary>
     public ImmutableArray<PlannedFault> Faults { get; init; } = [];
 
+    /// <summary>True to neither retry nor report a join or leave of <see cref="Faults"/> that is refused.</summary>
+    internal bool TriesChangesOnce { get; init; }
+
     /// <summary>The time at which all faults end and all nodes restart or resume, or null for never.</summary>
     public Instant? HealAllAt { get; init; }
 

@@ -110,6 +110,15 @@ public sealed class SimulationRun : IDisposable
 
     internal IEnumerable<string> UnstartedFaults => _world.FaultScheduler.UnstartedFaultNames;
 
+    /// <inheritdoc cref="Runtime.Faults.FaultScheduler.SkippedFaults"/>
+    internal IEnumerable<(string Fault, string Reason)> SkippedFaults => _world.FaultScheduler.SkippedFaults;
+
+    /// <inheritdoc cref="Runtime.Faults.FaultScheduler.ShortenedFaults"/>
+    internal IEnumerable<string> ShortenedFaults => _world.FaultScheduler.ShortenedFaults;
+
+    /// <summary>The joins and leaves that the scenario's faults have requested so far.</summary>
+    internal ImmutableArray<PlannedChange> PlannedChanges => _world.PlannedChanges.Changes;
+
     /// <inheritdoc cref="CommandRouter.Refusals"/>
     internal IReadOnlyList<(NodeId Node, NodeCommand Command, string Reason)> RefusedCommands => _world.Commands.Refusals;
 

@@ -39,7 +39,11 @@ internal sealed record Challenge
     /// <summary>The views to open, by their names in lesson files. If empty, the ring view opens.</summary>
     public ImmutableArray<string> Views { get; init; } = [];
 
-    public ScenarioFile Scenario { get; init; } = new();
+    public ScenarioFile Scenario
+    {
+        get;
+        init => field = value is null ? null! : value with { TriesChangesOnce = true }; // Null after a parse error.
+    } = new();
 
     /// <summary>Exactly one of <see cref="BreakIt"/> and <see cref="FixIt"/> is set.</summary>
     public BreakIt? BreakIt { get; init; }

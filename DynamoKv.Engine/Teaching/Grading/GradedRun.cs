@@ -26,7 +26,8 @@ internal sealed record GradedRun(
     public static GradedRun Simulate(ScenarioFile file, int maxEvents, CancellationToken cancellationToken)
     {
         var options = new RunOptions { MaxLogEntries = maxEvents, MaxWaitingEvents = maxEvents };
-        using var runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory(), options);
+        var graded = file with { TriesChangesOnce = true };
+        using var runner = new ScenarioRunner(graded, file.Seed, new MemoryStoreFactory(), options);
         var run = runner.Run;
         var replay = new BoundedReplay(run, maxEvents);
         var limit = replay.Repeat(() => run.RunUntil(runner.End, maxSteps: 1) > 0, cancellationToken);

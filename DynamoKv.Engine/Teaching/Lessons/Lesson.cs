@@ -39,7 +39,11 @@ public sealed record Lesson
     /// <summary>The name of the library scenario to run, or null if the scenario is inline.</summary>
     public string? ScenarioName { get; init; }
 
-    public ScenarioFile Scenario { get; init; } = new();
+    public ScenarioFile Scenario
+    {
+        get;
+        init => field = value is null ? null! : value with { TriesChangesOnce = true }; // Null after a parse error.
+    } = new();
 
     /// <summary>The default playback speed, in simulated seconds per real second.</summary>
     public double Speed { get; init; } = 1;

@@ -82,6 +82,7 @@ internal sealed class RealRunEvaluator
             ClientRecords = records,
             UnservedRequests = [],
             UnstartedFaults = _run.UnstartedFaults,
+            PlannedChanges = ObservedChanges.Read(_run.PlannedChanges, _log),
             StoredState = stored,
             FaultEndTimes = _run.PlannedFaultEnds.ToDictionary(end => end.Key, end => FindRealEnd(end.Key, end.Value)),
             RecordedHistory = ObservedHistory.Build(_attempts, traced, RunEvidence.GetHistoryReaderOptions(_run.File)),

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.RealRuns.Faults;
 using DynamoKv.Web.RealRuns.Workloads;
 
@@ -27,6 +28,9 @@ internal sealed record RealRunObservations
 
     /// <inheritdoc cref="FaultTimeline.UnstartedFaults"/>
     public ImmutableArray<string> UnstartedFaults { get; init; } = [];
+
+    /// <inheritdoc cref="FaultTimeline.PlannedChanges"/>
+    public ImmutableArray<PlannedChange> PlannedChanges { get; init; } = [];
 
     /// <summary>A sentence that explains why the run ended early, or null if it ran to its end.</summary>
     public string? InterruptedBecause { get; init; }

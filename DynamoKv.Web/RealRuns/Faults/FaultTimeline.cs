@@ -27,6 +27,9 @@ internal sealed class FaultTimeline
     /// <summary>The IDs of the faults in the 'faults' section that never start.</summary>
     public ImmutableArray<string> UnstartedFaults { get; private init; } = [];
 
+    /// <summary>The joins and leaves of the 'faults' section, with their simulated progress.</summary>
+    public ImmutableArray<PlannedChange> PlannedChanges { get; private init; } = [];
+
     /// <summary>
     /// Simulates the scenario and records what its faults resolve to. The simulation includes the workload, because a
     /// selector such as primary(key) depends on how far a transfer has progressed.
@@ -62,6 +65,7 @@ internal sealed class FaultTimeline
             FaultEnds = file.Faults.Where(fault => run.GetFaultEndTime(fault.Id) is not null)
                 .ToImmutableDictionary(fault => fault.Id, fault => run.GetFaultEndTime(fault.Id)!.Value),
             UnstartedFaults = [.. run.UnstartedFaults],
+            PlannedChanges = run.PlannedChanges,
         };
     }
 }

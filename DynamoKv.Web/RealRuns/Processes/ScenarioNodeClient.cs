@@ -44,13 +44,26 @@ internal sealed class ScenarioNodeClient(HttpMessageHandler handler) : IDisposab
             body["rack"] = rack;
         }
 
-        return SendAsync(new Uri(member, "/gossip/join"), body, _ => null, cancellationToken);
+        return ChangeMembershipAsync(member, "/gossip/join", body, cancellationToken);
     }
 
     public Task<string?> LeaveAsync(Uri member, NodeId leaving, CancellationToken cancellationToken) =>
-        SendAsync(new Uri(member, "/gossip/leave"), new { node_id = leaving.Value }, _ => null, cancellationToken);
+        ChangeMembershipAsync(member, "/gossip/leave", new { node_id = leaving.Value }, cancellationToken);
 
     public void Dispose() => _http.Dispose();
+
+    // A change that another one blocks stays staged, where it would block every later attempt or be committed with it.
+    private async Task<string?> ChangeMembershipAsync(
+        Uri member, string path, object body, CancellationToken cancellationToken)
+    {
+        var problem = await SendAsync(new Uri(member, path), body, _ => null, cancellationToken);
+        if (problem is not null)
+        {
+            await SendAsync(new Uri(member, "/api/v1/cluster/clear"), new { }, _ => null, cancellationToken);
+        }
+
+        return problem;
+    }
 
     private async Task<string?> SendAsync(
         Uri address, object? body, Func<JsonElement, string?> findProblem, CancellationToken cancellationToken)

@@ -46,6 +46,9 @@ internal sealed record CellImpact
     /// <summary>The nodes that were still down when the workload of any run ended, and were then restarted.</summary>
     public ImmutableSortedSet<string> RestartedNodes { get; init; } = ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
 
+    /// <summary>The run whose joins and leaves were slowest, or null if no run has recorded any.</summary>
+    public RunChanges? SlowestChanges { get; init; }
+
     public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
 
     /// <summary>The number of periods with a fault. Its pieces count once, also if older runs have it whole.</summary>

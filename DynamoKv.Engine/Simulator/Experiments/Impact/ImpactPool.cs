@@ -76,6 +76,8 @@ internal sealed class ImpactPool
         SkippedActions = _sums.SkippedActions.SetItems((run.SkippedActions ?? []).Select(
             action => KeyValuePair.Create(action, _sums.SkippedActions.GetValueOrDefault(action) + 1))),
         RestartedNodes = _sums.RestartedNodes.Union(run.RestartedNodes ?? []),
+        SlowestChanges = RunChanges.FindSlowest(
+            _sums.SlowestChanges, run.Changes is { } changes ? new RunChanges(run.Seed, changes) : null),
     };
 
     private sealed class PeriodPool

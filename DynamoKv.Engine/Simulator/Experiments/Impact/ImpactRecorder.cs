@@ -3,7 +3,6 @@ using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
-using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
@@ -31,24 +30,10 @@ internal static class ImpactRecorder
             RecoveryLimit = Math.Max(0, evidence.EndTime.Microseconds - recoveryStart),
             InitialClients = CountClients(history.Rows.TakeWhile(row => row.Invoked < warmUp)),
             Clients = CountClients(history.Rows),
-            SkippedActions = ListSkippedActions(run, evidence.File) is [_, ..] skipped ? skipped : null,
+            SkippedActions = SkippedActionFinder.Find(run, evidence.File) is [_, ..] skipped ? skipped : null,
+            Changes = RunChanges.Measure(run) is [_, ..] changes ? changes : null,
             RestartedNodes = run.NodesRestartedAtEnd is [_, ..] nodes ? [.. nodes.Select(node => node.Value)] : null,
         };
-    }
-
-    private static List<SkippedAction> ListSkippedActions(SimulationRun run, ScenarioFile file)
-    {
-        var refused =
-            from refusal in run.RefusedCommands
-            select new SkippedAction(
-                $"Node {refusal.Node} refused the command '{NodeCommandFormatter.Format(refusal.Command)}'",
-                $". {refusal.Reason}");
-        var unstarted =
-            from fault in file.Faults.IntersectBy(run.UnstartedFaults, fault => fault.Id)
-            select new SkippedAction(
-                $"The fault '{fault.Id}' did not start",
-                fault.Start is FaultStart.On ? ", because its event did not occur." : ", because the workload ended first.");
-        return [.. refused.Union(unstarted)];
     }
 
     private static long? MeasureInSyncTime(SimulationRun run, RunEvidence evidence)

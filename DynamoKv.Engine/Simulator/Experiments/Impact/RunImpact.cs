@@ -49,6 +49,10 @@ internal sealed record RunImpact(ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? RestartedNodes { get; init; }
 
+    /// <summary>The times of the faults' joins and leaves. Null as for <see cref="SkippedActions"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ChangeSpan>? Changes { get; init; }
+
     /// <summary>Returns the periods that the impact table chooses from.</summary>
     public IEnumerable<PeriodSlice> ListPeriods(RunTimeline timeline) => PlannedPeriods
         ?? (Periods ?? timeline.Periods).Select(slice => new PeriodSlice(new PeriodId(slice.Period!.Value), slice));

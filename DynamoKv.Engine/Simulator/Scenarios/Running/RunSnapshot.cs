@@ -29,6 +29,8 @@ internal sealed record RunSnapshot
 
     public required ImmutableArray<string> UnstartedFaults { get; init; }
 
+    public required ImmutableArray<PlannedChange> PlannedChanges { get; init; }
+
     public required FinalState StoredState { get; init; }
 
     public required IReadOnlyDictionary<string, Instant?> FaultEndTimes { get; init; }
@@ -51,6 +53,7 @@ internal sealed record RunSnapshot
         ClientRecords = SelectPartlyLogged(run.ClientRecords),
         UnservedRequests = [.. run.UnservedRequests],
         UnstartedFaults = [.. run.UnstartedFaults],
+        PlannedChanges = run.PlannedChanges,
         StoredState = Running.StoreInspector.CaptureState(run),
         FaultEndTimes = run.Scenario.Faults.ToDictionary(fault => fault.Id, fault => run.GetFaultEndTime(fault.Id)),
     };

@@ -19,7 +19,7 @@ internal static class ScenarioRunWarnings
     {
         var faultWarnings = file.Faults.SelectMany(fault => (string?[])[DescribeIncompleteRollingFault(fault, file), DescribeOverlappingGroups(fault, file)]);
         string?[] warnings = [DescribeSkippedSteps(file.Workload?.Script ?? [], run.Log), .. faultWarnings,
-            DescribeUnstartedFaults(run), DescribeSkippedManualActions(file, run.Now),
+            DescribeUnstartedFaults(run), .. DescribeFailedChanges(run), DescribeSkippedManualActions(file, run.Now),
             DescribeRejectedRequestOptions(file)];
         return string.Join(' ', warnings.OfType<string>()) is { Length: > 0 } sentences ? sentences : null;
     }
@@ -27,6 +27,9 @@ internal static class ScenarioRunWarnings
     private static string? DescribeUnstartedFaults(RunSnapshot run) => run.UnstartedFaults.IsEmpty ? null
         : $"{(run.UnstartedFaults.Length == 1 ? "Fault" : "Faults")} {FormatNames([.. run.UnstartedFaults.Select(id => $"'{id}'")])} never started "
             + "because the trigger event or start time did not occur before the end of the run ('until').";
+
+    private static IEnumerable<string> DescribeFailedChanges(RunSnapshot run) => run.PlannedChanges
+        .Select(change => change.DescribeProblem() is var (what, why) ? what + why : null).OfType<string>().Distinct();
 
     private static string? DescribeSkippedManualActions(ScenarioFile file, Instant end) => file.ManualActions.Any(line => line.At > end)
         ? $"The run ended at {ScenarioValueFormatter.FormatDuration(end.SinceStart)}, so later 'by_hand' actions were not performed."

@@ -23,6 +23,7 @@ internal sealed class SimulationWorld : IDisposable
         RootRandom = new DeterministicRandom(scenario.Seed);
         Ring = HashRing.Build(scenario.Members, scenario.Ring);
         Membership = new SimulatedMembership(this);
+        PlannedChanges = new PlannedChangeTracker(this);
         Nodes = new NodeTable(scenario.Members);
         Log = new EventLog(Nodes, options.IsTracing, hasListener: FaultScheduler.RequiresEventListener(scenario))
         {
@@ -54,6 +55,8 @@ internal sealed class SimulationWorld : IDisposable
     public HashRing Ring { get; }
 
     public SimulatedMembership Membership { get; }
+
+    public PlannedChangeTracker PlannedChanges { get; }
 
     public EventLog Log { get; }
 

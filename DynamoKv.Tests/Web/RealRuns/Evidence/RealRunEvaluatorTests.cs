@@ -313,6 +313,26 @@ public sealed class RealRunEvaluatorTests
         Assert.Contains("without tracing it", Find(RealRunEvaluator.Evaluate(untraced), "equal").Sentence);
     }
 
+    [Fact]
+    public void Names_the_membership_change_that_the_traces_do_not_show_as_finished()
+    {
+        var observed = SimulatedObservations.Of(ScenarioReader.Require("""
+            dynamokv: 1
+            name: changes
+            until: 3s
+            settle: 0s
+            cluster: { nodes: 4, ring: { tokens: 4 }, gossip: { every: 100ms } }
+            faults:
+              - { id: out, at: 100ms, leave: { node: D } }
+              - { id: in, at: 100ms, join: { node: E, tokens: 4 } }
+              - { id: back, at: 2999ms, join: { node: D, tokens: 4 } }
+            """)).Observed;
+
+        Assert.Equal(
+            "Node D did not join (fault 'back'), because the change had not finished when the run ended.",
+            RealRunEvaluator.Evaluate(observed).Outcome.SkippedStepsWarning);
+    }
+
     private static void AssertSameResults(SimulatedObservations simulated)
     {
         var (outcome, record, _, _) = RealRunEvaluator.Evaluate(simulated.Observed);

@@ -29,6 +29,7 @@ internal sealed record SimulatedObservations(RealRunObservations Observed, RunOu
             PlannedFaultEnds = file.Faults.Where(fault => run.GetFaultEndTime(fault.Id) is not null)
                 .ToDictionary(fault => fault.Id, fault => run.GetFaultEndTime(fault.Id)!.Value),
             UnstartedFaults = [.. run.UnstartedFaults],
+            PlannedChanges = run.PlannedChanges,
         };
         return new SimulatedObservations(observed, outcome, metrics);
     }

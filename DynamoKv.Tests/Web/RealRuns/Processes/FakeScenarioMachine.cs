@@ -90,7 +90,8 @@ internal sealed class FakeScenarioMachine : IDisposable
                 ?? throw new HttpRequestException("Connection refused.");
             if (request.Content is { } content)
             {
-                if (machine.MembershipError is { } error)
+                if (machine.MembershipError is { } error
+                    && address.AbsolutePath.StartsWith("/gossip", StringComparison.Ordinal))
                 {
                     return new(HttpStatusCode.Conflict) { Content = JsonContent.Create(new { error }) };
                 }

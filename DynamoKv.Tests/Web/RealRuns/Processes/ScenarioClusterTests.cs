@@ -153,6 +153,7 @@ public sealed class ScenarioClusterTests : IDisposable
         var message = await GetErrorAsync(_machine.AdvanceUntilAsync(cluster.LeaveAsync(A, Token)));
 
         Assert.Equal("Node A could not leave within 120 s. Another change is in progress.", message);
+        Assert.Contains("B /api/v1/cluster/clear {}", _machine.Changes);
     }
 
     [Fact]

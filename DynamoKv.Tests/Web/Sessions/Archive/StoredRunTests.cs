@@ -195,6 +195,27 @@ public sealed class StoredRunTests
     }
 
     [Fact]
+    public void Run_that_dropped_a_blocked_join_opens_as_a_read_only_recording()
+    {
+        using var database = ArchiveDatabase.InMemory();
+        using var harness = new SessionTestHarness(archive: new RunArchive(database));
+        var joins = ScenarioReader.Require("""
+            dynamokv: 1
+            name: joins
+            cluster: { gossip: { every: 100ms } }
+            faults: [{ id: x, at: 100ms, join: { node: X } }, { id: z, at: 100ms, join: { node: Z } }]
+            """);
+        var session = RunForTwoSeconds(harness, harness.Runs.Create(joins with { TriesChangesOnce = true }, seed: 3));
+        var lines = ReadLogLines(session);
+        harness.Runs.Close(session.Name);
+
+        var reopened = harness.Runs.Open(harness.Runs.StoredRuns!.All.Single().Id);
+
+        Assert.Null(reopened.Controls);
+        Assert.Equal(lines, ReadLogLines(reopened));
+    }
+
+    [Fact]
     public void Fork_is_stored_as_a_branch_of_its_parent_run()
     {
         using var database = ArchiveDatabase.InMemory();

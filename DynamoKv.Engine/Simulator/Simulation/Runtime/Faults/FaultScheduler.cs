@@ -15,7 +15,13 @@ internal sealed class FaultScheduler : IScheduledTask
     {
         _world = world;
         var random = world.RootRandom.Stream("faults");
-        _scenarioFaults = [.. world.Scenario.Faults.Select(fault => new PlannedFaultRunner(world, fault, random.Stream(fault.Id)))];
+        _scenarioFaults =
+        [
+            .. world.Scenario.Faults.Select(fault => new PlannedFaultRunner(world, fault, random.Stream(fault.Id))
+            {
+                TracksChanges = !world.Scenario.TriesChangesOnce,
+            }),
+        ];
         foreach (var runner in _scenarioFaults)
         {
             runner.Schedule();
@@ -41,6 +47,16 @@ internal sealed class FaultScheduler : IScheduledTask
     public Instant? GetEndTime(string fault) => Array.Find(_scenarioFaults, runner => runner.Name == fault)?.EndedAt;
 
     public IEnumerable<string> UnstartedFaultNames => _scenarioFaults.Where(runner => !runner.HasStarted).Select(runner => runner.Name);
+
+    /// <summary>The scenario's faults with an action that did not apply, each with the first reason.</summary>
+    public IEnumerable<(string Fault, string Reason)> SkippedFaults =>
+        from runner in _scenarioFaults
+        where runner.SkipReason is not null
+        select (runner.Name, LoggedText.ForDisplay(runner.SkipReason!));
+
+    /// <summary>The scenario's crashes and pauses that something else ended before their time.</summary>
+    public IEnumerable<string> ShortenedFaults =>
+        _scenarioFaults.Where(runner => runner.HasEndedEarly).Select(runner => runner.Name);
 
     /// <summary>The nodes that were still down when all faults were healed.</summary>
     public ImmutableArray<NodeId> RestartedNodes { get; private set; } = [];

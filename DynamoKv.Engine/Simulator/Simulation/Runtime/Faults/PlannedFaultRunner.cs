@@ -21,7 +21,16 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
 
     public string Name => fault.Id;
 
+    /// <summary>True to follow the fault's joins and leaves, and to retry those that are blocked.</summary>
+    public bool TracksChanges { get; init; }
+
     public bool HasStarted { get; private set; }
+
+    /// <summary>The logged reason for the first action that did not apply, or null if all did.</summary>
+    public string? SkipReason { get; private set; }
+
+    /// <summary>True if something else restarted or resumed a node before the fault's time was up.</summary>
+    public bool HasEndedEarly { get; private set; }
 
     /// <summary>True if the fault has no active effects and will not start again.</summary>
     public bool IsFinished => _isCanceled || (_pendingStartCount == 0 && !(_trigger?.Nth > _matchedEventCount) && !_activeParts.Exists(IsPartActive));
@@ -135,12 +144,19 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
         }
         else if (nodes.IsEmpty)
         {
-            // This text is hashed in the event log and must not change. LoggedText rewords it for display.
-            LogSkipped(name, fault.What.ScenarioFields, $"Nobody is '{selector}'.");
+            LogSkipped(name, fault.What.ScenarioFields, FormatNoMatch(selector));
+        }
+
+        if (nodes.IsEmpty && fault.What is not (PlannedAction.Partition or PlannedAction.ShapedPartition))
+        {
+            SkipReason ??= FormatNoMatch(selector);
         }
 
         return nodes;
     }
+
+    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
+    private static string FormatNoMatch(NodeSelector selector) => $"Nobody is '{selector}'.";
 
     private void StartOrSchedulePart(FaultPart part)
     {
@@ -156,8 +172,14 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
 
     private void Start(FaultPart part)
     {
-        if (_isCanceled || !TryApply(part.Name, part.StartAction))
+        if (_isCanceled)
         {
+            return;
+        }
+
+        if (TryApply(part.Name, part.StartAction) is { } problem)
+        {
+            SkipReason ??= problem;
             return;
         }
 
@@ -179,20 +201,29 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
         if (_activeParts.Remove(part) && !_isCanceled)
         {
             _lastEndTime = world.Now;
-            TryApply(part.Name, part.UndoAction!);
+            HasEndedEarly |= TryApply(part.Name, part.UndoAction!) is not null && part.UndoAction is not HealAction;
         }
     }
 
-    private bool TryApply(string name, ScenarioAction action)
+    /// <summary>Applies an action, or returns the reason that it was skipped.</summary>
+    private string? TryApply(string name, ScenarioAction action)
     {
         if (ValidateAction(action) is { } problem)
         {
             LogSkipped(name, action.ToScenarioLine(), problem);
-            return false;
+            return problem;
         }
 
-        world.Apply(action);
-        return true;
+        if (TracksChanges && action is JoinAction or LeaveAction)
+        {
+            world.PlannedChanges.Request(fault.Id, action);
+        }
+        else
+        {
+            world.Apply(action);
+        }
+
+        return null;
     }
 
     private string? ValidateAction(ScenarioAction action) => ScenarioActionValidator.ValidateArguments(action, world.Nodes) ?? ScenarioActionValidator.ValidateCurrentState(action, world);

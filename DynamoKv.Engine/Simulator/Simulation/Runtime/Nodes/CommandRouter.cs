@@ -11,7 +11,7 @@ internal sealed class CommandRouter(SimulationWorld world)
     private readonly List<OperatorDecision> _decisions = [];
     private readonly List<(NodeId Node, NodeCommand Command, string Reason)> _refusals = [];
 
-    // The simulator repeats its own commands until a node accepts them, so their refusals mean nothing.
+    // The simulator's own commands. Their senders repeat them, or report the refusal in their own terms.
     private readonly ConditionalWeakTable<NodeCommand, object?> _repeatedCommands = [];
     private List<CommandAnswer> _responses = [];
     private long _lastCommandNumber;
@@ -24,7 +24,7 @@ internal sealed class CommandRouter(SimulationWorld world)
     /// <summary>The first commands of the scenario or the user that were refused.</summary>
     public IReadOnlyList<(NodeId Node, NodeCommand Command, string Reason)> Refusals => _refusals;
 
-    /// <summary>Submits a command that the caller repeats if it is refused.</summary>
+    /// <summary>Submits a command whose refusal is left out of <see cref="Refusals"/>.</summary>
     public void SubmitAttempt(CommandAction action)
     {
         _repeatedCommands.AddOrUpdate(action.Command, null);

@@ -51,23 +51,36 @@ internal sealed class SimulatedMembership
         process.Start(process.Log(0, new WorldEvent.NodeRestarted(node)));
     }
 
-    public void Join(JoinAction join)
+    public void StartIfNew(NodeId node)
     {
-        if (!_world.Nodes.Contains(join.Node))
+        if (!_world.Nodes.Contains(node))
         {
-            StartNode(join.Node);
+            StartNode(node);
         }
-
-        var member = GetOtherLiveMember(join.Node);
-        SendCommand(member, new NodeCommand.StageJoin(_world.Commands.NextCommandNumber, join.Node, "", join.Tokens, join.Rack));
-        SendCommand(member, new NodeCommand.CommitPlan(_world.Commands.NextCommandNumber));
     }
 
-    public void Leave(LeaveAction leave)
+    public void Join(JoinAction join)
     {
-        var member = GetOtherLiveMember(leave.Node);
-        SendCommand(member, new NodeCommand.StageLeave(_world.Commands.NextCommandNumber, leave.Node));
-        SendCommand(member, new NodeCommand.CommitPlan(_world.Commands.NextCommandNumber));
+        StartIfNew(join.Node);
+        Send(GetOtherLiveMember(join.Node), CreateCommands(join));
+    }
+
+    public void Leave(LeaveAction leave) => Send(GetOtherLiveMember(leave.Node), CreateCommands(leave));
+
+    /// <summary>Returns the commands that carry out a join or a leave, with the next two command numbers.</summary>
+    public (NodeCommand Stage, NodeCommand Commit) CreateCommands(ScenarioAction change)
+    {
+        var number = _world.Commands.NextCommandNumber;
+        NodeCommand stage = change is JoinAction join
+            ? new NodeCommand.StageJoin(number, join.Node, "", join.Tokens, join.Rack)
+            : new NodeCommand.StageLeave(number, ((LeaveAction)change).Node);
+        return (stage, new NodeCommand.CommitPlan(number + 1));
+    }
+
+    public void Send(NodeId member, (NodeCommand Stage, NodeCommand Commit) commands)
+    {
+        _world.Commands.SubmitAttempt(new CommandAction(member, commands.Stage));
+        _world.Commands.SubmitAttempt(new CommandAction(member, commands.Commit));
     }
 
     /// <summary>Returns the newest placement known to any live node, or null if no live node has a placement.</summary>
@@ -115,7 +128,7 @@ internal sealed class SimulatedMembership
 
     private NodeId GetOtherLiveMember(NodeId node) => FindOtherLiveMember(node) ?? throw new InvalidOperationException($"No member is up to handle the membership change for node {node}.");
 
-    private NodeId? FindOtherLiveMember(NodeId excluded)
+    public NodeId? FindOtherLiveMember(NodeId excluded)
     {
         foreach (var process in _world.Processes)
         {
@@ -127,8 +140,6 @@ internal sealed class SimulatedMembership
 
         return null;
     }
-
-    private void SendCommand(NodeId member, NodeCommand command) => _world.Commands.SubmitAttempt(new CommandAction(member, command));
 
     private bool IsInitialMember(NodeId node)
     {

@@ -287,6 +287,10 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         if (queued.Input.What is NodeCommand command && !ReferenceEquals(_batch.LastAnswer, earlierAnswer))
         {
             world.Commands.OnHandled(command, _batch.LastAnswer, _node!.Scope);
+            if (world.PlannedChanges.OnHandled(command, _batch.LastAnswer, _node) is { } next)
+            {
+                _batch.AddInput(_node, new QueuedNodeInput(NodeInput.CommandReceived(next), 0), now);
+            }
         }
 
         _isHandlingCommand = false;
@@ -309,6 +313,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         if (TryCommit(out var failure))
         {
             _hasSentBeforeCommit = false;
+            world.PlannedChanges.OnCommitted(_node!);
             _batch.ReleaseOutputs(this);
             return;
         }
@@ -359,5 +364,6 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         _batch.Clear();
         (_isCommitting, _isCommitDue, _hasSentBeforeCommit, IsPaused) = (false, false, false, false);
         world.Clients.OnNodeCrashed(id);
+        world.PlannedChanges.OnCrashed(id);
     }
 }
