@@ -18,7 +18,9 @@ export function watch(track, receiver) {
     const bar = event.target.closest('.fault-bar.is-movable');
     hasDragged = false;
     if (!bar || event.button !== 0) return;
-    const [from, until] = ['--from', '--until'].map(name => bar.style.getPropertyValue(name) * track.dataset.steps);
+    // The bar of a join or leave shows a measured time, but only its planned time limits the move.
+    const [from, until] = ['--from', '--until']
+      .map(name => (bar.dataset.planned ?? bar.style.getPropertyValue(name)) * track.dataset.steps);
     drag = { bar, from, until, edge: event.target.dataset.edge, x: event.clientX, start: 0, end: 0 };
     event.target.setPointerCapture(event.pointerId);
   });

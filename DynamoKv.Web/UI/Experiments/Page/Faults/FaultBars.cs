@@ -1,4 +1,5 @@
 // Lays out a scenario's faults as bars on the time axis.
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation.Planning;
 
@@ -15,12 +16,25 @@ internal enum BarLabelPlace
 /// <summary>One fault's bar. Its start and end are fractions of the axis.</summary>
 /// <param name="IsMovable">False if the fault has no fixed time, or the sweep varies its time.</param>
 internal sealed record FaultBar(
-    PlannedFault Fault, string Label, double From, double Until, int Row, BarLabelPlace LabelPlace, bool IsMovable);
+    PlannedFault Fault, string Label, double From, double Until, int Row, BarLabelPlace LabelPlace, bool IsMovable)
+{
+    /// <summary>The measured time of a join or leave, or null if the bar shows the planned time.</summary>
+    public MeasuredChange? Measured { get; init; }
+
+    /// <summary>The dashed bar of a blocked change, which ends at <see cref="From"/>. Its label can be empty.</summary>
+    public (double From, string Label)? Wait { get; init; }
+
+    /// <summary>The left end of the bar, including its wait.</summary>
+    public double Start => Wait?.From ?? From;
+
+    public string Title => Measured is null ? Label : $"{Label}. {Measured.Description}.";
+}
 
 /// <summary>Assigns faults to rows so that no bars or labels overlap.</summary>
 internal static class FaultBars
 {
     private const double LabelPadding = 38; // The handles and the menu sign.
+    private const double WaitPadding = 10;
     private const double MarkerWidth = 22;
     private const double AddButtonWidth = 104;
     private const int MinSteps = 30;
@@ -33,48 +47,90 @@ internal static class FaultBars
 
     /// <param name="axis">The duration that the axis shows.</param>
     /// <param name="width">The width of the axis in pixels. The end of the first row is kept for a button.</param>
-    public static List<FaultBar> LayOut(ScenarioFile file, TimeSpan axis, double width)
+    /// <param name="changes">The measured joins and leaves, if there are results.</param>
+    public static List<FaultBar> LayOut(
+        ScenarioFile file, TimeSpan axis, double width, IReadOnlyList<ChangeSpan>? changes = null)
     {
         List<List<(double From, double Until)>> rows = [[(1 - (AddButtonWidth / width), 1)]];
         List<FaultBar> bars = [];
         foreach (var fault in file.Faults)
         {
-            var (start, end) = FaultTiming.GetTimes(fault, file);
-            var (from, until) = (Math.Min(1, start / axis), Math.Min(1, end / axis));
-            var isMovable = fault is { Start: FaultStart.At } and ({ InTurn: null } or { For: not null })
-                && !file.Sweep.Any(one => IsTimeOf(fault, one.Path));
-            var action = FaultPhrases.GetLabel(fault, file);
-            var label = AddTiming(action, fault, isMovable);
+            var bar = CreateBar(fault, file, axis, width);
+            if (bar.IsMovable && MeasuredChange.Find(fault, changes ?? []) is { } measured)
+            {
+                bar = ShowMeasured(bar, measured, axis, width);
+            }
 
-            // The axis shows the duration too, so it is dropped if the label then fits the bar.
-            label = isMovable && fault.InTurn is null && !Fits(label) && Fits(action) ? action : label;
-            var labelWidth = Measure(label, fault);
-            var place = labelWidth <= until - from ? BarLabelPlace.Inside
-                : until + labelWidth <= 1 ? BarLabelPlace.Right
-                : from >= labelWidth ? BarLabelPlace.Left
-                : until - from >= Math.Max(from, 1 - until) ? BarLabelPlace.Inside
-                : from > 1 - until ? BarLabelPlace.Left : BarLabelPlace.Right;
-            var extent = (From: place == BarLabelPlace.Left ? from - labelWidth : from, Until: place == BarLabelPlace.Right ? until + labelWidth : until);
-            var row = rows.FindIndex(taken => taken.All(other => other.Until <= extent.From || other.From >= extent.Until));
+            var (place, labelWidth) = (PlaceLabel(bar, width), Measure(bar.Label, fault, width));
+            var from = place == BarLabelPlace.Left ? bar.Start - labelWidth : bar.Start;
+            var until = place == BarLabelPlace.Right ? bar.Until + labelWidth : bar.Until;
+            var row = rows.FindIndex(taken => taken.All(other => other.Until <= from || other.From >= until));
             if (row < 0)
             {
                 row = rows.Count;
                 rows.Add([]);
             }
 
-            rows[row].Add(extent);
-            bars.Add(new FaultBar(fault, label, from, until, row, place, isMovable));
-
-            bool Fits(string text) => Measure(text, fault) <= until - from;
+            rows[row].Add((from, until));
+            bars.Add(bar with { Row = row, LabelPlace = place });
         }
 
         return bars;
+    }
 
-        double Measure(string label, PlannedFault fault)
+    private static FaultBar CreateBar(PlannedFault fault, ScenarioFile file, TimeSpan axis, double width)
+    {
+        var (start, end) = FaultTiming.GetTimes(fault, file);
+        var (from, until) = (Math.Min(1, start / axis), Math.Min(1, end / axis));
+        var isMovable = fault is { Start: FaultStart.At } and ({ InTurn: null } or { For: not null })
+            && !file.Sweep.Any(one => IsTimeOf(fault, one.Path));
+        var action = FaultPhrases.GetLabel(fault, file);
+        var label = AddTiming(action, fault, isMovable);
+
+        // The axis shows the duration too, so it is dropped if the label then fits the bar.
+        label = isMovable && fault.InTurn is null && !Fits(label) && Fits(action) ? action : label;
+        return new FaultBar(fault, label, from, until, Row: 0, BarLabelPlace.Inside, isMovable);
+
+        bool Fits(string text) => Measure(text, fault, width) <= until - from;
+    }
+
+    private static FaultBar ShowMeasured(FaultBar planned, MeasuredChange measured, TimeSpan axis, double width)
+    {
+        var bar = planned with
         {
-            var marker = fault.What.Selectors is [NodeSelector.One] ? MarkerWidth : 0;
-            return (PictureFont.Bold.Measure(label) + marker + LabelPadding) / width;
+            Label = measured.AddEnd(planned.Label, axis),
+            From = Math.Min(1, measured.Began / axis),
+            Until = Math.Min(1, measured.Ended / axis),
+            Measured = measured,
+        };
+        if (measured.Wait is not { } wait)
+        {
+            return bar;
         }
+
+        // The text moves to the fault's label if the dashed bar is too short for it.
+        var hasSpace = (PictureFont.Bold.Measure(wait) + WaitPadding) / width <= bar.From - planned.From;
+        return bar with
+        {
+            Wait = (planned.From, hasSpace ? wait : ""),
+            Label = hasSpace ? bar.Label : TextTemplate.Format(FaultLaneText.WithWait, bar.Label, wait),
+        };
+    }
+
+    private static BarLabelPlace PlaceLabel(FaultBar bar, double width)
+    {
+        var (from, until, labelWidth) = (bar.From, bar.Until, Measure(bar.Label, bar.Fault, width));
+        return labelWidth <= until - from ? BarLabelPlace.Inside
+            : until + labelWidth <= 1 ? BarLabelPlace.Right
+            : bar.Start >= labelWidth ? BarLabelPlace.Left
+            : until - from >= Math.Max(bar.Start, 1 - until) ? BarLabelPlace.Inside
+            : bar.Start > 1 - until ? BarLabelPlace.Left : BarLabelPlace.Right;
+    }
+
+    private static double Measure(string label, PlannedFault fault, double width)
+    {
+        var marker = fault.What.Selectors is [NodeSelector.One] ? MarkerWidth : 0;
+        return (PictureFont.Bold.Measure(label) + marker + LabelPadding) / width;
     }
 
     private static bool IsTimeOf(PlannedFault fault, string path) =>

@@ -47,7 +47,8 @@ internal static class FaultPhrases
         PlannedAction.Clock clock => Create(
             clock.Node, clock.Offset < TimeSpan.Zero ? FaultLaneText.ClockBehind : clock.Offset > TimeSpan.Zero ? FaultLaneText.ClockAhead : FaultLaneText.ClockDrifts,
             FormatDuration(clock.Offset.Duration())),
-        PlannedAction.Leave leave => Create(leave.Node, FaultLaneText.Leaves),
+        PlannedAction.Leave leave => Create(
+            leave.Node, GetNames(leave.Node).Length > 1 ? FaultLaneText.NodesLeave : FaultLaneText.Leaves),
         PlannedAction.Do { Action: JoinAction join } =>
             Create(NodeSelector.Named(join.Node), FaultLaneText.Joins),
         _ when ForgetFault.Read(fault.What) is { } forget =>
@@ -61,6 +62,9 @@ internal static class FaultPhrases
         _ => fault.Id,
     };
 
+    public static string JoinNames(string[] names) => names.Length < 2 ? string.Concat(names)
+        : TextTemplate.Format(FaultLaneText.ListAnd, string.Join(", ", names[..^1]), names[^1]);
+
     private static string GetCrashLabel(PlannedAction.Crash crash) => (crash.Node, crash.Loss) switch
     {
         (NodeSelector.Several { Parts.Length: > 1 }, CrashLoss.Disk) => FaultLaneText.LoseTheirDisks,
@@ -72,9 +76,7 @@ internal static class FaultPhrases
 
     private static string Create(NodeSelector target, string label, object? detail = null)
     {
-        var names = GetNames(target);
-        var name = names.Length < 2 ? string.Concat(names)
-            : TextTemplate.Format(FaultLaneText.ListAnd, string.Join(", ", names[..^1]), names[^1]);
+        var name = JoinNames(GetNames(target));
         return TextTemplate.Format(label, target is NodeSelector.All ? ValueWords.Capitalize(name) : name, detail);
     }
 

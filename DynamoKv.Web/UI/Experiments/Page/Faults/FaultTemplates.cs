@@ -41,8 +41,8 @@ internal static class FaultTemplates
     public static ScenarioFile AddPause(ScenarioFile file) =>
         Add(file, "pause", new PlannedAction.Pause(PickNode(file)));
 
-    public static ScenarioFile AddJoin(ScenarioFile file) =>
-        Add(file, "join", new PlannedAction.Do(new JoinAction(ClusterResizer.GetNextName(file), file.Cluster.Tokens)));
+    public static ScenarioFile AddJoin(ScenarioFile file) => AssignRacksToJoins(
+        Add(file, "join", new PlannedAction.Do(new JoinAction(ClusterResizer.GetNextName(file), file.Cluster.Tokens))));
 
     /// <summary>Returns the name, with a number if another fault already has it.</summary>
     public static string CreateId(ScenarioFile file, string name) => Enumerable.Range(1, file.Faults.Length + 1)
@@ -84,8 +84,22 @@ internal static class FaultTemplates
         var taken = GetTakenNodes(file);
         var lost = racks.FirstOrDefault(rack => !taken.IsSupersetOf(rack.Value), racks[0]);
         return Add(
-            file with { Cluster = file.Cluster with { Racks = racks } }, SiteLayout.Count(file) > 1 ? "site" : "rack",
+            AssignRacksToJoins(file with { Cluster = file.Cluster with { Racks = racks } }),
+            SiteLayout.Count(file) > 1 ? "site" : "rack",
             new PlannedAction.Crash(new NodeSelector.Rack(lost.Name), CrashLoss.Unsynced));
+    }
+
+    // A cluster with racks refuses a node without one.
+    private static ScenarioFile AssignRacksToJoins(ScenarioFile file)
+    {
+        return file.Cluster.Racks is [.., var last]
+            ? file with { Faults = [.. file.Faults.Select(fault => AssignRack(fault, last.Name))] }
+            : file;
+
+        static PlannedFault AssignRack(PlannedFault fault, string rack) =>
+            fault.What is PlannedAction.Do { Action: JoinAction { Rack: null } join }
+                ? fault with { What = new PlannedAction.Do(join with { Rack = rack }) }
+                : fault;
     }
 
     // A node with unlimited capacity cannot be several times slower.

@@ -47,6 +47,7 @@ internal sealed class ReportPage
             page.AppendIntroduction(section);
             page.AppendFaults([.. ReportFaults.Describe(section)]);
             page.AppendAnswer(section);
+            page._page.Append(ReportLane.Render(section));
             page.AppendCharts(section);
             page.AppendElement("h2", "Scenario");
             page.AppendPreformatted(section.Text);
@@ -57,7 +58,7 @@ internal sealed class ReportPage
 
     private void AppendHead(string title) => _page
         .Append(ReplayTemplate.HeadHtml)
-        .Replace("</head>", $"<style>\n{Style}{ReportImpactTable.Style}</style>\n</head>")
+        .Replace("</head>", $"<style>\n{Style}{ReportImpactTable.Style}{ReportLane.Style}</style>\n</head>")
         .Replace("{{title}}", Encode(title));
 
     private void AppendIntroduction(ReportSection section)
