@@ -6,8 +6,19 @@ namespace DynamoKv.Engine.Experiments.Impact;
 /// <param name="spans">The times of the faults. A fault can have several.</param>
 internal sealed class ActiveFaults(IReadOnlyList<FaultSpan> spans)
 {
-    /// <summary>Returns the faults of a row. A join or a leave lasts as long as its period.</summary>
-    public static ActiveFaults Create(ImpactRow row) => new(FaultSpan.Plan(row.Cell.File));
+    /// <summary>
+    /// Returns the faults of a row. A join or a leave lasts as long as in the slowest run or, if it was not measured,
+    /// as long as its period.
+    /// </summary>
+    public static ActiveFaults Create(ImpactRow row)
+    {
+        var changes = row.GetSlowestChanges();
+        var planned = FaultSpan.Plan(row.Cell.File)
+            .ExceptBy(changes.Select(change => change.Fault), span => span.Fault);
+        var measured = changes.Where(change => change.BeganAt is not null)
+            .Select(change => new FaultSpan(change.Fault, change.BeganAt!.Value, change.Until));
+        return new([.. planned, .. measured]);
+    }
 
     /// <summary>Returns the IDs of the faults of the whole run, in the order of their starts.</summary>
     public IEnumerable<string> FindAll() => ListIds(spans);

@@ -86,6 +86,20 @@ public sealed class ImpactCellTests : ExperimentTestBase
         Assert.Empty(ActiveFaults.Create(row).Find(gap.Id, gap.Estimates.From, gap.Estimates.Until));
     }
 
+    [Theory]
+    [InlineData("{ id: out, at: 1s, for: 2s, crash: { node: C } }", "900ms", true)]
+    [InlineData("{ id: out, at: 3s, for: 1s, crash: { node: C } }", "0s", false)]
+    public void A_join_is_active_for_as_long_as_it_was_measured(string crash, string joinTime, bool isActive)
+    {
+        var row = Run($"faults: [{{ id: add, at: {joinTime}, join: {{ node: D }} }}, {crash}]")
+            .Conclude().Table.Rows[0];
+
+        var details = new ImpactTime(row, row[Harm.FailedWrites]).Describe()!;
+
+        Assert.Contains("C was down", details, StringComparison.Ordinal);
+        Assert.Equal(isActive, details.Contains("D was joining", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void The_terminal_and_the_report_have_the_details_of_a_marked_cell()
     {
