@@ -160,7 +160,8 @@ internal static class ScenarioReference
         sweep: { cluster.quorum.w: [1, 2], faults.wipe.crash.lose: [memory, disk] }
         ```
 
-        A sweep changes only the fields that it names. For example, nodes that `cluster.nodes` adds are on neither side of a partition, and the results warn about them. With `adapt_to_sweep: true`, which the experiment form sets, each row also makes these changes:
+        A sweep changes only the fields that it names. For example, nodes that `cluster.nodes` adds are on neither side of a partition, and the results warn about them. \
+        With `adapt_to_sweep: true`, which the experiment form sets, each row also makes these changes:
 
         | Swept field | Changes with it |
         |---|---|
