@@ -1,6 +1,7 @@
 // Measures update latency and server load for a classroom with many students.
 using System.Diagnostics;
 using System.Text.Json;
+using DynamoKv.Benchmarks.Classrooms.Hall;
 using DynamoKv.Web.Sessions.Contracts;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
@@ -14,6 +15,7 @@ namespace DynamoKv.Benchmarks.Classrooms;
 /// <summary>
 /// Implements "classroom --followers 40", which connects real Blazor circuits to a class on a real server. The teacher
 /// first steps through the run and then plays it. The command fails if a student never connects or misses a step.
+/// Without that option, <see cref="HallCommand"/> measures a whole lecture.
 /// </summary>
 internal static class ClassroomCommand
 {
@@ -25,6 +27,11 @@ internal static class ClassroomCommand
 
     public static async Task<int> RunAsync(string[] arguments)
     {
+        if (!arguments.Contains("--followers"))
+        {
+            return await HallCommand.RunAsync(arguments[1..], Console.Out, Console.Error);
+        }
+
         if (arguments is not [_, "--followers", var text] || !int.TryParse(text, CultureInfo.InvariantCulture, out var followers) || followers is < 1 or > 150)
         {
             Console.Error.WriteLine("Usage: classroom --followers <n>, where n is the number of students (1 to 150).");
