@@ -4,6 +4,7 @@ using System.Net.WebSockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Microsoft.JSInterop;
 
 namespace DynamoKv.Benchmarks.Classrooms;
 
@@ -154,7 +155,7 @@ internal sealed partial class CircuitClient(string server, IReadOnlyDictionary<s
     /// storage read, false for the dark mode query, and null otherwise.
     /// </summary>
     private string BuildStubResult(InteropCall call) =>
-        call.ReturnsObject ? "{\"__jsObjectId\":1}"
+        call.Result == JSCallResultType.JSObjectReference ? "{\"__jsObjectId\":1}"
         : call.Function == "read" ? JsonSerializer.Serialize(localStorage.GetValueOrDefault(call.GetText(0) ?? ""))
         : call.Function.Contains("dark", StringComparison.OrdinalIgnoreCase) ? "false"
         : "null";

@@ -34,6 +34,7 @@ public static class HallCommand
                 }
             }
 
+            await errors.WriteAsync(isComplete ? null : $"The server's last output:\n{server.RecentOutput}\n");
             return isComplete ? 0 : 1;
         }
         catch (Exception error) when (HallStudent.IsPageFailure(error))

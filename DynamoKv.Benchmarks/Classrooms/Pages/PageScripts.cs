@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
+using Microsoft.JSInterop;
 
 namespace DynamoKv.Benchmarks.Classrooms.Pages;
 
@@ -39,7 +40,9 @@ internal sealed class PageScripts(SimulatedBrowser browser)
                 return null;
             case "keep" or "keepAs" when call.GetText(0) is { } name && call.GetText(1) is { } text:
                 browser.LocalStorage[name] = text;
-                return call.Function == "keepAs" ? "true" : null;
+                return call.Result == JSCallResultType.Default ? "true" : null;
+            case "focusOn" or "beginAt" or "bring":
+                return "true";
             case "readKept":
                 return JsonSerializer.Serialize(browser.LocalStorage.GetValueOrDefault(call.GetText(0)!));
             default:
