@@ -37,6 +37,13 @@ public sealed record ProgressRow(ClassMember Member, ImmutableArray<ProgressCell
     public int RightCount => Cells.Count(cell => cell.State == ProgressCellState.Right);
 
     public int FirstTryCount => Cells.Count(cell => cell.IsRightFirstTry);
+
+    /// <summary>Compares the cells by value, so that a page can skip the rows that have not changed.</summary>
+    public bool Equals(ProgressRow? other) =>
+        other is not null && Member == other.Member && Cells.AsSpan().SequenceEqual(other.Cells.AsSpan());
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => Member.GetHashCode();
 }
 
 /// <summary>A table of student progress, with a row per student and a column per step or prediction.</summary>

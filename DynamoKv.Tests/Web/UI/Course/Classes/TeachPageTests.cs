@@ -1,6 +1,9 @@
 using Bunit;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Teach;
 using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Shared;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -102,6 +105,21 @@ public sealed class TeachPageTests : ClassroomPageTestBase
         Assert.Equal("1 of 1", page.WaitForElements(".bet-count")[1].TextContent);
         Assert.Empty(page.FindAll(".is-right, .is-wrong"));
         Assert.Equal("1 answered", page.FindAll(".whole-class td")[^1].TextContent);
+    }
+
+    [Fact]
+    public void A_vote_renders_only_the_row_of_its_student()
+    {
+        var classroom = StartClassWithPrediction();
+        classroom.Apply(now => now.Join(ClassSecret.Hash("another secret"), "Noor"));
+        var table = BunitContext.Render<ProgressGridTable>(
+            parameters => parameters.Add(it => it.Grid, ProgressGrid.FromState(classroom.State)));
+
+        classroom.Apply(now => now.RecordAnswer(MemberId, 1));
+        table.Render(parameters => parameters.Add(it => it.Grid, ProgressGrid.FromState(classroom.State)));
+
+        Assert.Equal([2, 1], table.FindComponents<Memoized>().Select(row => row.RenderCount));
+        Assert.Single(table.FindAll(".is-answered"));
     }
 
     private static IEnumerable<string> ReadRowNames(IRenderedComponent<Routes> page) =>
