@@ -78,7 +78,7 @@ internal sealed class SimulationSection
     public string? DataFolder { get; init; }
 
     /// <summary>Maximum number of open runs, excluding the main run.</summary>
-    [Range(1, 1_000)] public int MaxRuns { get; init; } = 400;
+    [Range(1, 10_000)] public int MaxRuns { get; init; } = 1_000;
 
     /// <summary>Maximum number of runs that one page keeps open.</summary>
     [Range(1, 1_000)] public int MaxRunsOfPage { get; init; } = 4;

@@ -9,16 +9,18 @@ public sealed record ServerLimits
 {
     public const int MaxRequestLineBytes = LinkLimits.MaxRequestLineLength;
     public const int MaxHeaderBytes = 16 * 1024;
+    private const int MinDisconnectedCircuits = 100;
+
     public static TimeSpan HeaderTimeout { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>WebSocket clients of the event stream.</summary>
     [Range(1, 10_000)] public int MaxWebSocketReaders { get; init; } = 100;
 
     /// <summary>Open HTTP connections.</summary>
-    [Range(1, 100_000)] public int MaxConnections { get; init; } = 1_000;
+    [Range(1, 100_000)] public int MaxConnections { get; init; } = 2_500;
 
     /// <summary>Open pages (Blazor circuits).</summary>
-    [Range(1, 10_000)] public int MaxCircuits { get; init; } = 400;
+    [Range(1, 10_000)] public int MaxCircuits { get; init; } = 1_500;
 
     /// <summary>Idle time between two lines of a batch or an import.</summary>
     [Range(0.01, 1_440)] public double BatchIdleMinutes { get; init; } = 60;
@@ -63,16 +65,22 @@ public sealed record ServerLimits
     [Range(1, 1_000)] public int MaxClasses { get; init; } = 10;
 
     /// <summary>Students per class.</summary>
-    [Range(1, 1_000)] public int MaxClassMembers { get; init; } = 120;
+    [Range(1, 1_000)] public int MaxClassMembers { get; init; } = 300;
 
     /// <summary>Student runs per class.</summary>
-    [Range(1, 1_000)] public int MaxClassRuns { get; init; } = 240;
+    [Range(1, 1_000)] public int MaxClassRuns { get; init; } = 600;
 
     /// <summary>Time without activity after which a class is idle. It keeps its code and results.</summary>
     [Range(0.1, 1_440)] public double ClassIdleMinutes { get; init; } = 60;
 
     /// <summary>How long a class and its results are kept after the last change.</summary>
     [Range(1, 3_650)] public int ClassRetentionDays { get; init; } = 14;
+
+    /// <summary>
+    /// The disconnected pages that wait for their browsers, as when a hall's network fails. They count as open pages,
+    /// so they must leave capacity for the browsers that return.
+    /// </summary>
+    internal int MaxDisconnectedCircuits => Math.Max(MinDisconnectedCircuits, MaxCircuits / 3);
 
     internal TimeSpan BatchIdleTimeout => TimeSpan.FromMinutes(BatchIdleMinutes);
     internal long BatchSpoolBytes => (long)MaxBatchSpoolMebibytes << 20;

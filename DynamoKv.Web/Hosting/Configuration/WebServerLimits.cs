@@ -1,12 +1,13 @@
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Hosting.Networking;
+using Microsoft.AspNetCore.Components.Server;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
-/// <summary>Applies connection and request limits to Kestrel.</summary>
+/// <summary>Applies connection and request limits to Kestrel and Blazor.</summary>
 internal static class WebServerLimits
 {
     // The default 1 MiB read buffer is too large: data leaves the CPU cache before it is processed, and just a few
@@ -16,7 +17,12 @@ internal static class WebServerLimits
     public static void Apply(IWebHostBuilder host, ServerLimits limits) => host
         .ConfigureServices(services => services
             .AddSingleton<IMemoryPoolFactory<byte>, LargeBlockMemoryPool>()
-            .Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = ReadAheadBytes))
+            .Configure<CircuitOptions>(pages => pages.DisconnectedCircuitMaxRetained = limits.MaxDisconnectedCircuits)
+            .Configure<SocketTransportOptions>(sockets =>
+            {
+                sockets.MaxReadBufferSize = ReadAheadBytes;
+                sockets.Backlog = Math.Max(sockets.Backlog, limits.MaxConnections); // A class reconnects all at once.
+            }))
         .ConfigureKestrel((context, server) =>
             Configure(server, ConnectionLimits.ForProcess(limits, context.Configuration)));
 

@@ -12,9 +12,9 @@ public sealed class OptionsReaderTests
         var options = OptionsReader.Read(BuildConfiguration());
 
         Assert.Equal(new Quorum(3, 2, 2), options.Quorum);
-        Assert.Equal((42UL, 0.25, 400), (options.Simulation.Seed, options.Simulation.Speed, options.Simulation.MaxRuns));
+        Assert.Equal((42UL, 0.25, 1_000), (options.Simulation.Seed, options.Simulation.Speed, options.Simulation.MaxRuns));
         Assert.Equal(TimeSpan.FromMinutes(30), options.Simulation.RunIdleTime);
-        Assert.Equal((100, 1_000), (options.Limits.MaxWebSocketReaders, options.Limits.MaxConnections));
+        Assert.Equal((100, 2_500), (options.Limits.MaxWebSocketReaders, options.Limits.MaxConnections));
         Assert.False(options.Simulation.StoresInMemory);
     }
 
@@ -62,8 +62,8 @@ public sealed class OptionsReaderTests
     [InlineData("Simulation:Seed", "-1", "an integer from 0")]
     [InlineData("Simulation:Seed", "0x10", "an integer from 0 to 9223372036854775807")]
     [InlineData("Simulation:Speed", "NaN", "a number from 0.001 to 1000000")]
-    [InlineData("Simulation:MaxRuns", "99999999999", "an integer from 1 to 1000")]
-    [InlineData("Simulation:MaxRuns", " ", "an integer from 1 to 1000")]
+    [InlineData("Simulation:MaxRuns", "99999999999", "an integer from 1 to 10000")]
+    [InlineData("Simulation:MaxRuns", " ", "an integer from 1 to 10000")]
     [InlineData("Security:Insecure", "1", "one of: false, true")]
     [InlineData("Storage:Kind", "disk", "one of: sqlite, memory")]
     [InlineData("Limits:MaxConnections", "0", "an integer from 1")]
@@ -90,7 +90,7 @@ public sealed class OptionsReaderTests
     {
         var options = OptionsReader.Read(BuildConfiguration(("Simulation:MaxRuns", ""), ("Storage:Kind", " Memory ")));
 
-        Assert.Equal((400, true), (options.Simulation.MaxRuns, options.Simulation.StoresInMemory));
+        Assert.Equal((1_000, true), (options.Simulation.MaxRuns, options.Simulation.StoresInMemory));
     }
 
     [Fact]

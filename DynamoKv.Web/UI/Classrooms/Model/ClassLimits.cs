@@ -27,9 +27,9 @@ public sealed record ClassLimits
     /// <summary>The maximum number of classes that are not idle.</summary>
     public int MaxClasses { get; init; } = 10;
 
-    public int MaxMembers { get; init; } = 120;
+    public int MaxMembers { get; init; } = 300;
 
-    public int MaxStudentRuns { get; init; } = 240;
+    public int MaxStudentRuns { get; init; } = 600;
 
     /// <summary>The time after which an unused class is idle or unattended. Such a class keeps its data.</summary>
     public TimeSpan IdleTimeout { get; init; } = TimeSpan.FromMinutes(60);
