@@ -1,3 +1,4 @@
+// The options of the benchmark that takes a class through a lecture.
 using DynamoKv.Benchmarks.Processes;
 
 namespace DynamoKv.Benchmarks.Classrooms.Hall;

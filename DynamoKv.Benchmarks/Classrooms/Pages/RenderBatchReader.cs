@@ -1,3 +1,4 @@
+// Decodes the binary format in which Blazor Server sends changes to a page.
 using System.Buffers.Binary;
 
 namespace DynamoKv.Benchmarks.Classrooms.Pages;

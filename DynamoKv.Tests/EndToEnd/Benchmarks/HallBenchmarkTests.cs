@@ -3,6 +3,7 @@ using DynamoKv.Tests.Processes;
 
 namespace DynamoKv.Tests.Benchmarks;
 
+/// <summary>Runs short versions of the "classroom --students" benchmark.</summary>
 [Collection(ProcessCollection.Name)]
 public sealed class HallBenchmarkTests
 {
