@@ -12,7 +12,8 @@ public sealed class OptionsReaderTests
         var options = OptionsReader.Read(BuildConfiguration());
 
         Assert.Equal(new Quorum(3, 2, 2), options.Quorum);
-        Assert.Equal((42UL, 0.25, 1_000), (options.Simulation.Seed, options.Simulation.Speed, options.Simulation.MaxRuns));
+        Assert.Equal(
+            (42UL, 0.25, 1_000), (options.Simulation.Seed, options.Simulation.Speed, options.Simulation.MaxRuns));
         Assert.Equal(TimeSpan.FromMinutes(30), options.Simulation.RunIdleTime);
         Assert.Equal((100, 2_500), (options.Limits.MaxWebSocketReaders, options.Limits.MaxConnections));
         Assert.False(options.Simulation.StoresInMemory);
