@@ -44,6 +44,7 @@ public static class PageServices
         services.TryAddSingleton(new ClassLimits());
         services.TryAddSingleton<ClassroomRegistry>();
         services.TryAddSingleton<ClassScreenCache>();
+        services.TryAddSingleton(_ => new ResultCache(ResultCache.DefaultMaxItems, ResultCache.DefaultMaxBytes));
         services.TryAddSingleton(LessonLibrary.BuiltInOnly);
         services.TryAddSingleton(ChallengeLibrary.BuiltIn);
         services.TryAddSingleton(provider => new ClassSubjectCatalog(provider.GetRequiredService<LessonLibrary>(), provider.GetService<ScenarioLibrary>() ?? ScenarioLibrary.Create(null)));
