@@ -44,6 +44,8 @@ public sealed class IncrementalLogProjection<T>(Func<T> createInitialState, Func
         return _state;
     }
 
+    internal IncrementalLogProjection<T> CreateEmptyCopy() => new(createInitialState, apply, mutatesState);
+
     private void SaveCheckpointIfDue()
     {
         if (!mutatesState && _lastAppliedEvent >= BatchSize + (_checkpoints.Count == 0 ? 0 : _checkpoints[^1].Through))

@@ -43,9 +43,16 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
     /// <summary>Reads the key's requests from the log. All views of a page share one tracker.</summary>
     internal KeyRequestTracker RequestTracker { get; init; } = new();
 
+    /// <summary>The results that the followers of a class share. Other viewers share nothing.</summary>
+    internal SharedResults Shared { get; init; }
+
     /// <summary>The facts about the shown request. All views get the same instance until the facts change.</summary>
-    internal RingRequests Requests => RequestTracker.GetAt(
-        Session, Cursor, Key, ClientNames, Selection.Operation ?? DefaultOperation, Selection.Message);
+    internal RingRequests Requests => Shared.Get(
+        (Cursor, Key, ClientNames, ShownOperation, Selection.Message, Session.Options.Quorum),
+        () => Shared.Read(
+            RequestTracker, nameof(Requests), () => new KeyRequestTracker(),
+            tracker => tracker.GetAt(Session, Cursor, Key, ClientNames, ShownOperation, Selection.Message)),
+        requests => requests.Clients.Length + (requests.Flow?.Arrows.Length ?? 0));
 
     internal RingClientNames ClientNames => new(OwnOperations, Stage?.ClientNames, Stage is { HasSingleUser: true });
 
@@ -105,4 +112,15 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
     public ImmutableArray<NodeId> GetPreferenceList(Key key) => Session.PlacementAt(Cursor).Current.PreferenceListOf(key, Session.Options.Quorum.N);
 
     public bool WouldFork => State.WouldFork(Session);
+
+    private OperationId? ShownOperation => Selection.Operation ?? DefaultOperation;
+
+    /// <summary>Returns a projection's immutable state at the cursor.</summary>
+    /// <param name="subject">What the projection depends on, apart from the log.</param>
+    /// <param name="countParts">Counts the state's items, to estimate its size.</param>
+    internal T Project<T>(IncrementalLogProjection<T> projection, object subject, Func<T, long> countParts) =>
+        Shared.Get(
+            (subject, Cursor),
+            () => Shared.Read(projection, subject, projection.CreateEmptyCopy, one => one.GetStateAt(Session, Cursor)),
+            countParts);
 }

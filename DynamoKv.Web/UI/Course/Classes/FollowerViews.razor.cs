@@ -9,6 +9,7 @@ namespace DynamoKv.Web.UI.Course.Classes;
 /// <summary>Mirrors the teacher's views and playback. Each follower can switch a view to a table.</summary>
 public sealed partial class FollowerViews
 {
+    private readonly LastResult<IReadOnlyList<ViewKind>> _viewKinds = new();
     private readonly KeyRequestTracker _requestTracker = new();
     private readonly Dictionary<ViewKind, ViewPane> _panes = [];
     private readonly Dictionary<ViewKind, DynamicComponent> _displayOnlyViews = [];
@@ -27,10 +28,18 @@ public sealed partial class FollowerViews
     [Parameter]
     public bool IsDisplayOnly { get; set; }
 
+    /// <summary>True to leave a small margin around each picture, so that similar screens can share it.</summary>
+    [Parameter]
+    public bool RoundsSizes { get; set; }
+
     [Parameter]
     public EventCallback OnActionAttempted { get; set; }
 
-    private IReadOnlyList<ViewKind> ViewKinds => Frame is null ? [] : ViewCatalog.Parse(Frame.Cursor.Views);
+    [Inject]
+    private ResultCache Results { get; set; } = null!;
+
+    private IReadOnlyList<ViewKind> ViewKinds =>
+        Frame is { Cursor.Views: var views } ? _viewKinds.Get(views, () => ViewCatalog.Parse(views)) : [];
 
     /// <summary>Sends the latest state to the views that animate in the browser.</summary>
     public async ValueTask UpdateAnimationsAsync(FollowerRunWindow window)
@@ -56,6 +65,7 @@ public sealed partial class FollowerViews
         {
             Stage = frame.Stage,
             RequestTracker = _requestTracker,
+            Shared = new SharedResults(Results, frame.Session) { RoundsSizes = RoundsSizes },
             IsCompact = ViewKinds.Count > 2,
             IsTableView = _tableViews.Contains(kind),
             UsesCausalSpacing = frame.Cursor.IsCausal,

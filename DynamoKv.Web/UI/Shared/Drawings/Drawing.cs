@@ -18,6 +18,8 @@ public sealed class Drawing
 
     internal List<Drawing> Children { get; } = [];
 
+    internal long CountShapes() => 1 + Children.Sum(child => child.CountShapes());
+
     /// <summary>Adds a group. Its label is both its tooltip and its accessible name.</summary>
     internal Drawing Group(string cssClass, string? label = null) =>
         AddGroup(null, label, ("class", cssClass), ("role", label is null ? null : "img"));

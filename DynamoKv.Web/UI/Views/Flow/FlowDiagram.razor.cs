@@ -1,7 +1,6 @@
 using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Shortcuts;
 using DynamoKv.Web.UI.Views.Flow.Geometry;
-using DynamoKv.Web.UI.Views.Tracing;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.JSInterop;
 
@@ -40,6 +39,11 @@ public sealed partial class FlowDiagram : IAsyncDisposable
 
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
+
+    private MarkupString SharedPlot => Context.Shared.GetMarkup(
+        (Scene, Context.Cursor),
+        () => StaticMarkup.Render<FlowPlot>(
+            new() { [nameof(FlowPlot.Scene)] = Scene, [nameof(FlowPlot.Snapshot)] = Context.Snapshot }));
 
     [JSInvokable]
     public Task OnPlaceAsync(double share) => OnBackgroundClick.InvokeAsync(share);
@@ -81,65 +85,6 @@ public sealed partial class FlowDiagram : IAsyncDisposable
             Select(node);
         }
     }
-
-    private void Select(FlowMessage message) => Context.Host.Select(Context.Selection with
-    {
-        Message = message.Number,
-        Event = null,
-        Operation = message.Operation ?? Context.Selection.Operation,
-    });
-
-    private void Select(FlowEventMark mark) =>
-        Context.Host.Select(Context.Selection with { Event = mark.Event, Message = null, Node = mark.Node });
-
-    private void Select(FlowOperationBar bar) => Context.Host.Select(Context.Selection with
-    {
-        Operation = bar.Operation,
-        Key = bar.Key,
-        Message = null,
-        Event = null,
-    });
-
-    private static string GetEndMarkerId(FlowMessage message) => message.State switch
-    {
-        FlowMessageState.Delivered => "flow-arrow",
-        FlowMessageState.InFlight => "flow-open",
-        _ => "flow-cross",
-    };
-
-    private static string GetStateClass(FlowOperationBar bar) => bar.State switch
-    {
-        OperationState.Running => "is-waiting",
-        OperationState.Succeeded => "is-done",
-        OperationState.Failed => "is-failed",
-        _ => "is-in-doubt",
-    };
-
-    private static string? GetRelationClass(FlowRelation relation) => relation switch
-    {
-        FlowRelation.Selected => "is-chosen",
-        FlowRelation.Past => "is-past",
-        FlowRelation.Future => "is-future",
-        _ => null,
-    };
-
-    private static string FormatTooltip(FlowSpan span) =>
-        span.Reason ?? TextTemplate.Format(FlowText.SpanLine, span.Node, FlowFormatter.Format(span.Kind), TextTemplate.FormatTime(span.From));
-
-    /// <summary>
-    /// True if the browser transforms all shapes as a group instead of moving each shape. This keeps panning and
-    /// zooming responsive with thousands of messages.
-    /// </summary>
-    private bool IsScaledAsGroup => Scene.Detail == FlowDetail.MergedPaths;
-
-    /// <summary>Formats a coordinate for the script, or returns null if the shape moves with its group.</summary>
-    private string? FormatScriptCoordinate(double coordinate) => IsScaledAsGroup ? null : FormatCoordinate(coordinate);
-
-    private static string FormatCoordinate(double coordinate) => coordinate.ToString("0.##", CultureInfo.InvariantCulture);
-
-    /// <summary>Formats a minimum zoom level for the browser script, rounding up.</summary>
-    private static string FormatMinZoom(double zoom) =>
-        (Math.Ceiling(zoom * 1000) / 1000).ToString("0.###", CultureInfo.InvariantCulture);
 
     private Drawing PaintBadge(NodeId node)
     {

@@ -15,6 +15,8 @@ public sealed class FlowOperationGroups
 
     public bool HasGroups => _groupSizes.Count > 0;
 
+    internal int OperationCount => _groupSizes.Count;
+
     /// <summary>The newest request's entry number, possibly thousands of entries before its response.</summary>
     public long? NewestRequestEntry { get; private init; }
 

@@ -11,6 +11,10 @@ namespace DynamoKv.Web.UI.Views.Flow;
 public sealed partial class SpaceTimeView
 {
     private const int NoMessageLimit = 0;
+
+    /// <summary>This many log entries take as much memory in the causal order as one shape.</summary>
+    private const int EntriesPerPart = 64;
+
     private static readonly int[] MessageLimits = [60, 300, 1_000, FlowScene.MaxMessages, NoMessageLimit];
 
     private FlowScene? _scene;
@@ -58,7 +62,7 @@ public sealed partial class SpaceTimeView
             if (_scene is null || _sceneCacheKey != cacheKey)
             {
                 _sceneCacheKey = cacheKey;
-                _scene = FlowScene.Create(FlowCausalCones.MarkRelations(Data, Context.Selection), Context.UsesCausalSpacing, Context.CounterexampleVerdict?.Lines, _availableHeight);
+                _scene = Context.Shared.Get(cacheKey, CreateScene, scene => CountParts(scene.Data));
             }
 
             return _scene;
@@ -75,10 +79,12 @@ public sealed partial class SpaceTimeView
             if (_data is null || _dataCacheKey != cacheKey)
             {
                 _dataCacheKey = cacheKey;
-                LoadData(_dataCacheKey.Groups);
+                (_data, _histogram, _hasOlderEntries) = Context.Shared.Get(
+                    cacheKey, () => LoadData(_dataCacheKey.Groups),
+                    loaded => CountParts(loaded.Data) + loaded.Histogram.Length);
             }
 
-            return _data!;
+            return _data;
         }
     }
 
@@ -91,7 +97,11 @@ public sealed partial class SpaceTimeView
             if (Context.HasInferredMessages && _groupCache.Of != cacheKey)
             {
                 var first = Math.Max(1, Context.Cursor - FlowLogWindow.MaxEntries);
-                _groupCache = (cacheKey, FlowOperationGroups.FromEntries(Context.Session.ReadLog(first, (int)(Context.Cursor - first + 1)), cacheKey.Operation));
+                _groupCache = (cacheKey, Context.Shared.Get(
+                    cacheKey,
+                    () => FlowOperationGroups.FromEntries(
+                        Context.Session.ReadLog(first, (int)(Context.Cursor - first + 1)), cacheKey.Operation),
+                    groups => groups.OperationCount));
             }
 
             return Context.HasInferredMessages ? _groupCache.Found : FlowOperationGroups.None;
@@ -115,14 +125,26 @@ public sealed partial class SpaceTimeView
     /// <inheritdoc/>
     protected override void OnAfterRender(bool firstRender) => _needsRender = false;
 
-    private void LoadData(FlowOperationGroups groups)
+    private static long CountParts(FlowDiagramData data) =>
+        data.Messages.Length + data.Marks.Length + data.Spans.Length + data.OperationBars.Length
+        + (data.CausalOrder.CauseIndexes.Count / EntriesPerPart);
+
+    private FlowScene CreateScene() => FlowScene.Create(
+        FlowCausalCones.MarkRelations(Data, Context.Selection), Context.UsesCausalSpacing,
+        Context.CounterexampleVerdict?.Lines, _availableHeight);
+
+    private (FlowDiagramData Data, ImmutableArray<FlowHistogramBucket> Histogram, bool HasOlderEntries) LoadData(
+        FlowOperationGroups groups)
     {
         var messageCount = _messageLimit == NoMessageLimit ? FlowScene.MaxMessages : _messageLimit;
         var window = FlowLogWindow.Read(Context.Session, Context.Cursor, messageCount, _isBackgroundShown, Context.CounterexampleVerdict?.Lines.Min() ?? groups.NewestRequestEntry, groups);
         var showsHistogram = _messageLimit == NoMessageLimit && window.HasOlderEntries;
-        _histogram = showsHistogram ? FlowHistogramBucket.CreateBuckets(Context.Session, Context.Cursor, Context.Now) : [];
-        _hasOlderEntries = window.HasOlderEntries;
-        _data = FlowDataBuilder.Build(window.InitialSnapshot, showsHistogram ? [] : window.Entries, Context.Now, _isBackgroundShown, groups);
+        var histogram = showsHistogram
+            ? FlowHistogramBucket.CreateBuckets(Context.Session, Context.Cursor, Context.Now)
+            : [];
+        var data = FlowDataBuilder.Build(
+            window.InitialSnapshot, showsHistogram ? [] : window.Entries, Context.Now, _isBackgroundShown, groups);
+        return (data, histogram, window.HasOlderEntries);
     }
 
     private void SetMessageLimit(string limit)
@@ -133,6 +155,7 @@ public sealed partial class SpaceTimeView
 
     private void SetAvailableHeight(double availableHeight)
     {
+        availableHeight = Context.Shared.RoundsSizes ? Context.Shared.Round((int)availableHeight) : availableHeight;
         _needsRender |= availableHeight != _availableHeight;
         _availableHeight = availableHeight;
     }

@@ -101,7 +101,9 @@ public sealed partial class MerkleTreesView : IDisposable
         }
 
         // Until the user chooses a pair, follow an exchange that is about to repair the key.
-        var running = Context.HasInferredMessages ? [] : _exchanges.GetStateAt(Context.Session, Context.Cursor);
+        var running = Context.HasInferredMessages
+            ? []
+            : Context.Project(_exchanges, nameof(ExchangeProgress), exchanges => exchanges.Count);
         var repair = _isUserChoice ? null : running.Find(exchange => finder.DisagreeOnKey(exchange.Pair));
         CompareSimulated(repair is null || repair.IsBetween(pair) ? pair : repair.Pair, resetRange: keyChanged);
 

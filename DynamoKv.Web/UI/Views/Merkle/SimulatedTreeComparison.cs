@@ -11,6 +11,10 @@ internal sealed class SimulatedTreeComparison
     private const int MaxComparedTreeNodes = 2_048;
     private const int DefaultLeafCount = 4_096;
 
+    /// <summary>This many leaves of both trees take about as much memory as one shape.</summary>
+    private const int LeavesPerPart = 4;
+
+    private SharedResults _shared;
     private ReplicaPair _pair;
     private ClusterSnapshot? _snapshot;
     private object? _comparedInputs;
@@ -46,6 +50,7 @@ internal sealed class SimulatedTreeComparison
     public void Update(ViewContext context, ReplicaPair pair, bool resetRange)
     {
         var (session, showsPresent) = (context.Session, context.State.IsPlaying || context.IsOnStage);
+        _shared = context.Shared;
         var isNewRun = _exchangeCacheKey?.Log != session;
         if (_exchangeCacheKey != (session, context.Cursor, showsPresent, pair))
         {
@@ -64,9 +69,12 @@ internal sealed class SimulatedTreeComparison
 
         _comparedInputs = inputs;
         var shownRange = SelectedRange?.Range;
-        AllRangesComparison = ReplicaComparison.Of(
-            _snapshot, session.PlacementAt(context.Cursor), pair.Left, pair.Right,
-            session.Options.Quorum.N, session.Options.AntiEntropy?.Leaves ?? DefaultLeafCount);
+        AllRangesComparison = _shared.Get(
+            (inputs, pair),
+            () => ReplicaComparison.Of(
+                _snapshot, session.PlacementAt(context.Cursor), pair.Left, pair.Right,
+                session.Options.Quorum.N, session.Options.AntiEntropy?.Leaves ?? DefaultLeafCount),
+            all => (all.Leaves / LeavesPerPart) + all.FullCopyKeys);
         if (isNewSubject || RangeIndex >= AllRangesComparison.Ranges.Length || SelectedRange?.Range != shownRange)
         {
             RangeIndex = ChooseDefaultRange(AllRangesComparison, context.Key);
@@ -88,7 +96,16 @@ internal sealed class SimulatedTreeComparison
     {
         RangeIndex = index;
         RangeComparison = AllRangesComparison is { Ranges.IsEmpty: false } all
-            ? all.DescentOf(index, MaxComparedTreeNodes) : null;
+            ? _shared.Get((all, index), () => Descend(all, index), match => match.Cells.Length) : null;
+    }
+
+    private static MerkleMatch Descend(ReplicaComparison replicas, int range)
+    {
+        // Followers share the trees, which compute their hashes on demand.
+        lock (replicas)
+        {
+            return replicas.DescentOf(range, MaxComparedTreeNodes);
+        }
     }
 
     /// <summary>Chooses the selected key's range, the most different range, or the fullest range.</summary>

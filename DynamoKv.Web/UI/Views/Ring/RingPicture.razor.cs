@@ -49,6 +49,10 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     [Parameter]
     public Func<ScenarioAction, bool> IsAllowed { get; set; } = _ => false;
 
+    /// <summary>True if no action is allowed, which saves listing each node's actions in every frame.</summary>
+    [Parameter]
+    public bool IsReadOnly { get; set; }
+
     [Parameter]
     public EventCallback<ScenarioAction> OnAction { get; set; }
 
@@ -57,6 +61,10 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
 
     [Parameter]
     public EventCallback<Key> KeySelected { get; set; }
+
+    /// <summary>Lets viewers with the same scene and size share the layout and the drawing.</summary>
+    [Parameter]
+    public SharedResults Shared { get; set; }
 
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
@@ -78,7 +86,8 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
             ? heal
             : null;
 
-    private string? Hint => CanPartition ? NodeToolText.PictureHintWithPartition
+    private string? Hint => IsReadOnly ? null
+        : CanPartition ? NodeToolText.PictureHintWithPartition
         : Scene.Nodes.Any(node => GetOptions(node.View).Length > 0) ? NodeToolText.PictureHint
         : null;
 
@@ -151,9 +160,16 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
             100 * legend.Center.Y / frame.Size.Height);
     }
 
-    private RingFrame Arrange(Extent size) => _frame = _frames.Get(
-        (Scene, size, Selection), () => (Scene.HasRing ? null : new SpreadPacker(Scene).Pack(size, _spreadLayouts))
-            ?? new RingPacker(Scene, new RingInsets(Scene, DisplayedRing, Selection)).Pack(size));
+    private RingFrame Arrange(Extent size) => _frame = _frames.Get((Scene, size, Selection), () => Shared.Get(
+        (Scene, DisplayedRing, size, Selection), () => Pack(size),
+        frame => frame.Nodes.Length + frame.Insets.Length + frame.Routes.Length));
+
+    private RingFrame Pack(Extent size)
+    {
+        var spread = Scene.HasRing ? null : Shared.Read(
+            _spreadLayouts, size, () => new(), layouts => new SpreadPacker(Scene).Pack(size, layouts));
+        return spread ?? new RingPacker(Scene, new RingInsets(Scene, DisplayedRing, Selection)).Pack(size);
+    }
 
     private Task SelectAsync(PictureTarget target) => target.Node is { } node ? OpenMenuAsync(node)
         : KeySelected.InvokeAsync(target.IsFromKeyboard ? target.Key!.Value

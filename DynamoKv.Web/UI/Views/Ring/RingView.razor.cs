@@ -53,19 +53,11 @@ public sealed partial class RingView : IAnimatedView
             if (_scene is null || _sceneCacheKey != cacheKey)
             {
                 _sceneCacheKey = cacheKey;
-                _scene = _tokenPreview.BuildLayout(Placement, Context.Snapshot, Context.Key,
-                    Context.Session.Options.Quorum.N, Context.Session.Options.VersionMode) with
-                {
-                    Transfers = [.. _transfers.GetStateAt(Context.Session, Context.Cursor).Links],
-                    Requests = requests,
-                    Copy = ShownCopy,
-                };
-                _scene = IsStaged ? _scene with { Moves = KeyMoves.None } : _scene;
-                _scene = Context.Stage is { } stage ? AdaptToStage(_scene, stage) : _scene;
-                if (Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey })
-                {
-                    _scene = _scene.HideReplicasOf(hiddenKey);
-                }
+                // The selection names a follower's preview. Only the Lab's slider can preview another ring.
+                _scene = Context.Shared.Get(
+                    (Context.Cursor, Context.Selection, Context.Key, requests, ShownCopy, Context.Stage,
+                        Context.StagedRing, Context.Session.Options.Quorum),
+                    () => BuildScene(requests), scene => scene.Nodes.Length + scene.Keys.Length);
             }
 
             return _scene;
@@ -101,6 +93,20 @@ public sealed partial class RingView : IAnimatedView
             _selectedTokens = Context.Selection.PreviewTokens;
             _tokenPreview.SetTokensPerNode(_selectedTokens);
         }
+    }
+
+    private RingLayout BuildScene(RingRequests requests)
+    {
+        var options = Context.Session.Options;
+        var transfers = Context.Project(_transfers, nameof(TransferLinks), state => state.Links.Count());
+        var scene = _tokenPreview.BuildLayout(
+            Placement, Context.Snapshot, Context.Key, options.Quorum.N, options.VersionMode);
+        scene = scene with { Transfers = [.. transfers.Links], Requests = requests, Copy = ShownCopy };
+        scene = IsStaged ? scene with { Moves = KeyMoves.None } : scene;
+        scene = Context.Stage is { } stage ? AdaptToStage(scene, stage) : scene;
+        return Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey }
+            ? scene.HideReplicasOf(hiddenKey)
+            : scene;
     }
 
     private RingLayout AdaptToStage(RingLayout scene, StageOptions stage)

@@ -65,27 +65,35 @@ public sealed partial class VersionsView
             ? version with { Written = version.Written with { Version = stored, Seen = stored.Past } }
             : version;
 
+    // Static, because a shared projection must not keep the view alive that created it.
+    private static IncrementalLogProjection<VersionHistory> CreateProjection(Key key) =>
+        new(() => new VersionHistory(key), (history, entries) => history.Apply(entries));
+
     private VersionGraph BuildGraph(Key key)
     {
         if (_historyProjection is null || _graph?.Key != key)
         {
-            _historyProjection = new(() => new VersionHistory(key), (history, entries) => history.Apply(entries));
+            _historyProjection = CreateProjection(key);
             _showsAllVersions = false;
         }
 
         Context.Session.RequestKeyRows(key);
-        var history = _historyProjection.GetStateAt(Context.Session, Context.Cursor);
+        var history = Context.Project(_historyProjection, key, state => state.Versions.Count);
         var numbering = WriteNumberIndex.Get(Context.Session, key);
         var expired = StoredValueLabels.CountExpired(Context.Snapshot, key);
-        return _graphs.Get((history, Context.Snapshot.Nodes, numbering, expired), () =>
+        var inputs = (history, Context.Snapshot.Nodes, numbering, expired);
+        return _graphs.Get(inputs, () => Context.Shared.Get(
+            inputs, () => CreateGraph(history, numbering), graph => graph.Versions.Length));
+    }
+
+    private VersionGraph CreateGraph(VersionHistory history, WriteNumbering numbering)
+    {
+        var graph = VersionGraph.Of(history, Context.Snapshot, Context.Session.Options.VersionMode);
+        return graph with
         {
-            var graph = VersionGraph.Of(history, Context.Snapshot, Context.Session.Options.VersionMode);
-            return graph with
-            {
-                Versions = [.. graph.Versions.Select(version => WithStoredClock(version, graph.Merged))],
-                Numbering = numbering.Including(graph.Versions.Select(version => version.Written.Version)),
-            };
-        });
+            Versions = [.. graph.Versions.Select(version => WithStoredClock(version, graph.Merged))],
+            Numbering = numbering.Including(graph.Versions.Select(version => version.Written.Version)),
+        };
     }
 
     /// <summary>Selects a version and the request that wrote it, or expands the older versions.</summary>
