@@ -10,7 +10,8 @@ namespace DynamoKv.Web.UI.Classrooms;
 
 /// <summary>
 /// The base class for components that display a classroom. Components poll the classroom ten times per second, so a
-/// slow page cannot delay other pages. Rendering is throttled during playback and immediate otherwise.
+/// slow page cannot delay other pages. A page shows slides and announcements at once. It throttles playback, and skips
+/// frames until its browser has received the previous one.
 /// </summary>
 public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
 {
@@ -18,7 +19,10 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
 
     private readonly ComponentLifetime _lifetime = new();
     private Task _pollTask = Task.CompletedTask;
+    private Task _animationTask = Task.CompletedTask;
     private bool _isDirty;
+    private bool _isUrgent;
+    private bool _isAwaitingBrowser;
     private RenderThrottle? _renderThrottle;
     private CaptionSelector? _captionSelector;
 
@@ -46,6 +50,9 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     [Inject]
     private BrowserPresence Presence { get; set; } = null!;
 
+    [Inject]
+    private ResultCache Results { get; set; } = null!;
+
     private protected Classroom? Classroom { get; private set; }
 
     /// <summary>The class state from the last poll, or null if no class is displayed.</summary>
@@ -68,6 +75,12 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     private protected string? PresenterUrl => GetLabUrl(ClassSnapshot?.Cursor);
 
     private protected bool IsLive => Registry.Main.Mode == SessionMode.Live;
+
+    /// <summary>True if every student has this component, so that it gets the students' frames.</summary>
+    private protected virtual bool IsForStudents => false;
+
+    /// <summary>False if the component shows nothing of the presented run or slide.</summary>
+    private protected virtual bool FollowsPresentation => true;
 
     /// <inheritdoc/>
     public virtual async ValueTask DisposeAsync()
@@ -102,7 +115,9 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
         if (classroom != Classroom)
         {
             Classroom = classroom;
-            FollowerView = classroom is null ? null : new FollowerRunWindow(classroom, ScreenCache.GetOrCreate(classroom));
+            FollowerView = classroom is null || !FollowsPresentation
+                ? null
+                : new FollowerRunWindow(classroom, ScreenCache.GetOrCreate(classroom), Results, IsForStudents);
             (ClassSnapshot, _isDirty) = (null, true);
         }
 
@@ -132,6 +147,12 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     {
     }
 
+    /// <summary>
+    /// Returns true if the component shows a change that is no announcement, such as a student's answer. A student's
+    /// components must ignore the other students, or else each vote would render the pages of the whole class.
+    /// </summary>
+    private protected virtual bool ShowsChange(ClassState before, ClassState after) => true;
+
     /// <summary>Called ten times per second, whether or not the class has changed.</summary>
     private protected virtual void OnTick()
     {
@@ -146,6 +167,7 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
+        _isAwaitingBrowser = false; // Blazor calls this method when the browser has acknowledged a render.
         if (firstRender)
         {
             _pollTask = RunPollLoopAsync();
@@ -160,13 +182,16 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
         var before = ClassSnapshot;
         ClassSnapshot = Classroom?.State;
         Classroom?.RecordAccess();
-        var isMoved = FollowerView?.Advance() == true;
+        var isAnnounced = ClassAnnouncements.Differ(before, ClassSnapshot);
+        var isBrowserBusy = _isAwaitingBrowser || !_animationTask.IsCompleted;
+        var change = FollowerView?.Advance(skipsPlayback: isBrowserBusy && !isAnnounced) ?? FollowerChange.None;
+        _isUrgent |= isAnnounced || change == FollowerChange.TeacherMoved;
+        _isDirty |= _isUrgent || change == FollowerChange.Playback;
         if (!ReferenceEquals(before, ClassSnapshot))
         {
+            _isDirty |= isAnnounced || ShowsChange(before!, ClassSnapshot!);
             OnClassChanged(before);
         }
-
-        _isDirty |= isMoved || !ReferenceEquals(before, ClassSnapshot);
     }
 
     private async Task RunPollLoopAsync()
@@ -191,18 +216,20 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     {
         OnTick();
         RefreshState();
-        if (FollowerView is { Frame: not null } window)
-        {
-            await UpdateAnimationsAsync(window);
-        }
-
         _isDirty |= _captionSelector?.TryConsumePendingUpdate() == true;
         var isPlaying = ClassSnapshot?.Cursor?.IsPlaying == true;
         var pace = _renderThrottle ??= new RenderThrottle(Time);
-        if (_isDirty && (!isPlaying || pace.IsDue))
+        if (_isDirty && (_isUrgent || !isPlaying || pace.IsDue))
         {
-            _isDirty = false;
+            (_isDirty, _isUrgent, _isAwaitingBrowser) = (false, false, true);
             pace.Render(StateHasChanged);
+        }
+
+        // The poll does not wait for the browser to receive an animation, because a slide or a vote may come first.
+        if (_animationTask.IsCompleted && FollowerView is { Frame: not null } window)
+        {
+            await _animationTask; // Reports the previous update's failure.
+            _animationTask = UpdateAnimationsAsync(window).AsTask();
         }
     }
 }

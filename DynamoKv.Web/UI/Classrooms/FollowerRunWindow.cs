@@ -4,19 +4,26 @@ using DynamoKv.Web.UI.Views;
 namespace DynamoKv.Web.UI.Classrooms;
 
 /// <summary>One follower's view of the teacher's run. Each instance belongs to a single Blazor circuit.</summary>
-public sealed class FollowerRunWindow(Classroom classroom, ClassScreen screen) : IRunPlaybackView
+/// <param name="isStudent">True to follow the students' frames, which are less frequent in a large class.</param>
+public sealed class FollowerRunWindow(Classroom classroom, ClassScreen screen, ResultCache cache, bool isStudent)
+    : IRunPlaybackView
 {
+    private (IClusterSession Run, long After, int Count)? _passed;
+    private ViewerState? _lastState;
+
     /// <summary>The current frame, or null if nothing is presented.</summary>
     public PresentationFrame? Frame { get; private set; }
 
     /// <summary>The current slide, or null if the teacher is not giving a lecture.</summary>
     public Slide? Slide { get; private set; }
 
-    /// <inheritdoc/>
-    public ViewerState State => Frame?.State ?? throw new InvalidOperationException("No run is being presented.");
+    /// <summary>The latest frame's state. It outlasts the run for an animation that is still being sent.</summary>
+    public ViewerState State => _lastState ?? throw new InvalidOperationException("No run has been presented.");
 
     /// <inheritdoc/>
-    public IReadOnlyList<LogEntry> PassedEvents { get; private set; } = [];
+    public IReadOnlyList<LogEntry> PassedEvents => _passed is var (run, after, count)
+        ? new SharedResults(cache, run).Get((after, count), () => run.ReadLog(after + 1, count), read => read.Count)
+        : [];
 
     /// <inheritdoc/>
     public int JumpCount { get; private set; }
@@ -24,20 +31,36 @@ public sealed class FollowerRunWindow(Classroom classroom, ClassScreen screen) :
     /// <inheritdoc/>
     public OperationId? OwnOperation => Frame?.Cursor.LastOwnOperation;
 
-    /// <summary>Fetches the latest frame and slide. Returns true if either has changed.</summary>
-    public bool Advance()
+    /// <summary>Fetches the latest frame and slide.</summary>
+    /// <param name="skipsPlayback">True to stay at the current frame if playback has merely continued.</param>
+    internal FollowerChange Advance(bool skipsPlayback)
     {
         var (before, slideBefore) = (Frame, Slide);
-        (Frame, Slide) = (screen.GetCurrentFrame(classroom), screen.GetSlide(classroom));
-        if (ReferenceEquals(before, Frame))
+        var (frame, slide) = screen.GetPresentation(classroom, isStudent);
+        var isSameFrame = ReferenceEquals(before, frame);
+        var change = !Slide.IsSamePage(slide, slideBefore) || !(isSameFrame || frame?.Continues(before) == true)
+            ? FollowerChange.TeacherMoved
+            : skipsPlayback || (isSameFrame && slide == slideBefore) ? FollowerChange.None
+            : FollowerChange.Playback;
+        if (change != FollowerChange.None)
         {
-            return Slide != slideBefore;
+            (Frame, Slide, _lastState) = (frame, slide, frame?.State ?? _lastState);
+            if (!isSameFrame)
+            {
+                RecordPassedEvents(before, frame);
+            }
         }
 
-        var isContinued = before is not null && Frame is { Cursor.IsPlaying: true } && before.Session == Frame.Session && before.Cursor.IsPlaying
-            && Frame.State.Cursor - before.State.Cursor is >= 0 and <= LogCursor.CaptionReplayEvents;
-        PassedEvents = isContinued ? Frame!.Session.ReadLog(before!.State.Cursor + 1, (int)(Frame.State.Cursor - before.State.Cursor)) : [];
-        JumpCount += isContinued ? 0 : 1;
-        return true;
+        return change;
+    }
+
+    private void RecordPassedEvents(PresentationFrame? before, PresentationFrame? after)
+    {
+        _passed = before is { Cursor.IsPlaying: true } && after is { Cursor.IsPlaying: true }
+            && before.Session == after.Session
+            && after.State.Cursor - before.State.Cursor is >= 0 and <= LogCursor.CaptionReplayEvents and var count
+            ? (after.Session, before.State.Cursor, (int)count)
+            : null;
+        JumpCount += _passed is null ? 1 : 0;
     }
 }

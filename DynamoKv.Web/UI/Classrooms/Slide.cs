@@ -30,6 +30,10 @@ public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, Stage
     /// <summary>The step's question and options, or null if the step asks nothing.</summary>
     public LessonStep.Bet? Question => GeneratedQuestion?.ToPrediction(Step) ?? Step as LessonStep.Bet;
 
+    /// <summary>Returns true if two slides differ at most in what playback changes, such as the caption.</summary>
+    internal static bool IsSamePage(Slide? one, Slide? other) => ReferenceEquals(one, other)
+        || (one?.Source, one?.Phase, one?.Page) == (other?.Source, other?.Phase, other?.Page);
+
     /// <summary>Returns the class's vote on the step's question, or null if the class has not been asked.</summary>
     public ClassPrediction? FindVote(ClassState? classState) => Question is { } question
         ? classState?.FindPrediction(ClassSubjectCatalog.CreatePrediction(Source.Lesson, question))

@@ -31,6 +31,8 @@ public sealed partial class StudentPage
     [Inject]
     private ClassSubjectCatalog Subjects { get; set; } = null!;
 
+    private protected override bool IsForStudents => true;
+
     private bool HasEnded => ClassSnapshot is { HasEnded: true } || (ClassroomCode.Parse(Code) is { } code && Classrooms.HasEnded(code));
 
     private IRunInfo? OwnRun => _member is { } member && Classroom?.Runs.GetStudentRuns(member.Id) is [.., var last] ? last : null;
@@ -75,6 +77,9 @@ public sealed partial class StudentPage
 
         _member = ClassSnapshot is { } now ? Memberships.FindMember(now) : null;
     }
+
+    private protected override bool ShowsChange(ClassState before, ClassState after) => _member is { Id: var id }
+        && before.CurrentPrediction?.GetAnswer(id) != after.CurrentPrediction?.GetAnswer(id);
 
     private protected override ValueTask UpdateAnimationsAsync(FollowerRunWindow window) =>
         !ShowsRun || _followerViews is null ? ValueTask.CompletedTask

@@ -7,6 +7,7 @@ using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Lab;
+using DynamoKv.Web.UI.Shared.Caching;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Course.Classes;
@@ -125,17 +126,19 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
     {
         var classroom = StartClassWithPrediction();
         var screen = BunitContext.Services.GetRequiredService<ClassScreenCache>().GetOrCreate(classroom);
-        FollowerRunWindow one = new(classroom, screen), two = new(classroom, screen);
-        Assert.True(one.Advance());
-        Assert.True(two.Advance());
+        var cache = BunitContext.Services.GetRequiredService<ResultCache>();
+        FollowerRunWindow CreateWindow() => new(classroom, screen, cache, isStudent: false);
+        FollowerRunWindow one = CreateWindow(), two = CreateWindow();
+        Assert.Equal(FollowerChange.TeacherMoved, one.Advance(skipsPlayback: false));
+        Assert.Equal(FollowerChange.TeacherMoved, two.Advance(skipsPlayback: false));
         Assert.Same(one.Frame, two.Frame);
-        Assert.False(one.Advance());
+        Assert.Equal(FollowerChange.None, one.Advance(skipsPlayback: false));
 
         classroom.UpdateCursor(this, classroom.State.Cursor! with { EventNumber = 31, IsPlaying = true });
-        one.Advance();
+        one.Advance(skipsPlayback: false);
         classroom.UpdateCursor(this, classroom.State.Cursor! with { EventNumber = 40 });
-        one.Advance();
-        two.Advance();
+        one.Advance(skipsPlayback: false);
+        two.Advance(skipsPlayback: false);
         Assert.Same(one.Frame, two.Frame);
         Assert.Equal(Enumerable.Range(32, 9).Select(number => (long)number), one.PassedEvents.Select(entry => entry.Number));
         Assert.Empty(two.PassedEvents); // The second follower skipped an update, so its cursor jumped.
