@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli;
 
@@ -30,7 +30,7 @@ internal static class CellOption
     }
 
     /// <summary>Returns the option that selects a cell, quoted for a shell.</summary>
-    public static string Format(SweepCell cell) => $"--cell {DataText.QuoteForShell(cell.Label)}";
+    public static string Format(SweepCell cell) => $"--cell {ShellQuoting.Quote(cell.Label)}";
 
     private static string List(IReadOnlyList<SweepCell> cells) =>
         $"Available cells: {string.Join("; ", cells.Take(MaxListedCells).Select(one => one.Label))}"

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.Unicode;
 using DynamoKv.Client;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Data;
 
@@ -86,7 +87,7 @@ internal sealed class GetCommand : DataCommand
             $"The key {DataText.Quote(context.Key)} has {read.Siblings.Count} siblings. To resolve them, pipe the "
             + "merged value into this command, or replace the final '-' with the value:");
         await context.Errors.WriteLineAsync(
-            $"  dynamokv put {string.Join(' ', arguments.Select(DataText.QuoteForShell))}");
+            $"  dynamokv put {string.Join(' ', arguments.Select(ShellQuoting.Quote))}");
         return DataExitCodes.Siblings;
     }
 

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Hunting.Remedies;
 using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Hunt;
 
@@ -42,14 +42,12 @@ internal sealed class HuntTextReport(
     [
         "",
         $"Watch the failure:    {folder.ReplayPath}",
-        $"Reproduce it:         dynamokv run {FormatPath(folder.MinimalPath)}",
-        $"Before shrinking:     dynamokv run {FormatPath(folder.OriginalPath)}",
+        $"Reproduce it:         dynamokv run {ShellQuoting.QuotePath(folder.MinimalPath)}",
+        $"Before shrinking:     dynamokv run {ShellQuoting.QuotePath(folder.OriginalPath)}",
         $"After a change, run:  {FormatHuntCommand(result.Coverage.Seed)}{FormatBudget()}",
     ];
 
-    private static string FormatPath(string path) => DataText.QuoteForShell(path.StartsWith('-') ? $"./{path}" : path);
-
-    private string FormatInput() => FormatPath(input.Path)
+    private string FormatInput() => ShellQuoting.QuotePath(input.Path)
         + (cell is null ? "" : $" {CellOption.Format(cell)}")
         + (profile is null ? "" : $" --profile {profile}");
 
@@ -86,7 +84,7 @@ internal sealed class HuntTextReport(
 
     private string FormatHuntCommand(ulong seed) =>
         string.Create(CultureInfo.InvariantCulture, $"dynamokv hunt {FormatInput()} --seed {seed}")
-        + (options.Assertion is { } id ? $" --assert {DataText.QuoteForShell(id)}" : "");
+        + (options.Assertion is { } id ? $" --assert {ShellQuoting.Quote(id)}" : "");
 
     // The repeated hunt must be long enough to reach the run that failed.
     private string FormatBudget() =>

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Tests.Cli.Data;
 
@@ -11,7 +11,7 @@ public sealed class ShellQuotingTests
     {
         Requires.Bash();
         string[] keys = ["cart", "", "it's", "$(echo x) `echo y` $HOME", "*", "~", "a;b", "ü\n1'\\\e!", "#", "{a,b}"];
-        var script = $@"printf '%s\0' {string.Join(' ', keys.Select(DataText.QuoteForShell))}";
+        var script = $@"printf '%s\0' {string.Join(' ', keys.Select(ShellQuoting.Quote))}";
         using var bash = Process.Start(new ProcessStartInfo("bash", ["-c", script])
         {
             RedirectStandardOutput = true,
