@@ -37,8 +37,11 @@ public sealed class ReleasedTeachingTests : IDisposable
         // Those versions also listed the steps that the only student had not reached, and counted them in the total.
         var released = ReadReleased(commit, "class.csv").TrimEnd().Split("\r\n");
         var asked = Array.FindAll(released[1..], row => !row.Contains(",not-yet,", StringComparison.Ordinal));
+
+        // They scored an unrevealed vote too, and showed the student's choice.
+        var scored = asked.Count(row => !row.Contains(",answered,", StringComparison.Ordinal));
         Assert.Equal(
-            [released[0], .. asked.Select(row => $"{row[..row.LastIndexOf(',')]},{asked.Length}")],
+            [released[0], .. asked.Select(HideUnrevealedVote).Select(row => $"{row[..row.LastIndexOf(',')]},{scored}")],
             ClassResultsCsv.Format(classroom.State).TrimStart('\uFEFF').TrimEnd().Split("\r\n"));
     }
 
@@ -56,6 +59,11 @@ public sealed class ReleasedTeachingTests : IDisposable
         Assert.Equal(0, exitCode);
         Assert.Equal(ReadReleased(commit, "grades.csv"), File.ReadAllText(Path.Combine(results, "grades.csv")));
     }
+
+    private static string HideUnrevealedVote(string row) => !row.Contains(",answered,", StringComparison.Ordinal)
+        ? row
+        : row.Replace("\"No, she can still get `$2`\"", "", StringComparison.Ordinal)
+            .Replace(",no,0,no,", ",,0,no,", StringComparison.Ordinal);
 
     private string ReadReleased(string commit, string kind) =>
         File.ReadAllText(ReleasedFiles.Unpack(commit, kind, _folder.Path));

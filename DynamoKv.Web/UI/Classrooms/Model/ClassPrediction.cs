@@ -27,6 +27,9 @@ public sealed record ClassPrediction(int Number, PredictionDefinition Definition
     /// <summary>True if the answer is revealed, but the presentation may still contradict it.</summary>
     public bool AwaitsOutcome => State == PredictionState.Revealed && Definition.HasDemonstration && !IsDemonstrated;
 
+    /// <summary>True if the votes count toward the students' totals.</summary>
+    public bool IsScored => State == PredictionState.Revealed && Definition.CorrectOption is not null;
+
     public ImmutableArray<int> CountAnswersByOption()
     {
         var counts = new int[Definition.Options.Length];

@@ -13,19 +13,20 @@ public static class ClassResultsCsv
     public static string Format(ClassState classState)
     {
         var grid = ProgressGrid.FromState(classState);
-        return string.Concat(grid.Rows.SelectMany(row => FormatRows(row, grid.Columns)).Prepend(Header + LineEnd));
+        return string.Concat(grid.Rows.SelectMany(row => FormatRows(row, grid)).Prepend(Header + LineEnd));
     }
 
-    private static IEnumerable<string> FormatRows(ProgressRow row, ImmutableArray<ProgressColumn> columns)
+    private static IEnumerable<string> FormatRows(ProgressRow row, ProgressGrid grid)
     {
-        var (member, right, firstTry) = (row.Member, row.RightCount, row.FirstTryCount);
-        return row.Cells.Zip(columns, (cell, column) => Csv.Row(
+        var (member, right, firstTry, scored) = (row.Member, row.RightCount, row.FirstTryCount, grid.ScoredCount);
+        return row.Cells.Zip(grid.Columns, (cell, column) => Csv.Row(
             LineEnd, member.Nickname, column.Title, FormatCellState(cell.State), Format(cell.Attempts),
             cell.Answer ?? "", member.StudentId, Format(column.LessonNumber),
             column.IsPrediction ? "prediction" : "step", cell.Details.Question ?? "", cell.Details.FirstAnswer ?? "",
-            Format(cell.IsRightFirstTry), Format(cell.Details.Hints), Format(cell.Details.IsSolutionShown),
+            column.IsScored ? Format(cell.IsRightFirstTry) : "",
+            Format(cell.Details.Hints), Format(cell.Details.IsSolutionShown),
             Format(cell.Details.FirstAt), Format(cell.Details.LastAt), Format(member.JoinedAt),
-            Format(right), Format(firstTry), Format(columns.Length)));
+            Format(right), Format(firstTry), Format(scored)));
     }
 
     private static string Format(int? number) => number?.ToString(CultureInfo.InvariantCulture) ?? "";

@@ -19,7 +19,7 @@ public enum ProgressCellState
 
 /// <summary>A student's result for one lesson step or prediction.</summary>
 /// <param name="Attempts">The number of attempts. An answered prediction always counts as one.</param>
-/// <param name="Answer">The latest chosen option, or null for a task or an unanswered question.</param>
+/// <param name="Answer">The latest chosen option, or null for a task, no answer or an unrevealed vote.</param>
 public readonly record struct ProgressCell(ProgressCellState State, int Attempts, string? Answer)
 {
     /// <summary>The first answer, the hints and the times. A prediction counts only the student's final vote.</summary>
@@ -29,7 +29,11 @@ public readonly record struct ProgressCell(ProgressCellState State, int Attempts
 }
 
 /// <summary>A column of the progress grid: a step that students take on their own, or a class prediction.</summary>
-public sealed record ProgressColumn(string Title, int? LessonNumber, bool IsPrediction, bool HasMarkup = true);
+public sealed record ProgressColumn(string Title, int? LessonNumber, bool IsPrediction, bool HasMarkup = true)
+{
+    /// <summary>False for a prediction that is not revealed yet, or that has no correct option.</summary>
+    public bool IsScored { get; init; } = true;
+}
 
 /// <summary>One student's row in the progress grid.</summary>
 public sealed record ProgressRow(ClassMember Member, ImmutableArray<ProgressCell> Cells)
@@ -50,13 +54,16 @@ public sealed record ProgressRow(ClassMember Member, ImmutableArray<ProgressCell
 public sealed record ProgressGrid(
     ImmutableArray<ProgressColumn> Columns, ImmutableArray<ProgressRow> Rows, int OmittedStepCount = 0)
 {
+    /// <summary>The number of correct answers that a student can have.</summary>
+    public int ScoredCount => Columns.Count(column => column.IsScored);
+
     public static ProgressGrid FromState(ClassState state)
     {
         ClassStep[] steps = [.. state.Steps.Where(step => WasAttempted(state, step))];
         return new ProgressGrid(
             [
                 .. steps.Select(step => new ProgressColumn(step.Title, step.LessonNumber, IsPrediction: false)),
-                .. state.Predictions.Select(prediction => CreateColumn(state, prediction.Definition)),
+                .. state.Predictions.Select(prediction => CreateColumn(state, prediction)),
             ],
             [.. state.Members.Select(member => new ProgressRow(
                 member, [.. steps.Select(step => CreateCell(member, step)), .. state.Predictions.Select(prediction => CreateCell(prediction, member))]))],
@@ -67,9 +74,15 @@ public sealed record ProgressGrid(
     private static bool WasAttempted(ClassState state, ClassStep step) =>
         state.Members.Exists(member => member.StepResults.ContainsKey(step.Id));
 
-    private static ProgressColumn CreateColumn(ClassState state, PredictionDefinition prediction) => new(
-        prediction.Question, state.Steps.Find(step => step.Id == prediction.StepId)?.LessonNumber, IsPrediction: true,
-        prediction.HasMarkup);
+    private static ProgressColumn CreateColumn(ClassState state, ClassPrediction prediction)
+    {
+        var definition = prediction.Definition;
+        var lesson = state.Steps.Find(step => step.Id == definition.StepId)?.LessonNumber;
+        return new ProgressColumn(definition.Question, lesson, IsPrediction: true, definition.HasMarkup)
+        {
+            IsScored = prediction.IsScored,
+        };
+    }
 
     private static ProgressCell CreateCell(ClassMember member, ClassStep step)
     {
@@ -87,10 +100,12 @@ public sealed record ProgressGrid(
             return new ProgressCell(prediction.State == PredictionState.Open ? ProgressCellState.NotYet : ProgressCellState.Missed, 0, null);
         }
 
-        var cellState = prediction.State != PredictionState.Revealed || prediction.Definition.CorrectOption is not { } right ? ProgressCellState.Answered
-            : answer == right ? ProgressCellState.Right : ProgressCellState.Wrong;
         var definition = prediction.Definition;
-        var (text, time) = (definition.Options[answer], prediction.AnswerTimes.GetValueOrDefault(member.Id));
+        var cellState = !prediction.IsScored ? ProgressCellState.Answered
+            : answer == definition.CorrectOption ? ProgressCellState.Right
+            : ProgressCellState.Wrong;
+        var text = prediction.State == PredictionState.Revealed ? definition.Options[answer] : null;
+        var time = prediction.AnswerTimes.GetValueOrDefault(member.Id);
         return new ProgressCell(cellState, 1, text)
         {
             Details = new() { Question = definition.Question, FirstAnswer = text, FirstAt = time, LastAt = time },

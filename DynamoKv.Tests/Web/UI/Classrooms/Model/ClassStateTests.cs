@@ -159,6 +159,22 @@ public sealed class ClassStateTests
                         GetMemberId("Ann"), Steps[0].Id, new StepResult(1, IsCorrect: true)))).Columns.Select(column => column.Title));
     }
 
+    [Theory]
+    [InlineData(PredictionState.Open, 1, "answered,1,,,,prediction,Who?,,,0,no,,,,0,0,0")]
+    [InlineData(PredictionState.Closed, 0, "answered,1,,,,prediction,Who?,,,0,no,,,,0,0,0")]
+    [InlineData(PredictionState.Revealed, null, "answered,1,B,,,prediction,Who?,B,,0,no,,,,0,0,0")]
+    [InlineData(PredictionState.Revealed, 0, "wrong,1,B,,,prediction,Who?,B,no,0,no,,,,0,0,1")]
+    [InlineData(PredictionState.Revealed, 1, "right,1,B,,,prediction,Who?,B,yes,0,no,,,,1,1,1")]
+    public void The_results_csv_scores_only_a_revealed_vote(PredictionState stage, int? correct, string expected)
+    {
+        var classroom = CreateClass("Ann").OpenPrediction(new PredictionDefinition("Who?", ["A", "B"], correct)).State
+            .RecordAnswer(GetMemberId("Ann"), 1).State;
+        classroom = stage >= PredictionState.Closed ? classroom.ClosePrediction().State : classroom;
+        classroom = stage == PredictionState.Revealed ? classroom.RevealPrediction().State : classroom;
+
+        Assert.Equal($"Ann,Who?,{expected}", ClassResultsCsv.Format(classroom).Split("\r\n")[1]);
+    }
+
     [Fact]
     public void The_results_csv_escapes_spreadsheet_formulas()
     {

@@ -172,6 +172,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
         Assert.Equal(Question, page.WaitForElement(".bet-question").TextContent);
         Assert.Contains("2*3*64", page.Find(".bet-choice").TextContent, StringComparison.Ordinal);
         Assert.Equal(Question, RenderTable().Find("th.wide").TextContent);
+        _classroom.Apply(now => now.ClosePrediction().State.RevealPrediction());
         Assert.Contains("2*3*64", ReadCell(0)[0], StringComparison.Ordinal);
     }
 
