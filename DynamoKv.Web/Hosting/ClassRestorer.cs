@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms.Model;
 
@@ -15,8 +16,9 @@ internal sealed partial class ClassRestorer(IServiceProvider services, ILogger<C
         if (services.GetRequiredService<ArchiveDatabase>() is { Path: not null } archive
             && services.GetRequiredService<RunStorageManager>().OwnsMainRun)
         {
-            services.GetRequiredService<ClassroomRegistry>()
-                .Restore(new ClassArchive(archive), (code, error) => Unreadable(log, code, error.Message));
+            services.GetRequiredService<ClassroomRegistry>().Restore(
+                new ClassArchive(archive), (code, error) => Unreadable(log, code, error.Message),
+                id => services.GetRequiredService<LessonLibrary>().Presentable.FirstOrDefault(one => one.Id == id));
         }
 
         if (services.GetRequiredService<ServerOptions>().Class is not null

@@ -17,7 +17,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var page = teacher.Page;
         await StartClassAsync(page);
-        await StartTeachingAsync(page);
+        await PresentDemoAsync(page);
         var question = page.GetByLabel(ClassroomText.Question, new PageGetByLabelOptions { Exact = true });
         await page.GetByText(ClassroomText.AskAnother).ClickAsync();
         await page.EvaluateAsync("() => { WebSocket.prototype.send = () => {}; }");
@@ -66,7 +66,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await using var bob = await JoinAsync(code, "Bob");
         await using var projector = await MonitoredBrowserPage.OpenAsync(fixture, $"/class/{code}/projector");
 
-        await StartTeachingAsync(teacher.Page);
+        await PresentDemoAsync(teacher.Page);
         var moved = await PauseAndWaitForStudentsAsync(teacher.Page, ann.Page, bob.Page) - 1;
         await HomePageDriver.GetPlaybackButton(teacher.Page, "Step back").ClickAsync();
         await HomePageDriver.ExpectEventAsync(teacher.Page, moved);
@@ -116,7 +116,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await using var ann = await JoinAsync(code, "Ann");
         await using var bob = await JoinAsync(code, "Bob");
         await using var cem = await JoinAsync(code, "Cem");
-        await StartTeachingAsync(teacher.Page);
+        await PresentDemoAsync(teacher.Page);
         await PauseAndWaitForStudentsAsync(teacher.Page, ann.Page, bob.Page, cem.Page);
         await GetButton(teacher.Page, ClassroomText.Release).ClickAsync();
         await GetButton(ann.Page, "Explore from here").ClickAsync();
@@ -141,7 +141,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await using var teacher = await MonitoredBrowserPage.OpenAsync(fixture, "/class/teach");
         var code = await StartClassAsync(teacher.Page);
         await using var ann = await JoinAsync(code, "Ann");
-        await StartTeachingAsync(teacher.Page);
+        await PresentDemoAsync(teacher.Page);
         var at = await PauseAndWaitForStudentsAsync(teacher.Page, ann.Page);
         await OpenPredictionAsync(teacher.Page, "Is it saved?", "yes\nno");
         await VoteAsync(ann.Page, "(a) yes");
@@ -200,10 +200,10 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         Assert.NotEqual(one, two);
         await using var ann = await JoinAsync(one, "Ann");
         await using var bob = await JoinAsync(two, "Ann");
-        await StartTeachingAsync(first.Page);
+        await PresentDemoAsync(first.Page);
         var at = await PauseAndWaitForStudentsAsync(first.Page, ann.Page);
         await Expect(bob.Page.GetByText(ClassroomText.WaitingForTeacher)).ToBeVisibleAsync();
-        await StartTeachingAsync(second.Page);
+        await PresentDemoAsync(second.Page);
         await PauseAndWaitForStudentsAsync(second.Page, bob.Page);
         await OpenPredictionAsync(second.Page, "Only here?", "yes\nno");
         await Expect(bob.Page.GetByText("Only here?")).ToBeVisibleAsync();
@@ -230,6 +230,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await ann.Page.Keyboard.TypeAsync("Ann");
         await ann.Page.Keyboard.PressAsync("Enter");
         await Expect(ann.Page.GetByText(TextTemplate.Format(ClassroomText.JoinedAs, "Ann"))).ToBeVisibleAsync();
+        await SelectDemoAsync(teacher.Page);
         await GetButton(teacher.Page, ClassroomText.Present).PressAsync("Enter");
         await Expect(teacher.Page.GetByText(ClassroomText.Presenting)).ToBeVisibleAsync();
         await PauseAndWaitForStudentsAsync(teacher.Page, ann.Page);

@@ -1,5 +1,4 @@
 using DynamoKv.Tests.Browser.Lectures;
-using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using Microsoft.Playwright;
 using static DynamoKv.Tests.Browser.TeacherTestActions;
@@ -57,11 +56,23 @@ public sealed class TeachBrowserTests(BrowserFixture fixture) : BrowserTest, IDi
         teacher.AssertNoErrors();
     }
 
+    [Theory]
+    [InlineData(375)]
+    [InlineData(1280)]
+    public async Task Lesson_titles_are_whole(int width)
+    {
+        await using var teacher = await MonitoredBrowserPage.OpenAsync(
+            fixture, "/class/teach", new() { ViewportSize = new() { Width = width, Height = 720 } });
+        var titles = teacher.Page.Locator(".lesson-name");
+        await Expect(titles.First).ToBeVisibleAsync();
+
+        Assert.Empty(await titles.EvaluateAllAsync<string[]>(
+            "all => all.filter(title => title.scrollWidth > title.clientWidth).map(title => title.textContent)"));
+    }
+
     /// <summary>Returns the one-based number of the slide with the vote.</summary>
     private static async Task<int> LectureUntilFirstVoteAsync(IPage page)
     {
-        await page.GetByRole(AriaRole.Combobox, new() { Name = ClassroomText.TopicLabel }).ClickAsync();
-        await page.GetByRole(AriaRole.Option, new() { Name = TextTemplate.Format(LectureText.Bundled, 90) }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = LectureText.PresentAsSlides }).ClickAsync();
         var lecture = new LectureDriver(page);
         await lecture.WaitForSlideAsync();

@@ -17,6 +17,19 @@ internal static class TeacherTestActions
     public static async Task<string> ReadClassCodeAsync(IPage page) =>
         (await page.Locator(".room-code").InnerTextAsync()).Replace(" ", "", StringComparison.Ordinal);
 
+    public static async Task SelectDemoAsync(IPage page)
+    {
+        await page.GetByRole(AriaRole.Combobox, new() { Name = ClassroomText.TopicLabel }).ClickAsync();
+        await page.GetByRole(AriaRole.Option, new() { Name = ClassroomText.DemoTitle, Exact = true }).ClickAsync();
+        await Expect(page.GetByRole(AriaRole.Listbox)).ToHaveCountAsync(0);
+    }
+
+    public static async Task PresentDemoAsync(IPage page)
+    {
+        await SelectDemoAsync(page);
+        await StartTeachingAsync(page);
+    }
+
     public static async Task StartTeachingAsync(IPage page)
     {
         await GetButton(page, ClassroomText.Present).ClickAsync();

@@ -6,14 +6,14 @@ namespace DynamoKv.Web.UI.Classrooms;
 internal static class ClassAnnouncements
 {
     /// <summary>
-    /// Returns true if anything has changed apart from the teacher's position, the students and their answers. For
-    /// example, the teacher has opened a vote or paused.
+    /// Returns true if anything has changed apart from the teacher's position and slide, the students and their
+    /// answers. For example, the teacher has opened a vote or paused.
     /// </summary>
     public static bool Differ(ClassState? before, ClassState? after) =>
         !ReferenceEquals(before, after) && (before is null || after is null || Describe(before) != Describe(after));
 
     private static (ClassState, ClassPrediction?, int Questions, bool? IsPlaying) Describe(ClassState state) => (
-        state with { Cursor = null, Members = [], Predictions = [] },
+        state with { Cursor = null, Slide = null, Members = [], Predictions = [] },
         state.CurrentPrediction is { } vote
             ? vote with { Answers = ImmutableSortedDictionary<string, int>.Empty, AnswerTimes = [] }
             : null,

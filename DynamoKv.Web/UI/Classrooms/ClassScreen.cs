@@ -30,36 +30,7 @@ public sealed class ClassScreen(IRunRegistry registry, TimeProvider time)
     private LogCursor? _cursor;
     private PresentationFrame? _frame;
     private (PresentationFrame? Frame, Slide? Slide, long Timestamp) _forStudents;
-    private (PredictionRun? Prediction, StageOptions? Lecture) _stageSource;
-    private (object Page, Slide Slide)? _lecture;
-    private string? _lectureRunName;
-
-    /// <summary>Shows a lecture's slide for as long as the given page controls the class.</summary>
-    public void ShowSlide(object page, Slide slide, string runName)
-    {
-        lock (_gate)
-        {
-            (_lecture, _lectureRunName) = ((page, slide), runName);
-        }
-    }
-
-    /// <summary>Returns the latest slide's location, even if its lecture is paused, until the class sees another run.</summary>
-    public SlideLocation? GetLectureLocation(ClassState state)
-    {
-        lock (_gate)
-        {
-            return state.Cursor?.RunName == _lectureRunName ? _lecture?.Slide.Location : null;
-        }
-    }
-
-    /// <summary>Returns the slide that the class sees, or null if the class does not follow a lecture.</summary>
-    public Slide? GetSlide(Classroom classroom)
-    {
-        lock (_gate)
-        {
-            return _lecture is var (page, slide) && classroom.HasControl(page) ? slide : null;
-        }
-    }
+    private (PredictionRun? Prediction, SlideStage? Lecture) _stageSource;
 
     /// <summary>Returns the current frame, or null if nothing is presented or the run no longer exists.</summary>
     public PresentationFrame? GetCurrentFrame(Classroom classroom)
@@ -73,13 +44,13 @@ public sealed class ClassScreen(IRunRegistry registry, TimeProvider time)
                 return _frame = null;
             }
 
-            var source = (state.PredictionRun, Lecture: GetSlide(classroom)?.Stage);
+            var source = (state.PredictionRun, Lecture: state.Slide?.Stage);
             var isSameStage = _frame?.Session == session && _stageSource == source;
             if (!isSameStage || _frame!.Cursor != cursor)
             {
                 _stageSource = source;
                 var stage = isSameStage ? _frame!.Stage
-                    : source.Lecture is { } lecture ? lecture with { HasSingleUser = false }
+                    : source.Lecture is { } lecture ? lecture.ToOptions()
                     : CreateStage(state.PredictionRun, session);
                 _frame = new PresentationFrame(session, cursor, BuildViewerState(session, cursor), stage);
             }
@@ -93,7 +64,7 @@ public sealed class ClassScreen(IRunRegistry registry, TimeProvider time)
     {
         lock (_gate)
         {
-            var (frame, slide) = (GetCurrentFrame(classroom), GetSlide(classroom));
+            var (frame, slide) = (GetCurrentFrame(classroom), classroom.State.Slide);
             if (!isForStudents)
             {
                 return (frame, slide);

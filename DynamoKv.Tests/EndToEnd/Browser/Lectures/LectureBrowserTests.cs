@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.UI.Course.Lectures;
-using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Links;
 using Microsoft.Playwright;
@@ -42,7 +42,7 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         Assert.Equal(ListPositions(), visited);
         await teacher.Page.GetByText(LectureText.Exit, new() { Exact = true }).ClickAsync();
         await Expect(teacher.Page.Locator(".class-desk")).ToBeVisibleAsync();
-        await Expect(projector.Page.Locator(".wall")).ToBeVisibleAsync();
+        await Expect(projector.Page.Locator("#slide-title")).ToHaveTextAsync(FiftyMinutes.Steps[^1].Step.Title);
         await teacher.Page.GetByRole(AriaRole.Link, new() { Name = LectureText.Return }).ClickAsync();
         await Expect(new LectureDriver(teacher.Page).Title).ToHaveTextAsync(FiftyMinutes.Steps[^1].Step.Title);
         Assert.All([teacher, projector, phone], watched => watched.AssertNoErrors());

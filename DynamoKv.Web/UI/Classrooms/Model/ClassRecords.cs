@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using DynamoKv.Engine.Lessons;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
@@ -14,6 +15,7 @@ namespace DynamoKv.Web.UI.Classrooms.Model;
 /// <item><c>start_order</c>: A number that orders the open classes by when they started.</item>
 /// <item><c>topic</c>: The current topic, the tracked lesson steps, and whether students may explore.</item>
 /// <item><c>cursor</c>: The presented run, and the event and views at which the teacher last paused.</item>
+/// <item><c>slide</c>: The latest slide of a lecture, and whether the class still sees it.</item>
 /// <item><c>member/ID</c>: The nickname, the student ID, and the order and time of joining.</item>
 /// <item><c>step/ID/LESSON/STEP</c>: The attempts, first and last answers, hints and times for a lesson step.</item>
 /// <item><c>question/NUMBER</c>: A prediction question, its answers and its voting state.</item>
@@ -27,6 +29,7 @@ internal static class ClassRecords
 {
     private const string TopicKey = "topic";
     private const string CursorKey = "cursor";
+    private const string SlideKey = "slide";
     private const string QuestionRunKey = "question_run";
     private const string MemberPrefix = "member/";
     private const string StepPrefix = "step/";
@@ -39,7 +42,11 @@ internal static class ClassRecords
         IgnoreReadOnlyProperties = true,
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
-        Converters = { new JsonStringEnumConverter<PredictionState>(JsonNamingPolicy.SnakeCaseLower) },
+        Converters =
+        {
+            new JsonStringEnumConverter<PredictionState>(JsonNamingPolicy.SnakeCaseLower),
+            new JsonStringEnumConverter<SlidePhase>(JsonNamingPolicy.SnakeCaseLower),
+        },
     };
 
     /// <summary>Returns only the records that differ between two states of a class that has not ended.</summary>
@@ -60,6 +67,11 @@ internal static class ClassRecords
                 cursor.SelectedKey));
         }
 
+        if (after.Lecture is { } lecture && lecture != before.Lecture)
+        {
+            changes[SlideKey] = Serialize(SlideRecord.From(lecture));
+        }
+
         if (after.PredictionRun != before.PredictionRun)
         {
             changes[QuestionRunKey] = after.PredictionRun is { } run ? Serialize(ToRecord(run)) : null;
@@ -78,8 +90,10 @@ internal static class ClassRecords
         return changes;
     }
 
+    /// <param name="findLesson">Finds the lesson of a stored slide by its ID.</param>
     /// <exception cref="JsonException">A record is corrupt.</exception>
-    public static ClassState Read(ClassState empty, IReadOnlyDictionary<string, string> records)
+    public static ClassState Read(
+        ClassState empty, IReadOnlyDictionary<string, string> records, Func<string, Lesson?>? findLesson = null)
     {
         var topic = records.TryGetValue(TopicKey, out var text) ? Deserialize<TopicRecord>(text) : ToRecord(empty);
         var cursor = records.TryGetValue(CursorKey, out text) ? Deserialize<CursorRecord>(text) : null;
@@ -117,6 +131,11 @@ internal static class ClassRecords
             throw new JsonException("The records contradict each other.");
         }
 
+        if (records.TryGetValue(SlideKey, out text))
+        {
+            state = RestoreSlide(state, Deserialize<SlideRecord>(text), findLesson);
+        }
+
         // A lecture can continue the vote on an earlier question.
         var open = state.Predictions.Find(prediction => prediction.State == PredictionState.Open);
         return open is null ? state : state.ReturnToPrediction(open.Number).State;
@@ -130,6 +149,17 @@ internal static class ClassRecords
         IReadOnlyDictionary<string, string> records, string prefix) =>
         records.Where(pair => pair.Key.StartsWith(prefix, StringComparison.Ordinal))
             .ToImmutableDictionary(pair => pair.Key[prefix.Length..], pair => Deserialize<T>(pair.Value));
+
+    private static ClassState RestoreSlide(ClassState state, SlideRecord slide, Func<string, Lesson?>? findLesson)
+    {
+        if (slide.ToLecture(findLesson) is not { } lecture)
+        {
+            // Without its slide, the run would appear with a log that can answer the open question.
+            return slide.IsHidden ? state : state with { Cursor = null };
+        }
+
+        return state with { Lecture = lecture, Exhibit = lecture.IsHidden ? null : lecture.Slide.Figure };
+    }
 
     // The pages use these numbers as indexes.
     private static bool IsConsistent(ClassState state) =>
@@ -208,15 +238,10 @@ internal static class ClassRecords
         new(run.Run, run.QuestionEvent, run.OutcomeEvent)
         {
             PredictionNumber = run.Question,
-            ClientNames = ImmutableDictionary<OperationId, string>.Empty.SetItems(run.Requests.Select(ReadRequest)),
+            ClientNames = RequestRecord.ToClientNames(run.Requests),
             ShowsTokens = run.ShowsTokens,
             ShowsBackground = run.ShowsBackground,
         };
-
-    private static KeyValuePair<OperationId, string> ReadRequest(RequestRecord? request) =>
-        request is not null && NodeId.TryParse(request.Node, out var node)
-            ? new(new OperationId(node, request.Number), request.Client)
-            : throw new JsonException("A request has no valid node.");
 
     private static string GetVotePrefix(int question) =>
         string.Create(CultureInfo.InvariantCulture, $"{VotePrefix}{question}/");
@@ -230,7 +255,7 @@ internal static class ClassRecords
 
     private static QuestionRunRecord ToRecord(PredictionRun run) => new(
         run.PredictionNumber, run.RunName, run.QuestionEvent, run.OutcomeEvent, run.ShowsTokens, run.ShowsBackground,
-        [.. run.ClientNames.Select(pair => new RequestRecord(pair.Key.Entry.Value, pair.Key.Number, pair.Value))]);
+        RequestRecord.From(run.ClientNames));
 
     private sealed record TopicRecord(
         string Id, string Title, ImmutableList<ClassStep> Steps, int OmittedSteps, int EarlierQuestions,
@@ -247,8 +272,6 @@ internal static class ClassRecords
     private sealed record QuestionRunRecord(
         int Question, string Run, long QuestionEvent, long OutcomeEvent, bool ShowsTokens, bool ShowsBackground,
         ImmutableList<RequestRecord> Requests);
-
-    private sealed record RequestRecord(string Node, long Number, string Client);
 
     private sealed record VoteRecord(int Option, DateTimeOffset? At);
 }

@@ -22,7 +22,7 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
     /// <summary>The position to which the teacher returns after a demo. Not stored.</summary>
     public TeacherCursor? CursorBeforeDemo { get; init; }
 
-    /// <summary>The figure or experiment that replaces the run, or null. Like playback, it is not stored.</summary>
+    /// <summary>The figure or experiment that replaces the run, or null. Only a slide's figure is stored.</summary>
     public ClassExhibit? Exhibit { get; init; }
 
     /// <summary>The students, in the order in which they joined.</summary>
@@ -82,8 +82,10 @@ public sealed partial record ClassState(ClassroomCode Code, ClassLimits Limits)
         HasEnded ? Reject(ClassroomError.ClassEnded)
         : Accept(Cursor == cursor ? this : this with { Cursor = cursor, HasMovedOn = HasMovedOn || MovesOn(cursor) });
 
+    /// <param name="exhibit">Null returns to the slide's figure, if it has one, or else to the run.</param>
     public ClassTransition SetExhibit(ClassExhibit? exhibit)
     {
+        exhibit ??= Slide?.Figure;
         var movesOn = exhibit != Exhibit && CurrentPrediction is { State: not PredictionState.Open };
         return HasEnded
             ? Reject(ClassroomError.ClassEnded)

@@ -126,11 +126,17 @@ public sealed class Classroom
     }
 
     /// <summary>Gives one of the teacher's pages exclusive control of the presentation.</summary>
-    public void TakeControl(object page)
+    /// <param name="keepsSlide">True for a lecture, which replaces the slide itself. Any other page removes it.</param>
+    public void TakeControl(object page, bool keepsSlide = false)
     {
         lock (_gate)
         {
             _controllingPage = page;
+        }
+
+        if (!keepsSlide)
+        {
+            Apply(state => state.HideSlide());
         }
     }
 
@@ -142,12 +148,15 @@ public sealed class Classroom
         }
     }
 
-    /// <summary>Takes control of the presentation. Returns false if another page has control.</summary>
+    /// <summary>
+    /// Takes control of the presentation. Returns false if another page has control or has left a slide, which a tab
+    /// in the background must not replace.
+    /// </summary>
     public bool TryTakeControl(object page)
     {
         lock (_gate)
         {
-            _controllingPage ??= page;
+            _controllingPage ??= _state.Slide is null ? page : null;
             return ReferenceEquals(_controllingPage, page);
         }
     }
@@ -164,6 +173,15 @@ public sealed class Classroom
     public void UpdateCursor(object page, TeacherCursor cursor)
     {
         if (HasControl(page) && cursor != _state.Cursor && Apply(state => state.SetCursor(cursor)) == ClassroomError.None)
+        {
+            Runs.KeepPresentedRunOpen(cursor.RunName);
+        }
+    }
+
+    /// <summary>Shows a slide and its picture. Calls from pages that do not have control are ignored.</summary>
+    public void ShowSlide(object page, Slide slide, TeacherCursor cursor)
+    {
+        if (HasControl(page) && Apply(state => state.ShowSlide(slide, cursor)) == ClassroomError.None)
         {
             Runs.KeepPresentedRunOpen(cursor.RunName);
         }

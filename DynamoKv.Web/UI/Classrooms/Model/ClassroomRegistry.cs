@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using DynamoKv.Engine.Archive.Classes;
+using DynamoKv.Engine.Lessons;
 using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
@@ -131,14 +132,16 @@ public sealed class ClassroomRegistry : IDisposable
 
     /// <summary>Loads the stored classes, and stores new classes from now on. Call this once, at startup.</summary>
     /// <param name="onUnreadable">Receives the code of a corrupt class, which stays stored until it expires.</param>
-    internal void Restore(IClassStore store, Action<string, Exception> onUnreadable)
+    /// <param name="findLesson">Finds the lesson of a stored slide by its ID.</param>
+    internal void Restore(
+        IClassStore store, Action<string, Exception> onUnreadable, Func<string, Lesson?>? findLesson = null)
     {
         _store = store;
         foreach (var stored in store.ReadAll())
         {
             try
             {
-                var classroom = Load(stored);
+                var classroom = Load(stored, findLesson);
                 lock (_gate)
                 {
                     _classrooms.Add(classroom.Code, classroom);
@@ -169,10 +172,11 @@ public sealed class ClassroomRegistry : IDisposable
         }
     }
 
-    private Classroom Load(StoredClass stored)
+    private Classroom Load(StoredClass stored, Func<string, Lesson?>? findLesson)
     {
         var startOrder = ClassRecords.ReadAll<long>(stored.Records, StartOrderKey).Values.FirstOrDefault();
-        var state = ClassRecords.Read(new ClassState(new ClassroomCode(stored.Code), Limits), stored.Records);
+        var empty = new ClassState(new ClassroomCode(stored.Code), Limits);
+        var state = ClassRecords.Read(empty, stored.Records, findLesson);
         var writer = new ClassWriter(_store, state.Code, stored.TeacherKeyHash, stored.ChangedAt, _time);
         var runs = new ClassroomRuns(_registry, Limits, writer);
         runs.Stored.Restore(stored.Records);

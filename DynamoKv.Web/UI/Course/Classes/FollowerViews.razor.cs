@@ -1,4 +1,5 @@
 using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Catalog;

@@ -65,13 +65,18 @@ public sealed partial class ProjectorPage
         await base.OnAfterRenderAsync(firstRender);
         // Use the rendered elements, which may lag behind the class state.
         (string? RootId, string? Bet) rendered = (_rootElement.Id, _predictionElement.Id);
-        if (FollowerView?.Slide is null && rendered.RootId is not null && rendered != _fittedElementIds)
+        var showsSlide = ClassSnapshot?.Lecture is { IsHidden: false, HasOtherQuestion: false };
+        if (!showsSlide && rendered.RootId is not null && rendered != _fittedElementIds)
         {
             _fittedElementIds = rendered;
             await _fitScript.EnsureStartedAsync(Browser, () => []);
             await _fitScript.InvokeVoidAsync("look", _rootElement);
         }
     }
+
+    /// <summary>Returns true while a question that is not on the slide needs the space of the slide's text.</summary>
+    private bool ShowsOtherQuestion(ProjectorViewModel state) =>
+        ClassSnapshot?.Lecture is { HasOtherQuestion: true } && GetVisiblePrediction(state) is not null;
 
     private PredictionSummary? GetVisiblePrediction(ProjectorViewModel state)
     {

@@ -85,9 +85,9 @@ public sealed partial class StudentPage
         !ShowsRun || _followerViews is null ? ValueTask.CompletedTask
             : _followerViews.UpdateAnimationsAsync(window);
 
-    /// <summary>Returns true if a vote is open, or if the slide shows the question of the current vote.</summary>
+    /// <summary>Returns true if the current vote is open, was asked after the slide, or is on the slide.</summary>
     private bool IsVotingOn(Slide slide) => ClassSnapshot?.CurrentPrediction is { } current
-        && (current.State == PredictionState.Open
+        && (current.State == PredictionState.Open || ClassSnapshot.Lecture is { HasOtherQuestion: true }
             || (slide.Phase != SlidePhase.Introduced && slide.FindVote(ClassSnapshot)?.Number == current.Number));
 
     private async Task JoinAsync()

@@ -5,9 +5,10 @@ using DynamoKv.Web.UI.Course.Lessons;
 namespace DynamoKv.Web.UI.Course.Lectures;
 
 /// <summary>Makes a class follow a lecture, and turns the lecture's questions into votes.</summary>
-internal sealed class LectureBroadcast(Classroom classroom, ClassScreen screen, LessonWorkspace player) : IDisposable
+internal sealed class LectureBroadcast(Classroom classroom, LessonWorkspace player) : IDisposable
 {
     private readonly ClassPresenter _presenter = new(player.Run, player.Views, () => classroom);
+    private (Slide Slide, string RunName)? _sent;
 
     public Classroom Classroom => classroom;
 
@@ -16,9 +17,9 @@ internal sealed class LectureBroadcast(Classroom classroom, ClassScreen screen, 
 
     /// <summary>Takes control of the class after the lecturer has moved, and brings the vote to the slide's phase.</summary>
     /// <returns>The reason that the class cannot vote, if any.</returns>
-    public ClassroomError Move(Slide slide, int? figurePosition)
+    public ClassroomError Move(Slide slide)
     {
-        classroom.TakeControl(this);
+        classroom.TakeControl(this, keepsSlide: true);
         var subject = ClassSubjectCatalog.CreateFrom(slide.Source.Lesson);
         if (classroom.State.SubjectId != subject.Id)
         {
@@ -26,9 +27,9 @@ internal sealed class LectureBroadcast(Classroom classroom, ClassScreen screen, 
         }
 
         // The picture comes first, so that an answer is never revealed beside the picture of its question.
-        var figure = player.ShowsFigure ? new ClassExhibit.OfFigure(slide.Step, figurePosition) : null;
-        classroom.Apply(state => state.SetExhibit(figure));
+        _sent = null;
         Update(slide);
+        classroom.Apply(state => state.SetExhibit(slide.Figure));
         return UpdateVote(slide);
     }
 
@@ -47,11 +48,19 @@ internal sealed class LectureBroadcast(Classroom classroom, ClassScreen screen, 
             classroom.Runs.StartTeacherRun(() => session);
         }
 
-        screen.ShowSlide(this, slide, session.Name);
-        classroom.UpdateCursor(this, _presenter.CreateCursor());
+        // Sending an unchanged slide again would undo what the teacher has done with its vote in another tab.
+        if (_sent == (slide, session.Name))
+        {
+            classroom.UpdateCursor(this, _presenter.CreateCursor());
+        }
+        else
+        {
+            _sent = (slide, session.Name);
+            classroom.ShowSlide(this, slide, _presenter.CreateCursor());
+        }
     }
 
-    /// <summary>Leaves the class with the last picture of the run, paused.</summary>
+    /// <summary>Leaves the class with the slide and its last picture, paused.</summary>
     public void Dispose()
     {
         if (HasControl && classroom.State.Cursor is { } cursor)

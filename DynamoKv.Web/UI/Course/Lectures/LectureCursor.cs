@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 
 namespace DynamoKv.Web.UI.Course.Lectures;
 
@@ -7,9 +7,6 @@ namespace DynamoKv.Web.UI.Course.Lectures;
 /// </summary>
 internal sealed class LectureCursor(Lecture lecture)
 {
-    /// <summary>Selects the last page before the browser has counted the pages.</summary>
-    private const int LastPage = 99;
-
     // Going back to a step must not reveal an answer that the audience has not seen.
     private readonly Dictionary<int, SlidePhase> _phasesWhenLeft = [];
 
@@ -101,13 +98,13 @@ internal sealed class LectureCursor(Lecture lecture)
         else if (PreviousPhase is { } phase)
         {
             Enter(phase);
-            Page = LastPage;
+            Page = Slide.LastPage;
         }
         else if (Index > 0)
         {
             GoTo(Index - 1, _phasesWhenLeft.GetValueOrDefault(Index - 1));
             _figureMoves = Math.Max(0, FigurePositions.Length - 1);
-            Page = LastPage;
+            Page = Slide.LastPage;
         }
     }
 
@@ -116,7 +113,7 @@ internal sealed class LectureCursor(Lecture lecture)
     {
         if (revision == Revision)
         {
-            PageCount = Math.Clamp(count, 1, LastPage);
+            PageCount = Math.Clamp(count, 1, Slide.LastPage);
             Page = IsAsking(Phase) ? PageCount - 1 : Math.Min(Page, PageCount - 1);
         }
     }
@@ -126,7 +123,7 @@ internal sealed class LectureCursor(Lecture lecture)
 
     private void Enter(SlidePhase phase)
     {
-        (Phase, Page, PageCount) = (phase, IsAsking(phase) ? LastPage : 0, 1);
+        (Phase, Page, PageCount) = (phase, IsAsking(phase) ? Slide.LastPage : 0, 1);
         Revision++;
     }
 }

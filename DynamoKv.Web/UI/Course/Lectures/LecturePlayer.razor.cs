@@ -2,6 +2,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Course.Links;
 using DynamoKv.Web.UI.Shared.Interop;
@@ -18,6 +19,7 @@ namespace DynamoKv.Web.UI.Course.Lectures;
 public sealed partial class LecturePlayer
 {
     private readonly BrowserScript _keyScript = new("./js/lecture.js", "listen");
+    private readonly LastResult<SlideStage> _stage = new();
     private LessonWorkspace _player = null!;
     private LectureCursor _cursor = null!;
     private LectureBroadcast? _broadcast;
@@ -44,13 +46,17 @@ public sealed partial class LecturePlayer
 
     private bool IsOpen => _shownPicture is not null && _player.Run.IsOpen && _player.UnavailableReason is null;
 
-    private Slide CurrentSlide => new(_cursor.Current, _cursor.Phase, _cursor.Page, _player.Stage)
+    private SlideStage Stage => _stage.Get(_player.Stage, _player.Stage.ToSlideStage);
+
+    private Slide CurrentSlide => new(_cursor.Current, _cursor.Phase, _cursor.Page, Stage)
     {
+        Figure = _player.ShowsFigure ? new(_cursor.Current.Step, _figurePosition) : null,
         GeneratedQuestion = _player.Quiz.Question,
         IsSolvedByHand = _player.Lesson.Progress.MarkOf(_player.Lesson.Step).IsPassed,
         LostItems = _player.LostItems,
         Caption = _player.LessonCaption ?? (_cursor.Current.Lesson.IsLecture ? null : _player.Narration?.Text),
-        Location = new(LectureTitle, Lecture.Numbers[_cursor.Index], Lecture.Numbers.Last, BuildUrl()),
+        Location = new(
+            LectureTitle, Lecture.Numbers[_cursor.Index], Lecture.Numbers.Last, BuildSlideUrl(), Lecture.IsFromFile),
     };
 
     private string LectureTitle => BundledLecture.All.FirstOrDefault(one => one.Outline == Lecture.Outline) is { } bundled
@@ -160,7 +166,7 @@ public sealed partial class LecturePlayer
         if (taught != _broadcast?.Classroom)
         {
             _broadcast?.Dispose();
-            _broadcast = taught is null ? null : new LectureBroadcast(taught, ScreenCache.GetOrCreate(taught), _player);
+            _broadcast = taught is null ? null : new LectureBroadcast(taught, _player);
             _cursor.HasClass = taught is not null;
             SetClassroom(taught);
         }
@@ -180,7 +186,7 @@ public sealed partial class LecturePlayer
         if (IsOpen)
         {
             _player.Workspace.Url.Sync();
-            var refusal = _broadcast?.Move(CurrentSlide, _figurePosition) ?? default;
+            var refusal = _broadcast?.Move(CurrentSlide) ?? default;
             if (ClassroomErrorText.Format(refusal, Classrooms.Limits) is { } message)
             {
                 _player.Workspace.Tasks.ShowWarning(message);
@@ -222,7 +228,7 @@ public sealed partial class LecturePlayer
     private void MoveFigure(int position)
     {
         _figurePosition = position;
-        _broadcast?.Move(CurrentSlide, position);
+        _broadcast?.Move(CurrentSlide);
     }
 
     private void OpenInLab()
@@ -230,7 +236,7 @@ public sealed partial class LecturePlayer
         var run = _player.Run;
         var moment = new LabUrl(run.Session.Name, null, run.State.Cursor, _player.Views.VisibleViews, run.Selection);
         Bookmark.RunName = run.Session.Name;
-        Classroom?.Apply(state => state.SetExhibit(null));
+        Classroom?.Apply(state => state.HideSlide().State.SetExhibit(null));
         Visit((moment with { ClassroomCode = Classroom?.Code.Text }).Format());
     }
 
@@ -250,8 +256,10 @@ public sealed partial class LecturePlayer
         (Bookmark.Url, Bookmark.RunName) = (null, null);
     }
 
-    private string BuildUrl() =>
-        new LectureUrl(Lecture.Outline, Lecture.Numbers.GetAddress(_cursor.Index), _cursor.Phase)
+    private string BuildUrl() => LectureUrl.AddPhase(BuildSlideUrl(), _cursor.Phase);
+
+    private string BuildSlideUrl() =>
+        new LectureUrl(Lecture.Outline, Lecture.Numbers.GetAddress(_cursor.Index))
         {
             IsFromFile = Lecture.IsFromFile,
         }.Format();

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Lessons.Figures;
 using DynamoKv.Web.UI.Course.Links;
 

@@ -5,8 +5,10 @@ internal sealed record BundledLecture(int Minutes, string Outline)
 {
     public const string Id = "dynamo-lecture";
 
+    public static BundledLecture Full { get; } = new(90, Id);
+
     public static ImmutableArray<BundledLecture> All { get; } =
-        [new(50, $"{Id}:{LectureUrl.ShortVersion}"), new(90, Id)];
+        [new(50, $"{Id}:{LectureUrl.ShortVersion}"), Full];
 
     public string Url => new LectureUrl(Outline).Format();
 }

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 
 namespace DynamoKv.Web.UI.Course.Links;
 
@@ -29,7 +29,10 @@ public sealed record LectureUrl(string Outline, string? Slide = null, SlidePhase
             .Replace("%3A", ":", StringComparison.Ordinal);
         var source = IsFromFile ? $"&from={FileSource}" : null;
         var step = Slide is null ? null : $"&at={Slide}";
-        var phase = Phase > SlidePhase.Introduced ? $"&phase={Phase.ToString().ToLowerInvariant()}" : null;
-        return $"{Path[1..]}?of={outline}{source}{step}{phase}";
+        return AddPhase($"{Path[1..]}?of={outline}{source}{step}", Phase);
     }
+
+    /// <summary>Returns the address of a slide's phase, given the address of its first phase.</summary>
+    internal static string AddPhase(string slideUrl, SlidePhase phase) =>
+        phase > SlidePhase.Introduced ? $"{slideUrl}&phase={phase.ToString().ToLowerInvariant()}" : slideUrl;
 }

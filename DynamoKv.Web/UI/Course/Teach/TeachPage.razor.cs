@@ -19,9 +19,8 @@ public sealed partial class TeachPage
     private string? _teacherKey;
     private bool _showsMaterials; // The teacher of an open class also needs the handouts, the editor and homework.
     private ClassSubject? _subject;
-    private SlideLocation? _shownLocation;
 
-    /// <summary>The topic to preselect, or null for the class's current topic or the first topic.</summary>
+    /// <summary>The topic to preselect, or null for the class's current topic or the full lecture.</summary>
     [SupplyParameterFromQuery(Name = "about")]
     public string? About { get; set; }
 
@@ -31,9 +30,6 @@ public sealed partial class TeachPage
     /// <summary>Null if a lecture is selected, which the list identifies by its address.</summary>
     private ClassSubject? SelectedTopic => _topics.FirstOrDefault(topic => topic.Id == _selectedTopicId);
 
-    private SlideLocation? LectureLocation =>
-        Classroom is { } classroom ? ScreenCache.GetOrCreate(classroom).GetLectureLocation(classroom.State) : null;
-
     /// <inheritdoc/>
     protected override void OnInitialized() => RunAndCaptureError(() =>
     {
@@ -41,7 +37,7 @@ public sealed partial class TeachPage
         if (Reach.HasServer)
         {
             _topics = Subjects.GetAll();
-            _selectedTopicId = FindTopicId(About) ?? _topics[0].Id;
+            _selectedTopicId = FindTopicId(About) ?? BundledLecture.Full.Url;
         }
     });
 
@@ -70,12 +66,6 @@ public sealed partial class TeachPage
         if (Classroom?.IsTeacherKey(_teacherKey) == false)
         {
             SetClassroom(null); // Another browser has taken over the class.
-        }
-
-        if (LectureLocation != _shownLocation)
-        {
-            _shownLocation = LectureLocation; // The next slide does not always change the state of the class.
-            RequestRender();
         }
 
         Classroom?.RecordTeacherAccess();
@@ -108,8 +98,18 @@ public sealed partial class TeachPage
     private string? FindTopicId(string? id) => _topics.FirstOrDefault(subject => subject.Id == id)?.Id;
 
     private string? FindCurrentTopicId(Classroom classroom) =>
-        BundledLecture.All.FirstOrDefault(lecture => lecture.Url == LectureLocation?.Url.Split('&')[0])?.Url
+        BundledLecture.All
+            .FirstOrDefault(lecture => lecture.Url == classroom.State.ResumableSlide?.Location?.Url.Split('&')[0])?.Url
         ?? FindTopicId(classroom.State.SubjectId);
+
+    /// <summary>Opens, closes or reveals a vote, and updates the slide that the class still sees.</summary>
+    private ClassroomError ChangeVote(Func<ClassState, ClassTransition> change) => ApplyChange(now =>
+    {
+        var changed = change(now);
+        return changed.Error == ClassroomError.None
+            ? changed with { State = changed.State.AlignSlideWithVote() }
+            : changed;
+    });
 
     private async Task StartClassAsync()
     {

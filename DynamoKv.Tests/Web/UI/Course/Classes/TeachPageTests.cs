@@ -1,10 +1,13 @@
 using Bunit;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Homework;
+using DynamoKv.Web.UI.Course.Links;
 using DynamoKv.Web.UI.Course.Teach;
 using DynamoKv.Web.UI.Layout;
 using DynamoKv.Web.UI.Shared;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Course.Classes;
@@ -105,6 +108,38 @@ public sealed class TeachPageTests : ClassroomPageTestBase
         Assert.Equal("1 of 1", page.WaitForElements(".bet-count")[1].TextContent);
         Assert.Empty(page.FindAll(".is-right, .is-wrong"));
         Assert.Equal("1 answered", page.FindAll(".whole-class td")[^1].TextContent);
+        Assert.Equal(ClassroomText.CellAnswered, page.Find(".grid-cell").TextContent.Trim());
+        Assert.StartsWith("0 of 0", page.Find(".total").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_new_class_offers_the_lecture()
+    {
+        var classroom = Classrooms.Start()!;
+        SetUpBrowserIdentity(classroom.TeacherKey, null, classroom);
+
+        var link = Open("/class/teach").WaitForElement(".subject-acts a");
+
+        Assert.Equal(BundledLecture.Full.Url, link.GetAttribute("href"));
+    }
+
+    [Theory]
+    [InlineData("quorums.yml", "quorums.yml")]
+    [InlineData("Ann's $(quiz).yaml", @"'Ann'\''s $(quiz).yaml'")]
+    [InlineData("--out.yaml", "./--out.yaml")]
+    public void The_grading_command_names_the_open_assignment(string name, string argument)
+    {
+        var panel = BunitContext.Render<HomeworkPanel>();
+
+        panel.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText(ExampleAssignment.Read(), name));
+        panel.WaitForAssertion(
+            () => Assert.Equal($"dynamokv grade {argument} submissions --out grades", ReadCommand()));
+
+        panel.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText("items: 7", name));
+        panel.WaitForAssertion(
+            () => Assert.Contains(ExampleAssignment.FileName, ReadCommand(), StringComparison.Ordinal));
+
+        string ReadCommand() => panel.FindComponent<CopyableCommand>().Instance.Command;
     }
 
     [Fact]

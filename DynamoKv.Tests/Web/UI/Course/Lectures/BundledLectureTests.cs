@@ -3,7 +3,7 @@ using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Links;
 
 namespace DynamoKv.Tests.UI.Course.Lectures;

@@ -1,4 +1,4 @@
-using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Lectures;
 
 namespace DynamoKv.Tests.UI.Course.Lectures;

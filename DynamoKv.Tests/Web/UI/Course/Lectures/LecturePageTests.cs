@@ -4,7 +4,6 @@ using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.UI.Course.Classes;
 using DynamoKv.Tests.UI.Views.Ring;
-using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Classes;
 using DynamoKv.Web.UI.Course.Lectures;
@@ -267,13 +266,12 @@ public sealed class LecturePageTests : ClassroomPageTestBase
     public void Another_page_of_the_teacher_takes_the_slide_away_until_the_next_press()
     {
         var (page, classroom) = PresentToClass("n-r-w:watch..miss");
-        var screen = BunitContext.Services.GetRequiredService<ClassScreenCache>().GetOrCreate(classroom);
 
         classroom.TakeControl(this);
-        Assert.Null(screen.GetSlide(classroom));
+        Assert.Null(classroom.State.Slide);
 
         Press(page, "n");
-        Assert.Equal("miss", screen.GetSlide(classroom)?.Step.Id);
+        Assert.Equal("miss", classroom.State.Slide?.Step.Id);
     }
 
     [Fact]

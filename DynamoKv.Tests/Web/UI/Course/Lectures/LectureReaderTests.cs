@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Links;
 

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 
-namespace DynamoKv.Web.UI.Classrooms;
+namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>One step of a lesson, as part of a lecture.</summary>
 /// <param name="Index">The zero-based index of the step in its lesson.</param>

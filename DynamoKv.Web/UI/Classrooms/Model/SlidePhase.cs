@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Classrooms;
+namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>How far a lecturer has taken a step. The names appear in a lecture's address.</summary>
 public enum SlidePhase

@@ -1,7 +1,7 @@
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Lessons.Steps;
 
-namespace DynamoKv.Web.UI.Classrooms;
+namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>Lets lessons and lectures show a generated question as they show a written one.</summary>
 internal static class AskedQuestionExtensions

@@ -1,15 +1,19 @@
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Classrooms.Model;
-using DynamoKv.Web.UI.Views;
 
-namespace DynamoKv.Web.UI.Classrooms;
+namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>What a lecture shows beside its run. The lecturer's page, the projector and the phones share it.</summary>
 /// <param name="Page">The zero-based page of the text. A page beyond the end selects the last page.</param>
 /// <param name="Stage">The options with which the step's views are drawn.</param>
-public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, StageOptions Stage)
+public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, SlideStage Stage)
 {
+    /// <summary>Selects the last page before the browser has counted the pages.</summary>
+    internal const int LastPage = 99;
+
+    /// <summary>The figure that replaces the run, or null if the slide shows the run.</summary>
+    public ClassExhibit.OfFigure? Figure { get; init; }
+
     /// <summary>The question that a quiz step generated from the run, or null for another step.</summary>
     public AskedQuestion? GeneratedQuestion { get; init; }
 
