@@ -102,7 +102,7 @@ internal static class LayeringRules
                 ["Web.UI.Experiments.Gallery", "Web.UI.Experiments.Scenarios"],
                 ["Web.UI.Course.Links", "Web.UI.Course.Practice"], ["Web.UI.Course.Lessons"],
                 ["Web.UI.Course.Challenges", "Web.UI.Course.Lectures"],
-                ["Web.UI.Course.Classes", "Web.UI.Course.Homework"], ["Web.UI.Course.Teach"],
+                ["Web.UI.Course.Classes", "Web.UI.Course.Homework"], ["Web.UI.Course.Devices", "Web.UI.Course.Teach"],
                 ["Web.UI.Lab"],
                 ["Web.UI.Layout"],
             ],

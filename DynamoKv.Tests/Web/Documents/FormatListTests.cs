@@ -6,6 +6,7 @@ using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Engine.Storage.Sqlite;
+using DynamoKv.Web.UI.Course.Devices;
 
 namespace DynamoKv.Tests.Documents;
 
@@ -23,6 +24,7 @@ public sealed class FormatListTests
         { "Challenge", Challenge.Format },
         { "Assignment", Assignment.Format },
         { "Submission", Submission.Format },
+        { "Progress link", ProgressLink.Format },
         { "Sibling set", SiblingSetFormat.FormatVersion },
     };
 

@@ -10,8 +10,8 @@ namespace DynamoKv.Web.UI.Classrooms;
 public sealed record ClassMembership(string Code, string Secret);
 
 /// <summary>
-/// Keeps this browser's class credentials in local storage, never in a cookie or URL. There is one instance per
-/// circuit.
+/// Keeps this browser's class credentials in local storage, never in a cookie, path or query. Only a student's
+/// credential can leave the browser in a link, and only in its fragment. There is one instance per circuit.
 /// </summary>
 public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
 {
@@ -67,7 +67,13 @@ public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
 
     /// <summary>Returns the class that this browser has joined and the student in it, or null.</summary>
     public (Classroom Classroom, ClassMember Member)? FindJoinedClass(ClassroomRegistry classrooms) =>
-        FindClassroom(classrooms, StudentMembership) is { } joined && FindMember(joined.State) is { } member
+        FindSeat(classrooms, StudentMembership);
+
+    /// <summary>Returns the class and the student that a student's credential identifies, or null.</summary>
+    public static (Classroom Classroom, ClassMember Member)? FindSeat(
+        ClassroomRegistry classrooms, ClassMembership? student) =>
+        student is not null && FindClassroom(classrooms, student) is { } joined
+        && joined.State.FindMember(ClassSecret.Hash(student.Secret)) is { } member
             ? (joined, member)
             : null;
 

@@ -8,6 +8,7 @@ using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Challenges;
+using DynamoKv.Web.UI.Course.Devices;
 using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Lessons;
@@ -69,6 +70,7 @@ public static class PageServices
         services.AddScoped<RunTitles>();
         services.AddScoped<LessonFileLauncher>();
         services.AddScoped<LectureBookmark>();
+        services.AddScoped<BrowserProgressStore>();
         services.AddHomework();
         services.AddScoped<BrowserUrlSync>();
         services.AddScoped<BrowserPresence>();

@@ -17,6 +17,10 @@ internal static class StudentQuestions
     public static Lesson Vary(Lesson lesson, int seed) =>
         lesson with { QuestionSeed = seed, Steps = [.. lesson.Steps.Select(step => Vary(step, seed))] };
 
+    /// <summary>Returns true if the step's question depends on the seed.</summary>
+    public static bool Varies(LessonStep step) =>
+        step is LessonStep.Quiz { Ask: LiveQuestion.FirstNode question } quiz && !Names(quiz.Text, question.Key);
+
     /// <summary>Adds a suffix to a key, preferring one whose first replica is easy to read on the ring.</summary>
     public static Key ChooseKey(Key declared, int seed, HashRing ring)
     {
@@ -38,7 +42,7 @@ internal static class StudentQuestions
     }
 
     private static LessonStep Vary(LessonStep step, int seed) =>
-        step is LessonStep.Quiz { Ask: LiveQuestion.FirstNode question } quiz && !Names(quiz.Text, question.Key)
+        Varies(step) && step is LessonStep.Quiz { Ask: LiveQuestion.FirstNode question } quiz
             ? quiz with { Ask = question with { Seed = seed } }
             : step;
 

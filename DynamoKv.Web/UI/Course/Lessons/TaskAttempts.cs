@@ -7,7 +7,7 @@ namespace DynamoKv.Web.UI.Course.Lessons;
 internal sealed record TaskAttempts(ItemAnswer.ToLesson Solved, ItemAnswer.ToLesson Unfinished)
 {
     /// <summary>Keeps the saved state well below the size of a message from the browser.</summary>
-    private const int MaxLength = 10_000;
+    public const int MaxLength = 10_000;
 
     public static TaskAttempts None { get; } = new(ItemAnswer.ToLesson.Empty, ItemAnswer.ToLesson.Empty);
 
@@ -25,6 +25,10 @@ internal sealed record TaskAttempts(ItemAnswer.ToLesson Solved, ItemAnswer.ToLes
 
     public LessonStepAnswer.Moves? Find(LessonStep step, bool isSolved) =>
         (isSolved ? Solved : Unfinished).Steps.GetValueOrDefault(step.Id) as LessonStepAnswer.Moves;
+
+    /// <summary>Adds the other attempts' moves for the tasks that have none.</summary>
+    public TaskAttempts AddMissing(TaskAttempts other) => new(
+        new(other.Solved.Steps.SetItems(Solved.Steps)), new(other.Unfinished.Steps.SetItems(Unfinished.Steps)));
 
     public TaskAttempts Finish(LessonStep step) =>
         Find(step, isSolved: false) is { } moves ? Abandon(step) with { Solved = Solved.With(step.Id, moves) } : this;

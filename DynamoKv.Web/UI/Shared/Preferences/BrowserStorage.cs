@@ -28,6 +28,22 @@ public sealed class BrowserStorage(IJSRuntime browser) : IAsyncDisposable
         return isStored;
     }
 
+    /// <summary>
+    /// Replaces a value with one that is computed from it. Returns false if the value cannot be read or written, so a
+    /// lost connection is never mistaken for a missing value.
+    /// </summary>
+    public async Task<bool> TryUpdateAsync(string name, Func<string?, string> update)
+    {
+        var isStored = false;
+        await SafeJsInterop.TryInvokeAsync(async () =>
+        {
+            var module = await GetModuleAsync();
+            var stored = await module.InvokeAsync<string?>("readKept", name);
+            isStored = await module.InvokeAsync<bool>("keepAs", name, update(stored));
+        });
+        return isStored;
+    }
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {

@@ -1,0 +1,118 @@
+using Bunit;
+using DynamoKv.Tests.UI.Course.Classes;
+using DynamoKv.Web.Sessions.Links;
+using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Challenges;
+using DynamoKv.Web.UI.Course.Classes;
+using DynamoKv.Web.UI.Course.Devices;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Layout;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace DynamoKv.Tests.UI.Course.Devices;
+
+/// <summary>Tests the page that creates and opens the link to another device.</summary>
+public sealed class MoveProgressPageTests : ClassroomPageTestBase
+{
+    private const string Address = "/" + ProgressLink.PagePath;
+
+    private NavigationManager Navigation => BunitContext.Services.GetRequiredService<NavigationManager>();
+
+    private IEnumerable<object?> SavedCredentials => BunitContext.JSInterop.Invocations
+        .Where(call => call is { Identifier: "keep", Arguments: ["dynamokv-takes-part" or "dynamokv-teaches", _] })
+        .Select(call => call.Arguments[1]);
+
+    [Fact]
+    public void The_link_of_a_teacher_who_has_also_joined_contains_only_the_student()
+    {
+        var classroom = StartClassWithPrediction();
+        SetUpBrowserIdentity(classroom.TeacherKey, "id-1", classroom);
+
+        var page = Open(Address);
+
+        var link = page.WaitForElement(".progress-offer input").GetAttribute("value")!;
+        var content = LinkFragment.Unpack(link.Split("#progress=1.")[1], ProgressLink.MaxExpandedLength).Text!;
+        Assert.Equal(new ClassMembership(classroom.Code.Text, "id-1"), ProgressLink.Read(link).Progress!.Student);
+        Assert.DoesNotContain(classroom.TeacherKey, content, StringComparison.Ordinal);
+        Assert.Single(page.FindAll(".scan-code"));
+    }
+
+    [Fact]
+    public void A_teacher_without_progress_gets_no_link()
+    {
+        var classroom = StartClassWithPrediction();
+        SetUpBrowserIdentity(classroom.TeacherKey, null, classroom);
+
+        var page = Open(Address);
+
+        page.WaitForAssertion(() => Assert.Equal(DeviceText.NothingToMove, page.Find(".progress-offer p").TextContent));
+    }
+
+    [Fact]
+    public void A_link_names_the_student_and_changes_nothing_until_it_is_accepted()
+    {
+        var classroom = StartClassWithPrediction();
+        classroom.Apply(now => now.Join(ClassSecret.Hash("id-2"), "Yara"));
+        SetUpBrowserIdentity(null, "id-2", classroom);
+
+        var page = OpenLink(classroom, "id-1");
+
+        Assert.Equal(TextTemplate.Format(DeviceText.ContinueAs, StudentName), page.Find("h1").TextContent);
+        Assert.Contains("as Yara", page.Find(".progress-import").TextContent, StringComparison.Ordinal);
+        Assert.EndsWith(Address, Navigation.Uri, StringComparison.Ordinal);
+        Assert.Empty(SavedCredentials);
+
+        page.Find(".progress-import button").Click();
+
+        page.WaitForAssertion(() => Assert.EndsWith(classroom.Code.Text, Navigation.Uri, StringComparison.Ordinal));
+        Assert.Equal(SerializeMembership(classroom, "id-1"), Assert.Single(SavedCredentials));
+        Assert.Equal(2, classroom.State.Members.Count);
+    }
+
+    [Fact]
+    public void A_secret_that_belongs_to_no_student_is_not_saved()
+    {
+        var classroom = StartClassWithPrediction();
+        SetUpBrowserIdentity(null, null);
+        var page = OpenLink(classroom, classroom.TeacherKey);
+        Assert.Contains(DeviceText.ClassNotFound, page.Markup, StringComparison.Ordinal);
+
+        page.Find(".progress-import button").Click();
+
+        page.WaitForAssertion(() => Assert.EndsWith("/lessons", Navigation.Uri, StringComparison.Ordinal));
+        Assert.Empty(SavedCredentials);
+    }
+
+    [Theory]
+    [InlineData("1.0000.abc", "incomplete or damaged")]
+    [InlineData("2.0000.abc", "newer version")]
+    public void A_link_that_cannot_be_read_is_explained_and_cleared(string content, string expected)
+    {
+        var page = Open($"{Address}#progress={content}");
+
+        Assert.Contains(expected, page.WaitForElement(".notice [role=alert]").TextContent, StringComparison.Ordinal);
+        page.WaitForAssertion(() => Assert.EndsWith(Address, Navigation.Uri, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_longest_link_that_fits_a_QR_code_can_be_drawn()
+    {
+        var link = new string('a', 2_331);
+
+        Assert.True(QrCodeImage.Fits(link));
+        Assert.False(QrCodeImage.Fits(link + "a"));
+        Assert.NotEmpty(BunitContext.Render<QrCodeImage>(code => code.Add(image => image.Url, link)).FindAll("path"));
+    }
+
+    private IRenderedComponent<Routes> OpenLink(Classroom classroom, string secret)
+    {
+        var progress = new PortableProgress(
+            new Dictionary<string, SavedLessonState>(), new Dictionary<string, SavedChallengeState>(),
+            new ClassMembership(classroom.Code.Text, secret));
+        var page = Open(ProgressLink.Create("/", progress)!);
+        page.WaitForElement(".progress-import button:not([disabled])");
+        return page;
+    }
+}

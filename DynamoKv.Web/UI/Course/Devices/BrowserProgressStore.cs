@@ -1,0 +1,95 @@
+using DynamoKv.Engine.Lessons;
+using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Course.Challenges;
+using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Shared.Preferences;
+
+namespace DynamoKv.Web.UI.Course.Devices;
+
+/// <summary>Reads and merges what this browser has saved for the lessons and challenges of the libraries.</summary>
+internal sealed class BrowserProgressStore(BrowserStorage storage, LessonLibrary lessons, ChallengeLibrary challenges)
+{
+    /// <summary>Returns the progress in everything that the student has started, without a class.</summary>
+    public async Task<PortableProgress> ReadAsync()
+    {
+        var savedLessons = new Dictionary<string, SavedLessonState>();
+        foreach (var (id, lesson) in ListLessons())
+        {
+            var saved = ParseLesson(await storage.ReadAsync(SavedLessonState.GetStorageKey(id)), lesson);
+            if (saved.Progress is { Reached: > 0 } or { Marks.IsEmpty: false })
+            {
+                savedLessons[id] = MakePortable(saved, lesson);
+            }
+        }
+
+        var savedChallenges = new Dictionary<string, SavedChallengeState>();
+        foreach (var entry in await challenges.LoadAllAsync())
+        {
+            var saved = SavedChallengeState.Parse(await storage.ReadAsync(SavedChallengeState.GetStorageKey(entry.Id)));
+            if (saved.Best is not null || saved.ReadAnswer() is { IsEmpty: false })
+            {
+                savedChallenges[entry.Id] = saved;
+            }
+        }
+
+        return new PortableProgress(savedLessons, savedChallenges, null);
+    }
+
+    /// <summary>Counts the lessons and challenges that a merge skips, because the libraries lack them.</summary>
+    public int CountUnknown(PortableProgress progress) =>
+        progress.Lessons.Keys.Except(ListLessons().Select(known => known.Id)).Count()
+        + progress.Challenges.Keys.Count(id => challenges.Find(id) is null);
+
+    /// <summary>Returns false if the browser could not save everything. The merge can then be repeated.</summary>
+    public async Task<bool> TryMergeAsync(PortableProgress incoming)
+    {
+        var isSaved = true;
+        foreach (var (id, lesson) in ListLessons())
+        {
+            if (incoming.Lessons.TryGetValue(id, out var saved))
+            {
+                isSaved &= await storage.TryUpdateAsync(
+                    SavedLessonState.GetStorageKey(id), own => MergeLesson(lesson, own, saved));
+            }
+        }
+
+        foreach (var (id, saved) in incoming.Challenges.Where(challenge => challenges.Find(challenge.Key) is not null))
+        {
+            isSaved &= await storage.TryUpdateAsync(
+                SavedChallengeState.GetStorageKey(id),
+                own => ProgressMerger.Merge(SavedChallengeState.Parse(own), saved).Serialize());
+        }
+
+        return isSaved;
+    }
+
+    private static string MergeLesson(Lesson lesson, string? own, SavedLessonState incoming)
+    {
+        // Parsing also adapts the link to a lesson that has been revised since.
+        var merged = ProgressMerger.Merge(lesson, ParseLesson(own, lesson), ParseLesson(incoming.Serialize(), lesson));
+        return merged.Serialize(lesson with { QuestionSeed = merged.Seed });
+    }
+
+    /// <summary>Like the lesson's page, ignores progress that is past the last step.</summary>
+    private static SavedLessonState ParseLesson(string? text, Lesson lesson)
+    {
+        var saved = SavedLessonState.Parse(text, lesson);
+        return saved.Progress.Reached < lesson.Steps.Length ? saved : saved with { Progress = LessonProgress.Begin };
+    }
+
+    /// <summary>Drops the run and the feedback about that run, which belong to this browser.</summary>
+    private static SavedLessonState MakePortable(SavedLessonState saved, Lesson lesson)
+    {
+        var marks = saved.Progress.Marks.ToImmutableSortedDictionary(
+            mark => mark.Key, mark => mark.Value with { Told = null }, StringComparer.Ordinal);
+        return new SavedLessonState(saved.Progress with { Marks = marks }, null, 0)
+        {
+            StepIds = [.. lesson.Steps.Select(step => step.Id)],
+            Seed = saved.Seed,
+            Moves = saved.Moves,
+        };
+    }
+
+    private IEnumerable<(string Id, Lesson Lesson)> ListLessons() =>
+        lessons.All.Where(entry => entry.Lesson is not null).Select(entry => (entry.Id, entry.Lesson!));
+}
