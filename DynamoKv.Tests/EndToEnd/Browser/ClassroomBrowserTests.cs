@@ -279,9 +279,6 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         return at;
     }
 
-    private static ILocator GetVoteOption(IPage page, string label) =>
-        page.Locator(".bet-choice").Filter(new() { HasText = label });
-
     // The browser handles the click, but the server never receives it, as on a phone that is offline.
     private static async Task LoseVoteAsync(IPage page, string label)
     {
@@ -298,24 +295,8 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await Expect(page.Locator(".bet-options :is(:checked, [aria-pressed=true])")).ToHaveCountAsync(0);
     }
 
-    private static async Task VoteAsync(IPage page, string label)
-    {
-        await GetVoteOption(page, label).ClickAsync();
-        await Expect(GetVoteOption(page, label)).ToHaveAttributeAsync("aria-pressed", "true");
-    }
-
     private static Task ExpectEventAsync(IPage student, long number) =>
         Expect(student.Locator(".student-place")).ToContainTextAsync($"event {number} of");
-
-    private static async Task OpenPredictionAsync(IPage page, string question, string options)
-    {
-        // The form is collapsed if the lesson has its own predictions.
-        await page.EvaluateAsync("() => document.querySelectorAll('.desk-other').forEach(form => { form.open = true; })");
-        await page.GetByLabel(ClassroomText.Question, new PageGetByLabelOptions { Exact = true }).FillAsync(question);
-        await page.GetByLabel(ClassroomText.Options).FillAsync(options);
-        await GetButton(page, ClassroomText.OpenVoting).PressAsync("Enter");
-        await Expect(page.GetByText("Voting is open.")).ToBeVisibleAsync();
-    }
 
     private static async Task EndClassAsync(IPage page)
     {

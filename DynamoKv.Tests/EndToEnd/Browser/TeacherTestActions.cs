@@ -1,4 +1,4 @@
-// Teacher actions that the classroom browser tests share.
+// Actions in a class that the classroom browser tests share.
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -35,5 +35,24 @@ internal static class TeacherTestActions
         await GetButton(page, ClassroomText.Present).ClickAsync();
         await Expect(page.GetByText(ClassroomText.Presenting)).ToBeVisibleAsync();
         await HomePageDriver.WaitUntilLoadedAsync(page);
+    }
+
+    public static ILocator GetVoteOption(IPage page, string label) =>
+        page.Locator(".bet-choice").Filter(new() { HasText = label });
+
+    public static async Task VoteAsync(IPage page, string label)
+    {
+        await GetVoteOption(page, label).ClickAsync();
+        await Expect(GetVoteOption(page, label)).ToHaveAttributeAsync("aria-pressed", "true");
+    }
+
+    public static async Task OpenPredictionAsync(IPage page, string question, string options)
+    {
+        // The form is collapsed if the lesson has its own predictions.
+        await page.EvaluateAsync("() => document.querySelectorAll('.desk-other').forEach(form => { form.open = true; })");
+        await page.GetByLabel(ClassroomText.Question, new PageGetByLabelOptions { Exact = true }).FillAsync(question);
+        await page.GetByLabel(ClassroomText.Options).FillAsync(options);
+        await GetButton(page, ClassroomText.OpenVoting).PressAsync("Enter");
+        await Expect(page.GetByText("Voting is open.")).ToBeVisibleAsync();
     }
 }
