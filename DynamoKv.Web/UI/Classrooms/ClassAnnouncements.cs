@@ -13,7 +13,7 @@ internal static class ClassAnnouncements
         !ReferenceEquals(before, after) && (before is null || after is null || Describe(before) != Describe(after));
 
     private static (ClassState, ClassPrediction?, int Questions, bool? IsPlaying) Describe(ClassState state) => (
-        state with { Cursor = null, Slide = null, Members = [], Predictions = [] },
+        state with { Cursor = null, Lecture = null, Members = [], Predictions = [] },
         state.CurrentPrediction is { } vote
             ? vote with { Answers = ImmutableSortedDictionary<string, int>.Empty, AnswerTimes = [] }
             : null,

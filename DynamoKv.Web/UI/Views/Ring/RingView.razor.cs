@@ -98,7 +98,7 @@ public sealed partial class RingView : IAnimatedView
     private RingLayout BuildScene(RingRequests requests)
     {
         var options = Context.Session.Options;
-        var transfers = Context.Project(_transfers, nameof(TransferLinks), state => state.Links.Count());
+        var transfers = Context.Project(_transfers, nameof(TransferLinks), state => state.Links.Count);
         var scene = _tokenPreview.BuildLayout(
             Placement, Context.Snapshot, Context.Key, options.Quorum.N, options.VersionMode);
         scene = scene with { Transfers = [.. transfers.Links], Requests = requests, Copy = ShownCopy };

@@ -128,8 +128,9 @@ public sealed class FollowerPriorityTests : ClassroomPageTestBase
     private Slide ShowSlide(int step)
     {
         var lesson = BunitContext.Services.GetRequiredService<LessonLibrary>().Find("n-r-w")!.Lesson!;
-        var slide = new Slide(new LectureStep(lesson, step), SlidePhase.Introduced, 0, StageOptions.Default);
-        Screen.ShowSlide(this, slide, _classroom.State.Cursor!.RunName);
+        var stage = StageOptions.Default.ToSlideStage();
+        var slide = new Slide(new LectureStep(lesson, step), SlidePhase.Introduced, 0, stage);
+        _classroom.ShowSlide(this, slide, _classroom.State.Cursor!);
         return slide;
     }
 

@@ -1,7 +1,6 @@
 using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Lessons.Questions;
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
@@ -102,7 +101,7 @@ public sealed class SharedPictureTests : ClassroomPageTestBase
         cluster.Put("cart", "mango", "A");
         var frame = CreateFrame(cluster.Session, cluster.Session.LastEvent, "ring,versions", "cart", new());
         var lesson = BunitContext.Services.GetRequiredService<LessonLibrary>().Find("n-r-w")!.Lesson!;
-        var asked = new Slide(new LectureStep(lesson, 0), SlidePhase.Asked, 0, frame.Stage)
+        var asked = new Slide(new LectureStep(lesson, 0), SlidePhase.Asked, 0, frame.Stage.ToSlideStage())
         {
             GeneratedQuestion = new AskedQuestion("Where is it?", [], Key.Of("cart")) { ToldBy = ["versions"] },
         };
