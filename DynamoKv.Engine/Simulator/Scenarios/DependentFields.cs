@@ -29,7 +29,7 @@ internal static class DependentFields
     {
         if (path.Equals(Replicas, StringComparison.OrdinalIgnoreCase) && ReadCount(value) is { } n)
         {
-            // A majority has no size here, because it follows N by itself.
+            // A 'majority' already follows N, so it is never lowered.
             var quorum = file.Cluster.Majorities.Unresolve(file.Cluster.Node.Quorum);
             if (quorum.R > n)
             {

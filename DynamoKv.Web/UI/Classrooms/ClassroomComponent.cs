@@ -148,7 +148,7 @@ public abstract class ClassroomComponent : ComponentBase, IAsyncDisposable
     }
 
     /// <summary>
-    /// Returns true if the component shows a change that is no announcement, such as a student's answer. A student's
+    /// Returns true if the component shows a change other than an announcement, such as an answer. A student's
     /// components must ignore the other students, or else each vote would render the pages of the whole class.
     /// </summary>
     private protected virtual bool ShowsChange(ClassState before, ClassState after) => true;
