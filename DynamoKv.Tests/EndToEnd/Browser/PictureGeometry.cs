@@ -5,13 +5,14 @@ namespace DynamoKv.Tests.Browser;
 /// <summary>Measures the rendered text of every picture on a page.</summary>
 internal static class PictureGeometry
 {
+    // A chart ignores input until its script has started. This expression is embedded in other scripts.
     private const string IsSettledScript =
         """
         () => document.fonts.status === 'loaded' && [...document.querySelectorAll('.picture-surface')].every(surface => {
           const [width, height] = (surface.dataset.size ?? '').split('x').map(Number);
           const fitsWidth = width <= surface.clientWidth + 1 && width >= surface.offsetWidth - 16; // a scrollbar may have come and gone
           return !surface.checkVisibility() || fitsWidth && Math.abs(height - surface.clientHeight) <= 1;
-        }) && !document.querySelector('.chart-stack:not([data-ready])') // charts ignore input until their script starts
+        }) && !document.querySelector('.chart-stack:not([data-ready])')
         """;
 
     private const string FindProblemsScript =
