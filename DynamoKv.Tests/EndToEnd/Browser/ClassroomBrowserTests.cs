@@ -95,7 +95,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await GetButton(teacher.Page, ClassroomText.Release).ClickAsync();
         await GetButton(ann.Page, "Explore from here").ClickAsync();
         await Expect(ann.Page.GetByText("is your own run")).ToBeVisibleAsync();
-        await Expect(teacher.Page.GetByText(TextTemplate.Format(ClassroomText.ExploredCount, 1, 240))).ToBeVisibleAsync();
+        await Expect(teacher.Page.GetByText(TextTemplate.Format(ClassroomText.ExploredCount, 1, 600))).ToBeVisibleAsync();
         await GetButton(teacher.Page, ClassroomText.Recall).ClickAsync();
         await Expect(ann.Page).ToHaveURLAsync(new Regex($"/class/{code}$"));
         await ExpectEventAsync(ann.Page, moved);
