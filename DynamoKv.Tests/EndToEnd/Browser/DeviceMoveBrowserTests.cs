@@ -24,7 +24,7 @@ public sealed class DeviceMoveBrowserTests(BrowserFixture fixture) : BrowserTest
             await MonitoredBrowserPage.OpenOnPhoneAsync(fixture, $"/class/{code}", ColorScheme.Dark);
         await phone.Page.GetByLabel("Nickname").FillAsync("Ann");
         await GetButton(phone.Page, "Join").ClickAsync();
-        await StartTeachingAsync(teacher.Page);
+        await PresentDemoAsync(teacher.Page);
         await OpenPredictionAsync(teacher.Page, "Who answers first?", "A\n* B");
         await VoteAsync(phone.Page, "(a) A");
         var link = await DeviceMoveDriver.CreateLinkAsync(phone.Page, fixture.Address);
