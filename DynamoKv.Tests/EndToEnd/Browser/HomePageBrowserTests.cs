@@ -185,8 +185,8 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
     [Fact]
     public async Task Two_browsers_on_the_shared_run_see_the_same_event()
     {
-        await using var left = await MonitoredBrowserPage.OpenAsync(fixture, "/");
-        await using var right = await MonitoredBrowserPage.OpenAsync(fixture, "/");
+        await using var left = await MonitoredBrowserPage.OpenAsync(fixture, "/?run=main");
+        await using var right = await MonitoredBrowserPage.OpenAsync(fixture, "/?run=main");
         await HomePageDriver.ContinueInLabAsync(left.Page);
         await HomePageDriver.ContinueInLabAsync(right.Page);
 

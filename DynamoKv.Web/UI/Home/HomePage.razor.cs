@@ -84,6 +84,7 @@ public sealed partial class HomePage : IAsyncDisposable
             _ = session.RefreshAsync(Workspace.Tasks.PageClosedToken);
         }
 
+        _tour.IsSharedRunLinked = RunName == RunRegistry.MainName || RequestedEvent is not null;
         Run.Show(session, RequestedEvent);
     }
 

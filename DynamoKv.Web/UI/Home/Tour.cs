@@ -6,8 +6,9 @@ using DynamoKv.Web.UI.Player.Workspace;
 namespace DynamoKv.Web.UI.Home;
 
 /// <summary>
-/// Performs the steps of the start page's tour. The first step moves from the shared run to a run of the visitor's own,
-/// so that visitors do not disturb each other. If the server cannot open one, the tour stays in the shared run.
+/// Performs the steps of the start page's tour. The tour shows the shared run only until the visitor acts or another
+/// visitor disturbs that run, and then moves to a run of the visitor's own. If the server cannot open one, the tour
+/// stays in the shared run.
 /// </summary>
 internal sealed class Tour
 {
@@ -19,6 +20,7 @@ internal sealed class Tour
     private readonly TourDriver _driver;
     private IClusterSession _session = null!;
     private TourState _state = new();
+    private bool _wasRunRefused;
 
     public Tour(RunWorkspace workspace, HomeRunSelector runs, TimeProvider time, Action render)
     {
@@ -26,6 +28,7 @@ internal sealed class Tour
         _external = new ExternalRequestWatcher(workspace.Run, runs, time);
         _slowMotion = new TourSlowMotion(workspace.Run, workspace.Playback, runs);
         _driver = new TourDriver(workspace, _slowMotion, time, _external.Ignore);
+        workspace.Forker.ActionStarting += LeaveSharedRun;
     }
 
     public TourState State => Run.State.IsAtHead || IsBusy || !IsRunShown ? _state : Restore(Cluster);
@@ -35,6 +38,9 @@ internal sealed class Tour
     public TourNarrator Narrator => new(State, Cluster);
 
     public bool IsBusy { get; private set; }
+
+    /// <summary>True if the address names the shared run or one of its events, so the tour shows it as it is.</summary>
+    public bool IsSharedRunLinked { get; set; }
 
     /// <summary>False while the ring shows another client's request to the main run instead of the tour's run.</summary>
     public bool IsRunShown => Run.Session == _session;
@@ -64,6 +70,10 @@ internal sealed class Tour
     /// <summary>The cluster at the latest event, on which the tour acts.</summary>
     private TourCluster Head => TourCluster.AtHead(_session);
 
+    private bool CanLeaveSharedRun =>
+        _runs.IsShared(_session) && _session.Controls is not null && !IsSharedRunLinked && !_wasRunRefused
+        && !IsBusy && !_state.HasStarted;
+
     /// <summary>Moves the tour to the run that the page now displays.</summary>
     public void OnRunReplaced()
     {
@@ -88,6 +98,11 @@ internal sealed class Tour
         {
             _state = _state.Observe(Head);
             _external.Update(isInterruption: _state.HasStarted);
+        }
+
+        if (CanLeaveSharedRun && (IsDisturbed(_session) || (ExternalKey is null && Head.Holders.Length > 0)))
+        {
+            LeaveSharedRun();
         }
     }
 
@@ -114,6 +129,31 @@ internal sealed class Tour
         TourStep.Heal => HealAsync,
         _ => ReadSiblingsAsync,
     });
+
+    /// <summary>Returns true if a run has a fault, or if its members or quorums have changed.</summary>
+    private static bool IsDisturbed(IClusterSession run)
+    {
+        var head = run.Current.Head;
+        return !head.Faults.IsEmpty || !run.ActivePlannedFaults.IsEmpty
+            || head.Nodes.Values.Any(node => node.Condition is NodeCondition.Down or NodeCondition.Paused)
+            || head.Nodes.Count > run.Scenario?.Cluster.Nodes.Length
+            || run.PlacementAt(head.EventNumber).Epoch != run.PlacementAt(0).Epoch;
+    }
+
+    private void LeaveSharedRun()
+    {
+        if (!CanLeaveSharedRun)
+        {
+            return;
+        }
+
+        var fresh = _runs.TryReplaceVisitorRun();
+        _wasRunRefused = fresh is null; // Prevents another attempt in every frame.
+        if (fresh is not null)
+        {
+            Run.Show(fresh, eventNumber: null);
+        }
+    }
 
     /// <summary>A cart in the shared run may belong to another visitor, so it does not count as progress.</summary>
     private TourState Restore(TourCluster cluster) =>

@@ -11,6 +11,9 @@ internal sealed class RunForker(
 {
     private CancellationTokenSource? _forkCancellation;
 
+    /// <summary>Raised before the run of an action is chosen, so that the page can display another run first.</summary>
+    public event Action? ActionStarting;
+
     /// <summary>The progress of the fork's replay, from 0 to 1, or null if no fork is being created.</summary>
     public double? Progress { get; private set; }
 
@@ -40,6 +43,7 @@ internal sealed class RunForker(
     /// <param name="apply">Modifies the run before it is played or displayed.</param>
     public async Task<IClusterSession> PrepareActionAsync(Action<IClusterSession>? apply = null)
     {
+        ActionStarting?.Invoke();
         Pacer?.BeginAction();
         var session = run.Session;
         if (run.State.WouldFork(session))
