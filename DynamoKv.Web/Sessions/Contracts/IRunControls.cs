@@ -13,6 +13,12 @@ public interface IRunControls
     /// <summary>The recorded changes as scenario lines, such as "- { at: 12.300000s, crash: { node: C } }".</summary>
     IReadOnlyList<string> ScenarioLines { get; }
 
+    /// <summary>
+    /// Returns the key of the last request that a user or API client sent up to a time, or null if there is none.
+    /// Includes the requests that a fork or a restored run has replayed.
+    /// </summary>
+    Key? FindRequestedKey(Instant until);
+
     /// <summary>Keeps the simulation advancing for a viewer until the returned object is disposed.</summary>
     IDisposable KeepAwake();
 

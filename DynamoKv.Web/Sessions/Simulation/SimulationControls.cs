@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.Sessions.Archive;
@@ -36,6 +37,15 @@ internal sealed class SimulationControls(
         }
 
         return [.. _scenarioLines];
+    });
+
+    public Key? FindRequestedKey(Instant until) => state.ReadUnderLock(() =>
+    {
+        // A restored run replays its users' actions as planned actions, after the default run's opening script.
+        var scriptEnd = DemoFile.IsEndless(state.Scenario) ? CartsScenario.ReadyAt : Instant.Zero;
+        var latest = _run.Interventions.LastOrDefault(done =>
+            done.Action is RequestAction && done.At <= until && (!done.IsPlanned || done.At >= scriptEnd));
+        return (latest?.Action as RequestAction)?.Request.Key;
     });
 
     public IDisposable KeepAwake() => driver.KeepAwake();

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.UI.Views.Tracing;
 
 namespace DynamoKv.Web.UI.Views;
@@ -19,6 +20,7 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
     private OperationId? _shown;
     private OperationId? _followedWrite;
     private bool _isAwaitingHandoff;
+    private bool _isKeyGuessed;
     private long _requestSince;
     private long? _followedAt;
 
@@ -33,7 +35,7 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
         if (_previous?.Session != session)
         {
             (Key, _shown, _followed) = (null, null, (null, session.Controls?.LatestRequest));
-            _followedWrite = null;
+            (_followedWrite, _isKeyGuessed) = (null, true);
         }
 
         var hasSought = !state.IsPlaying && _previous is { } previous
@@ -64,14 +66,29 @@ internal sealed class SubjectSelector(TimeProvider time, KeyRequestTracker track
     private static OperationView? Find(ViewerState state, OperationId? id) =>
         id is null ? null : state.Snapshot.Operations.FindLast(operation => operation.Id == id);
 
-    /// <summary>Keeps the key, unless no node stores it at the displayed moment.</summary>
+    /// <summary>Returns the last key that a person or the API used, or else the default run's cart, or null.</summary>
+    private static Key? FindFamiliarKey(IClusterSession session, ViewerState state)
+    {
+        var requested = session.Controls?.FindRequestedKey(state.IsPlaying ? session.Now : state.Now);
+        var hasCart = session.Scenario is { Name: CartsScenario.Name } file && DemoFile.IsEndless(file);
+        return requested is null && hasCart ? CartsScenario.ConflictKey : requested;
+    }
+
+    /// <summary>Keeps the key, unless it is a guess or the user has sought, and no node stores it.</summary>
     private Key? ChooseKey(IClusterSession session, ViewerState state, bool hasSought)
     {
         int Rate(Key? key) => key is { } rated ? InformativeKeyFinder.Rate(session, state.Snapshot, rated) : -1;
-        var isEmpty = (hasSought || (state.IsPlaying && _followedAt is null)) && Rate(Key) == 0;
+        var isEmpty = (hasSought || (state.IsPlaying && _isKeyGuessed && _followedAt is null)) && Rate(Key) == 0;
         if (Key is not null && !isEmpty)
         {
             return Key;
+        }
+
+        var familiar = FindFamiliarKey(session, state);
+        _isKeyGuessed = familiar is null;
+        if (familiar is not null)
+        {
+            return familiar;
         }
 
         var best = InformativeKeyFinder.Find(session, state.Snapshot);
