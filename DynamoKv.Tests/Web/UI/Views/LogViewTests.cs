@@ -21,11 +21,18 @@ public sealed class LogViewTests : ViewTestBase
             new EntryFilter { Text = "acknowledged" }, new EntryFilter { Kind = EntryKind.Storage, Node = new("C") },
         };
         var search = new LogSearch();
-        var turn = 0;
+        var (turn, before, texts) = (0, Session.SnapshotAt(0), new Dictionary<long, string>());
+        foreach (var entry in Session.ReadLog(1, (int)Session.LastEvent))
+        {
+            var after = before.Apply(entry);
+            (texts[entry.Number], before) = (LogSearchText.Format(entry, before, after), after);
+        }
+
         foreach (var cursor in SampleEventNumbers(200, seed: 4))
         {
             var filter = filters[turn++ / 3 % filters.Length];
-            var expected = Session.ReadLog(1, (int)cursor).Where(entry => filter.Fits(entry, number => LogSearch.FindEntry(Session, number), LogSearch.FormatSearchText));
+            var expected = Session.ReadLog(1, (int)cursor).Where(
+                entry => filter.Fits(entry, number => LogSearch.FindEntry(Session, number), one => texts[one.Number]));
             Assert.Equal(expected.Reverse(), search.Search(Session, filter, cursor).Entries);
         }
     }

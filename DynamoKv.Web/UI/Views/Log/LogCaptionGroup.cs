@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Log;
 
 /// <summary>
@@ -26,6 +28,11 @@ public sealed record LogCaptionGroup(OperationView? Operation, ImmutableArray<Ca
             .Select(senders => TextTemplate.Format("{0} → {1}", TextTemplate.FormatList(senders), senders.Key)),
     ];
 
+    /// <summary>The sentence that replaces the captions of undelivered messages, or null for other groups.</summary>
+    public string? UndeliveredSummary => UndeliveredRoutes is [_, ..] routes
+        ? TextTemplate.Format(LogText.Undelivered, string.Join("; ", routes))
+        : null;
+
     /// <summary>The caption whose time the group displays: the first caption, or the latest undelivered message.</summary>
     public Caption Anchor => Captions[0].UndeliveredRoute is null ? Captions[0] : Captions[^1];
 
@@ -36,6 +43,16 @@ public sealed record LogCaptionGroup(OperationView? Operation, ImmutableArray<Ca
     public string FormatTime(Caption caption) => caption.EventNumber == Anchor.EventNumber
         ? TextTemplate.FormatTime(caption.At)
         : TextTemplate.Format(LogText.Offset, (caption.At - Anchor.At).TotalMilliseconds);
+
+    /// <summary>Formats a request's state as its client sees it, such as "succeeded after 12 ms".</summary>
+    public static string FormatStatus(OperationView operation)
+    {
+        var isKnown = operation.IsHeard || operation.State == OperationState.Unknown;
+        var duration = operation is { IsHeard: true, EndedAt: { } end }
+            ? TextTemplate.Format(LogText.DurationSuffix, (end - operation.StartedAt).TotalMilliseconds)
+            : null;
+        return OperationFormatter.FormatState(isKnown ? operation.State : OperationState.Running) + duration;
+    }
 
     /// <summary>Groups chronological captions by request and returns the newest group first.</summary>
     /// <param name="key">The key whose requests to include, or null to include everything.</param>

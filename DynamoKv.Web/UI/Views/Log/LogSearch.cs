@@ -17,6 +17,7 @@ public sealed class LogSearch
     private readonly List<LogEntry> _matches = []; // Oldest first.
     private IClusterLog? _session;
     private EntryFilter? _filter;
+    private ClusterSnapshot? _snapshot; // The state after the last entry whose text was formatted.
     private long _firstScannedEvent;
     private long _lastScannedEvent;
     private int _scanLimit;
@@ -25,19 +26,17 @@ public sealed class LogSearch
     {
         if (session != _session || filter != _filter || cursor < _lastScannedEvent || scanLimit != _scanLimit)
         {
-            (_session, _filter, _scanLimit) = (session, filter, scanLimit);
+            (_session, _filter, _scanLimit, _snapshot) = (session, filter, scanLimit, null);
             _matches.Clear();
             _firstScannedEvent = Math.Max(session.FirstEvent, cursor - scanLimit + 1);
             _lastScannedEvent = _firstScannedEvent - 1;
         }
 
-        ScanNewEntries(session, filter, cursor);
+        ScanNewEntries(session, filter with { Text = LogSearchText.Normalize(filter.Text) }, cursor);
         var isTruncated = _matches.Count > MaxResults;
         var newest = _matches.Skip(isTruncated ? _matches.Count - MaxResults : 0).Reverse().ToArray();
         return new LogSearchResult(newest, cursor - _firstScannedEvent + 1, isTruncated, _firstScannedEvent <= session.FirstEvent);
     }
-
-    public static string FormatSearchText(LogEntry entry) => TextTemplate.Format("{0} {1} {2}", entry.Node, LogEventFormatter.FormatName(entry.What), LogEventFormatter.FormatDetail(entry.What));
 
     /// <summary>Returns the entry with the given number, or null if the log no longer retains it.</summary>
     public static LogEntry? FindEntry(IClusterLog session, long number) =>
@@ -56,7 +55,15 @@ public sealed class LogSearch
             LogEntry? FindInBatchOrLog(long number) =>
                 number >= entries[0].Number && number <= entries[^1].Number ? entries[(int)(number - entries[0].Number)] : FindEntry(session, number);
 
-            _matches.AddRange(entries.Where(entry => filter.Fits(entry, FindInBatchOrLog, FormatSearchText)));
+            foreach (var entry in entries)
+            {
+                var text = filter.Text.Length == 0 ? string.Empty : FormatNext(session, entry);
+                if (filter.Fits(entry, FindInBatchOrLog, _ => text))
+                {
+                    _matches.Add(entry);
+                }
+            }
+
             _lastScannedEvent = entries[^1].Number;
         }
 
@@ -64,5 +71,13 @@ public sealed class LogSearch
         {
             _matches.RemoveRange(0, _matches.Count - (2 * MaxResults));
         }
+    }
+
+    /// <summary>A caption depends on the state before its entry, so the scan carries that state along.</summary>
+    private string FormatNext(IClusterLog session, LogEntry entry)
+    {
+        var before = _snapshot?.EventNumber == entry.Number - 1 ? _snapshot : session.SnapshotAt(entry.Number - 1);
+        _snapshot = before.Apply(entry);
+        return LogSearchText.Format(entry, before, _snapshot);
     }
 }

@@ -86,11 +86,27 @@ public sealed partial class LogView
         _captionGroups = IsNarrativeShown ? GroupCaptions() : [];
         _searchResult = _causeFilterEvent is { } number ? FindCauses(number)
             : IsNarrativeShown || EffectiveFilter == EntryFilter.All ? null
-            : _search.Search(Context.Session, EffectiveFilter, Math.Min(LastEvent ?? Context.Cursor, Context.Cursor), _scanLimit);
+            : Search();
         if (!IsNarrativeShown && _rows is { } rows)
         {
             await rows.RefreshDataAsync();
         }
+    }
+
+    private LogSearchResult Search()
+    {
+        var (filter, last) = (EffectiveFilter, Math.Min(LastEvent ?? Context.Cursor, Context.Cursor));
+        var found = _search.Search(Context.Session, filter, last, _scanLimit);
+        if (filter.Text.Length == 0 || found.IsTruncated)
+        {
+            return found;
+        }
+
+        var groups = LogCaptionGroup.Create(Context.State.Captions, Context.Snapshot, null).Concat(GroupCaptions());
+        var recent = LogSearchText.FindInActivity(groups, filter.Text).Select(FindEntry).OfType<LogEntry>()
+            .Where(entry => filter.Fits(entry, FindEntry, _ => filter.Text));
+        var entries = found.Entries.UnionBy(recent, entry => entry.Number).OrderByDescending(entry => entry.Number);
+        return found with { Entries = [.. entries] };
     }
 
     private ImmutableArray<LogCaptionGroup> GroupCaptions()
@@ -132,16 +148,12 @@ public sealed partial class LogView
         var result = _searchResult is { } found
             ? new ItemsProviderResult<LogEntry>([.. found.Entries.Skip(request.StartIndex).Take(request.Count)], found.Entries.Count)
             : ReadUnfilteredRows(request);
-        if (_filter.Text.Length == 0)
-        {
-            CacheCaptions(result.Items.Reverse());
-        }
-
+        CacheCaptions(result.Items.Reverse());
         return ValueTask.FromResult(result);
     }
 
-    /// <summary>Returns an entry's caption, or null if it has none or a text search of the raw log is active.</summary>
-    private string? GetCaption(LogEntry entry) => _filter.Text.Length > 0 ? null : _captionCache.GetValueOrDefault(entry.Number);
+    /// <summary>Returns an entry's caption, or null if it has none.</summary>
+    private string? GetCaption(LogEntry entry) => _captionCache.GetValueOrDefault(entry.Number);
 
     /// <summary>Computes and caches the captions of entries, which must be ordered oldest first.</summary>
     private void CacheCaptions(IEnumerable<LogEntry> entries)
