@@ -30,7 +30,10 @@ public sealed class RequestClaimPropertyTests
 
         ProblemAssert.None(_problems);
         Assert.Equal(
-            ["delivered hint", "failed quorum", "fallback", "joint quorum", "later cut", "pending hint", "stale read"],
+            [
+                "delivered hint", "failed quorum", "fallback", "joint quorum", "later cut", "pending hint",
+                "skip after a timeout", "stale read",
+            ],
             _situations.Order(StringComparer.Ordinal));
     }
 
@@ -101,6 +104,7 @@ public sealed class RequestClaimPropertyTests
                 CheckRead(moment, staleReads);
                 CheckQuorum(moment);
                 CheckRoles(moment);
+                CheckSkips(moment);
                 CheckHints(moment);
                 CheckCuts(moment);
             }
@@ -158,6 +162,25 @@ public sealed class RequestClaimPropertyTests
                 var expected = isFallback ? FlowText.RoleFallback : FlowText.RoleReplica;
                 Expect(moment, $"role of {lane.Node}", expected, lane.Role);
             }
+        }
+    }
+
+    private void CheckSkips(Moment moment)
+    {
+        var start = moment.Log.LastOrDefault(
+            entry => (entry.What as TraceEvent.Coordinating)?.Operation == moment.Operation.Id);
+        var own = moment.Log.Where(entry => entry.Node == start?.Node && entry.Number < start?.Number)
+            .Select(entry => entry.What).Reverse().TakeWhile(what => what is not TraceEvent.Started).ToArray();
+        foreach (var lane in moment.Flow.Lanes.Where(one => one.Skip is not null || one.Role == FlowText.RoleSkipped))
+        {
+            var isDown = own.OfType<TraceEvent.PeerStatusChanged>()
+                .FirstOrDefault(changed => changed.Peer == lane.Node)?.Status == PeerStatus.Down;
+            var isSuspect = own.FirstOrDefault(what => what == new TraceEvent.PeerSuspected(lane.Node)
+                || what == new TraceEvent.PeerHeardAgain(lane.Node)) is TraceEvent.PeerSuspected;
+            Note("skip after a timeout", isSuspect && !isDown);
+            var expected = isDown ? FlowText.SkipHeartbeatShort : isSuspect ? FlowText.SkipTimeoutShort : "no skip";
+            Expect(moment, $"reason to skip {lane.Node}", expected, lane.Skip?.ShortNote);
+            Expect(moment, $"{lane.Node} was chosen", false, moment.Operation.Replicas.Contains(lane.Node));
         }
     }
 

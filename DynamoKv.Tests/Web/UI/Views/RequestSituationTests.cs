@@ -85,6 +85,28 @@ public sealed class RequestSituationTests : LabTestBase
         Assert.Equal(2, CountArrows());
     }
 
+    [Theory]
+    [InlineData(1, "it did not respond to {0} earlier")]
+    [InlineData(40, "{0} had no recent heartbeat from it")]
+    public void The_flow_says_why_a_replica_was_skipped(int seconds, string reason)
+    {
+        var cluster = StartCluster(nodes: 5);
+        var (coordinator, skipped) = (cluster.ReplicasOf("cart")[0], cluster.ReplicasOf("cart")[1]);
+        cluster.Partition([skipped], [.. "ABCDE".Select(name => $"{name}").Except([skipped])]);
+        cluster.Put("cart", "eggs", via: coordinator);
+        Assert.Empty(RenderView<FlowView>(cluster, "cart").FindAll(".skip-reason"));
+        cluster.Advance(seconds);
+        cluster.Put("cart", "jam", via: coordinator);
+
+        var flow = RenderView<FlowView>(cluster, "cart");
+
+        var note = TextTemplate.Format(reason, coordinator);
+        Assert.Equal(note, flow.Find(".skip-reason").TextContent);
+        Assert.Contains(
+            $"{skipped} skipped. {skipped} was skipped because {note}.",
+            flow.FindAll(".lane title").Select(title => title.TextContent));
+    }
+
     [Fact]
     public void A_put_shows_the_outage_the_restart_and_the_delivery_of_its_hint()
     {

@@ -64,7 +64,11 @@ internal sealed record RequestFlow(
         Math.Max(0, ((message.EndAt ?? message.ArrivesAt ?? message.SentAt) - StartedAt).TotalMilliseconds);
 
     /// <summary>A node that takes part in the request.</summary>
-    internal sealed record Participant(NodeId Node, NodeStyle Style, string Role, bool IsAbsent);
+    internal sealed record Participant(NodeId Node, NodeStyle Style, string Role, bool IsAbsent)
+    {
+        /// <summary>Why the coordinator skipped this replica, or null if it did not or the log has no reason.</summary>
+        public SkipReason? Skip { get; init; }
+    }
 
     /// <summary>A labeled event on a participant's lane.</summary>
     internal sealed record Milestone(NodeId Node, double At, string Text);

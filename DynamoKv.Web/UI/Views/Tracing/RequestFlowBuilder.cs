@@ -51,7 +51,7 @@ internal static class RequestFlowBuilder
                 ? TextTemplate.Format("{0}", counted.Reached)
                 : null),
         };
-        return flow with { Lanes = [.. CreateLanes(flow, traced, replicas, snapshot)] };
+        return flow with { Lanes = [.. CreateLanes(flow, traced, replicas, snapshot, session)] };
     }
 
     public static FlowMessage CreateMessage(WorldEvent.MessageSent sent, LogEntry entry) =>
@@ -93,7 +93,7 @@ internal static class RequestFlowBuilder
         .OfType<FlowMessage>().OrderBy(message => message.Number);
 
     private static IEnumerable<RequestFlow.Participant> CreateLanes(
-        RequestFlow flow, TracedRequest traced, RequestReplicas replicas, ClusterSnapshot snapshot)
+        RequestFlow flow, TracedRequest traced, RequestReplicas replicas, ClusterSnapshot snapshot, IClusterLog log)
     {
         var entry = traced.Request.Operation.Entry;
         NodeId[] contacted =
@@ -109,17 +109,36 @@ internal static class RequestFlowBuilder
             var condition = snapshot.Nodes.GetValueOrDefault(node)?.Condition;
             var isAbsent = condition is NodeCondition.Down or NodeCondition.Paused or NodeCondition.Silent
                 && !flow.Handoffs.Any(handoff => handoff.Target == node);
+            var skip = replicas.Owners.Except(replicas.Spares).Contains(node)
+                ? FindSkipReason(flow, traced, node, log)
+                : null;
+            var isUncontacted = traced.Coordinator is not null && Array.IndexOf(contacted, node) < 0;
             var role = isAbsent
                 ? TextTemplate.Format(FlowText.RoleWas, NodeConditionFormatter.GetLabel(condition!.Value))
                 : node == traced.Coordinator ? FlowText.RoleCoordinator
                 : replicas.Spares.Contains(node) && !traced.HasSentGetTo(node) ? FlowText.RoleNotAsked
-                : traced.Coordinator is not null && Array.IndexOf(contacted, node) < 0 ? FlowText.RoleSkipped
+                : skip is not null ? FlowText.RoleSkipped
+                : isUncontacted ? replicas.IsHedged ? FlowText.RoleNotAsked : FlowText.RoleSkipped
                 : replicas.Replaced.ContainsKey(node) ? FlowText.RoleFallback
                 : replicas.Owners.Contains(node) || traced.Chosen.Contains(node) ? FlowText.RoleReplica
                 : node == entry ? FlowText.RoleEntry
                 : traced.Coordinator is null ? FlowText.RoleReplica
                 : FlowText.RoleFallback;
-            yield return new(node, NodeStyle.ForNode(snapshot, node), role, isAbsent);
+            yield return new(node, NodeStyle.ForNode(snapshot, node), role, isAbsent) { Skip = skip };
         }
+    }
+
+    private static SkipReason? FindSkipReason(RequestFlow flow, TracedRequest traced, NodeId replica, IClusterLog log)
+    {
+        // A hedged read or a retry can ask a replica that the coordinator did not choose at first.
+        var wasAsked = traced.Chosen.Contains(replica) || flow.Arrows.Any(arrow =>
+            arrow.Sender == traced.Coordinator && arrow.Receiver == replica && arrow.Style != MessageStyle.Handoff);
+        if (wasAsked || traced.Coordinator is not { } coordinator)
+        {
+            return null;
+        }
+
+        traced.CoordinatorView ??= log.SnapshotAt(traced.CoordinatedAt).Nodes.GetValueOrDefault(coordinator);
+        return traced.CoordinatorView is { } view ? SkipReason.Find(view, replica) : null;
     }
 }

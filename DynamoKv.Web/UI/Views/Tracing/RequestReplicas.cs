@@ -12,6 +12,9 @@ internal sealed record RequestReplicas(
     /// <summary>The replicas that a hedged read did not ask at first.</summary>
     public ImmutableArray<NodeId> Spares { get; private init; } = [];
 
+    /// <summary>True for a read that asks only as many replicas as it needs.</summary>
+    public bool IsHedged { get; private init; }
+
     public static RequestReplicas Find(TracedRequest traced, IClusterSession log)
     {
         var (position, limit) = (RingPosition.OfKey(traced.Request.Key), traced.Request.Options.Replicas);
@@ -34,6 +37,7 @@ internal sealed record RequestReplicas(
         return new([.. Limit(groups[0].Primaries)], [.. groups.SelectMany(GetOwners).Distinct()], replaced,
             groups.Any(group => group.IsMoving))
         {
+            IsHedged = isHedged,
             Spares = isHedged && replaced.Count == 0 ? [.. first.Except(traced.Chosen)] : [],
         };
     }

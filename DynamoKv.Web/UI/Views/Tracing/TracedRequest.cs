@@ -34,6 +34,9 @@ internal sealed class TracedRequest(ClientRequest request)
 
     public NodeId? Coordinator { get; private set; }
 
+    /// <summary>Caches the coordinator's state when it chose the replicas.</summary>
+    public NodeView? CoordinatorView { get; set; }
+
     /// <summary>The number of the event at which the coordinator chose the replicas.</summary>
     public long CoordinatedAt { get; private set; }
 
@@ -103,7 +106,7 @@ internal sealed class TracedRequest(ClientRequest request)
                 LostMessages.AddRange(_sent.Where(sent => sent.Number == dropped.Number));
                 break;
             case TraceEvent.Coordinating coordinating:
-                (Coordinator, CoordinatedAt) = (entry.Node, entry.Number);
+                (Coordinator, CoordinatedAt, CoordinatorView) = (entry.Node, entry.Number, null);
                 (_coordinatedSince, IsPastTimeout) = (entry.At, false);
                 (Chosen, Required) = (coordinating.Replicas, coordinating.Required);
                 break;

@@ -55,6 +55,7 @@ internal sealed class RequestFlowPainter
         }
 
         PaintReplicaValues();
+        PaintSkipReasons();
         return (_drawing, Size);
     }
 
@@ -70,10 +71,12 @@ internal sealed class RequestFlowPainter
         var name = PictureFont.Bold.Fit(ClientDisplayName.Format(_flow.Client.Name), _left - 18);
         lanes.Text(new Point(12, ClientY), name, PictureFont.Bold, "client-name");
         lanes.Line(new Point(_left, ClientY), new Point(Size.Width - 12, ClientY), "stroke ink-quiet is-pale");
-        foreach (var (node, style, role, isAbsent) in _flow.Lanes)
+        foreach (var lane in _flow.Lanes)
         {
+            var (node, style, role, isAbsent) = lane;
             var y = _laneY[node];
-            var head = lanes.Button("lane", $"{node} {role}", new(node), node == _selection.Node);
+            var title = lane.Skip is { } skip ? $"{node} {role}. {skip.Sentence}." : $"{node} {role}";
+            var head = lanes.Button("lane", title, new(node), node == _selection.Node);
             head.Rect(new Bounds(8, y - 14, _left - 12, 28), "focus-frame", 14);
             var right = head.Badge(new Point(12, y), node.Value, style, isAbsent ? "is-absent" : "");
             head.Text(new Point(right + 5, y), role, PictureFont.Small, isAbsent ? "ink-bad" : "ink-quiet");
@@ -88,6 +91,26 @@ internal sealed class RequestFlowPainter
             }
 
             lanes.Line(new Point(x, y), new Point(GetXOrEdge(null), y), isAbsent ? stroke + " is-dashed" : stroke);
+        }
+    }
+
+    /// <summary>Writes each reason on its replica's lane, as far to the left as there is space.</summary>
+    private void PaintSkipReasons()
+    {
+        foreach (var lane in _flow.Lanes)
+        {
+            string[] wordings = lane.Skip is { } skip ? [skip.Note, skip.ShortNote] : [];
+            foreach (var text in wordings)
+            {
+                var width = PictureFont.Small.Measure(text) + 4;
+                Point[] offsets = [.. Enumerable.Range(0, 24)
+                    .Select(step => new Point((width / 2) + (step / 2 * 16), step % 2 == 0 ? -9 : 9))];
+                if (TakeLeastCrossed(new Point(_left, _laneY[lane.Node]), offsets, width, 15) is { } free)
+                {
+                    _drawing.CenteredText(free.Center, text, PictureFont.Small, "skip-reason text-halo ink-quiet");
+                    break;
+                }
+            }
         }
     }
 
