@@ -123,15 +123,15 @@ steps:
     views: [versions]
     shows: { key: "cart:party" }
     text: |
-      Ann and Bob race on `cart:party` once more. Then the simulator replays the whole lesson off screen, with identical requests and delays, but with vector clocks instead of timestamps.
-    question: "How many acknowledged writes does the replay lose?"
+      Timestamps have lost one write to `cart:party` so far. Ann and Bob now race once more. Then the simulator replays the whole lesson off screen, with identical requests and delays, but with vector clocks instead of timestamps.
+    question: "How many acknowledged writes to this cart does each rule lose?"
     options:
-      - text: "None"
+      - text: "Two with timestamps, none with vector clocks"
         right: true
-        says: "The picture shows last write wins discarding Ann's `tea, soda, pie`. The replay kept every concurrent write as a sibling. The rule loses the data, not the network."
-      - text: "Fewer, but still some"
+        says: "The picture shows both writes that timestamps lost: `tea, cake` and `tea, soda, pie`. The replay with vector clocks kept every concurrent write as a sibling. The rule loses the data, not the network."
+      - text: "Two with timestamps, one with vector clocks"
         says: "With vector clocks, a put replaces only versions that its writer had read. The replay loses nothing, unlike the run in the picture."
-      - text: "Just as many"
+      - text: "Two with timestamps, two with vector clocks"
         says: "The races are the same, but vector clocks detect them and keep both versions. The replay loses nothing, unlike the run in the picture."
     reveal:
       - { get: { key: "cart:party", as: ann, via: D } }
@@ -147,7 +147,7 @@ steps:
         - { see: verdict, assertion: kept, is: fail, key: "cart:party" }
         - { see: same_seed, with: { cluster.versions.mode: dotted }, that: { see: verdict, assertion: kept, is: pass } }
     picture: { shows: ["returns one version: v4"], hides: ["pie"] }
-    picture_then: { shows: ["v5: tea, soda, pie", "returns one version: v6", "✗ LWW"] }
+    picture_then: { shows: ["v3: tea, cake", "v5: tea, soda, pie", "returns one version: v6", "✗ LWW"] }
 
   - kind: hook
     id: skew
@@ -157,12 +157,12 @@ steps:
     text: |
       Is the rule safe with a single writer? Only Ann uses `cart:ann`. She puts `milk` through A, which takes the timestamp from its own clock.
 
-      But each node has a separate clock, and E's now stalls until it is ten seconds behind. This difference is called *clock skew*.
+      But each node has a separate clock, and E's has just stalled. It falls further and further behind, up to ten seconds. This difference is called *clock skew*.
     play:
       - { id: lag, clock: { node: E, offset: -10s } }
       - { put: { key: "cart:ann", value: milk, as: ann, via: A } }
       - { wait: 100ms }
-    picture: { shows: ["Coordinator A", "Node E: up, 2 keys, clock -10 s. Holds milk", "v1: milk, timestamp"] }
+    picture: { shows: ["Coordinator A", "Node E: up, 2 keys, clock -200 ms. Holds milk", "v1: milk, timestamp"] }
 
   - kind: bet
     id: clock
@@ -180,7 +180,7 @@ steps:
         says: "The nodes do not know that E's clock is wrong. The put succeeds, but its timestamp loses to that of `milk`."
       - text: "`milk`"
         right: true
-        says: "E's timestamp is earlier than that of `milk`. The replicas acknowledged the put and discarded it. A single writer has lost her own write."
+        says: "E's clock stopped 0.1 s before `milk` was written, so its timestamp is still the earlier one. The replicas acknowledged the put and discarded it. A single writer has lost her own write."
     reveal:
       - { wait: 800ms }
       - { put: { key: "cart:ann", value: "milk, jam", as: ann, via: E } }
@@ -192,7 +192,7 @@ steps:
         - { see: answered, op: get, key: "cart:ann", value: milk }
         - { see: verdict, assertion: kept, is: fail, key: "cart:ann" }
     picture: { shows: ["Holds milk"], hides: ["jam", "Coordinator"] }
-    picture_then: { shows: ["get cart:ann, sent to A. Response: milk.", "v2: milk, jam, timestamp", "✗ LWW"], hides: ["Holds milk, jam"] }
+    picture_then: { shows: ["get cart:ann, sent to A. Response: milk.", "v2: milk, jam, timestamp", "✗ LWW", "clock -1.8 s"], hides: ["Holds milk, jam"] }
 
   - kind: hook
     id: figure

@@ -43,6 +43,9 @@ public sealed record NodeView(
     /// <summary>The hints that the node stores, indexed by target node and then by key.</summary>
     public ImmutableSortedDictionary<NodeId, ImmutableSortedDictionary<Key, HintView>> Hints { get; init; } = HintReducer.Empty;
 
+    /// <summary>The time below which the simulated clock cannot fall. Null if no fault has changed the clock.</summary>
+    internal Instant? ClockFloor { get; init; }
+
     /// <summary>The peers that the node's failure detector marks as down.</summary>
     internal ImmutableSortedSet<NodeId> MarkedDown { get; init; } = [];
 

@@ -29,6 +29,8 @@ internal static class NodeViewReducer
         WorldEvent.NodeRestarted restarted => restarted.Node,
         WorldEvent.NodePaused paused => paused.Node,
         WorldEvent.NodeResumed resumed => resumed.Node,
+        WorldEvent.FaultInjected injected => injected.Clock?.Node,
+        WorldEvent.FaultHealed healed => healed.Clock?.Node,
         WorldEvent => null,
         _ => entry.Node,
     };
@@ -38,6 +40,8 @@ internal static class NodeViewReducer
         WorldEvent.NodeCrashed crashed => ApplyCrash(node, crashed.Loss),
         WorldEvent.NodePaused => node with { Condition = NodeCondition.Paused },
         WorldEvent.NodeResumed => node with { Condition = NodeCondition.Up },
+        WorldEvent.FaultInjected { Clock: { } clock } => node with { ClockFloor = clock.Time },
+        WorldEvent.FaultHealed { Clock: { } clock } => node with { ClockFloor = clock.Time },
         _ => node,
     };
 
@@ -60,6 +64,7 @@ internal static class NodeViewReducer
             Condition = NodeCondition.Up,
             Incarnation = started.Incarnation,
             StartedAt = entry.At,
+            ClockFloor = node.ClockFloor is null ? null : Instant.Zero,
         },
         TraceEvent.VersionsStored { IsBuffered: true } stored =>
             node with { Buffered = node.Buffered.SetItem(stored.Key, stored.Versions) },

@@ -43,10 +43,17 @@ public abstract partial record WorldEvent : TraceEvent
         /// <summary>The effect on a node, or null for other kinds of fault. Logs store only the description.</summary>
         internal NodeEffect? Effect { get; init; }
 
+        /// <summary>The reading of the simulated clock that the fault changes, or null. Logs do not store it.</summary>
+        internal ClockReading? Clock { get; init; }
+
         internal string DisplayDescription => LoggedText.ForDisplay(Description);
     }
 
-    public sealed record FaultHealed(string Fault) : WorldEvent;
+    public sealed record FaultHealed(string Fault) : WorldEvent
+    {
+        /// <summary>The reading of the simulated clock that is corrected, or null. Logs do not store it.</summary>
+        internal ClockReading? Clock { get; init; }
+    }
 
     /// <summary>A bit in a stored row was corrupted without the node's knowledge.</summary>
     public sealed record BitFlipped(NodeId Node, Key Key) : WorldEvent;

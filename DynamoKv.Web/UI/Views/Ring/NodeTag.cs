@@ -19,7 +19,7 @@ internal static class NodeTag
         return suspecting == 0 ? [] : [TextTemplate.Format(RingText.TagSuspected, suspecting, peers.Count)];
     }
 
-    /// <summary>Names a node's slowdowns and its total clock skew. The first word of each is its short form.</summary>
+    /// <summary>Names a node's slowdowns and its clock error. The first word of each is its short form.</summary>
     public static ImmutableArray<string> GetFaults(NodeId node, ClusterSnapshot snapshot)
     {
         var effects = snapshot.Faults.Values.Select(fault => fault.Effect).Where(one => one?.Node == node).ToArray();
@@ -29,16 +29,40 @@ internal static class NodeTag
             faults.Add(slowdowns.All(slow => slow.IsDisk) ? RingText.TagSlowDisk : RingText.TagSlow);
         }
 
-        var skews = effects.OfType<NodeEffect.ClockSkew>().ToArray();
-        var (offset, drift) = (new TimeSpan(skews.Sum(skew => skew.Offset.Ticks)), skews.Sum(skew => skew.DriftPpm));
-        if (offset != TimeSpan.Zero || drift != 0)
+        if (DescribeClock(node, snapshot) is { } clock)
         {
-            faults.Add(TextTemplate.Format(
-                RingText.TagClock,
-                (offset < TimeSpan.Zero ? "" : "+") + DurationText.Exact(offset)
-                    + (drift == 0 ? "" : TextTemplate.Format(", {0} ppm", drift))));
+            faults.Add(clock);
         }
 
         return [.. faults];
+    }
+
+    /// <summary>Returns the clock tags of all nodes. Time alone can change them, so caches need them.</summary>
+    public static string DescribeClocks(ClusterSnapshot snapshot) =>
+        string.Concat(snapshot.Nodes.Keys.Select(node => DescribeClock(node, snapshot)));
+
+    private static string? DescribeClock(NodeId node, ClusterSnapshot snapshot)
+    {
+        if (ClockError.Find(node, snapshot) is not { } error)
+        {
+            return null;
+        }
+
+        var offset = error.Offset == error.Injected ? error.Offset : Round(error.Offset);
+        return TextTemplate.Format(
+            RingText.TagClock,
+            (offset < TimeSpan.Zero ? "" : "+") + DurationText.Exact(offset)
+                + (error.DriftPpm == 0 ? "" : TextTemplate.Format(", {0} ppm", error.DriftPpm)));
+    }
+
+    private static TimeSpan Round(TimeSpan offset)
+    {
+        var unit = offset.Duration() switch
+        {
+            { TotalMilliseconds: < 100 } => TimeSpan.FromMilliseconds(1),
+            { TotalMinutes: < 2 } => TimeSpan.FromMilliseconds(100),
+            _ => TimeSpan.FromMinutes(1),
+        };
+        return unit * Math.Round(offset / unit);
     }
 }

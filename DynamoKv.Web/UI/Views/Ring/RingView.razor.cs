@@ -15,7 +15,7 @@ public sealed partial class RingView : IAnimatedView
     private RingPicture? _picture;
     private RingLayout? _scene;
     private (object Nodes, object Faults, object Placement, object? Next, object? PreviewRing, Key? Key,
-        int ExpiredCopies, bool IsKeyHidden,
+        int ExpiredCopies, string Clocks, bool IsKeyHidden,
         RingRequests Requests, ReplicaCopy? Copy, StageOptions? Stage) _sceneCacheKey;
     private bool _isBackgroundShown;
     private int? _selectedTokens;
@@ -48,7 +48,7 @@ public sealed partial class RingView : IAnimatedView
             var requests = ShownRequests;
             var expired = Context.Key is { } key ? StoredValueLabels.CountExpired(Context.Snapshot, key) : 0;
             var cacheKey = (Context.Snapshot.Nodes, Context.Snapshot.Faults, placement, (object?)Context.StagedRing,
-                preview, Context.Key, expired,
+                preview, Context.Key, expired, NodeTag.DescribeClocks(Context.Snapshot),
                 Context.Selection.IsKeyHiddenForPrediction, requests, ShownCopy, Context.Stage);
             if (_scene is null || _sceneCacheKey != cacheKey)
             {

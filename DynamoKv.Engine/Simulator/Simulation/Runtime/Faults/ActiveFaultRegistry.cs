@@ -24,8 +24,9 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
             Barriers = action.Barriers,
             Link = action.Link,
             Effect = action.Effect,
+            Clock = GetClockReading(action),
         });
-        _activeFaults.Add(action.Fault, new InjectedFault(entry, undo));
+        _activeFaults.Add(action.Fault, new InjectedFault(entry, action, undo));
     }
 
     /// <summary>Heals a fault. Does nothing if no fault with this name is active.</summary>
@@ -37,8 +38,12 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
         }
 
         active.Undo();
-        world.Log.Add(world.Now, null, active.EventNumber, new WorldEvent.FaultHealed(fault));
+        var healed = new WorldEvent.FaultHealed(fault) { Clock = GetClockReading(active.Fault) };
+        world.Log.Add(world.Now, null, active.EventNumber, healed);
     }
+
+    private ClockReading? GetClockReading(FaultAction action) =>
+        action is ClockAction { Node: var node } ? new(node, world.GetProcess(node).Clock.LastReading) : null;
 
     private Action Apply(FaultAction action)
     {
@@ -127,5 +132,5 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
         return isCut;
     }
 
-    private readonly record struct InjectedFault(long EventNumber, Action Undo);
+    private readonly record struct InjectedFault(long EventNumber, FaultAction Fault, Action Undo);
 }

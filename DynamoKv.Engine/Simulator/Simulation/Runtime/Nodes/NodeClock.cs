@@ -7,6 +7,8 @@ internal sealed class NodeClock
     private Instant _lastReading;
     private (Instant SimulatedTime, Instant Shown)? _firstReading; // The first reading since the node started.
 
+    public Instant LastReading => _lastReading;
+
     public void Reset() => (_lastReading, _firstReading) = (Instant.Zero, null);
 
     /// <summary>Applies a clock skew and returns an action that removes the skew.</summary>

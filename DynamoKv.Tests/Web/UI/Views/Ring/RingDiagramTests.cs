@@ -102,6 +102,19 @@ public sealed class RingDiagramTests : ComponentTestBase
     }
 
     [Fact]
+    public void The_tag_of_a_clock_that_is_set_back_grows_while_the_clock_is_stopped()
+    {
+        var node = new NodeId("B");
+        Harness.Controls.Apply(new ClockAction("skew", node, TimeSpan.FromHours(-1)));
+        AdvanceTicks(1);
+        var first = RenderDiagram().Find(".node-faults").TextContent;
+        AdvanceTicks(10);
+
+        Assert.Matches(@"^clock -[\d.]+ m?s$", first);
+        Assert.NotEqual(first, Assert.Single(NodeTag.GetFaults(node, Snapshot)));
+    }
+
+    [Fact]
     public void A_tag_counts_the_running_peers_that_mark_a_node_as_down()
     {
         var (a, b) = (Snapshot.Nodes[new NodeId("A")], new NodeId("B"));
