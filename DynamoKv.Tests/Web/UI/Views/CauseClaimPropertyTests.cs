@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using Bunit;
 using CsCheck;
@@ -19,6 +20,9 @@ public sealed class CauseClaimPropertyTests : ViewTestBase
 {
     private const int Steps = 16;
 
+    /// <summary>A clock stops at its node's last reading, which can be one gossip round before the fault.</summary>
+    private const double StoppedClockTolerance = 1.2;
+
     private static readonly Key Cart = Key.Of("cart");
 
     /// <summary>Ends between two checks, far enough from both that the checks' reads cannot race with it.</summary>
@@ -26,6 +30,7 @@ public sealed class CauseClaimPropertyTests : ViewTestBase
 
     private readonly HashSet<string> _situations = [];
     private readonly List<FaultAction> _faults = [];
+    private readonly Dictionary<NodeId, Instant> _clockFloors = [];
     private IClusterSession _run = null!;
     private int _requests;
 
@@ -65,6 +70,7 @@ public sealed class CauseClaimPropertyTests : ViewTestBase
         var (random, hasTtls) = (new DeterministicRandom(seed), seed % 3 == 0);
         _run = Harness.Runs.Create(CreateScenario(seed), seed: null);
         _faults.Clear();
+        _clockFloors.Clear();
         Advance();
         using var ring = RenderPane(ViewKind.Ring);
         using var versions = RenderPane(ViewKind.Versions);
@@ -87,9 +93,9 @@ public sealed class CauseClaimPropertyTests : ViewTestBase
 
             ring.Render(with => with.Add(it => it.Context, CreateContext()));
             versions.Render(with => with.Add(it => it.Context, CreateContext()));
+            CheckNodes(ring);
             var read = (ClientResponse.Read)Send(node, SessionTestHarness.CreateGet("cart"));
             CheckValues(ring, versions, Assert.Single(read.Versions.Siblings), latest);
-            CheckNodes(ring);
             var markers = TimelineMarker.CreateAll(_run, []);
             Assert.Equal(_faults.Count, markers.Count(marker => !marker.HasEndedAt(_run.LastEvent)));
         }
@@ -99,6 +105,11 @@ public sealed class CauseClaimPropertyTests : ViewTestBase
 
     private void ChangeFaults(int kind, string name, NodeId node)
     {
+        foreach (var member in _run.Ring.Members)
+        {
+            _clockFloors[member.Id] = _run.Now + TimeSpan.FromSeconds(GetClockError(member.Id));
+        }
+
         var delay = TimeSpan.FromMilliseconds(5);
         if (kind == 0 && _faults is [var oldest, ..])
         {
@@ -150,14 +161,26 @@ public sealed class CauseClaimPropertyTests : ViewTestBase
             var (tab, label) = (Read(card, ".node-faults"), card.GetAttribute("aria-label")!);
             var isSlow = _faults.Exists(
                 one => ((one as SlowNodeAction)?.Node ?? (one as SlowDiskAction)?.Node) == node);
-            var skew = _faults.OfType<ClockAction>().Where(one => one.Node == node).Sum(one => one.Offset.Seconds);
+            var (expected, shown) = (GetClockError(node), ReadClockError(label));
             Assert.Equal(Note("slow", isSlow), tab.Contains("slow", StringComparison.Ordinal));
-            Assert.Equal(Note("clock", skew != 0), tab.Contains("clock", StringComparison.Ordinal));
-            Assert.Equal(skew != 0, label.Contains($"clock {skew:+0;-0} s", StringComparison.Ordinal));
+            Assert.Equal(Note("clock", shown is not null), tab.Contains("clock", StringComparison.Ordinal));
+            Assert.Equal(expected, shown ?? 0, StoppedClockTolerance);
             Assert.Equal(
                 Note("rack", rack is not null),
                 Read(card, ".node-role").Contains(rack ?? "rack", StringComparison.Ordinal));
         }
+    }
+
+    /// <summary>Returns the seconds by which a clock should be ahead. A clock never runs backward.</summary>
+    private double GetClockError(NodeId node) => Math.Max(
+        _faults.OfType<ClockAction>().Where(one => one.Node == node).Sum(one => one.Offset.TotalSeconds),
+        (_clockFloors.GetValueOrDefault(node, Instant.Zero) - _run.Now).TotalSeconds);
+
+    private static double? ReadClockError(string label)
+    {
+        var match = Regex.Match(label, @"clock ([+-][\d.]+) (m?s)");
+        var unit = match.Groups[2].Value == "ms" ? 0.001 : 1;
+        return match.Success ? double.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture) * unit : null;
     }
 
     /// <summary>Records that a situation occurred, so that the test fails if the runs stop producing it.</summary>
