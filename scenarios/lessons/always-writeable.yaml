@@ -54,7 +54,7 @@ steps:
       - { crash: { node: C, lose: memory } }
       - { wait: 300ms }
       - { put: { key: "cart:luis", value: "rice, oil", as: luis, via: D, sloppy: false } }
-    picture: { shows: ["Node B: down", "Node C: down", "1 of 3 acknowledged, quorum failed"] }
+    picture: { shows: ["Node B: down", "Node C: down", "1 of 3 acknowledged, quorum missed"] }
 
   - kind: hook
     id: sloppy
@@ -213,7 +213,7 @@ steps:
     title: "Find the limit"
     shows: { key: "cart:nina", earlier_request: false }
     text: |
-      Set *Send to* to C, then crash A and E one at a time. After each crash, put `ham` in `cart:nina`. Stop when a write is no longer acknowledged.
+      Three nodes were enough for `honey`. Is one? Crash E and A. Then set *Send to* to C, and put `ham` in `cart:nina`.
     allow: [crash, put]
     check:
       see: in_order
@@ -221,32 +221,32 @@ steps:
         - { see: event, that: { event: node.crashed, nth: 2 } }
         - { see: any, of: [ { see: answered, op: put, outcome: unknown }, { see: answered, op: put, outcome: failed } ] }
     says: "With W = 2, any two nodes are enough, but one is not. C keeps the unacknowledged write, because a timeout does not undo it."
-    otherwise: "Click A or E to crash it, then put a value in `cart:nina`."
+    otherwise: "Click E and A to crash both, then put `ham` in `cart:nina`."
     mistakes:
       - when: { see: any, of: [ { see: answered, op: put, outcome: unknown }, { see: answered, op: put, outcome: failed } ] }
         says: "That write waited for a crashed node, although enough nodes are up. Set *Send to* to C and try again."
         path: [ { put: { key: "cart:nina", value: ham, via: C, sloppy: false } } ]
       - when: { see: answered, op: put }
-        says: "The write still succeeded. Crash another node and try again."
+        says: "That write still found two nodes. Restart this step, and crash both E and A before you put."
         path:
           - { crash: { node: E, lose: memory } }
           - { put: { key: "cart:nina", value: ham, via: C } }
       - when: { see: event, that: { event: node.crashed } }
-        says: "Now put a value in `cart:nina`."
+        says: "When both E and A are down, put `ham` in `cart:nina`."
         path: [ { crash: { node: A, lose: memory } } ]
     good:
       - { crash: { node: E, lose: memory } }
       - { crash: { node: A, lose: memory } }
       - { put: { key: "cart:nina", value: ham, via: C } }
     picture: { shows: ["Node A: up", "Node C: up", "Node E: up"], hides: ["Coordinator"] }
-    picture_then: { shows: ["1 of 3 acknowledged, quorum failed", "Node C: up, 2 keys. Holds ham"] }
+    picture_then: { shows: ["1 of 3 acknowledged, quorum missed", "Node C: up, 2 keys. Holds ham"] }
 
   - kind: do
     id: all-back
     title: "Do hints survive a crash?"
     shows: { key: "cart:nina", earlier_request: false }
     text: |
-      This step continues from the sample solution, which left `ham` on C. A and E crashed while holding hints for `cart:nina`. Restart all four crashed nodes, then press *Advance time* until no hints remain.
+      Only C has `ham`. A and E crashed before that write, so their hints for `cart:nina` still hold `honey`. Restart A, B, D and E, then press *Advance time* until no hints remain.
     allow: [restart]
     check:
       see: all
@@ -257,7 +257,7 @@ steps:
         - { see: node, node: D, is: up }
         - { see: node, node: E, is: up }
         - { see: not, that: { see: hint } }
-    says: "The hints were on disk, so they survived. B and D now have `honey`. It is marked stale because the write that timed out, which only C has, is newer."
+    says: "The hints were on disk, so they survived. B and D now have `honey`. It is marked stale because `ham`, which timed out and which only C has, is newer."
     otherwise: "All nodes are up, but a hint remains. Press *Advance time*."
     mistakes:
       - when:

@@ -148,11 +148,11 @@ steps:
     speed: 0.05
     shows: { key: "cart:you" }
     text: |
-      The last put to `cart:you` was made while W was still 3. Put a new value now. Which replicas hold it in memory only?
+      The last put to `cart:you` was made while W was still 3. Now put `rice` in that cart. Which replicas hold it in memory only?
     allow: [put, get]
     check: { see: all, of: [ { see: answered, op: put, key: "cart:you" }, { see: waiting, key: "cart:you" } ] }
     says: "B and A buffer your write. C, the last replica, makes the durable write."
-    otherwise: "Put a value in `cart:you`."
+    otherwise: "Put `rice` in `cart:you`."
     mistakes:
       - when: { see: answered, op: put, key: "cart:you" }
         says: "The buffers have already been flushed. Put another value."
@@ -160,7 +160,7 @@ steps:
           - { put: { key: "cart:you", value: rice } }
           - { wait: 20s }
       - when: { see: answered, op: put }
-        says: "That was a different key. Put a value in `cart:you`."
+        says: "That was a different key. Put `rice` in `cart:you`."
         path: [ { put: { key: "cart:mine", value: rice } } ]
     good:
       - { put: { key: "cart:you", value: rice } }
@@ -219,7 +219,7 @@ steps:
     title: "Lose an acknowledged write"
     shows: { key: "cart:you", earlier_request: false }
     text: |
-      Put a new value in `cart:you`. Then make that acknowledged write disappear, by clicking nodes and choosing *Power off*. Finish with all nodes running and every disk intact.
+      Put `ham` in `cart:you`. Then make that acknowledged write disappear, by clicking nodes and choosing *Power off*. Finish with all nodes running and every disk intact.
     allow: [get, put, crash, restart]
     check:
       see: all
@@ -233,7 +233,7 @@ steps:
         - { see: not, that: { see: crashed, lose: disk } }
         - { see: verdict, assertion: kept, is: fail, key: "cart:you", mine: true }
     says: "Your write existed only in the buffers of B and A, and both lost power before they flushed."
-    otherwise: "Start by putting a value in `cart:you`."
+    otherwise: "Start by putting `ham` in `cart:you`."
     mistakes:
       - when: { see: crashed, lose: disk }
         says: "You destroyed a disk. Restart this step, and only cut the power."

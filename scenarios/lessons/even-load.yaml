@@ -139,7 +139,7 @@ steps:
     id: heavy
     title: "Add a bigger machine"
     text: |
-      Tokens also act as a weight. A new machine is three times as powerful as the members, which have 64 tokens each. Name it `X`, plan its join with a suitable number of tokens, then commit the plan.
+      Tokens also act as a weight. A new machine is three times as powerful as the members, which have 64 tokens each. Name it `X`, plan its join with three times as many tokens, then commit the plan.
     allow: [members]
     check: { see: balance, node: X, min_times: 1.3 }
     says: "X now owns the largest share of the ring. With 192 tokens, that is about three times as much as each of the other members."

@@ -230,7 +230,7 @@ steps:
     speed: 2
     views: [topology]
     text: |
-      Make A mark B as down while B keeps running. You may only break the network. Then advance time: the detector needs up to 15 seconds of silence.
+      Make A mark B as down while B keeps running: partition the network so that A is alone on its side. Then advance time: the detector needs up to 15 seconds of silence.
     allow: [partition]
     check:
       see: all

@@ -128,12 +128,12 @@ steps:
     speed: 0.25
     shows: { key: "cart:you" }
     text: |
-      Set *Send to* to node D. Put a value in `cart:you`, then get it right away. Try to get a response that misses your own write.
+      Set *Send to* to node D. Put `milk` in `cart:you`, then get it right away. Try to get a response that misses your own write.
     allow: [get, put]
     # Unlike the assertion, `reads` also counts a read that starts at the instant of the acknowledgement.
     check: { see: all, of: [ { see: answered, op: get, key: "cart:you" }, { see: reads, min_stale: 1 } ] }
     says: "Your write was acknowledged, but your read missed it. With R + W ≤ N, the two quorums need not overlap."
-    otherwise: "Start by putting a value in `cart:you`."
+    otherwise: "Start by putting `milk` in `cart:you`."
     mistakes:
       - when: { see: all, of: [ { see: answered, op: put, key: "cart:you" }, { see: answered, op: get, key: "cart:you" } ] }
         says: "That read reached a replica that had your write. Put a new value, and get it again right away."
@@ -238,7 +238,7 @@ steps:
     views: [ring]
     shows: { key: "cart:you" }
     text: |
-      Your earlier read of `cart:you` was stale. Choose W so that this cannot happen. Put a value with that W, then get it with R = 1. Notice how long the put takes.
+      Your earlier read of `cart:you` was stale. Choose W so that this cannot happen. Set *Send to* to D, put `bread` with that W, then get it with R = 1. Notice how long the put takes.
     allow: [get, put]
     check:
       see: in_order
@@ -246,7 +246,7 @@ steps:
         - { see: answered, op: put, key: "cart:you", quorum: 3 }
         - { see: answered, op: get, key: "cart:you", quorum: 1 }
     says: "With W = 3, any replica can serve the read. The price is that every write waits for the slowest replica."
-    otherwise: "Choose W, then put a value in `cart:you`."
+    otherwise: "Choose W, then put `bread` in `cart:you`."
     mistakes:
       - when: { see: answered, op: put, key: "cart:you", quorum: 3 }
         says: "All three replicas have the write. Now get it with R = 1."

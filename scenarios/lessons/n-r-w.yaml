@@ -263,7 +263,7 @@ steps:
       of:
         - { see: answered, op: put, key: "price:milk", quorum: 3, outcome: unknown }
         - { see: answered, op: put, key: "price:milk", quorum: 3, outcome: failed }
-    says: "The count never reaches 3, so you get an error, although some replicas may keep the value. One unreachable replica now blocks every write to this key. Larger quorums cost *availability*."
+    says: "The count never reaches 3, so you get an error, and the outcome is unknown: some replicas may keep the value. One unreachable replica now blocks every write to this key. Larger quorums cost *availability*."
     otherwise: "Set W to 3 and put `$6` under `price:milk`."
     mistakes:
       - when: { see: answered, op: put, key: "price:milk" }
@@ -281,10 +281,10 @@ steps:
     title: "Quorums in Dynamo"
     paper: ["4.5", "6"]
     text: |
-      Each Amazon service chose its own N, R and W. The common choice was 3, 2 and 2: the quorums overlap, yet this failed put would have succeeded.
+      Each Amazon service chose its own N, R and W. The common choice was 3, 2 and 2: the quorums overlap, yet this put would have been acknowledged despite the partition.
 
       The overlap holds only for a *strict quorum*, which always uses the same N replicas. Dynamo relaxes that rule to stay available, as lesson 8 shows.
-    picture: { shows: ["W = 3: 2 of 3 acknowledged, quorum failed"] }
+    picture: { shows: ["W = 3: 2 of 3 acknowledged, quorum missed", "Response: timed out."], hides: [failed] }
 
   - kind: hook
     id: data-centers
@@ -308,7 +308,7 @@ steps:
     text: |
       C is still cut off. Try other quorums on `price:milk`.
     ideas:
-      - "Put with W = 3, then get through B. Did the failed put take effect?"
+      - "Put with W = 3, then get through B. Did the unacknowledged put take effect?"
       - "Crash A. Which values of R and W still work?"
       - "Put different prices through B and C with W = 1."
     picture: { shows: ["C has a stale value.", "Click a node"] }

@@ -155,7 +155,7 @@ steps:
     text: |
       N is 3, and R and W are 2, so reads and writes should overlap.
 
-      Get a write to `cart:you` acknowledged, then make a read miss it. Keep R and W, and use at most four faults. You may contact any node.
+      Put `milk` in `cart:you`. Then get a write of `eggs` acknowledged, and make a read miss it. Keep R and W, and use at most four faults. You may contact any node.
     allow: [get, put, crash, restart, pause, partition]
     check:
       see: all
@@ -164,7 +164,7 @@ steps:
           that: { see: any, of: [ { see: answered, op: get, quorum: 1 }, { see: answered, op: put, quorum: 1 } ] }
         - { see: verdict, assertion: overlap, is: fail, because: stale, max_faults: 4 }
     says: "A sloppy quorum counts fallback nodes, so the write and the read can use entirely different nodes."
-    otherwise: "Start by putting a value in `cart:you`."
+    otherwise: "Start by putting `milk` in `cart:you`."
     mistakes:
       - when: { see: any, of: [ { see: answered, op: get, quorum: 1 }, { see: answered, op: put, quorum: 1 } ] }
         says: "With R = 1 or W = 1, the quorums need not overlap anyway. Restart this step and leave both at 2."

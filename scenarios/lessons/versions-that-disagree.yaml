@@ -211,7 +211,7 @@ steps:
     views: [versions]
     shows: { key: "cart:alice" }
     text: |
-      Resolve the conflict yourself. Get `cart:alice`, then put `milk, bread, tea, ham` through node A. Try to predict the new clock first.
+      Resolve the conflict yourself. Set *Send to* to A. Get `cart:alice` with R = 3, then put `milk, bread, tea, ham`. Try to predict the new clock first.
     allow: [get, put]
     check:
       see: all

@@ -93,6 +93,7 @@ internal static class ClientMarkBuilder
             TextTemplate.Format(RingText.ResponseSiblings, count),
         ClientResponse.Read => "",
         ClientResponse.Stored => RingText.ResponseOk,
+        ClientResponse.QuorumMissed { MayBeSeen: true } => RingText.ResponseUnknown,
         ClientResponse.QuorumMissed => RingText.ResponseNoQuorum,
         ClientResponse.TimedOut => RingText.ResponseTimedOut,
         _ => RingText.ResponseRejected,

@@ -94,12 +94,23 @@ public sealed class RingRequestsTests : ViewTestBase
     }
 
     [Fact]
+    public async Task A_write_that_some_replicas_stored_has_an_unknown_outcome()
+    {
+        Harness.Controls.Apply(new FullDiskAction("full", Replicas[2]));
+
+        var response = await PutAsync("green", new RequestOptions(Write: 3, IsSloppy: false));
+
+        Assert.True(Assert.IsType<ClientResponse.QuorumMissed>(response).MayBeSeen);
+        Assert.Equal("✕ outcome unknown", Assert.Single(Latest.Clients).Outcome);
+    }
+
+    [Fact]
     public async Task A_failed_quorum_is_named_and_its_lost_message_stays_in_a_stopped_picture()
     {
         Harness.Controls.Apply(new CrashAction(Replicas[2], CrashLoss.Memory));
         await PutAsync("green", new RequestOptions(Write: 3, IsSloppy: false));
         var view = RenderStage();
-        Assert.Equal("✕ W = 3 failed", view.Find(".quorum-meter.is-failed .meter-label").TextContent);
+        Assert.Equal("✕ W = 3 missed", view.Find(".quorum-meter.is-failed .meter-label").TextContent);
         Assert.Single(view.FindAll(".client-response.ink-bad"));
         Assert.Equal(
             $"Not delivered from {Replicas[0]} to {Replicas[2]}: green.", view.Find(".ring-messages").TextContent);
