@@ -274,7 +274,7 @@ steps:
 
   - kind: hook
     id: strict
-    title: "With two replicas down, Ann's write fails"
+    title: "With two replicas down, Ann gets an error"
     text: >-
       She swaps ham for oil. A *strict quorum* counts only the cart's replicas. The small box counts their answers:
       one, but W = 2.
@@ -284,12 +284,12 @@ steps:
       - { crash: { node: B, lose: memory } }
       - { crash: { node: C, lose: memory } }
       - { put: { key: "cart:family", value: "milk, oil", as: ann, via: A, sloppy: false } }
-    picture: { shows: ["Node B: down", "Node C: down", "quorum failed"] }
+    picture: { shows: ["Node B: down", "Node C: down", "quorum missed"] }
 
   - kind: hook
     id: not-undone
     optional: true
-    title: "A failed write is not undone"
+    title: "An error does not undo the write"
     text: "Ann saw an error, yet A keeps her new cart. She cannot know what was stored, so she must read and try again."
     lasts: 0s
     picture: { shows: ["Holds milk, oil"] }
@@ -332,7 +332,7 @@ steps:
     question: "What happens to Ann's write?"
     options:
       - { text: "It succeeds", right: true, says: "It uses the first three healthy nodes. Hints count toward W, so A and D make two." }
-      - { text: "It fails, as before", says: "That quorum was strict. Now hints count toward W." }
+      - { text: "It gets an error again", says: "That quorum was strict. Now hints count toward W." }
       - { text: "It waits for a replica to return", says: "The coordinator turns to D and E instead." }
     reveal:
       - { crash: { node: B, lose: memory } }
@@ -418,7 +418,7 @@ steps:
       see: any
       of: [ { see: answered, op: get, outcome: failed }, { see: answered, op: get, outcome: unknown } ]
     picture: { shows: ["Holds milk (old)"] }
-    picture_then: { shows: ["quorum failed"] }
+    picture_then: { shows: ["quorum missed"] }
 
   - kind: hook
     id: cap
@@ -532,7 +532,7 @@ steps:
     id: compare
     optional: true
     title: "Clocks are compared counter by counter"
-    text: "Take any two clocks, X and V1. Each counter is ahead (▲), behind (▼) or equal. A missing counter is 0."
+    text: "Take any two clocks, X and V1. In each counter, one is ahead or both are equal. A missing counter is 0."
     figure: vector_clocks
     positions: [1, 3, 5]
     picture: { shows: ["both versions are kept"] }
@@ -661,21 +661,21 @@ steps:
     id: transfer
     optional: true
     title: "Which cart do B and C keep?"
-    text: "Only the family's cart differs. Before the exchange, B has `tea`, and C has `tea, eggs`."
-    views_then: [ring]
+    text: "B has `tea` with the clock `[(A,12),(C,1)]`. C has `tea, eggs` with `[(A,11),(C,1)]`."
+    views_then: [versions]
     shows: { earlier_request: false }
     speed: 1
     question: "Which cart do B and C keep?"
     options:
       - { text: "Both, as siblings", says: "Ann had seen the older cart, so there is no conflict." }
-      - { text: "`tea`", right: true, says: "Ann wrote it after seeing the other version, so its clock is ahead." }
+      - { text: "`tea`", right: true, says: "Ann wrote it after seeing the other version, so its clock is ahead: 12 against 11." }
       - { text: "`tea, eggs`", says: "The vector clocks decide, and that version is older." }
     reveal:
       - { command: { node: B, exchange_with: C } }
       - { wait: 1500ms }
     holds: { see: replicas_agree, key: "cart:family" }
     picture: { shows: ["1 key differs"] }
-    picture_then: { shows: ["B sent tea to C."], hides: ["(old)"] }
+    picture_then: { shows: ["tea, clock [(A,12),(C,1)]", "tea, eggs, clock [(A,11),(C,1)]"] }
 
   - kind: hook
     id: repair-cost
@@ -728,27 +728,28 @@ steps:
   - kind: bet
     id: silence
     title: "What do the others do when C crashes?"
-    text: "Like Cassandra, and unlike the paper, each of our nodes gossips a rising counter, its *heartbeat*."
-    speed: 4
+    text: "This example uses the paper's failure detector. A sends a write to C, and gets no answer."
+    figure: request_timeout
+    positions: [0, 1]
     question: "What do the others do when C crashes?"
     options:
-      - { text: "Each marks it as down", right: true, says: "Each node decides alone. C keeps its tokens, because most outages are short." }
+      - { text: "Each marks it as down", right: true, says: "Each decides alone, after its own timeout, and a fallback takes over. C keeps its tokens." }
       - { text: "They vote on whether it failed", says: "No agreement is needed to use a fallback node." }
       - { text: "They remove it from the ring", says: "That would move its data. Only an operator removes a node." }
     reveal:
       - { crash: { node: C, lose: memory } }
       - { wait: 13s }
     holds: { see: opinion, node: A, peer: C, is: down }
-    picture: { shows: ["All nodes see each other as up."] }
-    picture_then: { shows: ["have marked C as down"] }
+    picture: { shows: ["no answer"], hides: ["marked down"] }
+    picture_then: { shows: ["no answer", "C marked down", "D takes over"] }
 
   - kind: hook
     id: phi
     optional: true
     title: "The longer the silence, the stronger the suspicion"
     text: >-
-      Instead of our fixed timeout, Cassandra (not the paper) computes a suspicion level, *phi*. Only one heartbeat in
-      10,000 arrives after phi reaches 4.
+      Unlike the paper, Cassandra gossips regular *heartbeats* and computes a suspicion level, *phi*. Only one heartbeat
+      in 10,000 arrives after phi reaches 4.
     figure: phi
     positions: [0, 2]
     picture: { shows: [suspected] }
@@ -757,12 +758,14 @@ steps:
     id: membership-cost
     title: "The cost: a node's beliefs can be out of date"
     text: >-
-      C is running again, but the others consider it down until its heartbeat arrives. The paper's nodes retry C
-      instead. Meanwhile, writes go to fallback nodes.
+      C is running again, but A considers it down until C answers a periodic retry. Meanwhile, writes still go to the
+      fallback node.
+    figure: request_timeout
+    positions: [2, 3]
     play:
       - { restart: { node: C } }
       - { wait: 20ms }
-    picture: { shows: ["A sees C as down"] }
+    picture: { shows: ["up again", "C answers a retry"] }
 
   - kind: recap
     id: recap

@@ -25,4 +25,5 @@ internal enum FigureKind
     Phi,
     Ring,
     ClockGrowth,
+    RequestTimeout,
 }

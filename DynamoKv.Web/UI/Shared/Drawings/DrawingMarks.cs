@@ -1,6 +1,6 @@
 namespace DynamoKv.Web.UI.Shared.Drawings;
 
-/// <summary>Draws the marks that look the same in every picture: values, node names and footnotes.</summary>
+/// <summary>Draws the marks that look the same in every picture: values, node names, clocks and footnotes.</summary>
 internal static class DrawingMarks
 {
     public const double ValuePadding = 10;
@@ -37,6 +37,15 @@ internal static class DrawingMarks
         badge.Rect(box, "badge-disc", cssClass.Contains("is-fallback", StringComparison.Ordinal) ? 4 : BadgeSize / 2);
         badge.CenteredText(box.Center, FitName(name), PictureFont.SmallBold, "badge-name");
         return box.Right;
+    }
+
+    /// <summary>Adds one entry of a vector clock in its node's color. An entry that is ahead is filled.</summary>
+    public static void ClockEntry(this Drawing drawing, Bounds box, string text, NodeStyle style, bool isAhead)
+    {
+        var entry = drawing.Group($"clock-entry {style.HueClass} {(isAhead ? "is-ahead" : "")}");
+        entry.Rect(box, isAhead ? "solid ink-hue" : "hollow ink-hue is-thin", 5);
+        var shown = PictureFont.SmallBold.Fit(text, box.Width);
+        entry.CenteredText(box.Center, shown, PictureFont.SmallBold, isAhead ? "ink-on-hue" : "");
     }
 
     /// <summary>Adds centered lines of text at the bottom of a picture.</summary>

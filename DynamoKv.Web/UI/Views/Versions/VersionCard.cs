@@ -149,12 +149,8 @@ internal sealed class VersionCard
             var pitch = Math.Min(_entryWidths[actor] + spare, Math.Max(_entryWidths[actor], PreferredEntryWidth));
             var box = new Bounds(start.X, start.Y - 10, pitch - EntryGap, 21);
             start = start.Offset(pitch, 0);
-            var isAhead = IsAhead(version, actor);
-            var entry = card.Group(
-                $"clock-entry {NodeStyle.ForNode(_context.Snapshot, actor.Node).HueClass} {(isAhead ? "is-ahead" : "")}");
-            entry.Rect(box, isAhead ? "solid ink-hue" : "hollow ink-hue is-thin", 5);
-            var text = PictureFont.SmallBold.Fit(Format(version, actor), box.Width);
-            entry.CenteredText(box.Center, text, PictureFont.SmallBold, isAhead ? "ink-on-hue" : "");
+            var style = NodeStyle.ForNode(_context.Snapshot, actor.Node);
+            card.ClockEntry(box, Format(version, actor), style, IsAhead(version, actor));
         }
     }
 

@@ -98,6 +98,19 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         Assert.Empty(page.FindAll(".ring-heal"));
     }
 
+    [Theory]
+    [InlineData("counters", "nnn", "(A,2) (C,1)")]
+    [InlineData("clocks", "", "(A,9) (C,1)")]
+    [InlineData("compare", "nn", "(C,1) (A,3)")]
+    public void Each_slide_about_clocks_fills_the_entries_that_are_ahead(string id, string keys, string ahead)
+    {
+        var page = Present($"{BundledLecture.Id}:{id}");
+
+        Press(page, keys);
+
+        Assert.Equal(ahead.Split(' '), page.FindAll(".clock-entry.is-ahead").Select(entry => entry.TextContent));
+    }
+
     [Fact]
     public void A_slide_does_not_number_concurrent_versions() => Assert.DoesNotContain(
         Present($"{BundledLecture.Id}:clocks").FindAll(".version text"), text => text.TextContent is ['v', ..]);

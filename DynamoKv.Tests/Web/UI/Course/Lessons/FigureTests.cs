@@ -30,6 +30,12 @@ public sealed class FigureTests
     [InlineData("DataCenters", "waits 30 ms", "nyn")]
     [InlineData("DataCenters", "(C, North data center, 80 ms, in the quorum)", "nny")]
     [InlineData("Phi", "(suspected (phi = 4), 5.5 s)(down (phi = 8), 11.1 s)", "nyn")]
+    [InlineData("RequestTimeout", "(A to C: milk, 0.30 s, no answer)", "yyyy")]
+    [InlineData("RequestTimeout", "(A to D: milk, 1.20 s)", "nyyy")]
+    [InlineData("RequestTimeout", "(C marked down, 1.60 s)", "nyyy")]
+    [InlineData("RequestTimeout", "(A to D: tea, 2.00 s)", "nnyy")]
+    [InlineData("RequestTimeout", "A to C: tea", "nnnn")]
+    [InlineData("RequestTimeout", "C to A: answer", "nnny")]
     [InlineData("Ring", "The replicas are A, B, C", "nny")]
     [InlineData("Techniques", "lesson 9", "nnnnyn")]
     public void The_slider_changes_the_outcome(string kind, string text, string pattern)

@@ -1,5 +1,3 @@
-using DynamoKv.Engine.Practice;
-
 namespace DynamoKv.Web.UI.Course.Lessons.Figures;
 
 /// <summary>The picture of a figure, and the same content as a table. It fits a phone, and scales up from there.</summary>
@@ -9,9 +7,6 @@ internal sealed class FigureCanvas
     public const int Height = 220;
 
     public Drawing Drawing { get; } = new();
-
-    /// <summary>A picture from Practice that takes the place of the drawing.</summary>
-    public PracticePicture.Clocks? Clocks { get; set; }
 
     /// <summary>What the figure shows at this position, in one or two sentences.</summary>
     public string Result { get; set; } = "";

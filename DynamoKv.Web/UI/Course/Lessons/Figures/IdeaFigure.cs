@@ -37,6 +37,7 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
         FigureKind.DataCenters => RoutingFigures.DataCenters,
         FigureKind.Ring => RingWalkFigure.Figure,
         FigureKind.Phi => DetectorFigures.Phi,
+        FigureKind.RequestTimeout => RequestTimeoutFigure.Figure,
         FigureKind.Techniques => SummaryFigures.Techniques,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown figure."),
     };

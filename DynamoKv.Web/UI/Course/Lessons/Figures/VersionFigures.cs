@@ -5,6 +5,8 @@ namespace DynamoKv.Web.UI.Course.Lessons.Figures;
 /// <summary>Figures that show how two versions are ordered.</summary>
 internal static class VersionFigures
 {
+    private const double EntryPitch = 66;
+
     private static readonly VectorClock[] OtherClocks =
         [.. ((int[][])[[1, 1, 0], [2, 1, 0], [2, 1, 1], [2, 2, 1], [3, 2, 1], [3, 1, 0], [1, 2, 1]]).Select(PaperNotation.Clock)];
 
@@ -19,8 +21,17 @@ internal static class VersionFigures
     private static void PaintClocks(FigureCanvas canvas, int position)
     {
         var (reference, other) = (PaperNotation.Clock([2, 1, 1]), OtherClocks[position]);
-        canvas.Clocks = (PracticePicture.Clocks)new CompareClocksQuestion(PaperNotation.Nodes(3), reference, [other]).Picture;
-        canvas.Rows.AddRange(canvas.Clocks.Lines.Zip([reference, other], (line, clock) => (line.Label, clock.ToString())));
+        VersionActor[] actors = [.. reference.Entries.Select(entry => entry.Actor).Order()];
+        PaintVersion(new(170, 48), FigureText.ReferenceName, reference, other);
+        PaintVersion(new(170, 172), FigureText.OtherName, other, reference);
+        foreach (var (index, actor) in actors.Index())
+        {
+            var leader = reference[actor] > other[actor] ? FigureText.ReferenceName : FigureText.OtherName;
+            var isEqual = reference[actor] == other[actor];
+            var relation = isEqual ? FigureText.EntryEqual : TextTemplate.Format(FigureText.EntryAhead, leader);
+            canvas.Label(170 + GetEntryOffset(index, actors.Length), 110, relation, isEqual ? "ink-quiet" : "");
+        }
+
         canvas.Result = other.CompareTo(reference) switch
         {
             ClockRelation.Before => FigureText.ClockBefore,
@@ -28,7 +39,32 @@ internal static class VersionFigures
             ClockRelation.Equal => FigureText.ClockEqual,
             _ => FigureText.ClockConcurrent,
         };
+
+        void PaintVersion(Point center, string name, VectorClock clock, VectorClock rival)
+        {
+            var isSuperseded = clock.CompareTo(rival) == ClockRelation.Before;
+            canvas.Drawing.Rect(Bounds.Around(center, 216, 64), isSuperseded ? "soft" : "hollow", 8);
+            canvas.Value(center.Offset(0, -14), name, isSuperseded ? "is-old" : "");
+            PaintClock(canvas, center.Offset(0, 14), clock, actors, actor => clock[actor] > rival[actor]);
+            canvas.Rows.Add((name, clock.ToString()));
+        }
     }
+
+    /// <summary>Draws a clock as the Versions view does.</summary>
+    private static void PaintClock(
+        FigureCanvas canvas, Point center, VectorClock clock, VersionActor[] actors, Func<VersionActor, bool> isAhead)
+    {
+        foreach (var (index, actor) in actors.Index())
+        {
+            var box = Bounds.Around(center.Offset(GetEntryOffset(index, actors.Length), 0), EntryPitch - 3, 21);
+            canvas.Drawing.ClockEntry(box, FormatEntry(clock, actor), FigureCanvas.StyleOf(actor.Node), isAhead(actor));
+        }
+    }
+
+    private static double GetEntryOffset(int index, int count) => (index - ((count - 1) / 2.0)) * EntryPitch;
+
+    private static string FormatEntry(VectorClock clock, VersionActor actor) =>
+        TextTemplate.Format("({0},{1})", actor.Node, clock[actor]);
 
     private static void PaintGrowth(FigureCanvas canvas, int position)
     {
@@ -37,28 +73,29 @@ internal static class VersionFigures
         var milk = Advance(VectorClock.Empty, a);
         (string? Value, VectorClock Clock, Point Center, int? Parent, string Result)[] versions =
         [
-            (null, VectorClock.Empty, new(170, 26), null, FigureText.GrowthStartResult),
-            ("milk", milk, new(170, 106), 0, FigureText.GrowthFirstResult),
-            ("tea", Advance(milk, a), new(85, 192), 1, FigureText.GrowthAnnResult),
-            ("milk, eggs", Advance(milk, c), new(255, 192), 1, FigureText.GrowthBobResult),
+            (null, VectorClock.Empty, new(170, 28), null, FigureText.GrowthStartResult),
+            ("milk", milk, new(170, 108), 0, FigureText.GrowthFirstResult),
+            ("tea", Advance(milk, a), new(85, 191), 1, FigureText.GrowthAnnResult),
+            ("milk, eggs", Advance(milk, c), new(255, 191), 1, FigureText.GrowthBobResult),
         ];
         foreach (var (value, clock, center, parent, _) in versions.Take(position + 1))
         {
-            var text = TextTemplate.Format("({0},{1}) ({2},{3})", a.Node, clock[a], c.Node, clock[c]);
             var isSuperseded = versions.Take(position + 1).Any(other => clock.CompareTo(other.Clock) == ClockRelation.Before);
-            canvas.Drawing.Rect(Bounds.Around(center, 130, 50), isSuperseded ? "soft" : "hollow", 8);
+            canvas.Drawing.Rect(Bounds.Around(center, 146, 54), isSuperseded ? "soft" : "hollow", 8);
             if (parent is { } index)
             {
-                canvas.Value(center.Offset(0, -10), value!, isSuperseded ? "is-old" : "");
-                canvas.Drawing.Arrow(versions[index].Center.Offset(0, 26), center.Offset(0, -27), "ink-quiet");
+                canvas.Value(center.Offset(0, -12), value!, isSuperseded ? "is-old" : "");
+                canvas.Drawing.Arrow(versions[index].Center.Offset(0, 28), center.Offset(0, -29), "ink-quiet");
             }
             else
             {
                 canvas.Label(center.X, center.Y - 10, FigureText.NoValue, "ink-quiet");
             }
 
-            canvas.Heading(center.X, center.Y + 13, text);
-            canvas.Rows.Add((value ?? FigureText.NoValue, text));
+            var read = versions[parent ?? 0].Clock;
+            PaintClock(canvas, center.Offset(0, 12), clock, [a, c],
+                actor => !isSuperseded && clock[actor] > read[actor]);
+            canvas.Rows.Add((value ?? FigureText.NoValue, $"{FormatEntry(clock, a)} {FormatEntry(clock, c)}"));
         }
 
         canvas.Result = versions[position].Result;
