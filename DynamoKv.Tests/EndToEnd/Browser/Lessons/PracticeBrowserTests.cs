@@ -8,7 +8,7 @@ namespace DynamoKv.Tests.Browser.Lessons;
 public sealed class PracticeBrowserTests(BrowserFixture fixture) : BrowserTest
 {
     [Theory]
-    [InlineData(1280, ".solution .result")]
+    [InlineData(1280, ".solution p.result")]
     [InlineData(375, ".solution li >> nth=0")]
     public async Task An_opened_solution_scrolls_into_view(int width, string selector)
     {
