@@ -10,4 +10,9 @@ public sealed record FaultView(string Id, string Description, Instant Since)
     public BadLink? Link { get; init; }
 
     internal NodeEffect? Effect { get; init; }
+
+    internal LinkEffect? LinkEffect { get; init; }
+
+    /// <summary>The event that injected a link fault. Of the faults on one link, only the earliest applies.</summary>
+    internal long LinkOrder { get; init; }
 }

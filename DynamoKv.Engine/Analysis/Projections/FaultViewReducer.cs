@@ -13,6 +13,8 @@ internal static class FaultViewReducer
                     Barriers = fault.Barriers,
                     Link = fault.Link,
                     Effect = fault.Effect,
+                    LinkEffect = fault.LinkEffect,
+                    LinkOrder = fault.Link is null ? 0 : entry.Number,
                 }),
             WorldEvent.FaultHealed healed => faults.Remove(healed.Fault),
             _ => faults,

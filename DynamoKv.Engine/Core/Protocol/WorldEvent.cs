@@ -46,6 +46,9 @@ public abstract partial record WorldEvent : TraceEvent
         /// <summary>The reading of the simulated clock that the fault changes, or null. Logs do not store it.</summary>
         internal ClockReading? Clock { get; init; }
 
+        /// <summary>The effect on <see cref="Link"/>. Logs store only the description.</summary>
+        internal LinkEffect? LinkEffect { get; init; }
+
         internal string DisplayDescription => LoggedText.ForDisplay(Description);
     }
 

@@ -1,4 +1,5 @@
 // Scenario actions that inject network faults.
+using DynamoKv.Engine.Simulation.Latencies;
 using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 
 namespace DynamoKv.Engine.Simulation;
@@ -46,6 +47,8 @@ public sealed record LinkAction(string Fault, NodeId? Sender, NodeId? Receiver, 
 
     /// <inheritdoc/>
     public override BadLink Link => new(Sender, Receiver);
+
+    internal LinkEffect LinkEffect => new(Delay.Median, Delay is not ConstantLatency, Loss, Duplicate);
 
     /// <inheritdoc/>
     protected override string Words =>

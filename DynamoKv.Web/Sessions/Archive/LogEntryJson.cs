@@ -35,9 +35,14 @@ internal static partial class LogEntryJson
         }
     }
 
-    /// <summary>Restores a clock skew or a slowdown, which stored events have only in their description.</summary>
+    /// <summary>Restores the effect of a fault, which stored events have only in their description.</summary>
     public static LogEntry RestoreEffect(LogEntry entry)
     {
+        if (entry.What is WorldEvent.FaultInjected { Link: not null } link)
+        {
+            return entry with { What = link with { LinkEffect = ReadLinkEffect(link.Description) } };
+        }
+
         if (entry.What is WorldEvent.FaultInjected slow
             && SlowFault().Match(slow.Description) is { Success: true, Groups: var words }
             && NodeId.TryParse(words["node"].Value, out var slowNode))
@@ -53,11 +58,31 @@ internal static partial class LogEntryJson
             return entry;
         }
 
-        double Read(string name) =>
-            double.TryParse(parts[name].Value, CultureInfo.InvariantCulture, out var number) ? number : 0;
-        var offset = TimeSpan.FromMilliseconds(Read("ms") + (Read("s") * 1_000));
-        return entry with { What = fault with { Effect = new NodeEffect.ClockSkew(node, offset, Read("ppm")) } };
+        var skew = new NodeEffect.ClockSkew(node, ReadDuration(parts), ReadNumber(parts["ppm"]));
+        return entry with { What = fault with { Effect = skew } };
     }
+
+    private static LinkEffect? ReadLinkEffect(string description)
+    {
+        if (LinkFault().Match(description) is not { Success: true, Groups: var parts })
+        {
+            return null;
+        }
+
+        var isConstant = parts["s"].Success || parts["ms"].Success;
+        return new LinkEffect(
+            isConstant ? ReadDuration(parts) : null, !isConstant, ReadNumber(parts["loss"]), ReadNumber(parts["copy"]));
+    }
+
+    private static TimeSpan ReadDuration(GroupCollection parts) =>
+        TimeSpan.FromMilliseconds(ReadNumber(parts["ms"]) + (ReadNumber(parts["s"]) * 1_000));
+
+    private static double ReadNumber(Group part) =>
+        double.TryParse(part.Value, CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    [GeneratedRegex(@": delay (\{ dist: constant, value: ((?<s>\d{1,11})s|(?<ms>[\d.]{1,14})ms) \}|.+), "
+        + @"loss (?<loss>\S+), duplicates (?<copy>\S+)$")]
+    private static partial Regex LinkFault();
 
     [GeneratedRegex(@"^a wrong clock at (?<node>\S+): ((?<s>-?\d{1,11})s|(?<ms>-?[\d.]{1,14})ms)( and (?<ppm>\S+) ppm)?$")]
     private static partial Regex ClockFault();

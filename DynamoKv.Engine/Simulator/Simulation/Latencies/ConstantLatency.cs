@@ -11,6 +11,8 @@ internal sealed record ConstantLatency : Latency
 
     public override bool IsZero => _value == TimeSpan.Zero;
 
+    internal override TimeSpan Median => _value;
+
     protected internal override string Words => $"dist: constant, value: {ScenarioValueFormatter.FormatDuration(_value)}";
 
     public override TimeSpan Draw(DeterministicRandom random) => _value;

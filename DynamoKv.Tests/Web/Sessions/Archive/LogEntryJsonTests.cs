@@ -27,6 +27,22 @@ public sealed class LogEntryJsonTests
     }
 
     [Theory]
+    [InlineData(2.5)]
+    [InlineData(3_000)]
+    public void A_stored_link_fault_keeps_its_delay_and_loss(double milliseconds)
+    {
+        var delay = TimeSpan.FromMilliseconds(milliseconds);
+        using var run = new SimulationRun(DemoScenario.Create(), new MemoryStoreFactory());
+        run.Apply(new LinkAction("bad", new NodeId("B"), null, Latency.Constant(delay), 0.25, 0.1));
+        run.RunUntil(run.Now + TimeSpan.FromMilliseconds(100));
+
+        var line = LogEntryJson.Serialize(run.Log.Single(entry => entry.What is WorldEvent.FaultInjected));
+
+        var fault = Assert.IsType<WorldEvent.FaultInjected>(LogEntryJson.TryDeserialize(line)!.What);
+        Assert.Equal(new LinkEffect(delay, IsRandom: false, 0.25, 0.1), fault.LinkEffect);
+    }
+
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void A_stored_slowdown_keeps_its_node(bool isDisk)

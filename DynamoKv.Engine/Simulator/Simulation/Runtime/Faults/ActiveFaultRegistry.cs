@@ -25,6 +25,7 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
             Link = action.Link,
             Effect = action.Effect,
             Clock = GetClockReading(action),
+            LinkEffect = (action as LinkAction)?.LinkEffect,
         });
         _activeFaults.Add(action.Fault, new InjectedFault(entry, action, undo));
     }
