@@ -17,9 +17,9 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
           place.innerHTML = text;
           const all = place.firstElementChild.getBoundingClientRect();
           return [...place.querySelectorAll('.host')].filter(node => {
-            const disc = node.querySelector('.host-disc').getBoundingClientRect();
+            const disc = node.querySelector('.host-body').getBoundingClientRect();
             return disc.width > 0 && disc.left >= all.left && disc.top >= all.top && disc.right <= all.right && disc.bottom <= all.bottom;
-          }).map(node => node.querySelector('.host-letter').textContent).sort();
+          }).map(node => node.querySelector('.badge-name').textContent).sort();
         }
         """;
 
@@ -51,7 +51,7 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
         await page.Mouse.MoveAsync(x, y);
         await page.Mouse.DownAsync();
         var dragStart = Environment.TickCount64;
-        await MoveMouseAsync(page, (x, y), (board.X + (board.Width * 0.8f), board.Y + (board.Height / 2)));
+        await MoveMouseAsync(page, (x, y), await GetCenterAsync(page.Locator(".drop-area")));
         await page.Mouse.UpAsync();
         await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Format(TopologyText.Partitioned, "A, B, D, E | C"));
         Assert.InRange(sent.Count(frame => frame.Contains("Drag", StringComparison.Ordinal)), 1, 2 + ((Environment.TickCount64 - dragStart) / 100));
@@ -81,7 +81,7 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
 
         run.Controls!.Apply(new CutAction("deaf", new NodeId("A"), [new NodeId("B")]));
         await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Format(TopologyText.LinksDown, "A – B"));
-        await Expect(page.Locator("[data-link='A:B'] .wire-word")).ToHaveTextAsync("✕ A → B");
+        await Expect(page.Locator("[data-label='A:B']")).ToHaveTextAsync("✕ A to B is cut");
 
         Assert.Equal(before, await page.Locator(".board-pane").GetAttributeAsync("transform"));
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = LabControlText.ShareLabel }).ClickAsync();
@@ -98,11 +98,11 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
         var page = watched.Page;
         await page.Locator(".fault-bar button").ClickAsync();
         await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Format(TopologyText.Partitioned, "A, B, C | D, E"));
-        var (board, x, y) = await HoverOverNodeAsync(page, "C");
+        var (_, x, y) = await HoverOverNodeAsync(page, "C");
 
         await page.Mouse.MoveAsync(x, y);
         await page.Mouse.DownAsync();
-        await MoveMouseAsync(page, (x, y), (board.X + (board.Width * 0.8f), y));
+        await MoveMouseAsync(page, (x, y), await GetCenterAsync(page.Locator(".group-area").Last));
         await page.Mouse.UpAsync();
 
         await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Format(TopologyText.Partitioned, "A, B | C, D, E"));
@@ -121,10 +121,16 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
     private static async Task<(LocatorBoundingBoxResult Board, float X, float Y)> HoverOverNodeAsync(IPage page, string name)
     {
         await Expect(page.Locator(".board[data-ready]")).ToHaveCountAsync(1);
-        var disc = page.Locator($"[data-node-id={name}] .host-disc");
+        var disc = page.Locator($"[data-node-id={name}] .host");
         await disc.HoverAsync(); // Hovering scrolls the node into view and waits until it stops moving.
         var (board, node) = ((await page.Locator(".board-picture").BoundingBoxAsync())!, (await disc.BoundingBoxAsync())!);
         return (board, node.X + (node.Width / 2), node.Y + (node.Height / 2));
+    }
+
+    private static async Task<(float X, float Y)> GetCenterAsync(ILocator shape)
+    {
+        var box = (await shape.BoundingBoxAsync())!;
+        return (box.X + (box.Width / 2), box.Y + (box.Height / 2));
     }
 
     private static async Task MoveMouseAsync(IPage page, (float X, float Y) from, (float X, float Y) to)

@@ -129,7 +129,7 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
         var page = watched.Page;
         await Expect(page.Locator(".board[data-ready]")).ToHaveCountAsync(1);
         await page.WaitForFunctionAsync(AreAbovePlaybackBarScript, ".board-picture");
-        foreach (var (targetSelector, title) in new[] { ("[data-node-id=C] .host-disc", "C"), ("[data-link='B:E']", "B – E") })
+        foreach (var (targetSelector, title) in new[] { ("[data-node-id=C] .host-body", "C"), ("[data-link='B:E']", "B – E") })
         {
             await page.Locator(targetSelector).First.DispatchEventAsync("click");
             await Expect(page.Locator(".topology-menu strong")).ToHaveTextAsync(title);

@@ -44,7 +44,7 @@ public sealed class LiveViewsTests : LivePageTestBase
                 Assert.StartsWith(
                     TextTemplate.Format(TopologyText.SomeUnresponsive, "n3"),
                     page.Find(".topology-now").TextContent.Trim(), StringComparison.Ordinal));
-        Assert.Empty(page.FindAll(".wire.is-mute .wire-word"));
+        Assert.Empty(page.FindAll("[data-label$=':n3']"));
         Assert.Equal(2, page.FindAll(".wire.is-mute").Count);
     }
 
@@ -93,7 +93,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         page.WaitForAssertion(() =>
         {
             Assert.Equal(["Open", "Open", "Open"], page.FindAll(".wire").Select(wire => wire.GetAttribute("data-state")));
-            Assert.Equal(["n1:n2", "n1:n3", "n2:n3"], page.FindAll(".wire:has(.wire-word)").Select(wire => wire.GetAttribute("data-link")).Order());
+            Assert.Equal(["n1:n2", "n1:n3", "n2:n3"], page.FindAll("[data-label]").Select(label => label.GetAttribute("data-label")).Order());
         });
         Assert.Contains("was not started with --enable-chaos", page.Find(".topology-why").TextContent, StringComparison.Ordinal);
         Harness.Network.Isolate(LiveClusterHarness.N3);

@@ -6,8 +6,8 @@ namespace DynamoKv.Web.UI.Shared.Board;
 /// </summary>
 public abstract record BoardItem(string Id, double X, double Y, double Width, double Height)
 {
-    /// <summary>True if the item is part of the background, which is drawn beneath links and is not dragged.</summary>
-    public virtual bool IsBackground => false;
+    /// <summary>True if the item is an area for other items, which is drawn beneath links and is not dragged.</summary>
+    public virtual bool IsGroup => false;
 
     public bool IsMovable { get; init; }
 }

@@ -3,7 +3,7 @@ using Blazor.Diagrams.Core.Models;
 namespace DynamoKv.Web.UI.Shared.Board;
 
 /// <summary>The diagram library's model for a board link, which stays attached to both of its nodes.</summary>
-internal sealed class BoardLinkModel(BoardLink link, BoardNode from, BoardNode to) : LinkModel(link.Id, from, to)
+internal sealed class BoardLinkModel(BoardLink link, NodeModel from, NodeModel to) : LinkModel(link.Id, from, to)
 {
     public BoardLink Link { get; private set; } = link;
 
@@ -17,8 +17,8 @@ internal sealed class BoardLinkModel(BoardLink link, BoardNode from, BoardNode t
                 return null;
             }
 
-            var middle = path.GetPointAtLength(path.Length / 2);
-            return new BoardPath(Link, path.ToString(), middle.X, middle.Y);
+            var (start, end) = (path.GetPointAtLength(0), path.GetPointAtLength(path.Length));
+            return new BoardPath(Link, path.ToString(), start.X, start.Y, end.X, end.Y);
         }
     }
 

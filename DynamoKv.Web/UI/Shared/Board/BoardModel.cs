@@ -1,4 +1,5 @@
 using Blazor.Diagrams;
+using Blazor.Diagrams.Core.Models;
 using Blazor.Diagrams.Core.PathGenerators;
 using Blazor.Diagrams.Options;
 
@@ -8,12 +9,14 @@ namespace DynamoKv.Web.UI.Shared.Board;
 internal sealed class BoardModel
 {
     private readonly Dictionary<string, BoardNode> _nodes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, BoardGroup> _groups = new(StringComparer.Ordinal);
     private readonly Dictionary<string, BoardLinkModel> _links = new(StringComparer.Ordinal);
     private string? _draggedId;
 
     public BoardModel()
     {
         Diagram.RegisterComponent<BoardNode, BoardItemWidget>();
+        Diagram.RegisterComponent<BoardGroup, BoardGroupWidget>();
         Diagram.RegisterComponent<BoardLinkModel, BoardLinkWidget>();
     }
 
@@ -22,7 +25,7 @@ internal sealed class BoardModel
         new(new BlazorDiagramOptions { Links = { DefaultPathGenerator = new StraightPathGenerator() } }, registerDefaultBehaviors: false);
 
     /// <summary>The items beneath the links, in rendering order.</summary>
-    public IReadOnlyList<BoardNode> BackgroundNodes { get; private set; } = [];
+    public IReadOnlyList<BoardGroup> Groups { get; private set; } = [];
 
     /// <summary>The items above the links, in rendering order.</summary>
     public IReadOnlyList<BoardNode> ForegroundNodes { get; private set; } = [];
@@ -31,11 +34,12 @@ internal sealed class BoardModel
 
     public void SetContents(IReadOnlyList<BoardItem> items, IReadOnlyList<BoardLink> links) => Diagram.Batch(() =>
     {
-        Remove(_nodes, [.. _nodes.Keys.Except(items.Select(item => item.Id))], node => Diagram.Nodes.Remove(node));
+        var ids = items.Select(item => item.Id).ToArray();
+        Remove(_nodes, [.. _nodes.Keys.Except(ids)], node => Diagram.Nodes.Remove(node));
+        Remove(_groups, [.. _groups.Keys.Except(ids)], group => Diagram.Groups.Remove(group));
         Remove(_links, [.. _links.Keys.Except(links.Select(link => link.Id))], wire => Diagram.Links.Remove(wire));
-        var nodes = items.Select(AddOrUpdate).ToArray();
-        BackgroundNodes = [.. nodes.Where(node => node.Item.IsBackground)];
-        ForegroundNodes = [.. nodes.Where(node => !node.Item.IsBackground)];
+        Groups = [.. items.Where(item => item.IsGroup).Select(AddOrUpdateGroup)];
+        ForegroundNodes = [.. items.Where(item => !item.IsGroup).Select(AddOrUpdate)];
         Links = [.. links.Select(AddOrUpdate)];
     });
 
@@ -65,6 +69,23 @@ internal sealed class BoardModel
         }
     }
 
+    private NodeModel GetEnd(string id) => _groups.TryGetValue(id, out var group) ? group : _nodes[id];
+
+    private BoardGroup AddOrUpdateGroup(BoardItem item)
+    {
+        if (_groups.TryGetValue(item.Id, out var group))
+        {
+            group.Update(item);
+        }
+        else
+        {
+            _groups.Add(item.Id, group = new BoardGroup(item));
+            Diagram.Groups.Add(group);
+        }
+
+        return group;
+    }
+
     private BoardNode AddOrUpdate(BoardItem item)
     {
         if (_nodes.TryGetValue(item.Id, out var node))
@@ -88,7 +109,7 @@ internal sealed class BoardModel
         }
         else
         {
-            _links[link.Id] = wire = new BoardLinkModel(link, _nodes[link.SourceId], _nodes[link.TargetId]);
+            _links[link.Id] = wire = new BoardLinkModel(link, GetEnd(link.SourceId), GetEnd(link.TargetId));
             Diagram.Links.Add(wire);
         }
 

@@ -17,9 +17,6 @@ internal sealed class BoardNode : SvgNodeModel
 
     public BoardItem Item { get; private set; }
 
-    /// <summary>Returns an ellipse so that links end at the edge of the item. All linked items are round.</summary>
-    public override IShape GetShape() => Shapes.Ellipse(this);
-
     /// <summary>Updates the node from its item. A node that is being dragged keeps its position.</summary>
     public void Update(BoardItem item, bool isDragged)
     {

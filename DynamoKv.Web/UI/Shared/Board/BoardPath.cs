@@ -1,4 +1,5 @@
 namespace DynamoKv.Web.UI.Shared.Board;
 
-/// <summary>A board link with its current SVG path data and the coordinates of the path's midpoint.</summary>
-public sealed record BoardPath(BoardLink Link, string PathData, double MidpointX, double MidpointY);
+/// <summary>A board link with its current SVG path data and the coordinates of the path's ends.</summary>
+public sealed record BoardPath(
+    BoardLink Link, string PathData, double StartX, double StartY, double EndX, double EndY);

@@ -24,6 +24,12 @@ internal static class PartitionAvailability
                 TopologyText.SideAvailability, TextTemplate.FormatList(share.Side), 100 * share.Reads, 100 * share.Writes)));
     }
 
+    /// <summary>Counts the nodes of a side that can take part in a quorum for a key with the given replicas.</summary>
+    public static int CountAvailable(
+        ImmutableArray<NodeId> side, ClusterSnapshot snapshot, ImmutableArray<NodeId> replicas, NodeOptions options) =>
+        side.Count(node => snapshot.Nodes[node].Condition == NodeCondition.Up
+            && (options.Handoff is { IsSloppy: true } || replicas.Contains(node)));
+
     /// <summary>A sloppy quorum counts any available node; a strict quorum counts only replicas.</summary>
     private static double GetAvailableKeyFraction(int needed, HashSet<NodeId> up, HashRing ring, NodeOptions options)
     {

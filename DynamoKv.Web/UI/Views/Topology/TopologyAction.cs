@@ -8,7 +8,7 @@ namespace DynamoKv.Web.UI.Views.Topology;
 /// <param name="Actions">The scenario actions to apply, in order.</param>
 public sealed record TopologyAction(string Name, string Tooltip, string? DisabledReason, ImmutableArray<ScenarioAction> Actions)
 {
-    /// <summary>The nodes beyond the partition line after the action, or null if the action moves no node.</summary>
+    /// <summary>The nodes on the second of two sides after the action, or null if the action moves no node.</summary>
     public ImmutableHashSet<NodeId>? FarSideNodes { get; init; }
 
     public static ImmutableArray<TopologyAction> ForLink(TopologyLink link, ClusterSnapshot snapshot, bool isLive)
@@ -35,26 +35,44 @@ public sealed record TopologyAction(string Name, string Tooltip, string? Disable
         ];
     }
 
-    public static TopologyAction CreateMoveAction(NodeId node, ImmutableHashSet<NodeId> farSide, ClusterSnapshot snapshot)
+    /// <param name="target">The index of the new side. The index after the last side starts another side.</param>
+    public static TopologyAction CreateMoveAction(
+        NodeId node, ImmutableArray<ImmutableArray<NodeId>> sides, int target, ClusterSnapshot snapshot)
     {
-        var isBack = farSide.Contains(node);
-        var newFarSide = isBack ? farSide.Remove(node) : farSide.Add(node);
+        var moved = sides.Add([]).Select((side, index) => index == target ? side.Add(node).Sort() : side.Remove(node))
+            .ToArray();
+        var (name, hint) = sides.Length > 2 ? (TopologyText.MoveTo, TopologyText.MoveToHint)
+            : target == 0 ? (TopologyText.MoveBack, TopologyText.MoveBackHint)
+            : (TopologyText.MoveAcross, TopologyText.MoveAcrossHint);
         return new(
-            isBack ? TopologyText.MoveBack : TopologyText.MoveAcross, TextTemplate.Format(isBack ? TopologyText.MoveBackHint : TopologyText.MoveAcrossHint, node),
-            snapshot.Nodes.Count < 2 ? NodeToolText.NoOtherNodes : null, BuildPartitionActions(snapshot, newFarSide, node))
+            TextTemplate.Format(name, target + 1), TextTemplate.Format(hint, node, target + 1),
+            snapshot.Nodes.Count < 2 ? NodeToolText.NoOtherNodes : null,
+            BuildPartitionActions(snapshot, [.. moved.Where(side => !side.IsEmpty)], node))
         {
-            FarSideNodes = newFarSide,
+            FarSideNodes = sides.Length > 2 ? null : moved[1].ToImmutableHashSet(),
         };
+    }
+
+    /// <summary>Creates the action that heals every fault that blocks messages between two sides.</summary>
+    public static TopologyAction CreateHealAction(
+        ImmutableArray<ImmutableArray<NodeId>> sides, ClusterSnapshot snapshot)
+    {
+        bool Separates(LinkBarrier barrier) =>
+            sides.Any(side => barrier.Senders.Any(side.Contains) && !barrier.Receivers.All(side.Contains));
+        var faults = snapshot.Faults.Values.Where(fault => fault.Barriers.Any(Separates));
+        return new(
+            TopologyText.HealButton, TopologyText.HealPartition, null,
+            [.. faults.Select(fault => new HealAction(fault.Id))]);
     }
 
     /// <summary>
     /// Builds the actions that connect a node only to the nodes on its new side. Faults that separate the node from
     /// that whole side are healed. Individually cut links stay cut unless they would leave the node isolated.
     /// </summary>
-    private static ImmutableArray<ScenarioAction> BuildPartitionActions(ClusterSnapshot snapshot, ImmutableHashSet<NodeId> farSide, NodeId node)
+    private static ImmutableArray<ScenarioAction> BuildPartitionActions(
+        ClusterSnapshot snapshot, ImmutableArray<ImmutableArray<NodeId>> sides, NodeId node)
     {
-        var (nearNodes, farNodes) = (snapshot.Nodes.Keys.Where(one => !farSide.Contains(one)).ToImmutableArray(), snapshot.Nodes.Keys.Where(farSide.Contains).ToImmutableArray());
-        var sameSide = (farSide.Contains(node) ? farNodes : nearNodes).Remove(node);
+        var sameSide = sides.First(side => side.Contains(node)).Remove(node);
         var faultsToHeal =
                 snapshot.Faults.Values.Where(
                     fault =>
@@ -68,8 +86,10 @@ public sealed record TopologyAction(string Name, string Tooltip, string? Disable
             remaining = NetworkReachability.FromFaults(snapshot.Faults.Values.Except(faultsToHeal));
         }
 
-        var isPartitioned = nearNodes.IsEmpty || farNodes.IsEmpty || nearNodes.All(one => farNodes.All(other => remaining.IsCutBothWays(one, other)));
-        ScenarioAction[] first = isPartitioned ? [] : [new PartitionAction(FaultActionFactory.CreateUniqueName(snapshot, "partition"), [nearNodes, farNodes])];
+        var isPartitioned = sides.Index().All(side => sides.Skip(side.Index + 1).SelectMany(others => others)
+            .All(other => side.Item.All(one => remaining.IsCutBothWays(one, other))));
+        ScenarioAction[] first = isPartitioned ? []
+            : [new PartitionAction(FaultActionFactory.CreateUniqueName(snapshot, "partition"), sides)];
         // Partition before healing, so the network is never fully connected.
         return [.. first, .. faultsToHeal.Select(fault => new HealAction(fault.Id))];
     }

@@ -1,9 +1,7 @@
-using DynamoKv.Web.UI.Shared.Board;
-
 namespace DynamoKv.Web.UI.Views.Topology;
 
 /// <summary>A link between two nodes in the topology view, with its state and display text.</summary>
-public sealed record TopologyLink(NodeId First, NodeId Second, TopologyLinkState State) : BoardLink(FormatId(First, Second), First.Value, Second.Value)
+public sealed record TopologyLink(NodeId First, NodeId Second, TopologyLinkState State)
 {
     /// <summary>The node that receives no messages, if the link fails in only one direction.</summary>
     public NodeId? BlockedReceiver { get; init; }
@@ -17,13 +15,10 @@ public sealed record TopologyLink(NodeId First, NodeId Second, TopologyLinkState
     /// <summary>The measured round-trip time, or null if it has not been measured.</summary>
     public TimeSpan? RoundTrip { get; init; }
 
-    /// <summary>True if the link crosses the partition line, in which case the link needs no "cut" label.</summary>
-    public bool CrossesPartition { get; init; }
-
     /// <summary>True if either node is unresponsive to all peers, so its status replaces the link's label.</summary>
     public bool HasUnresponsiveEndpoint { get; init; }
 
-    public bool IsSelected { get; init; }
+    public string Id => $"{First}:{Second}";
 
     public string Name => TextTemplate.Format(TopologyText.Link, First, Second);
 
@@ -44,18 +39,31 @@ public sealed record TopologyLink(NodeId First, NodeId Second, TopologyLinkState
 
     public string RoundTripText => RoundTrip is { } time ? TextTemplate.Format(TopologyText.Time, time.TotalMilliseconds) : TopologyText.NoTime;
 
-    /// <summary>The label drawn on the link, or null if the link needs no label.</summary>
-    public string? Label => State switch
+    /// <summary>The latency and loss of the directions that are not cut. Empty if they are unknown.</summary>
+    public string QualityText => Forward == Back ? Forward.Describe() : string.Join(
+        "; ", new[] { (From: First, To: Second, Quality: Forward), (From: Second, To: First, Quality: Back) }
+            .Where(way => way.Quality.Describe().Length > 0)
+            .Select(way => TextTemplate.Format(TopologyText.DirectionSign, way.From, way.To, way.Quality.Describe())));
+
+    public string Description => (RoundTrip is null ? QualityText : RoundTripText) is { Length: > 0 } quality
+        ? $"{StateDescription} ({quality})"
+        : StateDescription;
+
+    /// <summary>The direction from <see cref="First"/> to <see cref="Second"/>.</summary>
+    internal LinkQuality Forward { get; init; }
+
+    internal LinkQuality Back { get; init; }
+
+    internal bool IsBlocked => Forward.IsCut || Back.IsCut;
+
+    /// <summary>What the nodes of a live cluster report about a link that is not cut, or null for no label.</summary>
+    internal string? Report => State switch
     {
-        TopologyLinkState.Cut => CrossesPartition ? null : TopologyText.CutSign,
         _ when HasUnresponsiveEndpoint => null,
-        TopologyLinkState.OneWay or TopologyLinkState.Silent => TextTemplate.Format(TopologyText.OneWaySign, BlockedReceiver == First ? Second : First, BlockedReceiver),
-        TopologyLinkState.Slow => TopologyText.SlowSign,
         TopologyLinkState.Unknown => TopologyText.UnknownSign,
         TopologyLinkState.Asked or TopologyLinkState.Fresh => TopologyText.PendingSign,
-        TopologyLinkState.Open when RoundTrip is not null => RoundTripText,
-        _ => null,
+        _ => RoundTrip is null ? null : RoundTripText,
     };
 
-    public static string FormatId(NodeId one, NodeId other) => $"{one}:{other}";
+    internal bool Touches(NodeId node) => First == node || Second == node;
 }

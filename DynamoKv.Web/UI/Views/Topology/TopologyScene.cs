@@ -1,238 +1,132 @@
 using DynamoKv.Web.UI.Shared.Board;
-using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Views.Topology;
 
-/// <summary>The view model of the topology diagram and its table, rebuilt from each cluster snapshot.</summary>
+/// <summary>The groups and nodes of the topology diagram at one moment and size.</summary>
 internal sealed class TopologyScene
 {
-    /// <summary>In a cluster with more nodes than this, only the selected node's links are shown.</summary>
-    public const int MaxNodesWithAllLinks = 14;
+    public const int MaxHolderRows = 4;
+
+    private const double CardWidth = 96;
+    private const double WideCardWidth = 136;
+    private const double ZoneWidth = 104;
+    private const double ZoneHeight = 40;
+    private const double MinWidthForZoneBeside = 520;
 
     private readonly ViewContext _context;
     private readonly ClusterSnapshot _snapshot;
-    private readonly NetworkReachability _reachability;
-    private readonly ImmutableDictionary<NodeId, ImmutableArray<StoredValueLabel>> _valuesByNode;
-    // Nodes that all peers report as unresponsive. Their links need no label.
-    private readonly ImmutableHashSet<NodeId> _unresponsiveNodes;
 
-    /// <param name="snapshot">The cluster state, which may be ahead of the cursor after a user action.</param>
-    public TopologyScene(ViewContext context, ClusterSnapshot snapshot, ImmutableHashSet<NodeId> previousFarSide, BoardSize size)
+    /// <param name="hasDropZone">True to leave an area for starting a partition, if there is no partition.</param>
+    public TopologyScene(
+        ViewContext context, ClusterSnapshot snapshot, TopologyNetwork network, BoardSize size, bool hasDropZone)
     {
-        (_context, _snapshot, _reachability) = (context, snapshot, NetworkReachability.FromFaults(snapshot.Faults.Values));
-        ConnectedGroups = _reachability.GetConnectedComponents(snapshot.Nodes.Keys);
-        FarSideNodes = PartitionSides.GetFarSideNodes(ConnectedGroups, previousFarSide);
-        RackByNode = GetRacks(context.Session.PlacementAt(context.Cursor).Current, snapshot);
-        Layout = new TopologyBoardLayout(size.Width, size.Height, Math.Max(1, snapshot.Nodes.Count), RackByNode.Select(rack => rack.Value).Distinct().Count());
-        _unresponsiveNodes = [.. snapshot.Nodes.Keys.Where(node => IsSilent(node) && GetPeerObservations(node).Distinct().Count() <= 1)];
-        Links = [.. GetLinkEndpoints().Select(BuildLink)];
-        _valuesByNode = context.Selection is { IsKeyHiddenForPrediction: false, Key: { } key } && !ShowsOnlySelectedLinks
-            ? StoredValueLabels.Collect(snapshot, key, context.Session.Options.VersionMode)
-            : ImmutableDictionary<NodeId, ImmutableArray<StoredValueLabel>>.Empty;
+        (_context, _snapshot, Network) = (context, snapshot, network);
+        var nodes = TopologyNode.CreateAll(context, snapshot, network).ToDictionary(node => node.Node);
+        var members = network.Groups.Select(group => group.Select(node => nodes[node]).ToArray()).ToArray();
+        var verdicts = members.Select((_, group) => Judge(group)).ToArray();
+        hasDropZone &= !network.IsPartitioned;
+        var isZoneBelow = hasDropZone && size.Width < MinWidthForZoneBeside;
+        var reserved = !hasDropZone ? default : isZoneBelow ? new Extent(0, ZoneHeight + 8) : new(ZoneWidth + 8, 0);
+        var layout = TopologyLayout.Create(
+            new Extent(size.Width - reserved.Width, size.Height - reserved.Height), CreateRequest(members, verdicts));
+        MinHeight = layout.MinHeight + reserved.Height;
+        Size = new Extent(size.Width, Math.Max(size.Height, MinHeight));
+        DropZone = !hasDropZone ? null : new TopologyDropZone(isZoneBelow
+            ? new Bounds(1, Size.Height - ZoneHeight - 1, Size.Width - 2, ZoneHeight)
+            : new Bounds(Size.Width - ZoneWidth - 1, 1, ZoneWidth, Size.Height - 2));
+        Nodes =
+        [
+            .. members.SelectMany(group => group).Zip(layout.Nodes, (node, box) =>
+                    node with { X = box.X, Y = box.Y, Width = box.Width, Height = box.Height })
+                .OrderBy(node => node.Node),
+        ];
+        Groups = [.. layout.Groups.Select((_, index) => CreateGroup(index, layout, members[index], verdicts[index]))];
+        IsCircle = layout.IsCircle;
     }
 
-    /// <summary>The groups of nodes that can reach each other despite the injected faults.</summary>
-    public ImmutableArray<ImmutableArray<NodeId>> ConnectedGroups { get; }
+    public TopologyNetwork Network { get; }
 
-    public ImmutableHashSet<NodeId> FarSideNodes { get; }
+    /// <summary>The size of the diagram, which is taller than the board if the nodes do not fit otherwise.</summary>
+    public Extent Size { get; }
 
-    public TopologyBoardLayout Layout { get; }
+    public double MinHeight { get; }
 
-    /// <summary>The rack of each node. Empty if no racks are configured.</summary>
-    public ImmutableSortedDictionary<NodeId, string> RackByNode { get; }
+    public bool IsCircle { get; }
 
-    public ImmutableArray<TopologyLink> Links { get; }
+    public ImmutableArray<TopologyNode> Nodes { get; }
 
-    public bool ShowsOnlySelectedLinks => _snapshot.Nodes.Count > MaxNodesWithAllLinks;
+    public ImmutableArray<TopologyGroup> Groups { get; }
 
-    /// <summary>Returns the nodes at their default positions or where the user dragged them.</summary>
-    /// <param name="draggedPositions">The centers of dragged nodes, as fractions of the board size.</param>
-    public IEnumerable<TopologyNode> BuildNodes(IReadOnlyDictionary<NodeId, (double X, double Y)> draggedPositions, bool isDraggable)
+    public TopologyDropZone? DropZone { get; }
+
+    public static Bounds GetBox(BoardItem item) => new(item.X, item.Y, item.Width, item.Height);
+
+    /// <summary>Returns the side that a point selects. The drop zone is the side after the last one.</summary>
+    public int FindSide(Point point) => Network.IsPartitioned
+        ? Groups.MinBy(group => group.Box.DistanceTo(point))!.Index
+        : DropZone is { Box: var zone } && point.X >= zone.X - 8 && point.Y >= zone.Y - 8 ? 1 : 0;
+
+    private TopologyLayout.Request CreateRequest(TopologyNode[][] members, SideVerdict?[] verdicts)
     {
-        var slots = AssignSlots();
-        foreach (var (id, view) in _snapshot.Nodes)
-        {
-            var isOnFarSide = FarSideNodes.Contains(id);
-            var (x, y) = draggedPositions.TryGetValue(id, out var dragged) ? (dragged.X * Layout.Width, dragged.Y * Layout.Height) : Layout.GetNodeCenter(slots[id], isOnFarSide);
-            var isNamed = _context.Stage?.Subject?.Nodes.Contains(id) == true;
-            (x, y) = Layout.ClampToBoard(x, y);
-            yield return new TopologyNode(id, Math.Round(x - Layout.NodeRadius, 1), Math.Round(y - Layout.NodeRadius, 1), Math.Round(Layout.NodeRadius, 1))
-            {
-                Style = NodeStyle.ForNode(view),
-                Condition = NodeConditionFormatter.IsStarting(view) ? NodeCondition.Up : view.Condition,
-                StatusText = NodeConditionFormatter.GetLabel(view),
-                IsOnFarSide = isOnFarSide,
-                IsSelected = _context.Selection.Node == id,
-                IsNamed = isNamed,
-                Suspicion = isNamed ? DescribeSuspicion(id) : null,
-                IsMovable = isDraggable,
-                Rack = RackByNode.GetValueOrDefault(id),
-                Value = _valuesByNode.GetValueOrDefault(id, []).FirstOrDefault(),
-                HiddenVersionCount = Math.Max(0, _valuesByNode.GetValueOrDefault(id, []).Length - 1),
-            };
-        }
+        var nodes = members.SelectMany(group => group).ToArray();
+        var isWide = nodes.Any(node => node.Suspicion is not null || DrawingMarks.MeasureBadge(node.Id) > 40);
+        var dotWidth = nodes.Select(node => Math.Ceiling(PictureFont.SmallBold.Measure(node.ShortName)) + 6)
+            .Append(TopologyLayout.DotHeight).Max();
+        var labels = Network.Bridges.Keys.Select(pair => TopologyWiring.DescribeBridge(Network, pair))
+            .OfType<LinkCaption>().Select(caption => LinkLabelPlacer.Measure(caption.Text)).DefaultIfEmpty().ToArray();
+        var gap = new Extent(labels.Max(label => label.Width) + 36, labels.Max(label => label.Height) + 40);
+        return new TopologyLayout.Request(
+            [
+                .. members.Zip(verdicts, (group, verdict) => new TopologyLayout.GroupRequest(
+                    group.Length, Math.Min(MaxHolderRows, group.Count(node => node.IsInvolved)), verdict is not null)),
+            ],
+            new Extent(isWide ? WideCardWidth : CardWidth, TopologyLayout.CardHeight),
+            new Extent(dotWidth, TopologyLayout.DotHeight), gap);
     }
 
-    public static IEnumerable<TopologyRack> BuildRacks(IEnumerable<TopologyNode> nodes) => nodes.Where(node => node.Rack is not null).GroupBy(node => (node.Rack, node.IsOnFarSide)).Select(rack =>
+    private TopologyGroup CreateGroup(int index, TopologyLayout layout, TopologyNode[] members, SideVerdict? verdict)
     {
-        var (left, top) = (rack.Min(node => node.X) - 8, rack.Min(node => node.Y) - 22);
-        return new TopologyRack(rack.Key.Rack!, rack.Key.IsOnFarSide, left, top, rack.Max(node => node.X + node.Width) + 8 - left, rack.Max(node => node.Y + node.Height) + 22 - top);
-    });
-
-    /// <summary>Names the selected key's replicas and any stale ones. Null if no values are shown.</summary>
-    public string? ValueSummary
-    {
-        get
+        var title = layout.Groups.Length == 1 ? TopologyText.AllNodes
+            : !Network.IsPartitioned ? Network.GetRackName(members[0].Node)
+            : layout.Groups.Length > 2 ? TextTemplate.Format(TopologyText.Side, index + 1)
+            : layout.Groups[0].Y < layout.Groups[1].Y ? (index == 0 ? TopologyText.UpperSide : TopologyText.LowerSide)
+            : index == 0 ? TopologyText.LeftSide : TopologyText.RightSide;
+        var cssClass = !Network.IsPartitioned ? "is-rack" : HasCutInside(index) ? "is-broken" : $"is-side-{index % 2}";
+        return new TopologyGroup(index, layout.Groups[index], title, cssClass)
         {
-            if (_valuesByNode.IsEmpty)
-            {
-                return null;
-            }
-
-            var old = _valuesByNode.Where(held => StoredValueLabels.IsStale(held.Value)).Select(held => held.Key).Order().ToImmutableArray();
-            var key = _context.Selection.Key!.Value;
-            return TextTemplate.Format(old.IsEmpty ? TopologyText.Replicas : TopologyText.ReplicasStale, key, TextTemplate.FormatList(_context.GetPreferenceList(key)), FormatNodeList(old));
-        }
-    }
-
-    /// <summary>A sentence about the availability of each side, or null if the network is not partitioned.</summary>
-    public string? AvailabilitySummary =>
-        PartitionAvailability.Describe(ConnectedGroups, _snapshot, _context.Session.PlacementAt(_context.Cursor).Current, _context.Session.Options);
-
-    public string DescribeNetwork()
-    {
-        if (ConnectedGroups.Length > 1)
-        {
-            return TextTemplate.Format(TopologyText.Partitioned, string.Join(TopologyText.PartitionSeparator, ConnectedGroups.Select(FormatNodeList)));
-        }
-
-        var pendingNodes = _snapshot.Nodes.Keys.Where(IsAwaitingReport).ToImmutableArray();
-        var silent = _snapshot.Nodes.Keys.Where(IsSilent).ToImmutableArray();
-        var broken = Links.Where(link => !link.HasUnresponsiveEndpoint && link.State is TopologyLinkState.Cut or TopologyLinkState.OneWay or TopologyLinkState.Silent).ToArray();
-        var down = _snapshot.Nodes.Values.Where(node => node.Condition == NodeCondition.Down).ToArray();
-        return broken.Length > 0
-            ? TextTemplate.Format(broken.Length > 3 ? TopologyText.LinksDownMore : TopologyText.LinksDown, TextTemplate.FormatList(broken.Take(3).Select(link => link.Name)), broken.Length - 3)
-            : down.Length > 0 && silent.Length > 0 ? TextTemplate.Format(TopologyText.SomeDownAndUnresponsive, FormatNodeList([.. down.Select(node => node.Id)]), FormatNodeList(silent))
-            : down.Length > 0 ? TextTemplate.Format(TopologyText.SomeDown, FormatNodeList([.. down.Select(node => node.Id)]), _snapshot.Nodes.Count - down.Length)
-            : pendingNodes.Length > 0 ? TextTemplate.Format(TopologyText.SomePending, FormatNodeList(pendingNodes))
-            : Links.Any(link => link is { State: TopologyLinkState.Unknown, UnresponsiveNode: null, HasUnresponsiveEndpoint: false }) ? TopologyText.SomeUnknown
-            : Links.Any(link => link.State == TopologyLinkState.Fresh) ? TopologyText.SomeNotContacted
-            : silent.Length > 0 ? TextTemplate.Format(TopologyText.SomeUnresponsive, FormatNodeList(silent))
-            : TextTemplate.Format(TopologyText.FullyConnected, _snapshot.Nodes.Count);
-    }
-
-    private static string FormatNodeList(ImmutableArray<NodeId> nodes) =>
-        nodes.Length > TopologyBoardLayout.MaxNodesInCircle
-            ? TextTemplate.Format(TopologyText.Count, nodes.Length)
-            : TextTemplate.FormatList(nodes);
-
-    private static ImmutableSortedDictionary<NodeId, string> GetRacks(HashRing ring, ClusterSnapshot snapshot) =>
-        ring.Members.Where(member => member.Rack is not null && snapshot.Nodes.ContainsKey(member.Id)).ToImmutableSortedDictionary(member => member.Id, member => member.Rack!);
-
-    private string? DescribeSuspicion(NodeId node) =>
-        _snapshot.Nodes.Values.Where(peer => peer.MarkedDown.Contains(node)).ToArray() switch
-        {
-            [] => null,
-            [var peer] => TextTemplate.Format(TopologyText.MarkedDown, peer.Id),
-            var peers => TextTemplate.Format(
-                TopologyText.MarkedDown, TextTemplate.Format(TopologyText.Count, peers.Length)),
-        };
-
-    private Dictionary<NodeId, TopologySlot> AssignSlots()
-    {
-        var names = RackByNode.Values.Distinct().Order(StringComparer.Ordinal).ToList();
-        return _snapshot.Nodes.Keys.GroupBy(node => Math.Max(0, names.IndexOf(RackByNode.GetValueOrDefault(node) ?? string.Empty)))
-            .SelectMany(rack => rack.Select((node, index) => (node, seat: new TopologySlot(rack.Key, index, rack.Count()))))
-            .ToDictionary(one => one.node, one => one.seat);
-    }
-
-    private IEnumerable<(NodeId One, NodeId Other)> GetLinkEndpoints()
-    {
-        var nodes = _snapshot.Nodes.Keys.ToArray();
-        if (!ShowsOnlySelectedLinks)
-        {
-            return nodes.SelectMany((one, index) => nodes.Skip(index + 1).Select(other => (one, other)));
-        }
-
-        return _context.Selection.Node is { } chosen && _snapshot.Nodes.ContainsKey(chosen) ? nodes.Where(other => other != chosen).Select(other => (chosen, other)) : [];
-    }
-
-    private TopologyLink BuildLink((NodeId One, NodeId Other) pair)
-    {
-        var (one, other) = pair;
-        var (forward, back) = (IsReceiving(one, other), IsReceiving(other, one));
-        var isDown = _snapshot.Nodes[one].Condition == NodeCondition.Down || _snapshot.Nodes[other].Condition == NodeCondition.Down;
-        var isDegraded = _snapshot.Faults.Values.Any(fault => fault.Link is { } link && (link.IsBetween(one, other) || link.IsBetween(other, one)));
-        var state = (forward, back) switch
-        {
-            (false, false) => TopologyLinkState.Cut,
-            _ when isDown => TopologyLinkState.Down,
-            (false, null) or (null, false) => TopologyLinkState.Silent,
-            (null, _) or (_, null) =>
-                IsAwaitingReport(one) || IsAwaitingReport(other) ? TopologyLinkState.Asked
-                    : HasReported(one) && HasReported(other) ? TopologyLinkState.Fresh
-                    : TopologyLinkState.Unknown,
-            (true, true) => isDegraded ? TopologyLinkState.Slow : TopologyLinkState.Open,
-            _ => TopologyLinkState.OneWay,
-        };
-        return new TopologyLink(one, other, state)
-        {
-            BlockedReceiver = state is TopologyLinkState.OneWay or TopologyLinkState.Silent ? (forward == false ? other : one) : null,
-            UnresponsiveNode = state != TopologyLinkState.Unknown || IsSilent(one) == IsSilent(other) ? null : IsSilent(one) ? one : other,
-            ConfirmedReceiver = state is TopologyLinkState.Asked or TopologyLinkState.Unknown ? forward == true ? other : back == true ? one : null : null,
-            RoundTrip = _context.IsLive && _context.State.IsAtHead && state is TopologyLinkState.Open or TopologyLinkState.Slow ? GetRoundTripTime(one, other) ?? GetRoundTripTime(other, one) : null,
-            HasUnresponsiveEndpoint = _unresponsiveNodes.Contains(one) || _unresponsiveNodes.Contains(other),
-            CrossesPartition = FarSideNodes.Contains(one) != FarSideNodes.Contains(other),
+            NodeCount = members.Length,
+            DownCount = members.Count(node => node.Condition == NodeCondition.Down),
+            Holders = Nodes.Any(node => node.IsDot) ? [.. members.Where(node => node.IsInvolved)] : [],
+            Verdict = verdict,
         };
     }
 
-    /// <summary>Returns the round-trip time that one node measured to another, or null if it is unavailable.</summary>
-    private TimeSpan? GetRoundTripTime(NodeId one, NodeId other) =>
-        _context.Session.GetNodeStatus(one)?.Membership.Members.FirstOrDefault(member => member.Record.Id == other)?.AnswerTime
-        ?? (one == _context.Session.Self ? _context.Session.GetRoundTripTime(other) : null);
+    private bool HasCutInside(int side) =>
+        Network.Exceptions.Any(link => link.IsBlocked && Network.GetGroup(link.First) == side);
 
-    private bool HasReported(NodeId node) => _snapshot.Nodes[node] is { Condition: NodeCondition.Up, Told: not null };
-
-    private bool IsSilent(NodeId node) => _snapshot.Nodes[node].Condition == NodeCondition.Silent;
-
-    private IEnumerable<bool?> GetPeerObservations(NodeId node) =>
-        _snapshot.Nodes.Values.Where(other => other.Condition == NodeCondition.Up).Select(other => IsReceiving(node, other.Id));
-
-    private bool IsAwaitingReport(NodeId node) => NodeConditionFormatter.IsAwaitingFirstStatus(_snapshot.Nodes[node]);
-
-    /// <summary>
-    /// Returns whether the receiver gets the sender's messages, or null if unknown. A simulation checks the injected
-    /// faults; a live cluster relies on the receiver's report.
-    /// </summary>
-    private bool? IsReceiving(NodeId sender, NodeId receiver)
+    /// <summary>Says whether a side has quorums for the key. A cut inside makes its nodes differ.</summary>
+    private SideVerdict? Judge(int side)
     {
-        if (_reachability.IsCut(sender, receiver))
+        if (Network.IsPartitioned && HasCutInside(side))
         {
-            return false;
+            return new SideVerdict(TopologyText.CutInside, TopologyText.CutInsideBrief, "ink-bad");
         }
 
-        if (!_context.IsLive)
-        {
-            return true;
-        }
-
-        var view = _snapshot.Nodes[receiver];
-        if (view.Condition != NodeCondition.Up)
+        if (!Network.IsPartitioned || _context.Selection.IsKeyHiddenForPrediction || _context.Key is not { } key)
         {
             return null;
         }
 
-        // Per-member status is available only at the latest event. Earlier snapshots record only the suspected nodes.
-        if (_context.State.IsAtHead && _context.Session.GetNodeStatus(receiver)?.Membership.Members is { IsEmpty: false } members)
+        var options = _context.Session.Options;
+        var available = PartitionAvailability.CountAvailable(
+            Network.Sides[side], _snapshot, _context.GetPreferenceList(key), options);
+        var (text, brief, ink) = (available >= options.Quorum.R, available >= options.Quorum.W) switch
         {
-            return members.FirstOrDefault(member => member.Record.Id == sender)?.Status switch
-            {
-                PeerStatus.Up => true,
-                PeerStatus.Suspect or PeerStatus.Down => false,
-                _ => null,
-            };
-        }
-
-        return view.Suspects.Contains(sender) ? false : view.Told is null ? null : true;
+            (true, true) => (TopologyText.CanReadWrite, TopologyText.CanReadWriteBrief, "ink-good"),
+            (true, false) => (TopologyText.CanRead, TopologyText.CanReadBrief, "ink-warning"),
+            (false, true) => (TopologyText.CanWrite, TopologyText.CanWriteBrief, "ink-warning"),
+            (false, false) => (TopologyText.NoQuorum, TopologyText.NoQuorumBrief, "ink-bad"),
+        };
+        return new SideVerdict(TextTemplate.Format(text, key), brief, ink);
     }
 }

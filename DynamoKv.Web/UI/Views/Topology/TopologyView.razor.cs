@@ -6,17 +6,20 @@ using Microsoft.JSInterop;
 namespace DynamoKv.Web.UI.Views.Topology;
 
 /// <summary>
-/// Shows which nodes can reach each other. Dragging a node across the dividing line injects a partition fault.
+/// Shows which nodes can reach each other. Dragging a node to another side injects a partition fault.
 /// Partitions injected elsewhere are drawn the same way.
 /// </summary>
 public sealed partial class TopologyView
 {
-    private readonly Dictionary<NodeId, (double X, double Y)> _draggedPositions = [];
-    private BoardSize _size = TopologyBoardLayout.DefaultSize;
+    private const int MaxNodesWithAllRows = 14;
+
+    private BoardSize _size = new(640, 440); // Assumed until the browser reports the size.
     private ImmutableHashSet<NodeId> _farSideNodes = [];
     private ClusterSnapshot? _latestSnapshot;
     private IClusterState? _session;
+    private TopologyNetwork? _network;
     private TopologyScene _scene = null!;
+    private TopologyWiring _wiring = null!;
     private List<TopologyNode> _nodes = [];
     private IReadOnlyList<BoardItem> _boardItems = [];
     private string? _selectedLinkId;
@@ -46,7 +49,25 @@ public sealed partial class TopologyView
     /// <summary>The latest known state, so that a user action is visible before the cursor catches up.</summary>
     private ClusterSnapshot Snapshot => _latestSnapshot ?? Context.Snapshot;
 
-    private TopologyLink? SelectedLink => _scene.Links.FirstOrDefault(link => link.Id == _selectedLinkId);
+    private TopologyNetwork Network => _scene.Network;
+
+    private TopologyLink? SelectedLink =>
+        _selectedLinkId is null ? null : Network.Links.FirstOrDefault(link => link.Id == _selectedLinkId);
+
+    /// <summary>A stage cannot grow, so its board scales a diagram that is too tall.</summary>
+    private BoardSize? StageSize => Context.IsOnStage ? new BoardSize(_scene.Size.Width, _scene.Size.Height) : null;
+
+    private string Hint => _wiring.ShowsAllLinks && DisabledReason is null ? TopologyText.SelectLink
+        : _wiring.ShowsAllLinks ? ""
+        : Network.IsPartitioned && MoveDisabledReason is null ? $"{TopologyText.DragAcross} {TopologyText.SelectNode}"
+        : TopologyText.SelectNode;
+
+    /// <summary>What each side can serve. Null if a side has cut links, because its nodes then differ.</summary>
+    private string? AvailabilitySummary => Network.Exceptions.Any(link => link.IsBlocked) ? null
+        : PartitionAvailability.Describe(
+            Network.Sides, Snapshot, Context.Session.PlacementAt(Context.Cursor).Current, Context.Session.Options);
+
+    private TopologyAction HealPartitionAction => Restrict(TopologyAction.CreateHealAction(Network.Sides, Snapshot));
 
     internal static string GetLinkElementId(string link) => $"link-{link}";
 
@@ -68,19 +89,34 @@ public sealed partial class TopologyView
 
     private void RebuildScene()
     {
-        _scene = new TopologyScene(Context, Snapshot, _farSideNodes, _size);
-        foreach (var node in _farSideNodes.SymmetricExcept(_scene.FarSideNodes))
+        if (_network?.IsCurrent(Context, Snapshot, _farSideNodes) != true)
         {
-            _draggedPositions.Remove(node); // The saved position is on the node's previous side.
+            _network = new TopologyNetwork(Context, Snapshot, _farSideNodes);
         }
 
-        _farSideNodes = _scene.FarSideNodes;
+        _farSideNodes = _network.FarSideNodes;
         // Keep nodes draggable even if moving is disabled, so that a drop can show the reason.
-        _nodes = [.. _scene.BuildNodes(_draggedPositions, MoveDisabledReason is null || Context.HasTools)];
-        _boardItems = [new TopologyBackground(_scene.Layout, _scene.ConnectedGroups.Length > 1, MoveDisabledReason is null), .. TopologyScene.BuildRacks(_nodes), .. GetPartitionLabels(), .. _nodes];
+        var isDraggable = MoveDisabledReason is null || Context.HasTools;
+        _scene = new TopologyScene(Context, Snapshot, _network, _size, hasDropZone: MoveDisabledReason is null);
+        var canHeal = !ChoosesSidesOnly && _network.IsPartitioned && HealPartitionAction.DisabledReason is null;
+        _wiring = new TopologyWiring(_scene, showsLinks: !ChoosesSidesOnly, canHeal);
+        var cuts = _wiring.Unlabeled.Where(link => link.IsBlocked).SelectMany(link => new[] { link.First, link.Second })
+            .CountBy(node => node).ToDictionary();
+        _nodes =
+        [
+            .. _scene.Nodes.Select(node =>
+                node with { IsMovable = isDraggable, UnlabeledCuts = cuts.GetValueOrDefault(node.Node) }),
+        ];
+        BoardItem?[] controls = [_scene.DropZone, _wiring.HealButton];
+        _boardItems = [.. _scene.Groups, .. _wiring.Labels, .. _nodes, .. controls.OfType<BoardItem>()];
     }
 
-    private IEnumerable<TopologyPartitionLabel> GetPartitionLabels() => _scene.ConnectedGroups.Length > 1 ? [new TopologyPartitionLabel(_scene.Layout)] : [];
+    /// <summary>A large cluster lists only the exceptions and the selected node's links.</summary>
+    private TopologyLink[] ListTableLinks() =>
+    [
+        .. Network.Links.Where(link => _nodes.Count <= MaxNodesWithAllRows || Network.IsException(link)
+            || (Context.Selection.Node is { } node && link.Touches(node))),
+    ];
 
     private void Resize(BoardSize size)
     {
@@ -90,26 +126,26 @@ public sealed partial class TopologyView
 
     private async Task DropAsync(BoardDropPosition position)
     {
-        var (node, plan) = (new NodeId(position.Id), _scene.Layout);
-        var (x, y) = plan.ClampToBoard(position.X + plan.NodeRadius, position.Y + plan.NodeRadius);
+        var node = _nodes.First(node => node.Id == position.Id);
+        var side = _scene.FindSide(new Point(position.X + (node.Width / 2), position.Y + (node.Height / 2)));
         _statusMessage = null;
-        if (plan.IsOnFarSide(x, y) != _farSideNodes.Contains(node))
+        if (MoveDisabledReason is { } reason)
         {
-            await MoveToOtherSideAsync(node);
+            _statusMessage = TextTemplate.Format(TopologyText.NotMovedReason, node.Node, reason);
         }
-
-        if (plan.IsOnFarSide(x, y) == _farSideNodes.Contains(node))
+        else if (side != GetSide(node.Node))
         {
-            _draggedPositions[node] = (x / plan.Width, y / plan.Height);
-            RebuildScene();
+            await MoveAsync(node.Node, side);
         }
     }
 
-    private async Task MoveToOtherSideAsync(NodeId node)
+    private int GetSide(NodeId node) => Network.IsPartitioned ? Network.GetGroup(node) : 0;
+
+    private async Task MoveAsync(NodeId node, int side)
     {
-        var (previousGroupCount, previousFarSide) = (_scene.ConnectedGroups.Length, _farSideNodes);
-        var topologyAction = TopologyAction.CreateMoveAction(node, _farSideNodes, GetLatestSnapshot());
-        await ApplyActionAsync(topologyAction with { DisabledReason = MoveDisabledReason ?? topologyAction.DisabledReason });
+        var previousSides = Network.Sides;
+        var topologyAction = TopologyAction.CreateMoveAction(node, previousSides, side, GetLatestSnapshot());
+        await ApplyActionAsync(topologyAction);
         if (_statusMessage is { } reason)
         {
             _statusMessage = TextTemplate.Format(TopologyText.NotMovedReason, node, reason);
@@ -118,11 +154,11 @@ public sealed partial class TopologyView
         {
             return; // The action will be applied in the forked run.
         }
-        else if (_scene.ConnectedGroups.Length == previousGroupCount && _farSideNodes.SetEquals(previousFarSide))
+        else if (Network.Sides.Select(nodes => nodes.Length).SequenceEqual(previousSides.Select(nodes => nodes.Length)))
         {
             _statusMessage = TextTemplate.Format(TopologyText.NotMoved, node);
         }
-        else if (_scene.ConnectedGroups.Length == 1 && topologyAction.FarSideNodes?.Count == _nodes.Count)
+        else if (!Network.IsPartitioned && topologyAction.FarSideNodes?.Count == _nodes.Count)
         {
             _statusMessage = TopologyText.AllOnOneSide; // Explain why all nodes jump back to the near side.
         }
@@ -145,19 +181,23 @@ public sealed partial class TopologyView
         RebuildScene();
     }
 
-    private IReadOnlyList<TopologyAction> GetLinkActions(TopologyLink link) => [.. TopologyAction.ForLink(link, Snapshot, Context.IsLive)
-        .Select(
-            topologyAction =>
-                topologyAction with { DisabledReason = DisabledReason
-                    ?? topologyAction.Actions.Select(action => Gate?.GetDenialReason(action))
-                        .FirstOrDefault(reason => reason is not null)
-                    ?? topologyAction.DisabledReason })];
+    private IReadOnlyList<TopologyAction> GetLinkActions(TopologyLink link) =>
+        [.. TopologyAction.ForLink(link, Snapshot, Context.IsLive).Select(Restrict)];
 
-    private TopologyAction GetMoveAction(TopologyNode node)
+    private TopologyAction Restrict(TopologyAction offered) => offered with
     {
-        var topologyAction = TopologyAction.CreateMoveAction(node.Node, _farSideNodes, Snapshot);
-        return topologyAction with { DisabledReason = MoveDisabledReason ?? topologyAction.DisabledReason };
-    }
+        DisabledReason = DisabledReason
+            ?? offered.Actions.Select(action => Gate?.GetDenialReason(action)).OfType<string>().FirstOrDefault()
+            ?? offered.DisabledReason,
+    };
+
+    private IReadOnlyList<TopologyAction> GetMoveActions(TopologyNode node) =>
+    [
+        .. Enumerable.Range(0, Math.Max(2, Network.Sides.Length)).Where(side => side != GetSide(node.Node))
+            .Take(TopologyButtons.MaxActions)
+            .Select(side => TopologyAction.CreateMoveAction(node.Node, Network.Sides, side, Snapshot))
+            .Select(move => move with { DisabledReason = MoveDisabledReason ?? move.DisabledReason }),
+    ];
 
     private ClusterSnapshot GetLatestSnapshot() => Context.State.IsAtHead ? Context.Session.SnapshotAt(long.MaxValue) : Context.Snapshot;
 
@@ -174,9 +214,20 @@ public sealed partial class TopologyView
         });
     }
 
-    private void SelectNode(NodeId node)
+    private async Task SelectItemAsync(BoardItem item)
     {
-        _selectedLinkId = null;
-        Context.Host.Select(Context.Selection with { Node = node });
+        switch (item)
+        {
+            case TopologyNode node:
+                _selectedLinkId = null;
+                Context.Host.Select(Context.Selection with { Node = node.Node });
+                break;
+            case TopologyLabel label:
+                ToggleLinkSelection(label.WireId);
+                break;
+            case TopologyHealButton:
+                await ApplyActionAsync(HealPartitionAction);
+                break;
+        }
     }
 }

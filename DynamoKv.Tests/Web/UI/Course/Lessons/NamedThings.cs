@@ -23,7 +23,7 @@ internal static partial class NamedThings
             : Read(".key-name:not(.ink-quiet)").Contains(key);
         bool HasNode(string node) => lesson.QuerySelector(".ring .node, .host") is null
             ? Regex.IsMatch(words, $@"\b{node}\b")
-            : Read(".node.is-named .badge-name, .host.is-named .host-letter").Contains(node);
+            : Read(".node.is-named .badge-name, .host.is-named .badge-name").Contains(node);
         var tokens = lesson.QuerySelector(".token-mark") is null ? [] : TokenRegex()
             .Matches(string.Join(' ', Read(".lesson-prose, .question"))).Select(match => match.Groups[1].Value);
         return

@@ -4,7 +4,6 @@ using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.UI.Player.Runs;
 using DynamoKv.Web.UI.Shared;
-using DynamoKv.Web.UI.Shared.Board;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Topology;
 
@@ -73,7 +72,7 @@ public sealed class LiveTopologyStartupTests : LivePageTestBase
                 .SetItem(LiveClusterHarness.N3, known.Nodes[LiveClusterHarness.N3] with { Condition = NodeCondition.Silent }),
         };
 
-        Assert.Equal(TextTemplate.Format(TopologyText.SomeDownAndUnresponsive, "n2", "n3"), new TopologyScene(context, lost, [], new BoardSize(600, 400)).DescribeNetwork());
+        Assert.Equal(TextTemplate.Format(TopologyText.SomeDownAndUnresponsive, "n2", "n3"), new TopologyNetwork(context, lost, []).Summary);
     }
 
     private IRenderedComponent<TopologyView> RenderAt(long number)

@@ -1,6 +1,4 @@
 // Tests the topology view, which shows network faults and lets the user create partitions by dragging nodes.
-using System.Text.RegularExpressions;
-using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios;
@@ -16,20 +14,21 @@ public sealed class TopologyViewTests : ViewTestBase
     private static readonly string AllConnectedText = TextTemplate.Format(TopologyText.FullyConnected, 5);
 
     [Fact]
-    public async Task Dragging_a_node_across_the_divider_injects_a_partition()
+    public async Task Dragging_a_node_to_the_other_side_injects_a_partition()
     {
         Host.FaultHandler = Harness.Controls.Apply;
         var view = RenderView();
         Assert.Equal(AllConnectedText, GetStatusText(view));
 
-        await DropAsync(view, "C", 500, 200);
+        await DropAsync(view, "C", 520, 200);
         Assert.Equal(TextTemplate.Format(TopologyText.Partitioned, "A, B, D, E | C"), GetStatusText(view));
         var (majority, minority) = (TextTemplate.Format(TopologyText.SideAvailability, "A, B, D, E", 100, 100), TextTemplate.Format(TopologyText.SideAvailability, "C", 0, 0));
         Assert.Contains($"{majority} {minority}", view.Markup, StringComparison.Ordinal);
         var fault = Assert.Single(GetLatestSnapshot().Faults.Values);
         Assert.Equal("a network partition between A, B, D, E and C", fault.Description);
         Assert.Contains(Session.ReadLog(1, int.MaxValue - 1), entry => entry.What is WorldEvent.FaultInjected injected && injected.Fault == fault.Id);
-        Assert.Equal("translate(500 200)", view.Find("[data-node-id=C]").GetAttribute("transform"));
+        Assert.Equal(["Left side", "Right side"], view.FindAll(".group-name").Select(name => name.TextContent));
+        Assert.Empty(view.FindAll(".wire"));
 
         await DropAsync(view, "C", 100, 300);
         Assert.Equal(AllConnectedText, GetStatusText(view));
@@ -37,13 +36,13 @@ public sealed class TopologyViewTests : ViewTestBase
     }
 
     [Fact]
-    public async Task Dragging_every_node_across_the_divider_heals_the_partition()
+    public async Task Dragging_every_node_to_the_other_side_heals_the_partition()
     {
         Host.FaultHandler = Harness.Controls.Apply;
         var view = RenderView();
         foreach (var node in new[] { "A", "B", "C", "D", "E" })
         {
-            await DropAsync(view, node, 500, 200);
+            await DropAsync(view, node, 520, 200);
         }
 
         Assert.StartsWith($"{AllConnectedText} {TopologyText.AllOnOneSide}", GetStatusText(view), StringComparison.Ordinal);
@@ -54,7 +53,7 @@ public sealed class TopologyViewTests : ViewTestBase
     {
         var view = RenderView();
         var before = view.Find("[data-node-id=C]").GetAttribute("transform");
-        await DropAsync(view, "C", 500, 200);
+        await DropAsync(view, "C", 520, 200);
         Assert.IsType<PartitionAction>(Assert.Single(Host.Actions));
         Assert.Equal(before, view.Find("[data-node-id=C]").GetAttribute("transform"));
         Assert.Equal(AllConnectedText + " " + TextTemplate.Format(TopologyText.NotMoved, "C"), GetStatusText(view));
@@ -84,7 +83,7 @@ public sealed class TopologyViewTests : ViewTestBase
     }
 
     [Fact]
-    public void A_rack_encloses_its_own_nodes_and_overlaps_no_other_node()
+    public void Racks_are_groups_with_one_labeled_link_between_each_pair()
     {
         var run = Harness.Runs.Create(
             ScenarioReader.Require("""
@@ -92,6 +91,9 @@ public sealed class TopologyViewTests : ViewTestBase
                 name: racks
                 until: 1s
                 cluster: { nodes: { count: 6 }, racks: { east: [A, B], west: [C, D], north: [E, F] } }
+                network:
+                  latency: 1ms
+                  links: [{ from: east, to: west, add: 40ms }, { from: west, to: east, add: 40ms }]
                 """),
             seed: null);
         run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(1)), TestContext.Current.CancellationToken);
@@ -100,21 +102,65 @@ public sealed class TopologyViewTests : ViewTestBase
 
         var view = BunitContext.Render<TopologyView>(with => with.Add(it => it.Context, context));
 
-        var racks = view.FindAll("[data-node-id]:has(.rack)").ToDictionary(rack => rack.QuerySelector(".rack-name")!.TextContent, GetBoundingBox);
-        Assert.Equal(["east", "north", "west"], racks.Keys.Order());
-        foreach (var (node, rack) in "ABCDEF".Zip((string[])["east", "east", "west", "west", "north", "north"]))
+        Assert.Equal(["east", "west", "north"], view.FindAll(".group-name").Select(name => name.TextContent));
+        Assert.Equal("Within a rack: 1 ms.", view.Find(".topology-rule").TextContent);
+        Assert.Equal(["41 ms", "1 ms", "1 ms"], view.FindAll(".wire-word").Select(label => label.TextContent));
+        Assert.Equal(3, view.FindAll(".bridge").Count);
+        Assert.Empty(view.FindAll(".wire"));
+    }
+
+    [Fact]
+    public void A_fault_on_every_link_is_stated_once_in_the_heading()
+    {
+        var delay = Latency.Constant(TimeSpan.FromMilliseconds(100));
+        Harness.Controls.Apply(new LinkAction("all", null, null, delay, 0.05, 0));
+        var view = RenderView();
+
+        Assert.Matches(@"^Every link: ~?1\d\d(\.\d)? ms, 5% loss\.", view.Find(".topology-rule").TextContent);
+        Assert.Equal(10, view.FindAll(".wire").Count);
+        Assert.Empty(view.FindAll(".wire-word"));
+    }
+
+    [Fact]
+    public void A_one_way_partition_has_no_sides_and_too_many_exceptions_are_counted()
+    {
+        foreach (var (index, sender) in Nodes[..4].Index())
         {
-            var (left, top, right, bottom) = GetBoundingBox(view.Find($"[data-node-id={node}]"));
-            Assert.Equal(
-                [rack],
-                racks.Where(
-                        other =>
-                            other.Value is var it && it.Left < right && it.Right > left && it.Top < bottom
-                                && it.Bottom > top)
-                    .Select(other => other.Key));
-            var area = racks[rack];
-            Assert.True(area.Left < left && area.Right > right && area.Top < top && area.Bottom > bottom, $"{node} is not fully inside {rack}.");
+            Harness.Controls.Apply(new CutAction($"cut-{sender}", sender, [.. Nodes[(index + 1)..]]));
         }
+
+        var view = RenderView();
+
+        Assert.Empty(view.FindAll(".node-group, .wire-word"));
+        Assert.Contains(
+            "10 cut in one direction", view.Find(".topology-unlabeled").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Each_side_says_what_it_can_do_with_the_key_and_the_heal_button_reunites_them()
+    {
+        Host.FaultHandler = Harness.Controls.Apply;
+        var key = GetLatestSnapshot().Nodes[Nodes[0]].Rows.Keys.First();
+        Harness.Controls.Apply(new PartitionAction("split", [[.. Nodes[..4]], [Nodes[4]]]));
+        var context = GetLatestContext(new Selection { Key = key });
+        var view = BunitContext.Render<TopologyView>(with => with.Add(it => it.Context, context));
+        Assert.Equal(["✓", "✕"], view.FindAll(".side-verdict").Select(verdict => verdict.TextContent[..1]));
+
+        view.Find(".heal-button").Click();
+
+        Assert.Empty(GetLatestSnapshot().Faults);
+    }
+
+    [Fact]
+    public void Moving_a_node_between_three_sides_keeps_the_third_side_apart()
+    {
+        Host.FaultHandler = Harness.Controls.Apply;
+        Harness.Controls.Apply(new PartitionAction("split", [[.. Nodes[..2]], [.. Nodes[2..4]], [Nodes[4]]]));
+        var view = RenderView(isTable: true);
+
+        view.Find("tr[data-node=B] button[aria-label='Move to side 3: B']").Click();
+
+        Assert.Equal(TextTemplate.Format(TopologyText.Partitioned, "A | B, E | C, D"), GetStatusText(view));
     }
 
     [Fact]
@@ -143,8 +189,8 @@ public sealed class TopologyViewTests : ViewTestBase
         Harness.Controls.Apply(new CrashAction(Nodes[4], CrashLoss.Memory));
         var view = RenderView();
         Assert.Equal(TextTemplate.Format(TopologyText.LinksDown, "A – B"), GetStatusText(view));
-        Assert.Equal("✕ A → B", view.Find("[data-link='A:B'] .wire-word").TextContent);
-        Assert.Equal("slow", view.Find("[data-link='C:D'] .wire-word").TextContent);
+        Assert.Equal("✕ A to B is cut", ReadLabel(view, "A:B"));
+        Assert.Equal("C to D: +50 ms", ReadLabel(view, "C:D"));
         Assert.Equal("down", view.Find("[data-node-id=E] .is-hollow .host-word").TextContent);
         Assert.Equal(4, view.FindAll(".wire.is-down").Count);
 
@@ -160,12 +206,12 @@ public sealed class TopologyViewTests : ViewTestBase
         var view = RenderView();
         view.Find("[data-link='A:C']").KeyDown("Enter");
         ClickMenuButton(view, "Cut");
-        Assert.Equal("✕ cut", view.Find("[data-link='A:C'] .wire-word").TextContent);
+        Assert.Equal("✕ cut", ReadLabel(view, "A:C"));
         Assert.Equal(TextTemplate.Format(TopologyText.LinksDown, "A – C"), GetStatusText(view));
         Assert.Equal(TopologyText.SlowCut, view.FindAll(".topology-menu .tool-button")[1].GetAttribute("title"));
         ClickMenuButton(view, "Heal");
         ClickMenuButton(view, "Slow, +100 ms");
-        Assert.Equal("slow", view.Find("[data-link='A:C'] .wire-word").TextContent);
+        Assert.Equal("+100 ms", ReadLabel(view, "A:C"));
         ClickMenuButton(view, "Heal");
         Assert.Empty(GetLatestSnapshot().Faults);
         Assert.Equal(TopologyText.NoFaults, view.FindAll(".topology-menu .tool-button")[2].GetAttribute("title"));
@@ -179,7 +225,7 @@ public sealed class TopologyViewTests : ViewTestBase
         var view = BunitContext.Render<TopologyView>(with => with.Add(it => it.Context, GetLatestContext() with { FaultsDisabledReason = "Somebody holds this run." }));
         Assert.Contains("Somebody holds this run.", view.Find(".topology-why").TextContent, StringComparison.Ordinal);
         Assert.Contains("locked", view.Find("[data-node-id=C]").ClassList);
-        await DropAsync(view, "C", 500, 200);
+        await DropAsync(view, "C", 520, 200);
         view.Find("[data-link='A:C']").Click();
         Assert.All(view.FindAll(".topology-menu .tool-button"), button => Assert.True(button.HasAttribute("disabled")));
         Assert.Empty(Host.Actions);
@@ -190,7 +236,7 @@ public sealed class TopologyViewTests : ViewTestBase
     {
         var view = BunitContext.Render<TopologyView>(with => with.Add(it => it.Context, GetContextAt(20)));
         var before = GetStatusText(view);
-        await DropAsync(view, "C", 500, 200);
+        await DropAsync(view, "C", 520, 200);
         Assert.IsType<PartitionAction>(Assert.Single(Host.Actions));
         Assert.Equal(before, GetStatusText(view));
     }
@@ -211,24 +257,15 @@ public sealed class TopologyViewTests : ViewTestBase
         var before = view.Find("[data-node-id=C]").GetAttribute("transform");
         Assert.DoesNotContain("locked", view.Find("[data-node-id=C]").ClassList);
 
-        await DropAsync(view, "C", 500, 200);
+        await DropAsync(view, "C", 520, 200);
 
         Assert.Equal(before, view.Find("[data-node-id=C]").GetAttribute("transform"));
         Assert.Equal(AllConnectedText + " " + TextTemplate.Format(TopologyText.NotMovedReason, "C", "Somebody holds this run."), GetStatusText(view));
         Assert.Empty(Host.Actions);
     }
 
-    /// <summary>Returns the bounding box of a rack or node in the diagram.</summary>
-    private static (double Left, double Top, double Right, double Bottom) GetBoundingBox(IElement element)
-    {
-        var place = Regex.Matches(element.GetAttribute("transform")!, @"-?[0-9.]+").Select(number => ParseNumber(number.Value)).ToArray();
-        var (width, height) = element.QuerySelector(".rack-area") is { } area
-            ? (ParseNumber(area.GetAttribute("width")!), ParseNumber(area.GetAttribute("height")!))
-            : 2 * ParseNumber(element.QuerySelector(".host-disc")!.GetAttribute("r")!) is var size ? (size, size) : default;
-        return (place[0], place[1], place[0] + width, place[1] + height);
-
-        static double ParseNumber(string text) => double.Parse(text, CultureInfo.InvariantCulture);
-    }
+    private static string ReadLabel(IRenderedComponent<TopologyView> view, string link) =>
+        string.Join(' ', view.FindAll($"[data-label='{link}'] text").Select(line => line.TextContent));
 
     private static string GetStatusText(IRenderedComponent<TopologyView> view) =>
         view.Find(".topology-now").TextContent.Trim();
