@@ -76,6 +76,9 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>The copy between two nodes that is drawn in place of a request, or null.</summary>
     internal ReplicaCopy? Copy { get; init; }
 
+    /// <summary>True to draw only the client of the shown request. The table also lists earlier clients.</summary>
+    internal bool ShowsOneClient { get; init; }
+
     /// <summary>True on a lecture's slide.</summary>
     internal bool IsSlide { get; private init; }
 

@@ -8,7 +8,8 @@ namespace DynamoKv.Web.UI.Views.Ring;
 internal sealed record RingNetwork(
     ImmutableArray<ImmutableArray<NodeId>> Sides, ImmutableArray<(NodeId Sender, NodeId Receiver, bool IsTwoWay)> Cuts)
 {
-    private const int MaxNamesPerSide = 6;
+    public const int MaxNamesPerSide = 6;
+
     private const int MaxListed = 5;
 
     public static RingNetwork Connected { get; } = new([], []);

@@ -156,7 +156,7 @@ public sealed partial class RingPicture : IAnimatedView, IAsyncDisposable
     {
         var legend = frame.Insets.First(inset => inset.IsLegend).Box;
         return TextTemplate.Format(
-            "left:{0:0.#}%;top:{1:0.#}%", 100 * (legend.Right - (SidePainter.HealWidth / 2)) / frame.Size.Width,
+            "left:{0:0.#}%;top:{1:0.#}%", 100 * (legend.Right - (NetworkLegend.HealWidth / 2)) / frame.Size.Width,
             100 * legend.Center.Y / frame.Size.Height);
     }
 

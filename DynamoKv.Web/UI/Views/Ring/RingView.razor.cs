@@ -103,7 +103,7 @@ public sealed partial class RingView : IAnimatedView
             Placement, Context.Snapshot, Context.Key, options.Quorum.N, options.VersionMode);
         scene = scene with { Transfers = [.. transfers.Links], Requests = requests, Copy = ShownCopy };
         scene = IsStaged ? scene with { Moves = KeyMoves.None } : scene;
-        scene = Context.Stage is { } stage ? AdaptToStage(scene, stage) : scene;
+        scene = Context.Stage is { } stage ? AdaptToStage(scene, stage) : scene with { ShowsOneClient = true };
         return Context.Selection is { IsKeyHiddenForPrediction: true, Key: { } hiddenKey }
             ? scene.HideReplicasOf(hiddenKey)
             : scene;

@@ -7,6 +7,7 @@ using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Ring;
 using DynamoKv.Web.UI.Views.Ring.Painting;
+using static DynamoKv.Tests.UI.Views.Ring.PaintedShapes;
 using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Views.Ring;
@@ -23,18 +24,33 @@ public sealed partial class ReplicaClaimPropertyTests
 
     [Fact]
     public void The_ring_describes_each_node_as_the_simulator_has_it() =>
-        Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 14]).Sample(Play, iter: 40, threads: 1);
+        Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 14])
+            .Sample((seed, steps) => Play(seed, steps), iter: 40, threads: 1);
 
-    private static void Play(ulong seed, Step[] steps)
+    [Theory]
+    [InlineData(12, 12)]
+    [InlineData(50, 4)]
+    public void A_large_ring_describes_each_node_as_the_simulator_has_it(int count, int seeds)
+    {
+        for (var seed = 0UL; seed < (ulong)seeds; seed++)
+        {
+            Play(seed, Steps.Array[10].Generate(new PCG(1, seed), null, out _), extraNodes: count - 5);
+        }
+    }
+
+    private static void Play(ulong seed, Step[] steps, int extraNodes = 0)
     {
         // Commits take no time, so that the disks hold what the log has reported.
         var scenario = DemoScenario.Create(seed) with { Workload = null, Timeline = [], Disk = new DiskOptions() };
+        var extra = Enumerable.Range(6, extraNodes).Select(number => new RingMember(new NodeId($"n{number:00}"), 8));
+        scenario = scenario with { Members = [.. scenario.Members, .. extra] };
         using var run = new SimulationRun(scenario, new MemoryStoreFactory());
         var (snapshot, members) = (ClusterSnapshot.Before(run.Nodes), run.Nodes.ToHashSet());
         run.RunUntil(run.Now + TimeSpan.FromMilliseconds(100));
         foreach (var (index, step) in steps.Index())
         {
-            if (CreateAction(run, step, index) is var action && run.Validate(action) is null)
+            if (CreateAction(run, step, index, run.PlacementAt(snapshot.EventNumber).Current) is var action
+                && run.Validate(action) is null)
             {
                 run.Apply(action);
             }
@@ -48,23 +64,37 @@ public sealed partial class ReplicaClaimPropertyTests
             var frame = new RingPacker(scene, new RingInsets(scene, placement.Current, Selection.None))
                 .Pack(Sizes[seed % 2]);
             var picture = new RingPainter(scene, placement.Current, frame, Selection.None).Paint();
-            string[] headings = [RingSummaryText.Format(scene)!, RingSummaryText.FormatBrief(scene)!];
-            Assert.True(frame.HasCards);
-            foreach (var card in Find(picture, "node"))
+
+            // The heading of a large cluster names only some of the nodes.
+            string[] headings = extraNodes > 0 ? []
+                : [RingSummaryText.Format(scene)!, RingSummaryText.FormatBrief(scene)!];
+            Assert.Equal(extraNodes == 0, frame.HasCards);
+            ProblemAssert.None(FindTextProblems(picture, frame.Size));
+            foreach (var card in Find(picture, frame.HasCards ? "node" : "node-details"))
             {
-                CheckCopy(run, card, headings[1], placement.Current);
+                CheckCopy(run, card, headings.LastOrDefault(), placement.Current);
                 CheckRole(run, card, headings, placement.Current, departed);
             }
 
-            CheckNetwork(run, picture, headings, [.. run.Nodes.Except(departed).Order()]);
+            Assert.Equal(
+                run.Nodes.Except(departed).Where(node => !run.IsUp(node)).Order(),
+                Find(picture, "node").Where(node => Find(node, "is-absent").Any())
+                    .Select(node => node.Target!.Value.Node!.Value));
+            var sides = scene.Nodes.Select(node => node.View.Id).Zip(frame.Nodes)
+                .Where(node => !departed.Contains(node.First))
+                .ToDictionary(node => node.First, node => ReadSide(picture, node.First, node.Second.Center));
+            CheckNetwork(run, picture, headings, sides);
         }
     }
 
-    private static ScenarioAction CreateAction(SimulationRun run, Step step, int index)
+    private static ScenarioAction CreateAction(SimulationRun run, Step step, int index, HashRing ring)
     {
-        var (nodes, name) = (run.Nodes, $"step-{index}");
-        var (node, other) = (nodes[step.Node % nodes.Length], nodes[step.Mask % nodes.Length]);
-        var side = nodes.RemoveAll(one => (step.Mask >> nodes.IndexOf(one)) % 2 == 0);
+        // In a large cluster, the faults hit the nodes near the key, and a side consists of fifths of the ring.
+        var (nodes, name, isLarge) = (run.Nodes, $"step-{index}", run.Nodes.Length > 6);
+        var targets = isLarge ? ring.PreferenceListOf(Cart, 6) : nodes;
+        var (node, other) = (targets[step.Node % targets.Length], targets[step.Mask % targets.Length]);
+        int GetBit(NodeId one) => isLarge ? nodes.IndexOf(one) * 5 / nodes.Length : nodes.IndexOf(one);
+        var side = nodes.RemoveAll(one => (step.Mask >> GetBit(one)) % 2 == 0);
         var down = nodes.Where(one => !run.IsUp(one)).DefaultIfEmpty(node).First();
         var context = step.Mask % 2 == 0 ? null : new CausalContext(
             run.ReadRow(node, Cart).Siblings.Aggregate(VectorClock.Empty, (all, one) => all.Merge(one.Clock)), null);
@@ -83,9 +113,9 @@ public sealed partial class ReplicaClaimPropertyTests
         };
     }
 
-    private static void CheckCopy(SimulationRun run, Drawing card, string heading, HashRing ring)
+    private static void CheckCopy(SimulationRun run, Drawing card, string? heading, HashRing ring)
     {
-        var node = card.Target!.Value.Node!.Value;
+        var node = ReadNode(card);
         var all = run.Nodes.SelectMany(one => run.Hints(one).Select(hint => hint.Versions)
             .Append(run.ReadRow(one, Cart))).SelectMany(versions => versions.Siblings).ToArray();
         var current = all.Where(version => !all.Any(other => other.Past.Covers(version.Dot)))
@@ -96,7 +126,7 @@ public sealed partial class ReplicaClaimPropertyTests
         var notes = Read(card, "node-note");
         Check(isStale == notes.Contains("stale"), "stale on the card", node, notes);
         Check(lacksSibling == notes.Any(note => note is "missing a sibling" or "partial"), "sibling", node, notes);
-        if (run.IsUp(node) && ring.PreferenceListOf(Cart, 3).Contains(node))
+        if (heading is not null && run.IsUp(node) && ring.PreferenceListOf(Cart, 3).Contains(node))
         {
             Check(isStale == Says(heading, node, "stale value"), "stale in the heading", node, heading);
             Check(lacksSibling == Says(heading, node, "missing a sibling"), "sibling in the heading", node, heading);
@@ -105,7 +135,7 @@ public sealed partial class ReplicaClaimPropertyTests
 
     private static void CheckRole(SimulationRun run, Drawing card, string[] headings, HashRing ring, NodeId[] departed)
     {
-        var node = card.Target!.Value.Node!.Value;
+        var node = ReadNode(card);
         var role = Read(card, "node-role").SingleOrDefault("");
         var isDown = !run.IsUp(node) && !departed.Contains(node);
         Check(isDown == role.EndsWith("down", StringComparison.Ordinal), "down on the card", node, role);
@@ -119,11 +149,11 @@ public sealed partial class ReplicaClaimPropertyTests
         Check(shown == (rank == 0 ? "" : $"{rank}") || role is "down" or "leaving", "role", node, role);
     }
 
-    private static void CheckNetwork(SimulationRun run, Drawing picture, string[] headings, NodeId[] nodes)
+    private static void CheckNetwork(
+        SimulationRun run, Drawing picture, string[] headings, Dictionary<NodeId, string?> sides)
     {
         var world = GetWorld(run);
-        var sides = Find(picture, "side-badge").ToDictionary(
-            badge => new NodeId(GetLabel(badge)[..1]), badge => badge.Children[^1].Content);
+        NodeId[] nodes = [.. sides.Keys.Order()];
         var links = Find(picture, "is-one-way").Concat(Find(picture, "is-two-way")).Select(GetLabel).ToHashSet();
         foreach (var (from, to) in nodes.SelectMany(one => nodes.Where(other => other != one), (a, b) => (a, b)))
         {
@@ -133,15 +163,16 @@ public sealed partial class ReplicaClaimPropertyTests
             Check(isShownCut == world.Network.IsCut(world.Nodes[from], world.Nodes[to]), "link", from, $"to {to}");
         }
 
-        var groups = nodes.Where(sides.ContainsKey).GroupBy(node => sides[node]).ToArray();
+        var groups = nodes.Where(node => sides[node] is not null).GroupBy(node => sides[node]).ToArray();
         var sentence = $"Sides: {string.Join(" | ", groups.Select(group => string.Join(", ", group)))}.";
         Assert.All(headings, heading =>
             Assert.Equal(groups.Length > 0, heading.Contains(sentence, StringComparison.Ordinal)));
 
-        // The cards are on a circle, so a line can separate only two arcs of neighbors.
+        // The nodes are on a circle, so walls can separate only arcs of neighbors. Other sides need marks.
         var borders = nodes.Where((node, index) =>
             sides.GetValueOrDefault(node) != sides.GetValueOrDefault(nodes[(index + 1) % nodes.Length])).Count();
-        Check(Find(picture, "wall").Count() == (borders == 2 ? 1 : 0), "wall", nodes[0], sentence);
+        Check(Find(picture, "wall").Any() == (borders > 0 && borders == groups.Length), "wall", nodes[0], sentence);
+        Check(Find(picture, "node-side").Any() == borders > groups.Length, "marks", nodes[0], sentence);
     }
 
     private static void Check(bool isTrue, string claim, NodeId node, params string[] shown) =>
@@ -150,15 +181,12 @@ public sealed partial class ReplicaClaimPropertyTests
     private static bool Says(string heading, NodeId node, string predicate) => heading.Split(". ").Any(sentence =>
         sentence.Contains(predicate, StringComparison.Ordinal) && sentence.Split(' ', ',').Contains(node.Value));
 
+    private static NodeId ReadNode(Drawing card) => new(Read(card, "badge-name").Single());
+
     private static string GetLabel(Drawing shape) => shape.Children[0].Content!;
 
     private static string[] Read(Drawing shape, string cssClass) =>
         [.. Find(shape, cssClass).Select(text => text.Content!)];
-
-    private static IEnumerable<Drawing> Find(Drawing shape, string cssClass) =>
-        shape.Attributes.Any(one => one.Name == "class" && one.Value!.Split(' ').Contains(cssClass))
-            ? [shape]
-            : shape.Children.SelectMany(child => Find(child, cssClass));
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_world")]
     private static extern ref SimulationWorld GetWorld(SimulationRun run);

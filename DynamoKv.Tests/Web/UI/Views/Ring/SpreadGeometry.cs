@@ -3,6 +3,7 @@ using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Views.Ring;
 using DynamoKv.Web.UI.Views.Ring.Painting;
 using Microsoft.AspNetCore.Components;
+using static DynamoKv.Tests.UI.Views.Ring.PaintedShapes;
 
 namespace DynamoKv.Tests.UI.Views.Ring;
 
@@ -45,6 +46,8 @@ internal static class SpreadGeometry
         bool IsSeparated(Point one, Point other) => walls.Any(wall => IsLeftOf(wall, one) != IsLeftOf(wall, other));
         bool HasRoom(MessageRoute route) => route.LabelAt is { } share && new FreeSpace(frame.Size, frame.Boxes)
             .IsFree(Bounds.Around(route.Curve.At(share), DrawingMarks.MeasureValue("2 versions"), 20).Grow(5));
+        var coordinator = nodes.Where((_, index) => scene.Nodes[index].View.Id == scene.Requests.Quorum?.Coordinator);
+        var quorum = Find(picture, "quorum-meter").Select(ReadBox);
         (bool IsBroken, string Problem)[] checks =
         [
             (frame.Size.Height > size.Height, $"the picture needs a height of {frame.Size.Height}"),
@@ -52,6 +55,10 @@ internal static class SpreadGeometry
             (arrows.Any(CrossesCard), "an arrow passes through a card"),
             (walls.Any(CrossesCard), "a wall crosses a card"),
             (clientArrows.Any(arrow => IsSeparated(arrow.Tail, arrow.Tip)), "a client's arrow crosses a wall"),
+            (quorum.Any(card => coordinator.Any(node => IsSeparated(card.Center, node.Box.Center))),
+                "the quorum is not on its coordinator's side"),
+            (scene is { IsPartitionedSlide: true, Requests.Quorum: not null } && !quorum.Any(),
+                "the quorum is missing"),
             (nodes.Any(one => nodes.Any(two => IsSeparated(one.Box.Center, two.Box.Center) == (one.Side == two.Side))),
                 "the walls do not match the sides"),
             (frame.Routes.Count(HasRoom) < scene.Nodes.Length * (scene.Nodes.Length - 1), "a value has no room"),
@@ -62,19 +69,9 @@ internal static class SpreadGeometry
     private static bool IsLeftOf(Curve wall, Point point) =>
         (wall.Tip.X - wall.Tail.X) * (point.Y - wall.Tail.Y) < (wall.Tip.Y - wall.Tail.Y) * (point.X - wall.Tail.X);
 
-    private static IEnumerable<Drawing> Find(Drawing drawing, string cssClass) =>
-        ReadAttribute(drawing, "class").Split(' ').Contains(cssClass)
-            ? [drawing]
-            : drawing.Children.SelectMany(child => Find(child, cssClass));
-
-    private static string ReadAttribute(Drawing drawing, string name) =>
-        drawing.Attributes.FirstOrDefault(attribute => attribute.Name == name).Value ?? "";
-
     private static Curve ReadPath(Drawing path)
     {
-        var points = ReadAttribute(path, "d")[1..].Split('L', 'Q', ' ')
-            .Select(number => double.Parse(number, CultureInfo.InvariantCulture))
-            .Chunk(2).Select(pair => new Point(pair[0], pair[1])).ToArray();
+        var points = ReadPoints(path);
         return new Curve(points[0], points[1], points[^1]);
     }
 }

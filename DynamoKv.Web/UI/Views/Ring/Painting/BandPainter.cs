@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.UI.Views.Ring.Painting;
 
 /// <summary>Draws what lies on the band: tokens, keys, and the walk from the selected key to its replicas.</summary>
-internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame frame, IEnumerable<Bounds> badges)
+internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame frame, IEnumerable<Bounds> sideMarks)
 {
     private const int MaxLabeledKeys = 12;
     private const int MaxSeparatedTokens = 130;
@@ -12,7 +12,7 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
     private static readonly double[] TokenNameShifts = [0, -23, 23];
 
     private readonly FreeSpace _space =
-        new(frame.Size, frame.Nodes.Concat(frame.Insets.Select(inset => inset.Box)).Concat(badges));
+        new(frame.Size, frame.Nodes.Concat(frame.Insets.Select(inset => inset.Box)).Concat(sideMarks));
 
     public void Paint(Drawing drawing)
     {

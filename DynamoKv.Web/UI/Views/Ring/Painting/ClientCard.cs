@@ -9,10 +9,16 @@ internal static class ClientCard
     private const double RowHeight = 23;
     private const double WarningHeight = 20;
 
-    /// <summary>A detailed picture adds earlier clients. A step must name them, unless its slide has a partition.</summary>
+    /// <summary>A detailed stage adds earlier clients. A step must name them, except on a partitioned slide.</summary>
     public static IEnumerable<ClientMark> ListShown(RingLayout scene, bool isDetailed) =>
         scene.Requests.Clients.Where(client => client.IsLatest || client.Entry is null
-            || (isDetailed && (scene.Subject?.Words.Contains(client.Name) != false || scene.IsPartitionedSlide)));
+            || (isDetailed && !scene.ShowsOneClient
+                && (scene.Subject?.Words.Contains(client.Name) != false || scene.IsPartitionedSlide)));
+
+    /// <summary>Returns the width at which a detailed card shortens no value.</summary>
+    public static double MeasureWidth(ClientMark client) =>
+        (2 * Padding) + PictureFont.Small.Measure(GetVerb(client)) + 5
+            + ListRows(client, isDetailed: true).Max(row => ValueRow.Measure(row.Select(value => value.Text)));
 
     public static RingInset Create(ClientMark client, double width, bool isDetailed, bool hasContexts)
     {
@@ -22,8 +28,7 @@ internal static class ClientCard
             .. new[] { client.SentContext ?? "", TextTemplate.Format(RingText.CardHolds, client.Context) }
                 .SelectMany(note => PictureFont.Small.Wrap(note, room)),
         ];
-        RequestValue[] values = client.Value is { } value ? [value] : [.. client.ReturnedValues];
-        RequestValue[][] rows = isDetailed && values.Length is 2 or 3 ? [.. values.Chunk(1)] : [values];
+        var rows = ListRows(client, isDetailed);
         var height = 30 + (rows.Length * RowHeight) + (notes.Length * PictureFont.LineHeight)
             + (client.IsStale ? WarningHeight : 0);
         return new RingInset(new Extent(width, height), default, (drawing, box) =>
@@ -32,6 +37,15 @@ internal static class ClientCard
             PointsAt = client.IsLatest ? client.Entry : null,
         };
     }
+
+    private static RequestValue[][] ListRows(ClientMark client, bool isDetailed)
+    {
+        RequestValue[] values = client.Value is { } value ? [value] : [.. client.ReturnedValues];
+        return isDetailed && values.Length is 2 or 3 ? [.. values.Chunk(1)] : [values];
+    }
+
+    private static string GetVerb(ClientMark client) =>
+        !client.ReturnedValues.IsEmpty ? FlowText.Got : client.IsStale ? client.Response : client.Verb;
 
     private static void Paint(Drawing drawing, Bounds box, ClientMark client, RequestValue[][] rows, string[] notes)
     {
@@ -44,8 +58,7 @@ internal static class ClientCard
             room, client.Outcome, client.HasFailed ? RingText.CardFailed : client.OutcomeSymbol, client.OutcomeSymbol);
         card.Text(at with { X = right - PictureFont.SmallBold.Measure(outcome) }, outcome, PictureFont.SmallBold,
             "client-response " + client.OutcomeInk);
-        var verb = !client.ReturnedValues.IsEmpty ? FlowText.Got : client.IsStale ? client.Response : client.Verb;
-        var left = card.Text(at.Offset(0, RowHeight), verb, PictureFont.Small, "ink-quiet") + 5;
+        var left = card.Text(at.Offset(0, RowHeight), GetVerb(client), PictureFont.Small, "ink-quiet") + 5;
         foreach (var row in rows)
         {
             at = at.Offset(0, RowHeight);

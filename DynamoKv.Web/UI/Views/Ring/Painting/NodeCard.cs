@@ -8,6 +8,9 @@ internal static class NodeCard
     private const double Padding = 6;
     private const double RowHeight = 23;
     private const double FaultTabHeight = 14;
+    private const double NoteGap = 5;
+
+    private static readonly double[] WideWidths = [230, 200, 176];
 
     public static Extent Narrow { get; } = new(96, 54);
 
@@ -31,6 +34,21 @@ internal static class NodeCard
             ? [WithNote, WithNote with { Width = Small.Width }]
             : [];
         return scene.IsSimplified ? [Small, Narrow] : [.. tall, .. noted, Regular, Small];
+    }
+
+    /// <summary>Returns the width at which one row holds the node's values in full.</summary>
+    public static double MeasureWidth(NodeMark node) =>
+        (2 * Padding) + MeasureValues(node) + PictureFont.Small.Measure(GetValueNote(node)) + NoteGap;
+
+    /// <summary>Returns true if even the tall card must shorten one of the node's values.</summary>
+    public static bool ShortensValues(NodeMark node, RingLayout scene) => MeasureTallWidth(node, scene) > Tall.Width;
+
+    /// <summary>Lists the sizes, widest first, that show more of the values than the tall card does.</summary>
+    public static IEnumerable<Extent> ListWideSizes(RingLayout scene)
+    {
+        var needed = scene.Nodes.Select(node => MeasureTallWidth(node, scene)).DefaultIfEmpty().Max();
+        return WideWidths.Where((_, index) => needed > WideWidths.ElementAtOrDefault(index + 1) && needed > Tall.Width)
+            .Select(width => Tall with { Width = width });
     }
 
     /// <param name="badgeWidth">The width to leave free after the role.</param>
@@ -73,6 +91,19 @@ internal static class NodeCard
             row = row.Offset(0, RowHeight);
         }
     }
+
+    private static double MeasureTallWidth(NodeMark node, RingLayout scene)
+    {
+        if (node.ValueLabels.Length < 2 || GetNotes(node, scene).Count > 0)
+        {
+            return MeasureWidth(node);
+        }
+
+        var first = node.ValueLabels.Take(CountFirstRow(node)).Select(value => value.Text);
+        return Math.Max((2 * Padding) + ValueRow.Measure(first), MeasureWidth(node) - ValueRow.Measure(first));
+    }
+
+    private static int CountFirstRow(NodeMark node) => Math.Min(2, (node.ValueLabels.Length + 1) / 2);
 
     private static bool NeedsSecondRow(NodeMark node, RingLayout scene) => GetNotes(node, scene).Count > 0
         || MeasureValues(node) + PictureFont.Small.Measure(GetValueNote(node)) > Regular.Width - (2 * Padding);
@@ -121,14 +152,15 @@ internal static class NodeCard
     private static void PaintValues(
         Drawing card, Point row, double width, NodeMark node, Dot? selected, string note, bool hasTwoRows)
     {
-        var noteWidth = note.Length == 0 ? 0 : PictureFont.Small.Measure(note) + 5;
+        var noteWidth = note.Length == 0 ? 0 : PictureFont.Small.Measure(note) + NoteGap;
+        var fitsOneRow = MeasureValues(node) + noteWidth <= width;
+        var share = width * (hasTwoRows ? 2 : 1) / node.ValueLabels.Length;
         var values = node.ValueLabels.Select(value => (
-            DrawingMarks.MeasureValue(value.Text) * node.ValueLabels.Length <= width * (hasTwoRows ? 2 : 1)
-                ? value.Text : value.DistinctText,
+            fitsOneRow || DrawingMarks.MeasureValue(value.Text) <= share ? value.Text : value.DistinctText,
             GetCssClass(value, node, selected))).ToArray();
-        if (hasTwoRows && MeasureValues(node) + noteWidth > width)
+        if (hasTwoRows && !fitsOneRow)
         {
-            var firstRowCount = Math.Min(2, (values.Length + 1) / 2);
+            var firstRowCount = CountFirstRow(node);
             card.Values(row, width, values[..firstRowCount]);
             (row, values) = (row.Offset(0, RowHeight), values[firstRowCount..]);
         }

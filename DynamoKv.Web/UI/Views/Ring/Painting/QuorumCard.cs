@@ -7,16 +7,16 @@ internal static class QuorumCard
 {
     private const double Pitch = 28;
     private const double Padding = 8;
+    private const double StatusHeight = 26;
     private const int MaxDetailedSlots = 5;
 
     public static RingInset Create(QuorumMeter meter, RingLayout scene, double width, bool isDetailed)
     {
         var columns = isDetailed && meter.Slots.Length <= MaxDetailedSlots ? 1 : (int)((width - Padding) / Pitch);
-        var height = (columns == 1 ? 46 : 26) + (Pitch * Math.Ceiling((double)meter.Slots.Length / columns));
+        var height = (columns == 1 ? 46 : StatusHeight) + (Pitch * Math.Ceiling((double)meter.Slots.Length / columns));
         return new RingInset(new Extent(width, height), default, (drawing, box) =>
         {
-            var card = drawing.Group(meter.HasFailed ? "quorum-meter is-failed" : "quorum-meter", meter.Description);
-            card.Rect(box, "soft", 8);
+            var card = PaintOutline(drawing, box, meter);
             if (columns == 1)
             {
                 PaintList(card, box, meter, scene);
@@ -26,12 +26,43 @@ internal static class QuorumCard
                 PaintRows(card, box, meter, scene, columns);
             }
 
-            var (symbol, ink) = meter.HasFailed ? ("✕ ", "ink-bad") : meter.IsReached ? ("✓ ", "ink-good")
-                : ("", "ink-quiet");
-            var status = PictureFont.SmallBold.Choose(
-                width - 4, $"{symbol}{meter.Threshold} {meter.Status}", symbol + meter.Threshold);
-            card.CenteredText(box.At(width / 2, height - 13), status, PictureFont.SmallBold, "meter-label " + ink);
-        });
+            PaintStatus(card, box, meter);
+        })
+        {
+            Owner = meter.Coordinator,
+        };
+    }
+
+    /// <summary>Returns a card without slots, for a side of a partition that has no room for them.</summary>
+    public static RingInset CreateStatus(QuorumMeter meter, double width) => new(
+        new Extent(width, StatusHeight), default,
+        (drawing, box) => PaintStatus(PaintOutline(drawing, box, meter), box, meter))
+    {
+        Owner = meter.Coordinator,
+    };
+
+    /// <summary>Returns the width at which a detailed card shortens no value.</summary>
+    public static double MeasureWidth(QuorumMeter meter) => meter.Slots.Select(slot =>
+        (2 * Padding) + DrawingMarks.MeasureBadge(slot.Node.Value) + 4 + PictureFont.Small.Measure(GetNote(slot))
+            + ValueRow.Measure(slot.Values.Select(value => value.Text))).DefaultIfEmpty().Max();
+
+    private static string GetNote(QuorumSlot slot) => slot.IsStale ? RingText.CardStale : slot.Outcome;
+
+    private static Drawing PaintOutline(Drawing drawing, Bounds box, QuorumMeter meter)
+    {
+        var card = drawing.Group(meter.HasFailed ? "quorum-meter is-failed" : "quorum-meter", meter.Description);
+        card.Rect(box, "soft", 8);
+        return card;
+    }
+
+    private static void PaintStatus(Drawing card, Bounds box, QuorumMeter meter)
+    {
+        var (symbol, ink) = meter.HasFailed ? ("✕ ", "ink-bad") : meter.IsReached ? ("✓ ", "ink-good")
+            : ("", "ink-quiet");
+        var status = PictureFont.SmallBold.Choose(
+            box.Width - 4, $"{symbol}{meter.Threshold} {meter.Status}", symbol + meter.Threshold);
+        var center = box.At(box.Width / 2, box.Height - (StatusHeight / 2));
+        card.CenteredText(center, status, PictureFont.SmallBold, "meter-label " + ink);
     }
 
     private static void PaintRows(Drawing card, Bounds box, QuorumMeter meter, RingLayout scene, int columns)
@@ -63,7 +94,7 @@ internal static class QuorumCard
             }
 
             at = at with { X = card.Badge(at, slot.Node.Value, scene.GetStyle(slot.Node), GetCssClass(slot)) + 4 };
-            var note = slot.IsStale ? RingText.CardStale : slot.Outcome;
+            var note = GetNote(slot);
             var room = box.Right - Padding - at.X - PictureFont.Small.Measure(note);
             var values = slot.Values.Length > 1 && ValueRow.Measure(slot.Values.Select(value => value.Text)) > room
                 ? [new RequestValue(

@@ -10,6 +10,9 @@ internal sealed record RingInset(Extent Size, Point Corner, Action<Drawing, Boun
     /// <summary>The node that the box stays close to when the cards are spread.</summary>
     public NodeId? Near { get; init; }
 
+    /// <summary>The node that the box describes. During a partition, the box stays on that node's side.</summary>
+    public NodeId? Owner { get; init; }
+
     /// <summary>Whether the box belongs in the left half of spread cards, or null if either half will do.</summary>
     public bool? IsLeft { get; init; }
 

@@ -3,6 +3,8 @@ namespace DynamoKv.Web.UI.Views.Ring.Painting;
 /// <summary>Chooses the boxes that appear beside the ring.</summary>
 internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection selection)
 {
+    public const double DetailWidth = 180;
+
     private const int MaxCards = 8;
     private const int MaxTokensWithoutMagnifier = 60;
     private const double NarrowWidth = 420;
@@ -11,14 +13,37 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
 
     private static readonly Point TopRight = new(1, 0);
 
-    public IEnumerable<RingInset> Create(Extent size, bool isDetailed, bool hasCards)
+    private readonly SideGroups _groups = new(scene);
+
+    /// <summary>Returns the width at which no detailed card beside the ring shortens a value.</summary>
+    public double MeasureWidth(bool hasCards) => ClientCard.ListShown(scene, isDetailed: true)
+        .Select(ClientCard.MeasureWidth)
+        .Concat(scene.Nodes.Where(node => hasCards ? NeedsWideCard(node) : node.IsInvolved)
+            .Select(node => Math.Max(NodeCard.MeasureWidth(node), hasCards ? DetailWidth + 1 : 0)))
+        .Append(scene.Requests.Quorum is { } meter ? QuorumCard.MeasureWidth(meter) : 0).Max();
+
+    /// <param name="detailWidth">The width of detailed cards, or null for brief ones.</param>
+    /// <param name="isCompact">True to leave out the legend and the headings of the sides.</param>
+    public RingInset[] Create(Extent size, double? detailWidth, bool hasCards, bool isCompact = false)
+    {
+        var width = detailWidth ?? (size.Width < NarrowWidth && !hasCards ? NodeCard.Small : NodeCard.Regular).Width;
+        var cards = CreateCards(size, width, detailWidth is not null, hasCards);
+        return scene.Network.IsConnected ? [.. cards]
+            : isCompact ? [.. _groups.Shade(cards), NetworkLegend.HealSpace]
+            : [.. _groups.Group(cards, size, width, hasCards), NetworkLegend.Create(scene.Network)];
+    }
+
+    /// <summary>A card inside the ring cannot grow, so the Lab repeats it beside the ring at full width.</summary>
+    private bool NeedsWideCard(NodeMark node) => scene.ShowsOneClient && NodeCard.ShortensValues(node, scene);
+
+    private IEnumerable<RingInset> CreateCards(Extent size, double width, bool isDetailed, bool hasCards)
     {
         var isNarrow = size.Width < NarrowWidth;
-        var width = isDetailed ? 180 : isNarrow && !hasCards ? NodeCard.Small.Width : NodeCard.Regular.Width;
         var hasSpareWidth = size.Width >= size.Height + ExtraWidthForShares && !scene.IsSimplified;
-        if (scene.HasRing && (selection.ShowsOwnership || (hasSpareWidth && !hasCards && scene.Subject is null)))
+        var hasRoomForShares = hasSpareWidth && !hasCards && scene is { Subject: null, Network.Sides.IsEmpty: true };
+        if (scene.HasRing && (selection.ShowsOwnership || hasRoomForShares))
         {
-            yield return ShareList.Create(scene, width, size.Height);
+            yield return ShareList.Create(scene, Math.Min(width, DetailWidth), size.Height);
         }
 
         var asked = scene.HasRing && selection.IsKeyHiddenForPrediction ? selection.Key : null;
@@ -26,13 +51,14 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
             && (asked is not null || (!scene.Walk.IsEmpty && size.Height >= MinHeightForMagnifier)))
         {
             yield return TokenMagnifier.Create(
-                scene, ring, asked, hasSpareWidth ? 280 : Math.Max(width, NodeCard.Regular.Width));
+                scene, ring, asked, Math.Max(width, hasSpareWidth ? 280 : NodeCard.Regular.Width));
         }
 
         // A phone has no room for both lists, and a lesson step that lists the shares is about them.
         var listsReplicas = !(isNarrow && selection.ShowsOwnership && scene.Subject is not null);
-        var involved = scene.Nodes.Where(node => !hasCards && ((listsReplicas && node.IsInvolved) || !node.TagLines.IsEmpty
-            || !node.Faults.IsEmpty || node.MemberStatus is RingMemberStatus.Joining or RingMemberStatus.Leaving));
+        var involved = scene.Nodes.Where(node => hasCards ? width > DetailWidth && NeedsWideCard(node)
+            : (listsReplicas && node.IsInvolved) || !node.TagLines.IsEmpty || !node.Faults.IsEmpty
+                || node.MemberStatus is RingMemberStatus.Joining or RingMemberStatus.Leaving);
         foreach (var node in involved.OrderBy(node => (!node.IsInvolved, node.PreferenceRank ?? int.MaxValue))
             .Take(MaxCards))
         {
@@ -41,9 +67,10 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
                 : NodeCard.Regular;
             yield return new RingInset(
                 card with { Width = width }, size.Width < size.Height ? default : TopRight,
-                (drawing, box) => PaintCard(drawing, box, node))
+                (drawing, box) => NodeCard.Paint(drawing.Group("node-details"), box, node, scene, selection))
             {
                 IsListed = true,
+                Owner = node.View.Id,
             };
         }
 
@@ -63,23 +90,6 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
         {
             var free = isDetailed ? TopRight : new(corner == new Point(0, 1) ? 1 : 0, 1);
             yield return QuorumCard.Create(meter, scene, width, isDetailed) with { Corner = free };
-        }
-
-        if (!scene.Network.IsConnected)
-        {
-            yield return SidePainter.CreateLegend(scene.Network, Math.Max(width, NodeCard.Regular.Width));
-        }
-    }
-
-    private void PaintCard(Drawing drawing, Bounds box, NodeMark node)
-    {
-        // A badge on the corner would be covered by the next card, so this badge is inside its card.
-        var (card, side) = (drawing.Group("node-details"), scene.Network.GetSide(node.View.Id));
-        NodeCard.Paint(card, box, node, scene, selection, side is null ? 0 : SidePainter.BadgeSize);
-        if (side is { } number)
-        {
-            var badge = Bounds.Around(box.At(box.Width - 10, 10), SidePainter.BadgeSize, SidePainter.BadgeSize);
-            SidePainter.PaintBadge(card, badge, number);
         }
     }
 }

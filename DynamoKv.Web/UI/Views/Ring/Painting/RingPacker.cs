@@ -9,6 +9,8 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
     private const int MaxCardNodesInLesson = 7; // Beginners mistake the discs of nodes for their tokens.
     private const int MaxTiers = 3;
     private const double Gap = 5;
+    private const double WidthStep = 40;
+    private const int MaxWidthSteps = 5;
     private const double MinRadius = 56;
     private const double MinPitch = 25;
     private const double CenteringBonus = 10; // A centered ring is worth this much of its radius.
@@ -22,27 +24,42 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
     public RingFrame Pack(Extent size)
     {
         var isWide = size.Width >= size.Height + DetailWidth;
-        var frame = (isWide ? TryCards(size, isDetailed: true) : null) ?? TryCards(size, isDetailed: false)
-            ?? (scene.Network.IsConnected ? null : TryCards(size, isDetailed: false, hasLegend: false))
-            ?? (isWide ? TryDiscs(size, isDetailed: true) : null) ?? TryCardsAmongDiscs(size);
+        var frame = (isWide ? Widen(width => TryCards(size, width), hasCards: true) : null) ?? TryCards(size)
+            ?? (scene.Network.IsConnected ? null : TryCards(size, isCompact: true))
+            ?? (isWide ? Widen(width => TryDiscs(size, width), hasCards: false) : null)
+            ?? (scene.Network.Sides.IsEmpty ? null : TryDiscs(size)) ?? TryCardsAmongDiscs(size);
         for (var height = size.Height; frame is null; height += NodeCard.Small.Height)
         {
-            frame = TryDiscs(size with { Height = height }, isDetailed: false);
+            frame = TryDiscs(size with { Height = height });
         }
 
-        return frame;
+        return frame.IsDetailed && scene.ShowsOneClient ? ClientPlacer.MoveNearEntry(scene, frame) : frame;
     }
 
-    private RingFrame? TryCards(Extent size, bool isDetailed, bool hasLegend = true)
+    /// <summary>Widens the cards beside the ring as far as their values need, unless the ring would shrink.</summary>
+    private RingFrame? Widen(Func<double, RingFrame?> pack, bool hasCards)
     {
-        if (Count > (scene.Subject is null ? MaxCardNodes : MaxCardNodesInLesson))
+        if (pack(RingInsets.DetailWidth) is not { } regular)
         {
             return null;
         }
 
-        var frame = PlaceRing(size, [.. insets.Create(size, isDetailed, hasCards: true)
-            .Select(inset => inset.IsLegend && !hasLegend ? SidePainter.HealSpace : inset)]);
-        return frame is null ? null : NodeCard.ListSizes(scene, isDetailed).Select(card => PlaceCards(frame, card))
+        var steps = (int)Math.Ceiling((insets.MeasureWidth(hasCards) - RingInsets.DetailWidth) / WidthStep);
+        return Enumerable.Range(1, Math.Clamp(steps, 0, MaxWidthSteps)).Reverse()
+            .Select(step => pack(RingInsets.DetailWidth + (step * WidthStep)))
+            .FirstOrDefault(wide => wide?.Radius >= regular.Radius, regular);
+    }
+
+    private RingFrame? TryCards(Extent size, double? detailWidth = null, bool isCompact = false)
+    {
+        if (Count > (scene.Subject is null ? MaxCardNodes : MaxCardNodesInLesson)
+            || PlaceRing(size, insets.Create(size, detailWidth, hasCards: true, isCompact)) is not { } frame)
+        {
+            return null;
+        }
+
+        var isDetailed = detailWidth is not null;
+        return NodeCard.ListSizes(scene, isDetailed).Select(card => PlaceCards(frame, card))
             .Where(boxes => boxes.All(box => box.ReachFrom(frame.Center) <= GetInnerRadius(frame)
                 && boxes.Count(box.Grow(Gap).Overlaps) == 1))
             .Select(boxes => frame with { Nodes = boxes, HasCards = true, IsDetailed = isDetailed })
@@ -67,9 +84,10 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
     /// <summary>Lists the replicas' cards in the middle of a crowded ring, where they cost the ring no room.</summary>
     private RingFrame? TryCardsAmongDiscs(Extent size)
     {
-        var boxes = insets.Create(size, isDetailed: false, hasCards: false).ToLookup(inset => inset.IsListed);
+        var boxes = insets.Create(size, detailWidth: null, hasCards: false, isCompact: !scene.Network.Sides.IsEmpty)
+            .ToLookup(inset => inset.IsListed);
         if (!scene.IsCrowded || boxes[true].ToArray() is not [var first, .. var rest]
-            || TryDiscs(size, isDetailed: false, [.. boxes[false]]) is not { } frame)
+            || TryDiscs(size, outside: [.. boxes[false]]) is not { } frame)
         {
             return null;
         }
@@ -88,15 +106,15 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
         }
 
         var room = frame.Nodes.Min(disc => disc.Center.DistanceTo(frame.Center) - (disc.Width / 2))
-            - (scene.Network.Sides.IsEmpty ? Gap : SidePainter.BadgeSize + Gap);
+            - (scene.Network.Sides.IsEmpty ? Gap : (2 * SideStyle.MarkRadius) + Gap);
         return cards.TrueForAll(card => card.Box.ReachFrom(frame.Center) <= room)
             ? frame with { Insets = [.. frame.Insets, .. cards] }
             : null;
     }
 
-    private RingFrame? TryDiscs(Extent size, bool isDetailed, RingInset[]? outside = null)
+    private RingFrame? TryDiscs(Extent size, double? detailWidth = null, RingInset[]? outside = null)
     {
-        if (PlaceRing(size, outside ?? [.. insets.Create(size, isDetailed, hasCards: false)]) is not { } frame)
+        if (PlaceRing(size, outside ?? insets.Create(size, detailWidth, hasCards: false)) is not { } frame)
         {
             return null;
         }
@@ -115,7 +133,7 @@ internal sealed class RingPacker(RingLayout scene, RingInsets insets)
 
         var dots = Enumerable.Range(0, Count)
             .Select(index => Bounds.Around(frame.At((double)index / Count, -26), 8, 8));
-        return frame with { Nodes = discs ?? [.. dots], IsDetailed = isDetailed };
+        return frame with { Nodes = discs ?? [.. dots], IsDetailed = detailWidth is not null };
     }
 
     /// <summary>Alternates between concentric circles, so that the nodes stay in clockwise order.</summary>

@@ -13,12 +13,12 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
 
     public Drawing Paint()
     {
-        var (drawing, badges) = (new Drawing(), SidePainter.LocateBadges(scene, frame));
-        PaintCuts(drawing.Group("cuts"));
+        var (drawing, sides) = (new Drawing(), new SidePainter(scene, frame));
+        PaintCuts(drawing.Group("cuts"), sides);
         PaintArrows(drawing.Group("arrows"));
         if (scene.HasRing)
         {
-            new BandPainter(scene, ring, frame, badges.Select(badge => badge.Box)).Paint(drawing.Group("band-marks"));
+            new BandPainter(scene, ring, frame, sides.MarkBoxes).Paint(drawing.Group("band-marks"));
         }
 
         var nodes = drawing.Group("ring-nodes");
@@ -27,13 +27,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
             PaintNode(nodes, node, _boxes[node.View.Id]);
         }
 
-        var sides = drawing.Group("sides");
-        foreach (var (node, side, box) in badges)
-        {
-            var label = TextTemplate.Format(RingText.SideLabel, node, side);
-            SidePainter.PaintBadge(sides.Group("side-badge", label), box, side);
-        }
-
+        sides.PaintMarks(drawing.Group("side-marks"));
         foreach (var inset in frame.Insets)
         {
             inset.Paint(drawing, inset.Box);
@@ -135,8 +129,8 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         }
     }
 
-    /// <summary>Draws the wall between two sides, and a crossed-out line along each other link that is cut.</summary>
-    private void PaintCuts(Drawing drawing)
+    /// <summary>Draws the sides of a partition, and a crossed-out line along each other link that is cut.</summary>
+    private void PaintCuts(Drawing drawing, SidePainter sides)
     {
         if (scene.Network.Description is not { } label)
         {
@@ -144,17 +138,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         }
 
         var cuts = drawing.Group("cut-links", label);
-        foreach (var side in frame.Sides.Skip(1))
-        {
-            cuts.Line(side.At(0, 0), side.X > 0 ? side.At(0, side.Height) : side.At(side.Width, 0), "wall");
-        }
-
-        if (!frame.IsSpread && scene.Network.Sides is [var first, var second])
-        {
-            SidePainter.PaintWall(
-                cuts, [.. first.Select(node => _boxes[node])], [.. second.Select(node => _boxes[node])], frame);
-        }
-
+        sides.PaintAreas(cuts);
         foreach (var cut in scene.Network.Cuts)
         {
             var (from, to) = (_boxes[cut.Sender], _boxes[cut.Receiver]);

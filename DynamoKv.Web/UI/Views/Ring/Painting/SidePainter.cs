@@ -1,88 +1,103 @@
 namespace DynamoKv.Web.UI.Views.Ring.Painting;
 
-/// <summary>Draws a partition: a numbered badge for each node's side, the legend of the sides, and the wall.</summary>
-internal static class SidePainter
+/// <summary>Draws a partition: a shaded area for each side, and either walls or a mark on each node.</summary>
+internal sealed class SidePainter(RingLayout scene, RingFrame frame)
 {
-    public const double BadgeSize = 16;
-
-    /// <summary>The width at the right of the legend that is left free for the Heal button.</summary>
-    public const double HealWidth = 44;
-
-    private const double RowHeight = 20;
-    private const int MaxRows = 5;
     private const int WallDirections = 360;
+    private const int ArcStepsPerTurn = 96;
+    private const double Clearance = 4;
+    private const double DiscMarkRadius = 4.5;
 
-    /// <summary>Replaces the legend in a picture that has room only for the Heal button.</summary>
-    public static RingInset HealSpace { get; } = new(new Extent(HealWidth, 24), default, (_, _) => { })
-    {
-        IsLegend = true,
-    };
+    private readonly RingSides _sides = new(scene);
 
-    /// <summary>Returns the badges inside the ring. Discs that are too crowded for badges get none.</summary>
-    public static (NodeId Node, int Side, Bounds Box)[] LocateBadges(RingLayout scene, RingFrame frame)
+    /// <summary>The boxes that labels must avoid.</summary>
+    public IEnumerable<Bounds> MarkBoxes => LocateMarks().Select(mark => mark.Box);
+
+    private double OuterRadius => frame.Radius - RingFrame.BandWidth + Clearance;
+
+    public void PaintAreas(Drawing drawing)
     {
-        Bounds Locate(Bounds node) => Bounds.Around(
-            frame.HasCards ? node.At(node.Width - 4, 0)
-                : node.Center.Toward(frame.Center, ((node.Width / 2) + 10) / node.Center.DistanceTo(frame.Center)),
-            BadgeSize, BadgeSize);
-        if (scene.Network.Sides.IsEmpty || scene.DrawsNodesAsDots || frame.IsSpread)
+        if (scene.Network.Sides.IsEmpty)
         {
-            return [];
+            return;
         }
 
-        var badges = scene.Nodes.Zip(frame.Nodes, (node, box) =>
-            (Node: node.View.Id, Side: scene.Network.GetSide(node.View.Id) ?? 0, Box: Locate(box))).ToArray();
-        var isCrowded = !frame.HasCards && badges.Any(badge =>
-            frame.Nodes.Any(disc => disc.Center.DistanceTo(badge.Box.Center) < (disc.Width / 2) + 9)
-            || badges.Count(other => other.Box.Grow(-2).Overlaps(badge.Box)) > 1);
-        return isCrowded ? [] : [.. badges.Where(badge => badge.Side > 0)];
-    }
-
-    public static void PaintBadge(Drawing drawing, Bounds box, int side)
-    {
-        drawing.Rect(box, side % 2 == 1 ? "solid" : "hollow is-thin");
-        drawing.CenteredText(
-            box.Center, TextTemplate.Format("{0}", side), PictureFont.SmallBold, side % 2 == 1 ? "ink-stage" : "");
-    }
-
-    public static RingInset CreateLegend(RingNetwork network, double width)
-    {
-        var sides = network.Sides.Length <= MaxRows ? network.Sides : [];
-        var hasSummary = sides.IsEmpty || !network.Cuts.IsEmpty;
-        var size = new Extent(width, 10 + (RowHeight * (sides.Length + (hasSummary ? 1 : 0))));
-        return new RingInset(size, default, (drawing, box) =>
+        if (frame.IsSpread)
         {
-            var legend = drawing.Group("side-legend", network.Description);
-            legend.Rect(box, "soft", 8);
-            Point GetRow(int index) => box.At(14, 15 + (index * RowHeight));
-            void Write(int index, params string[] wordings) => legend.Text(
-                GetRow(index).Offset(13, 0), PictureFont.Small.Choose(width - 27 - HealWidth, wordings),
-                PictureFont.Small);
-            foreach (var (index, side) in sides.Index())
-            {
-                PaintBadge(legend, Bounds.Around(GetRow(index), BadgeSize, BadgeSize), index + 1);
-                var names = TextTemplate.FormatList(side);
-                Write(index, names, side.Length == 1 ? names : TextTemplate.Format(RingText.LegendNodes, side.Length));
-            }
+            PaintStrips(drawing);
+            return;
+        }
 
-            if (hasSummary)
-            {
-                legend.Cross(GetRow(sides.Length));
-                Write(sides.Length, network.Sides.Length > MaxRows
-                    ? TextTemplate.Format(RingText.LegendSides, network.Sides.Length)
-                    : network.Cuts.Length == 1 ? RingText.LegendCut
-                    : TextTemplate.Format(RingText.LegendCuts, network.Cuts.Length));
-            }
-        })
+        var areas = SplitAlongChord() ?? SplitBetweenRuns();
+        foreach (var area in areas)
         {
-            IsLegend = true,
-        };
+            drawing.Path($"M{string.Join('L', ListOutline(area))}Z", SideStyle.GetShadeClass(area.Side));
+        }
+
+        if (!_sides.AreInterleaved)
+        {
+            // Each area ends where the next one starts, so the wall at its end is drawn only once.
+            var walls = areas.Length == 2 ? [ListWall(areas[0])] : areas.Select(area => ListWall(area)[..^1]);
+            drawing.Path(string.Concat(walls.Select(wall => $"M{string.Join('L', wall.Distinct())}")), "wall");
+        }
     }
 
-    /// <summary>Draws the straight line that leaves the most room between two sides, if any separates them.</summary>
-    public static void PaintWall(Drawing drawing, Bounds[] first, Bounds[] second, RingFrame frame)
+    public void PaintMarks(Drawing drawing)
     {
-        var (best, path) = (double.NegativeInfinity, (string?)null);
+        foreach (var (node, side, box) in LocateMarks())
+        {
+            var members = RingSummaryText.FormatSome(scene.Network.Sides[side - 1], RingNetwork.MaxNamesPerSide);
+            var mark = drawing.Group("node-side", TextTemplate.Format(RingText.SideLabel, node, members));
+            SideStyle.PaintMark(mark, box.Center, side, box.Width / 2);
+        }
+    }
+
+    private IEnumerable<(NodeId Node, int Side, Bounds Box)> LocateMarks() => frame.IsSpread || !_sides.AreInterleaved
+        ? []
+        : scene.Nodes.Zip(frame.Nodes, (node, box) =>
+                (Node: node.View.Id, Side: scene.Network.GetSide(node.View.Id) ?? 0, Box: LocateMark(box)))
+            .Where(mark => mark.Side > 0 && SideStyle.HasMark(mark.Side));
+
+    /// <summary>A card has its mark on the corner that its faults leave free, and a disc on its inner edge.</summary>
+    private Bounds LocateMark(Bounds node)
+    {
+        if (frame.HasCards)
+        {
+            return Bounds.Around(node.At(1, 1), 2 * SideStyle.MarkRadius, 2 * SideStyle.MarkRadius);
+        }
+
+        var radius = node.Width > NodeDisc.Small ? SideStyle.MarkRadius : DiscMarkRadius;
+        var share = ((node.Width / 2) + radius - 1) / node.Center.DistanceTo(frame.Center);
+        return Bounds.Around(node.Center.Toward(frame.Center, share), 2 * radius, 2 * radius);
+    }
+
+    private void PaintStrips(Drawing drawing)
+    {
+        foreach (var (node, box) in scene.Nodes.Zip(frame.Nodes).DistinctBy(pair => frame.GetSideAround(pair.Second)))
+        {
+            var side = scene.Network.GetSide(node.View.Id) ?? 1;
+            drawing.Rect(frame.GetSideAround(box).Grow(-2), SideStyle.GetShadeClass(side), 10);
+        }
+
+        foreach (var strip in frame.Sides.Skip(1))
+        {
+            drawing.Line(strip.At(0, 0), strip.X > 0 ? strip.At(0, strip.Height) : strip.At(strip.Width, 0), "wall");
+        }
+    }
+
+    /// <summary>Splits two sides along the straight line that leaves the most room. Null if there is none.</summary>
+    private Area[]? SplitAlongChord()
+    {
+        if (_sides.Runs.Length != 2)
+        {
+            return null;
+        }
+
+        var boxes = scene.Nodes.Zip(frame.Nodes)
+            .ToLookup(pair => scene.Network.GetSide(pair.First.View.Id), pair => pair.Second);
+
+        // A wall may pass under the corner of a card, but not under a disc.
+        var (best, areas) = (frame.HasCards ? double.NegativeInfinity : 0, (Area[]?)null);
         for (var step = 0; step < WallDirections; step++)
         {
             var turn = (double)step / WallDirections;
@@ -91,20 +106,53 @@ internal static class SidePainter
                 ((box.Center.X - frame.Center.X) * normal.X) + ((box.Center.Y - frame.Center.Y) * normal.Y);
             double Reach(Bounds box) => !frame.HasCards ? box.Width / 2
                 : ((Math.Abs(normal.X) * box.Width) + (Math.Abs(normal.Y) * box.Height)) / 2;
-            var near = first.Max(box => Project(box) + Reach(box));
-            var far = second.Min(box => Project(box) - Reach(box));
+            var near = boxes[1].Max(box => Project(box) + Reach(box));
+            var far = boxes[2].Min(box => Project(box) - Reach(box));
             var offset = (near + far) / 2;
-            if (far - near > best && first.Max(Project) < offset - 1 && second.Min(Project) > offset + 1)
+            if (far - near > best && boxes[1].Max(Project) < offset - 1 && boxes[2].Min(Project) > offset + 1)
             {
-                var (middle, radius) = (frame.Center.Orbit(turn, offset), frame.Radius - RingFrame.BandWidth);
-                var half = Math.Sqrt(Math.Max(0, (radius * radius) - (offset * offset)));
-                (best, path) = (far - near, $"M{middle.Orbit(turn - 0.25, half)}L{middle.Orbit(turn + 0.25, half)}");
+                var half = Math.Acos(offset / OuterRadius) / Math.Tau;
+                best = far - near;
+                areas = [new(1, turn + half, 1 - (2 * half), OuterRadius), new(2, turn - half, 2 * half, OuterRadius)];
             }
         }
 
-        if (path is not null)
+        return areas;
+    }
+
+    /// <summary>Gives each run an area whose borders pass between the nodes and join just inside them.</summary>
+    private Area[] SplitBetweenRuns()
+    {
+        static double Wrap(double turn) => turn - Math.Floor(turn);
+        double GetTurn(int index)
         {
-            drawing.Path(path, "wall");
+            var place = frame.Nodes[(index + frame.Nodes.Length) % frame.Nodes.Length].Center;
+            return Math.Atan2(place.X - frame.Center.X, frame.Center.Y - place.Y) / Math.Tau;
         }
+
+        var borders = _sides.Runs
+            .Select(run => GetTurn(run.First) - (Wrap(GetTurn(run.First) - GetTurn(run.First - 1)) / 2)).ToArray();
+        var inner = Math.Max(0, frame.Nodes.Concat(MarkBoxes).Min(box => box.DistanceTo(frame.Center)) - Clearance);
+        return [.. _sides.Runs.Select((run, index) => new Area(
+            run.Side, borders[index], Wrap(borders[(index + 1) % borders.Length] - borders[index]), inner))];
+    }
+
+    private Point[] ListWall(Area area) =>
+    [
+        frame.Center.Orbit(area.Start, OuterRadius), frame.Center.Orbit(area.Start, area.InnerRadius),
+        frame.Center.Orbit(area.End, area.InnerRadius), frame.Center.Orbit(area.End, OuterRadius),
+    ];
+
+    private IEnumerable<Point> ListOutline(Area area)
+    {
+        var steps = (int)Math.Ceiling(area.Span * ArcStepsPerTurn);
+        return ListWall(area).Concat(Enumerable.Range(1, steps - 1)
+            .Select(step => frame.Center.Orbit(area.End - (area.Span * step / steps), OuterRadius)));
+    }
+
+    /// <summary>A part of the ring's inside. Its start and span are fractions of the circle.</summary>
+    private sealed record Area(int Side, double Start, double Span, double InnerRadius)
+    {
+        public double End => Start + Span;
     }
 }

@@ -5,6 +5,7 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
 {
     private const double Margin = 6;
     private const double GridPitch = 20;
+    private const double DistinctPitch = 2 * GridPitch;
     private const double MinArrowLength = 22;
     private const double BestArrowLength = 70;
 
@@ -14,8 +15,8 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
     private const double OtherSideCost = 2 * ObstructionCost;
     private const double OtherHalfCost = 4 * ObstructionCost;
 
-    /// <summary>Returns the frame with the inset, or null if the inset has no room.</summary>
-    public RingFrame? Add(RingInset inset)
+    /// <summary>Lists frames with the inset in distinct places, best first. Empty if it has no room.</summary>
+    public IEnumerable<RingFrame> Add(RingInset inset)
     {
         var (home, router) = (FindCard(inset.Near), new CurveRouter(frame));
         var space = new FreeSpace(frame.Size, frame.Boxes.Select(box => box.Grow(Margin)));
@@ -23,14 +24,15 @@ internal sealed class SpreadInsetPlacer(RingLayout scene, RingFrame frame)
         double GetCost(Bounds box) => MeasureDetour(box, home)
             + (inset.IsLeft is { } isLeft && isLeft != (box.Center.X < frame.Center.X) ? OtherHalfCost : 0)
             + (ObstructionCost * ways.Count(way => Crosses(way, box.Grow(2 * Margin))));
-        var places = frame.Sides.SelectMany(side => ListPlaces(side.Grow(-Margin), inset.Size, home))
+        var sides = FindCard(inset.Owner) is { } owner ? [frame.GetSideAround(owner)] : frame.Sides;
+        var places = sides.SelectMany(side => ListPlaces(side.Grow(-Margin), inset.Size, home))
             .Where(space.IsFree);
         places = inset.PointsAt is not null && home is { } entry
             ? places.Where(box => frame.GetSideAround(entry).Overlaps(box) && !entry.Grow(MinArrowLength).Overlaps(box))
                 .OrderBy(GetCost).Where(box => router.FindClearCurves(box, entry).Any())
             : places.OrderBy(GetCost);
-        return places.Select(box => frame with { Insets = frame.Insets.Add(inset with { Box = box }) })
-            .FirstOrDefault();
+        return places.DistinctBy(box => ((int)(box.X / DistinctPitch), (int)(box.Y / DistinctPitch)))
+            .Select(box => frame with { Insets = frame.Insets.Add(inset with { Box = box }) });
     }
 
     /// <summary>Lists the ends of the arrows from the clients to their nodes.</summary>

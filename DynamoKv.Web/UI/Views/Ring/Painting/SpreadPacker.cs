@@ -8,6 +8,7 @@ internal sealed class SpreadPacker(RingLayout scene)
 {
     private const int MaxNodes = 10;
     private const int MaxNodesWithClearRoutes = 5;
+    private const int MaxPlacesOnSide = 6;
     private const double HeightStep = 30;
     private const double MaxExtraHeight = 300;
     private const double MinWidthForDetails = 440;
@@ -19,7 +20,9 @@ internal sealed class SpreadPacker(RingLayout scene)
     internal enum Detail
     {
         WithoutQuorum,
+        LatestClientAndStatus,
         LatestClient,
+        AllClientsAndStatus,
         AllClients,
         ClientsAndResponses,
     }
@@ -41,7 +44,7 @@ internal sealed class SpreadPacker(RingLayout scene)
 
     private string CreateCacheKey(Extent size) => string.Concat(
         string.Concat(scene.Nodes.Select(node => (node.View.Id, scene.Network.GetSide(node.View.Id)))),
-        string.Concat(NodeCard.ListSizes(scene, isDetailed: true)),
+        string.Concat(ListCardSizes(Detail.ClientsAndResponses)),
         string.Concat(
             from detail in Enum.GetValues<Detail>()
             from inset in CreateInsets(size, detail)
@@ -52,24 +55,35 @@ internal sealed class SpreadPacker(RingLayout scene)
         var most = size.Width >= Roomy.Width && size.Height >= Roomy.Height ? Detail.ClientsAndResponses
             : size.Width >= MinWidthForDetails ? Detail.AllClients
             : Detail.LatestClient;
-        var least = size.Width < MinWidthForDetails ? Detail.WithoutQuorum : Detail.LatestClient;
+        var least = size.Width < MinWidthForDetails ? Detail.WithoutQuorum : Detail.LatestClientAndStatus;
         var layouts =
             from height in Enumerable.Sequence(size.Height, size.Height + MaxExtraHeight, HeightStep)
             from detail in Enum.GetValues<Detail>().Where(detail => detail >= least && detail <= most).OrderDescending()
-            from card in NodeCard.ListSizes(scene, isDetailed: detail > Detail.LatestClient)
+            where !HasOnlyStatus(detail) || scene is { Network.Sides.IsEmpty: false, Requests.Quorum: not null }
+            from card in ListCardSizes(detail)
             select TryPack(size with { Height = height }, card, detail);
         return layouts.FirstOrDefault(layout => layout is not null);
     }
 
+    private static bool HasOnlyStatus(Detail detail) =>
+        detail is Detail.LatestClientAndStatus or Detail.AllClientsAndStatus;
+
+    private IEnumerable<Extent> ListCardSizes(Detail detail) =>
+        (detail == Detail.ClientsAndResponses && !scene.IsSimplified ? NodeCard.ListWideSizes(scene) : [])
+            .Concat(NodeCard.ListSizes(scene, isDetailed: detail > Detail.LatestClient));
+
     private SpreadLayout? TryPack(Extent size, Extent card, Detail detail)
     {
-        var frame = new SpreadNodePlacer(scene, size, card).Place();
+        IEnumerable<RingFrame> frames = new SpreadNodePlacer(scene, size, card).Place() is { } bare ? [bare] : [];
         foreach (var inset in CreateInsets(size, detail))
         {
-            frame = frame is null ? null : new SpreadInsetPlacer(scene, frame).Add(inset);
+            // A card that cannot leave its side is more likely to block a route, so it gets several tries.
+            var tries = inset.Owner is null || scene.Network.Sides.IsEmpty ? 1 : MaxPlacesOnSide;
+            frames = frames.SelectMany(frame => new SpreadInsetPlacer(scene, frame).Add(inset).Take(tries));
         }
 
-        return frame is not null && TryRoute(frame) is { } routed ? new SpreadLayout(routed, detail) : null;
+        return frames.Select(TryRoute).OfType<RingFrame>().Select(frame => new SpreadLayout(frame, detail))
+            .FirstOrDefault();
     }
 
     private RingFrame? TryRoute(RingFrame frame)
@@ -109,13 +123,17 @@ internal sealed class SpreadPacker(RingLayout scene)
         if (detail > Detail.WithoutQuorum && scene.Requests.Quorum is { } meter)
         {
             var hasResponses = detail == Detail.ClientsAndResponses;
-            var quorumWidth = hasResponses ? width : scene.IsPartitionedSlide ? NodeCard.Small.Width : briefWidth;
-            yield return QuorumCard.Create(meter, scene, quorumWidth, hasResponses) with { Near = meter.Coordinator };
+            var quorumWidth = hasResponses ? width
+                : scene.Network.Sides.IsEmpty ? briefWidth
+                : (size.Width < MinWidthForDetails ? NodeCard.Narrow : NodeCard.Small).Width;
+            var quorum = HasOnlyStatus(detail) ? QuorumCard.CreateStatus(meter, quorumWidth)
+                : QuorumCard.Create(meter, scene, quorumWidth, hasResponses);
+            yield return quorum with { Near = meter.Coordinator };
         }
 
         if (scene is { Network.IsConnected: false, IsSlide: false })
         {
-            yield return SidePainter.HealSpace;
+            yield return NetworkLegend.HealSpace;
         }
     }
 
