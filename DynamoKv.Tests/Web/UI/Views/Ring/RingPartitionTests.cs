@@ -107,7 +107,7 @@ public sealed class RingPartitionTests : ComponentTestBase
         ];
         FaultAction[] faults =
         [
-            .. seed % 5 == 4 ? Array.Empty<FaultAction>() : [split],
+            .. Enumerable.Repeat(split, seed % 5 == 4 ? 0 : 1),
             .. others.Where(_ => Next(2) == 0),
         ];
         Array.ForEach(faults, cluster.Apply);

@@ -15,9 +15,10 @@ internal sealed class CurveRouter(RingFrame frame)
 
     private readonly Bounds[] _boxes = [.. frame.Boxes];
 
-    /// <summary>Returns the straightest of the curves that cross the fewest other boxes.</summary>
+    /// <summary>Returns the straightest of the curves that cross the fewest insets, and then nodes.</summary>
     public Curve Route(Bounds tail, Bounds tip) => FindClearCurves(tail, tip).FirstOrDefault()
-        ?? ListCurves(tail, tip).MinBy(curve => FindBlockedPoints(curve, tail, tip).Count())!;
+        ?? ListCurves(tail, tip)
+            .MinBy(curve => (CountCoveringInsets(curve, tail, tip), FindBlockedPoints(curve, tail, tip).Count()))!;
 
     public IEnumerable<Curve> FindClearCurves(Bounds tail, Bounds tip) =>
         ListCurves(tail, tip).Where(curve => !BendsInsideCard(curve, tail, tip)
@@ -51,6 +52,9 @@ internal sealed class CurveRouter(RingFrame frame)
                 .Offset((start.Y - end.Y) * share, (end.X - start.X) * share)
             select new Curve(tail.Grow(2).EdgeToward(bend), bend, tip.Grow(3).EdgeToward(bend));
     }
+
+    private int CountCoveringInsets(Curve curve, Bounds tail, Bounds tip) => frame.Insets.Select(inset => inset.Box)
+        .Count(box => box != tail && box != tip && curve.Sample().Any(share => box.DistanceTo(curve.At(share)) < 1));
 
     private bool BendsInsideCard(Curve curve, Bounds tail, Bounds tip) =>
         frame.IsSpread && Math.Min(tail.DistanceTo(curve.Bend), tip.DistanceTo(curve.Bend)) < Clearance;
