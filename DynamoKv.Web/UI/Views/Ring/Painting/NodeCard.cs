@@ -51,9 +51,8 @@ internal static class NodeCard
             .Select(width => Tall with { Width = width });
     }
 
-    /// <param name="badgeWidth">The width to leave free after the role.</param>
     public static void Paint(
-        Drawing card, Bounds box, NodeMark node, RingLayout scene, Selection selection, double badgeWidth = 0)
+        Drawing card, Bounds box, NodeMark node, RingLayout scene, Selection selection)
     {
         var outline = node.IsInvolved || node.IsAbsent ? $"hollow ink-hue {node.Style.HueClass}" : "soft";
         card.Rect(box, $"node-card {outline} {(node.IsAbsent ? "is-dashed" : "")}", 9);
@@ -65,7 +64,7 @@ internal static class NodeCard
         var noteRows = (box.Height >= WithNote.Height ? 2 : 1) - (node.ValueLabels.IsEmpty ? 0 : 1);
         var shown = notes.Take(noteRows).SelectMany(note => note.Wordings);
         var suspicion = node.TagLines.Except(shown).FirstOrDefault();
-        var role = PictureFont.Small.Choose(box.Right - left - 3 - badgeWidth, GetRoles(node, scene, suspicion));
+        var role = PictureFont.Small.Choose(box.Right - left - 3, GetRoles(node, scene, suspicion));
         var roleInk = node.IsAbsent ? "ink-bad" : suspicion is null ? "ink-quiet" : "ink-warning";
         card.Text(head with { X = left }, role, PictureFont.Small, "node-role " + roleInk);
         PaintFaults(card, box, node);
