@@ -28,7 +28,7 @@ internal sealed class Tour
         _external = new ExternalRequestWatcher(workspace.Run, runs, time);
         _slowMotion = new TourSlowMotion(workspace.Run, workspace.Playback, runs);
         _driver = new TourDriver(workspace, _slowMotion, time, _external.Ignore);
-        workspace.Forker.ActionStarting += LeaveSharedRun;
+        workspace.Forker.ActionStarting += OnActionStarting;
     }
 
     public TourState State => Run.State.IsAtHead || IsBusy || !IsRunShown ? _state : Restore(Cluster);
@@ -138,6 +138,15 @@ internal sealed class Tour
             || head.Nodes.Values.Any(node => node.Condition is NodeCondition.Down or NodeCondition.Paused)
             || head.Nodes.Count > run.Scenario?.Cluster.Nodes.Length
             || run.PlacementAt(head.EventNumber).Epoch != run.PlacementAt(0).Epoch;
+    }
+
+    // A run of the visitor's own permits every action, so it must not receive one that the shared run would refuse.
+    private void OnActionStarting()
+    {
+        if (CanLeaveSharedRun && _session.Restrictions is { FaultsDisabledReason: null, WritesDisabledReason: null })
+        {
+            LeaveSharedRun();
+        }
     }
 
     private void LeaveSharedRun()
