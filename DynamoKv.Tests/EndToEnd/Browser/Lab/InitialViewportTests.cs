@@ -1,4 +1,5 @@
 // Tests that controls and the views they affect are visible together without scrolling.
+using DynamoKv.Engine.Scenarios;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -28,7 +29,8 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     [InlineData(1280)]
     public async Task A_new_caption_does_not_shift_the_ring_or_the_controls(int width)
     {
-        var start = CreatePausedRunPath();
+        // The default run opens on its cart, which already has a caption.
+        var start = CreatePausedRunPath(ScenarioReader.Require("dynamokv: 1\nname: no-keys"));
         await using var watched = await OpenAsync(start, width, 740);
         var page = watched.Page;
         await Expect(page.Locator("#view-ring + .view-now")).ToHaveCountAsync(0);
@@ -59,9 +61,9 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
 
     // Returns a link to an early event of a run that has already advanced, so the page does not change between
     // measurements.
-    private string CreatePausedRunPath()
+    private string CreatePausedRunPath(ScenarioFile? scenario = null)
     {
-        var run = fixture.Runs.Create(null);
+        var run = scenario is null ? fixture.Runs.Create(null) : fixture.Runs.Create(scenario, seed: null);
         run.Controls!.AdvanceTo(run.Now + TimeSpan.FromSeconds(1), TestContext.Current.CancellationToken);
         return $"/lab/{run.Name}?e=1";
     }
