@@ -42,7 +42,9 @@ public sealed class CoursePageLinkTests(BrowserFixture fixture) : BrowserTest
         await page.GotoAsync(CourseAddress);
         var response = await page.RunAndWaitForResponseAsync(
             () => page.ClickAsync(selector), one => one.Request.IsNavigationRequest);
-        await page.WaitForURLAsync(address => address != CourseAddress);
+
+        // WaitForURLAsync would also wait for the load event, which it can miss.
+        await Expect(page).Not.ToHaveURLAsync(CourseAddress);
         return response.Status;
     }
 }
