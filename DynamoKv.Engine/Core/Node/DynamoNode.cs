@@ -340,7 +340,7 @@ public sealed class DynamoNode : INodeRoles
     /// <summary>A cheaper alternative to <see cref="Snapshot"/>, which updates every Merkle tree.</summary>
     internal MembershipSnapshot MembershipSnapshot() => _membership.Snapshot();
 
-    bool INodeRoles.HasReceivedAllRanges => _transfers.HasReceivedAllRanges;
+    bool INodeRoles.HasDataForNextRing => _transfers.HasDataForNextRing;
 
     bool INodeRoles.HasSentAllRanges => _transfers.HasSentAllRanges;
 

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Node;
 internal interface INodeRoles
 {
     /// <summary>True once this node has all the data that it will own after the pending membership change.</summary>
-    bool HasReceivedAllRanges { get; }
+    bool HasDataForNextRing { get; }
 
     /// <inheritdoc cref="Transfers.TransferRole.HasSentAllRanges"/>
     bool HasSentAllRanges { get; }

@@ -12,7 +12,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     private TransferOptions Options => scope.Options.Transfers;
 
     /// <summary>True if all incoming transfers are complete or no membership change is in progress.</summary>
-    public bool HasReceivedAllRanges => _incoming.All(incoming => incoming.IsDone);
+    public bool IsDone => _incoming.All(incoming => incoming.IsDone);
 
     /// <summary>True if the only data that is still missing is on silent members that an operator has forgotten.</summary>
     /// <remarks>The transfers from those members stay open, and continue if one of them returns in time.</remarks>

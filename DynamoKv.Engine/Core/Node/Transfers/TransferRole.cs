@@ -30,8 +30,9 @@ internal sealed class TransferRole
         _orphanReceiver = new OrphanedRowReceiver(scope, local);
     }
 
-    /// <summary>False until the transfer plan has been updated for the current placement.</summary>
-    public bool HasReceivedAllRanges =>
+    /// <inheritdoc cref="INodeRoles.HasDataForNextRing"/>
+    /// <remarks>This is false until the transfer plan has been updated for the current placement.</remarks>
+    public bool HasDataForNextRing =>
         _scope.Placement?.Next is null || (IsPlanCurrent && _receiver.HasReceivedSurvivingData);
 
     /// <summary>True once every target has confirmed that it has this node's rows.</summary>
@@ -95,7 +96,7 @@ internal sealed class TransferRole
 
     private void ScheduleRetry()
     {
-        var isFinished = _sender.IsDone && _receiver.HasReceivedAllRanges;
+        var isFinished = _sender.IsDone && _receiver.IsDone;
         if (_isRetryScheduled || isFinished)
         {
             return;

@@ -90,7 +90,7 @@ public sealed class TransferFaultTests
         using var cluster = new TransferTestCluster("ABCD", new TransferOptions { BatchKeys = 5 }).Populate(200);
         cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E')));
         Assert.True(cluster.RunUntil(() => cluster.GetTransferSnapshot(E).Transfers.All(view => view.KeysDone > 0)));
-        Assert.False(cluster.HasReceivedAllRanges(E));
+        Assert.False(cluster.HasDataForNextRing(E));
         cluster.Restart(E, wipeDisk: true); // The batches that node E requested earlier are still in flight.
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
         Assert.Equal(
@@ -275,7 +275,7 @@ public sealed class TransferFaultTests
         using var cluster = new TransferTestCluster("ABCD").Populate(100);
         cluster.SetDiskFull(E, isFull: true);
         cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E'))).RunFor(10);
-        Assert.False(cluster.HasReceivedAllRanges(E));
+        Assert.False(cluster.HasDataForNextRing(E));
         Assert.Contains(cluster.GetTransferSnapshot(E).Transfers, view => view is { State: TransferState.Waiting, Problem: "the disk on E is full" });
         cluster.SetDiskFull(E, isFull: false);
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete, seconds: 10));

@@ -179,9 +179,9 @@ internal sealed partial class TransferTestCluster : IDisposable
 
     public NodeScope GetScope(NodeId node) => _nodes[node].Scope;
 
-    public bool HasReceivedAllRanges(NodeId node) => _nodes[node].Scope.Roles.HasReceivedAllRanges;
+    public bool HasDataForNextRing(NodeId node) => _nodes[node].Scope.Roles.HasDataForNextRing;
 
-    public bool AreAllTransfersComplete() => _nodes.Keys.Except(DeadNodes).All(HasReceivedAllRanges);
+    public bool AreAllTransfersComplete() => _nodes.Keys.Except(DeadNodes).All(HasDataForNextRing);
 
     public SiblingSet GetStoredVersions(NodeId node, Key key) => _stores[node].Read(key).Versions;
 

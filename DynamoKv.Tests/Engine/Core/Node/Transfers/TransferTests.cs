@@ -12,7 +12,7 @@ public sealed class TransferTests
     {
         using var cluster = new TransferTestCluster("ABCD").Populate(200);
         cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E')));
-        Assert.False(cluster.HasReceivedAllRanges(E));
+        Assert.False(cluster.HasDataForNextRing(E));
 
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
         Assert.Equal(GetExpectedKeys(cluster, E), cluster.GetStoredKeys(E));
@@ -36,7 +36,7 @@ public sealed class TransferTests
     {
         using var cluster = new TransferTestCluster("ABCD").Populate(20);
         cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E')));
-        Assert.True(cluster.HasReceivedAllRanges(TransferTestCluster.ToNodeId('A')));
+        Assert.True(cluster.HasDataForNextRing(TransferTestCluster.ToNodeId('A')));
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class TransferTests
         cluster.StartRingChange(ring => ring.Join(TransferTestCluster.CreateMember('E')));
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
         cluster.Restart(E);
-        Assert.True(cluster.HasReceivedAllRanges(E));
+        Assert.True(cluster.HasDataForNextRing(E));
     }
 
     [Fact]
@@ -115,12 +115,12 @@ public sealed class TransferTests
         cluster.Kill('E');
         cluster.SetPlacement(cluster.Placement with { Epoch = cluster.Placement.Epoch + 2 });
         cluster.Restart(E);
-        Assert.False(cluster.HasReceivedAllRanges(E));
+        Assert.False(cluster.HasDataForNextRing(E));
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
 
         // In this case, node E is partitioned instead of down.
         cluster.SetPlacement(cluster.Placement with { Epoch = cluster.Placement.Epoch + 2 });
-        Assert.False(cluster.HasReceivedAllRanges(E));
+        Assert.False(cluster.HasDataForNextRing(E));
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
     }
 
