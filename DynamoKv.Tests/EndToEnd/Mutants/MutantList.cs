@@ -136,7 +136,7 @@ internal static class MutantList
     private static Mutant[] PresumptionMutants() =>
     [
         new("A transfer skips a leaving source that is merely presumed lost", "Core/Node/Transfers/TransferReceiver.cs",
-            "scope.Roles.MaySkip(incoming.Move.Source)",
-            "_plan!.Removes(incoming.Move.Source) && scope.IsPresumedLost(incoming.Move.Source)", 14),
+            "maySkip: scope.Roles.MaySkip",
+            "maySkip: member => _plan!.Removes(member) && scope.IsPresumedLost(member)", 14),
     ];
 }

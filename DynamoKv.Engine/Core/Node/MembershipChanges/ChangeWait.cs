@@ -85,22 +85,14 @@ internal sealed record ChangeWait
         var (isSourceSilent, isTargetSilent) = (Silent.Contains(move.Source), Silent.Contains(move.Target));
         if (isSourceSilent && !isTargetSilent && Unready.Contains(move.Target))
         {
-            return FindMissingSuppliers(move, plan).Select(node => new AwaitedMember(node, WaitReason.HasUnsuppliedKeys));
+            // A member that responds will supply its rows.
+            var missing = TransferSuppliers.FindMissing(plan, move, member => !Silent.Contains(member), MaySkip);
+            return missing.Select(node => new AwaitedMember(node, WaitReason.HasUnsuppliedKeys));
         }
 
         var awaitsConfirmation = isTargetSilent && !isSourceSilent && leaving.Contains(move.Source);
         return awaitsConfirmation ? [new(move.Target, WaitReason.HasNotConfirmed)] : [];
     }
 
-    // The other replicas replace a silent source only if all of them respond, unless the source is forgotten.
-    private IEnumerable<NodeId> FindMissingSuppliers(RangeMove move, TransferPlan plan)
-    {
-        if (Forgotten.Contains(move.Source))
-        {
-            return move.Others.Where(Silent.Contains).Except(Forgotten);
-        }
-
-        var isSupplied = plan.CanReplaceSource(move.Source) && !move.Others.IsEmpty && !move.Others.Any(Silent.Contains);
-        return isSupplied ? [] : [move.Source];
-    }
+    private bool MaySkip(NodeId member) => Forgotten.Contains(member) && Silent.Contains(member);
 }

@@ -177,9 +177,11 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
 
     private bool MustDrainSource(IncomingTransfer incoming) => scope.RebuildsReplicas && _plan!.Removes(incoming.Move.Source);
 
-    private bool AwaitsOnlyLostData(IncomingTransfer incoming) => scope.Roles.MaySkip(incoming.Move.Source)
-        && incoming.Move.Others.All(
-            other => scope.Roles.MaySkip(other) || incoming.FindStream(other) is { Progress.IsDone: true });
+    private bool AwaitsOnlyLostData(IncomingTransfer incoming) => TransferSuppliers.FindMissing(
+        _plan!,
+        incoming.Move,
+        hasSupplied: member => incoming.FindStream(member) is { Progress.IsDone: true },
+        maySkip: scope.Roles.MaySkip).IsEmpty;
 
     // A peer that never sent a heartbeat is never marked down, so it needs a separate check.
     private bool IsUnavailable(NodeId source) =>
