@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.FailureDetection;
 using DynamoKv.Engine.Node.MembershipChanges;
 
 namespace DynamoKv.Web.Sessions.Monitoring;
@@ -5,22 +6,23 @@ namespace DynamoKv.Web.Sessions.Monitoring;
 /// <summary>Describes a membership change while members are down, for both the API and the Membership page.</summary>
 internal static class ChangeWarnings
 {
-    /// <summary>Returns the members that the planner treats as down, or doubts and that do not respond.</summary>
+    /// <summary>Returns the planner's unresponsive peers, except those that a poll shows to be running.</summary>
     /// <remarks>
-    /// A commit gives up the hints of a silent member, even if the failure detector still considers it up. A joining
-    /// node is silent until its first heartbeat, so its silence is only a reason for doubt.
+    /// A poll does not excuse a member that the planner already treats as down or silent, because the change depends
+    /// on the planner's view. A joining node is silent until its first heartbeat, so a poll does excuse it.
     /// </remarks>
     public static ImmutableSortedSet<NodeId> FindDownMembers(IClusterMembers session, NodeSnapshot planner)
     {
         var statuses = StopSafety.GetStatuses(session, session.Current.Head);
+        var unresponsive = UnresponsivePeers.Find(planner);
         return
         [
             .. from member in planner.Membership.Present
                let id = member.Record.Id
+               where unresponsive.Contains(id)
                let isSilent = planner.Membership.Wait?.Silent.Contains(id) == true
                let isDown = member.Status == PeerStatus.Down || (isSilent && member.Record.Phase != MemberPhase.Joining)
-               let isDoubted = isSilent || member.Status != PeerStatus.Up || planner.Suspects.Contains(id)
-               where isDown || (isDoubted && statuses.GetValueOrDefault(id) is null)
+               where isDown || statuses.GetValueOrDefault(id) is null
                select id,
         ];
     }

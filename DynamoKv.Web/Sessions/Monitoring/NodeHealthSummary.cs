@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Node.Gossiping;
+using DynamoKv.Engine.Node.FailureDetection;
 using DynamoKv.Engine.Node.Handoff;
 
 namespace DynamoKv.Web.Sessions.Monitoring;
@@ -94,7 +94,7 @@ public static class NodeHealthSummary
         NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, NodeId[] suspectedBy)
     {
         var problems = new List<string>();
-        AddUnreachablePeers(problems, node.Suspects, reported?.Membership.Members ?? [], unresponsivePeers);
+        AddUnreachablePeers(problems, node, reported, unresponsivePeers);
         if (suspectedBy.Length > 0)
         {
             problems.Add($"is suspected by {JoinNames(suspectedBy)} of being down");
@@ -125,16 +125,18 @@ public static class NodeHealthSummary
     }
 
     /// <summary>Reports each group of unreachable peers as a problem, ignoring members that have left.</summary>
-    private static void AddUnreachablePeers(List<string> problems, ImmutableSortedSet<NodeId> unreachablePeers, ImmutableArray<MemberView> members, IEnumerable<NodeId> unresponsivePeers)
+    private static void AddUnreachablePeers(
+        List<string> problems, NodeView node, NodeSnapshot? reported, IEnumerable<NodeId> unresponsivePeers)
     {
+        var members = reported?.Membership.Members ?? [];
         var former = members.Where(member => member.Record.Phase == MemberPhase.Removed).Select(member => member.Record.Id).ToList();
-        var neverContacted = GetPeersWithStatus(PeerStatus.Unknown).Except(former).ToList();
-        var silent = GetPeersWithStatus(PeerStatus.Suspect).Concat(GetPeersWithStatus(PeerStatus.Down)).Concat(unreachablePeers).Except(former).Except(neverContacted).Order().ToList();
+        var neverContacted = members.Where(member => member.Status == PeerStatus.Unknown)
+            .Select(member => member.Record.Id).Except(former).ToList();
+        var unreachable = reported is null ? node.Suspects : node.Suspects.Union(UnresponsivePeers.Find(reported));
+        var silent = unreachable.Except(former).Except(neverContacted).ToList();
         Add("cannot reach {0}", silent);
         Add("has had no contact with {0} yet", neverContacted);
         Add("is waiting for a response from {0}", [.. unresponsivePeers.Except(silent).Except(neverContacted).Except(former)]);
-
-        IEnumerable<NodeId> GetPeersWithStatus(PeerStatus status) => members.Where(member => member.Status == status).Select(member => member.Record.Id);
 
         void Add(string template, List<NodeId> nodes)
         {

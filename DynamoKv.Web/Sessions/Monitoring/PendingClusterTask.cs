@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.FailureDetection;
+
 namespace DynamoKv.Web.Sessions.Monitoring;
 
 /// <summary>An unfinished cluster task and the nodes that it is waiting for.</summary>
@@ -54,9 +56,9 @@ public sealed record PendingClusterTask(string What, ImmutableArray<NodeId> Wait
             new($"the {name} of {snapshot.Self}", GetBlockingNodes(snapshot, peers), snapshot.StartedAt);
     }
 
-    // If some nodes are unreachable, report only those, because the other nodes are waiting for them too.
+    // If some nodes are unresponsive, report only those, because the other nodes are waiting for them too.
     private static ImmutableArray<NodeId> GetBlockingNodes(NodeSnapshot snapshot, ImmutableArray<NodeId> nodes) =>
-        nodes.RemoveAll(node => snapshot.Membership.Members.Any(member => member.Record.Id == node && member.Status == PeerStatus.Up)) is [_, ..] silent
-            ? silent
+        UnresponsivePeers.Find(snapshot).Intersect(nodes) is { IsEmpty: false } unresponsive
+            ? [.. unresponsive]
             : nodes;
 }

@@ -86,8 +86,8 @@ internal sealed class MembershipModel
         : new NodeStyle(_cluster.Nodes.Count + Newcomers.TakeWhile(other => other != node).Count());
 
     /// <summary>Returns true if a real member is considered down. A simulated one can simply be restarted.</summary>
-    public bool MayBeLost(NodeId node) => IsLive && Planner is { } planner
-        && planner.Membership.Present.Any(member => member.Record.Id == node && member.Status == PeerStatus.Down);
+    public bool MayBeLost(NodeId node) =>
+        IsLive && Planner is { } planner && ChangeWarnings.FindDownMembers(_session, planner).Contains(node);
 
     /// <summary>Says what the members that are down mean for the planned or pending change, if there are any.</summary>
     public string DescribeDownMembers() =>
