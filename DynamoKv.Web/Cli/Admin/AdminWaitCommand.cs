@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
 
@@ -22,6 +23,7 @@ internal static class AdminWaitCommand
         var timeout = AdminConnectionOptions.ParseTimeout(call.GetOption("timeout") ?? DefaultTimeoutSeconds);
         using var deadline = new CancellationTokenSource(timeout);
         var latest = new WaitOutcome(ExitCodes.ServerUnreachable, $"{call.Client.Url} did not respond.");
+        var (reporter, stopwatch) = (new WaitReporter(), Stopwatch.StartNew());
         try
         {
             while (true)
@@ -29,15 +31,10 @@ internal static class AdminWaitCommand
                 var outcome = await PollAsync(call).WaitAsync(deadline.Token);
                 if (outcome.ExitCode == ExitCodes.Success)
                 {
-                    if (outcome.Status.TryGetProperty("stop_warning", out var warning))
-                    {
-                        await call.WarnAsync($"Warning: {warning.GetString()}");
-                    }
-
-                    return await call.PrintResponseAsync(outcome.Status, (_, text) => text.WriteLine(outcome.Message));
+                    return await PrintSuccessAsync(call, outcome);
                 }
 
-                await call.WarnAsync(outcome.Message == latest.Message ? null : $"Waiting: {outcome.Message}");
+                await call.WarnAsync(reporter.Report(outcome, stopwatch.Elapsed));
                 latest = outcome;
                 await Task.Delay(PollInterval, deadline.Token);
             }
@@ -45,9 +42,25 @@ internal static class AdminWaitCommand
         catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
             await call.WarnAsync(string.Create(CultureInfo.InvariantCulture,
-                $"Timed out after {timeout.TotalSeconds:0.#} s. Do not stop a member yet. {latest.Message}"));
+                $"Timed out after {timeout.TotalSeconds:0.#} s. Do not stop a member yet. {latest.Describe()}"));
             return latest.ExitCode;
         }
+    }
+
+    // Waiting cannot fix a full disk or a weak quorum, and a restart may be the remedy, so both are only reported.
+    private static async Task<int> PrintSuccessAsync(AdminCommandContext call, WaitOutcome outcome)
+    {
+        foreach (var advice in outcome.Advice)
+        {
+            await call.WarnAsync(advice);
+        }
+
+        if (outcome.Status.TryGetProperty("stop_warning", out var warning))
+        {
+            await call.WarnAsync($"Warning: {warning.GetString()}");
+        }
+
+        return await call.PrintResponseAsync(outcome.Status, (_, text) => text.WriteLine(outcome.Message));
     }
 
     // The server may be the node that is restarting, so its failures are retried, and each poll selects a server again.
@@ -56,12 +69,7 @@ internal static class AdminWaitCommand
         using var client = call.Client.WithUrl(call.SelectedUrl ?? AdminClient.DefaultUrl);
         try
         {
-            var status = await GetFreshStatusAsync(client).WaitAsync(AdminClient.DefaultTimeout);
-            var reasons = status.GetProperty("stop_blockers").EnumerateArray()
-                .Select(blocker => blocker.GetProperty("message").GetString()).ToList();
-            return reasons.Count == 0
-                ? new(ExitCodes.Success, "Every member is up, and none is recovering or transferring data.", status)
-                : new(ExitCodes.Failure, string.Join(' ', reasons));
+            return WaitOutcome.FromStatus(await GetFreshStatusAsync(client).WaitAsync(AdminClient.DefaultTimeout));
         }
         catch (TimeoutException)
         {
@@ -84,6 +92,4 @@ internal static class AdminWaitCommand
             ? await client.GetAsync("/api/v1/status?fresh=true")
             : throw new RequestRejectedException(
                 $"{client.Url} runs a release that does not support 'admin wait'. Set --url to an upgraded member.");
-
-    private sealed record WaitOutcome(int ExitCode, string Message, JsonElement Status = default);
 }

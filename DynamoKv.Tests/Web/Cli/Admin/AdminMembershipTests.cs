@@ -66,6 +66,7 @@ public sealed class AdminMembershipTests : IAsyncDisposable
                 "The change is waiting for node-3", StringComparison.Ordinal),
             "the status names node-3");
         await AssertAdminAsync(0, nextStep, "status");
+        await AssertAdminAsync(1, nextStep, "wait", "--timeout", "5");
         await AssertAdminAsync(0, "the change can finish", "forget", "node-3", "--confirm", "node-3");
         await _nodes.WaitAsync(0, node => node.Scope.Placement is { Next: null, Current.Members.Length: 1 });
     }

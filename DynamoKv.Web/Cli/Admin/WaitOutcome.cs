@@ -1,0 +1,25 @@
+using System.Text.Json;
+
+namespace DynamoKv.Web.Cli.Admin;
+
+/// <summary>The result of one poll by 'admin wait'.</summary>
+/// <param name="Message">The reasons to wait, or the confirmation that there are none.</param>
+internal sealed record WaitOutcome(int ExitCode, string Message, JsonElement Status = default)
+{
+    /// <summary>The findings that 'admin status' prints after its summary, unless the message has them.</summary>
+    public ImmutableArray<string> Advice { get; private init; } = [];
+
+    public static WaitOutcome FromStatus(JsonElement status)
+    {
+        var reasons = status.GetProperty("stop_blockers").EnumerateArray()
+            .Select(blocker => blocker.GetProperty("message").GetString()).ToList();
+        var (exitCode, message) = reasons.Count == 0
+            ? (ExitCodes.Success, "Every member is up, and none is recovering or transferring data.")
+            : (ExitCodes.Failure, string.Join(' ', reasons));
+        var findings = status.GetProperty("message").GetString()?.Split('\n').Skip(1) ?? [];
+        return new(exitCode, message, status) { Advice = [.. findings.Except(reasons).OfType<string>()] };
+    }
+
+    /// <summary>Returns the message, followed by one line per piece of advice.</summary>
+    public string Describe() => string.Join(Environment.NewLine, Advice.Prepend(Message));
+}
