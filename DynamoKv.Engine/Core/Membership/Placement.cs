@@ -38,6 +38,9 @@ public sealed record Placement(HashRing Current, HashRing? Next, long Epoch)
     /// <summary>Returns true if a node owns keys now or will own keys after the pending change.</summary>
     public bool HasMember(NodeId node) => Current.HasMember(node) || Next?.HasMember(node) == true;
 
+    /// <summary>Returns true if the pending change removes a node.</summary>
+    internal bool IsLeaving(NodeId node) => Next is { } next && Current.HasMember(node) && !next.HasMember(node);
+
     /// <summary>Returns true if a node is a replica for a ring position, now or after the pending change.</summary>
     public bool IsReplica(NodeId node, RingPosition position) => GroupOf(position).Contains(node);
 

@@ -39,7 +39,7 @@ internal sealed class NodeScope(
     public bool RebuildsReplicas { get; } = environment.Profile.Has(ProtocolFeatures.ReplicaRebuild);
 
     /// <summary>True if the pending membership change removes this node.</summary>
-    public bool IsLeaving => Placement is { Next: { } next } && Placement.HasMember(Self) && !next.HasMember(Self);
+    public bool IsLeaving => Placement?.IsLeaving(Self) == true;
 
     /// <summary>The audit needs the reap horizon, which only a node that rebuilds its replicas maintains.</summary>
     public bool AuditsRejoins { get; } =

@@ -16,9 +16,12 @@ internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHint
 
     public bool AwaitsLeavingMembers => true;
 
+    /// <summary>Returns false for a leaving member, because the change waits until that member has no hints.</summary>
+    public static bool StoresNewHints(Placement? placement, NodeId node) => placement?.IsLeaving(node) != true;
+
     public string? FindRefusalReason(Hint? known, Hint hint)
     {
-        if (scope.IsLeaving)
+        if (!StoresNewHints(scope.Placement, scope.Self))
         {
             return $"Node {scope.Self} is leaving the cluster, so it stores no new hints.";
         }

@@ -1,11 +1,9 @@
-using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Transfers;
 
 namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>What a membership change means for data and requests while some members are down.</summary>
-/// <remarks>The forecast applies the coordinator's own rules to every range, with the default quorums.</remarks>
 internal sealed record ChangeForecast
 {
     /// <summary>The members of either ring that are down.</summary>
@@ -20,12 +18,15 @@ internal sealed record ChangeForecast
     /// <summary>The silent members whose hints the commit of the plan gives up.</summary>
     public required ImmutableArray<NodeId> HintsGivenUp { get; init; }
 
-    /// <summary>The number of running replicas of the worst-affected key.</summary>
+    /// <inheritdoc cref="RequestForecast.MinReplicas"/>
     public required int MinReplicas { get; init; }
 
     public required bool ReadsFail { get; init; }
 
     public required bool WritesFail { get; init; }
+
+    /// <inheritdoc cref="RequestForecast.WritesMayFail"/>
+    public required bool WritesMayFail { get; init; }
 
     /// <param name="known">The membership on the node that receives the command.</param>
     /// <param name="change">The records that the command writes, and its new quorum, if any.</param>
@@ -36,11 +37,7 @@ internal sealed record ChangeForecast
         var view = Apply(change, known, options.Quorum);
         var placement = view.Place(rings, options.Quorum)!;
         var wait = PredictWait(known, change, down);
-        var (current, next) = (placement.Current, placement.Next ?? placement.Current);
-        var rules = options.IsSloppy(RequestOptions.None) ? new FallbackRules(current, profile, IsUp) : null;
-        var (quorum, nextQuorum) = ReplicaSelector.GetQuorums(RequestOptions.None, placement);
-        var ranges = RangeMoves.GetRangeBoundaries(current, next).Select(SelectReplicas).ToList();
-        var minReplicas = ranges.Min(replicas => replicas.Primaries.Count(IsUp));
+        var requests = new RequestForecast(placement, options, profile, down);
         return new()
         {
             Down = [.. down.Where(placement.HasMember).Order()],
@@ -48,22 +45,13 @@ internal sealed record ChangeForecast
                 .RemoveAll(awaited => IsUp(awaited.Node)),
             Forgotten = change.Forgotten,
             HintsGivenUp = [.. change.Leaving.Where(node => !IsUp(node) && wait.HintsGivenUp.Contains(node))],
-            MinReplicas = minReplicas,
-            ReadsFail = minReplicas == 0 || Fails(quorum.R, nextQuorum.R, quorum.PrimariesRead),
-            WritesFail = Fails(quorum.W, nextQuorum.W, quorum.PrimariesWrite),
+            MinReplicas = requests.MinReplicas,
+            ReadsFail = requests.ReadsFail,
+            WritesFail = requests.WritesFail,
+            WritesMayFail = requests.WritesMayFail,
         };
 
         bool IsUp(NodeId node) => !down.Contains(node);
-
-        AskedReplicas SelectReplicas(RingPosition position)
-        {
-            var primaries = ReplicaSelector.SelectCurrentAndNextReplicas(placement.GroupOf(position));
-            return rules?.ReplaceUnreachable(primaries, position) ?? primaries;
-        }
-
-        bool Fails(int needed, int neededNext, int primariesNeeded) => ranges.Exists(replicas =>
-            !new Tally(replicas, needed, neededNext, primariesNeeded)
-                .CanBeReachedWith(NodeBitmask.GetMask(replicas.Nodes, replicas.Nodes.RemoveAll(down.Contains))));
     }
 
     /// <summary>Returns the change that 'forget' or 'replace' makes.</summary>
@@ -96,9 +84,12 @@ internal sealed record ChangeForecast
             return [];
         }
 
+        const string HintWarning = "Some writes may fail, because a leaving member stores no hints.";
         var requests = (ReadsFail, WritesFail) switch
         {
+            (false, false) when WritesMayFail => $"Reads will continue during the change. {HintWarning}",
             (false, false) => "Reads and writes will continue during the change.",
+            (true, false) when WritesMayFail => $"Reads of some or all keys will fail during the change. {HintWarning}",
             (true, false) => "Reads of some or all keys will fail during the change.",
             (false, true) => "Writes of some or all keys will fail during the change.",
             (true, true) => "Reads and writes of some or all keys will fail during the change.",

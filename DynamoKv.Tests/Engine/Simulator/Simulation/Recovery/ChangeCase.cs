@@ -27,7 +27,13 @@ internal sealed record ChangeCase(
         from one in Combinations
         where one is { N: 2, Target: ChangeRole.Leaving, Fault: not ChangeFault.Loss }
         where one.Timing != FaultTiming.BeforeCommit
-        select one with { HasSingleCopies = true });
+        select one with { HasSingleCopies = true }).Concat(
+        from one in Combinations
+        where one.Fault == ChangeFault.Crash
+        select one with { IsHeld = true });
+
+    /// <summary>True if the fault lasts until the change has finished without its targets, or clearly cannot.</summary>
+    public bool IsHeld { get; init; }
 
     /// <summary>True for W = 1 with N = 2. A leaving member then has writes that no other replica can supply.</summary>
     public bool HasSingleCopies { get; init; }
@@ -104,7 +110,7 @@ internal sealed record ChangeCase(
     /// <remarks>The test runner truncates a name that is longer than 50 characters.</remarks>
     public override string ToString() =>
         $"{Procedure}-N{N}-{Fault}-{Target}{(IsGroup ? "Group" : "")}-{Timing}"
-        + (ForgetVia is null ? "" : $"-Via{ForgetVia}") + (HasSingleCopies ? "-W1" : "");
+        + (ForgetVia is null ? "" : $"-Via{ForgetVia}") + (HasSingleCopies ? "-W1" : "") + (IsHeld ? "-Held" : "");
 
     // Each quorum has R + W > N.
     private Quorum GetQuorum(int n) => n == 1 || HasSingleCopies ? new(n, n, 1) : new(n, n - 1, 2);

@@ -75,6 +75,24 @@ internal sealed class ChangeClient(SimulationRun run, List<string> problems)
         }
     }
 
+    /// <summary>Reads and then writes unused keys with the default quorums, and waits for the responses.</summary>
+    public (bool ReadsFail, bool WritesFail) Probe(NodeId via, List<Key> keys)
+    {
+        var readCount = CountSuccesses(key => new ClientRequest.Get(run.NextOperation(via), key, RequestOptions.None));
+        var writeCount = CountSuccesses(key => new ClientRequest.Put(
+            run.NextOperation(via), key, RequestOptions.None, WriteContent.Text("probe"), null, OnlyIfAbsent: false));
+        return (readCount < keys.Count, writeCount < keys.Count);
+
+        int CountSuccesses(Func<Key, ClientRequest> create)
+        {
+            List<ClientResponse> responses = [];
+            keys.ForEach(key => Send(via, create(key), responses.Add));
+            run.RunFor(700);
+            ProcessResponses();
+            return responses.Count(response => response is ClientResponse.Read or ClientResponse.Stored);
+        }
+    }
+
     public void ProcessResponses()
     {
         foreach (var response in run.TakeResponses())

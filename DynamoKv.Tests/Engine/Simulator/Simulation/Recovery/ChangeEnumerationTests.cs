@@ -3,8 +3,9 @@ namespace DynamoKv.Tests.Simulation.Recovery;
 /// <summary>Tries every membership procedure with every fault.</summary>
 /// <remarks>
 /// The change must finish, no write may be lost, no delete may be undone, strict reads must be fresh, and no read may
-/// miss a key that all its replicas store. DYNAMOKV_RECOVERY_SEEDS sets the number of seeds per case. To run one case,
-/// filter by its name, as in "--filter DisplayName~Move-N3-Partition-LeavingGroup-MidTransfer".
+/// miss a key that all its replicas store. The forecast and the status must agree with what then happens.
+/// DYNAMOKV_RECOVERY_SEEDS sets the number of seeds per case. To run one case, filter by its name, as in
+/// "--filter DisplayName~Move-N3-Partition-LeavingGroup-MidTransfer".
 /// </remarks>
 public sealed class ChangeEnumerationTests
 {

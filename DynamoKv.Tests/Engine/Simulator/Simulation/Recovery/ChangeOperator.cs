@@ -12,6 +12,9 @@ internal sealed class ChangeOperator(SimulationRun run, ChangeCase plan)
     /// <summary>The reason for which the last command was refused, or null if it was accepted.</summary>
     public string? Refusal { get; private set; }
 
+    /// <summary>Called with the receiving member, just before a command that changes the membership.</summary>
+    public Action<NodeId, NodeCommand>? Committing { get; init; }
+
     /// <summary>Starts the procedure through a running member, which is outside the fault if possible.</summary>
     public void TryCommit()
     {
@@ -50,6 +53,11 @@ internal sealed class ChangeOperator(SimulationRun run, ChangeCase plan)
 
     private bool Send(NodeId via, NodeCommand command)
     {
+        if (command is NodeCommand.CommitPlan or NodeCommand.ForgetMember)
+        {
+            Committing?.Invoke(via, command);
+        }
+
         Refusal = (run.ExecuteCommand(via, command, 0) as CommandAnswer.Refused)?.Reason;
         return Refusal is null;
     }

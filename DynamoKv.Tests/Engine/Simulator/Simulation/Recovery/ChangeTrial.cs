@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.FailureDetection;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation.Recovery;
@@ -12,15 +13,18 @@ internal sealed class ChangeTrial : IDisposable
     private const string FaultName = "fault";
     private const int TickMilliseconds = 50;
     private const int TicksPerRound = 3;
+    private const int MaxTicksUntilResponsive = 20;
 
     // A member is presumed lost after one second.
     private static readonly TimeSpan Silence = Ms(1_500), FaultDuration = Ms(4_500), Patience = Ms(60_000);
+    private static readonly TimeSpan HeldFaultDuration = Ms(12_000);
 
     private readonly ChangeCase _plan;
     private readonly SimulationRun _run;
     private readonly ChangeClient _client;
     private readonly ChangeWorkload _workload;
     private readonly ChangeOperator _operator;
+    private readonly ChangePredictions _predictions;
     private readonly List<string> _problems = [];
     private readonly ImmutableArray<NodeId> _finalMembers;
     private readonly long _initialEpoch;
@@ -35,12 +39,25 @@ internal sealed class ChangeTrial : IDisposable
         _run = StartRun(CreateScenario(plan, seed), new RunOptions { IsTracing = false, SkipsRowEncoding = true });
         _client = new ChangeClient(_run, _problems);
         _workload = new ChangeWorkload(_run, _client);
-        _operator = new ChangeOperator(_run, plan);
+        _predictions = new ChangePredictions(_run, _client, _problems);
+        _operator = new ChangeOperator(_run, plan)
+        {
+            Committing = (via, command) => _predictions.RecordForecast(via, command, DownMembers),
+        };
         _initialEpoch = _run.Inspect(_run.Nodes[0])!.Placement!.Epoch;
         _finalMembers = plan.Staying.AddRange(plan.Joining).RemoveRange(IsLoss ? plan.Targets : []);
     }
 
     private bool IsLoss => _plan.Fault == ChangeFault.Loss;
+
+    /// <summary>The nodes that the rest of the cluster cannot hear.</summary>
+    private ImmutableSortedSet<NodeId> DownMembers =>
+    [
+        .. _run.Nodes.Where(node => !_run.IsUp(node) && !(_hasFinished && _plan.Leaving.Contains(node))),
+        .. IsFaultActive && _plan.Fault != ChangeFault.InboundCut ? _plan.Targets : [],
+    ];
+
+    private bool IsFaultActive => _faultStart is not null && (!_isFaultOver || IsLoss);
 
     /// <summary>Returns one line for each broken promise, which starts with the kind of harm.</summary>
     public List<string> Run()
@@ -56,7 +73,8 @@ internal sealed class ChangeTrial : IDisposable
         {
             if (_run.Now - commitAt > Patience)
             {
-                _problems.Add($"Never finishes: {DescribeMembers()} Last refusal: {_operator.Refusal ?? "none"}");
+                _problems.Add($"Never finishes: {DescribeMembers()} Last refusal: {_operator.Refusal ?? "none"}. "
+                    + $"{_predictions}");
                 return _problems;
             }
 
@@ -117,7 +135,12 @@ internal sealed class ChangeTrial : IDisposable
             StartFault();
         }
 
-        if (!_isFaultOver && _run.Now - _faultStart >= FaultDuration)
+        if (_operator.HasCommitted && !_hasFinished && IsFaultActive && _run.Now - _faultStart >= Silence)
+        {
+            _predictions.RecordReportOnce(DownMembers, probes: _plan.IsHeld);
+        }
+
+        if (!_isFaultOver && IsTimeToEndFault())
         {
             EndFault();
         }
@@ -130,6 +153,24 @@ internal sealed class ChangeTrial : IDisposable
             // A forgotten member keeps its disk, because its return must not revive a deleted key.
             Destroy(_plan.IsRemoval ? [] : _plan.Leaving);
         }
+
+        // A member that still receives messages can complete the change by itself, but cannot announce it.
+        if (_hasFinished && _finalMembers.Except(DownMembers).Any(HasFinalPlacement))
+        {
+            _predictions.CheckFinish(DownMembers);
+        }
+    }
+
+    // If the change was said not to need the members that are down, a held fault makes it prove that.
+    private bool IsTimeToEndFault()
+    {
+        var elapsed = _run.Now - _faultStart;
+        if (!_plan.IsHeld || _hasFinished || !_operator.HasCommitted)
+        {
+            return elapsed >= FaultDuration;
+        }
+
+        return !_predictions.PromisesFinish && elapsed >= HeldFaultDuration;
     }
 
     private void Operate(bool mayCommit)
@@ -193,6 +234,13 @@ internal sealed class ChangeTrial : IDisposable
     private void CheckData()
     {
         _run.RunFor(1_000);
+
+        // Gossip rounds that go to the destroyed members can make a running member look down for a moment.
+        for (var tick = 0; tick < MaxTicksUntilResponsive && _finalMembers.Any(HasUnresponsivePeer); tick++)
+        {
+            _run.RunFor(TickMilliseconds);
+        }
+
         _client.ProcessResponses();
         _client.AbandonRequests();
         Assert.True(_client.CheckedKeyCount >= 20, $"Only {_client.CheckedKeyCount} keys can be checked.");
@@ -219,6 +267,8 @@ internal sealed class ChangeTrial : IDisposable
     private bool IsHealthy(NodeId node) =>
         HasFinalPlacement(node) && _run.Inspect(node) is { IsRebuilding: false, Audit: null, Handoff.Count: 0 } status
         && !status.Suspects.Any(_finalMembers.Contains);
+
+    private bool HasUnresponsivePeer(NodeId node) => !UnresponsivePeers.Find(_run.Inspect(node)!).IsEmpty;
 
     private string DescribeMembers() => string.Join(' ', _run.Nodes.Select(node => _run.Inspect(node) switch
     {
