@@ -7,7 +7,8 @@ namespace DynamoKv.Engine.Node.Transfers;
 /// A row is removed only after all its replicas confirm that they hold it. Cleanup does not run during a membership
 /// change, and scans at full speed only after a restore or while it finds orphaned rows.
 /// </remarks>
-internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
+internal sealed class OrphanedRowCleanup(
+    NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
 {
     private bool _wasMember;
     private OrphanedRowPage? _page;
@@ -87,8 +88,7 @@ internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, Tr
             return;
         }
 
-        // After several attempts, the remaining rows wait for the next pass, because their replica may be down.
-        _page = _page is { IsEmpty: false } && _page.AttemptCount <= Options.PatienceRetries ? _page : null;
+        _page = DeservesRetry(_page) ? _page : null;
         var wait = throttle.IsPaused ? Options.RetryAfter : throttle.GetSendDelay();
         if (wait > TimeSpan.Zero)
         {
@@ -107,6 +107,10 @@ internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, Tr
             ScanNextPage();
         }
     }
+
+    // After several attempts, the remaining rows wait for the next pass, because their replica may be down.
+    private bool DeservesRetry(OrphanedRowPage? page) =>
+        page is { IsEmpty: false } && page.AttemptCount <= Options.PatienceRetries;
 
     private bool IsQueuedAtReplica(OrphanedRowPage page)
     {
@@ -129,7 +133,9 @@ internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, Tr
     private void ScanNextPage()
     {
         var isRoutine = _unthrottledRows <= 0 && !scope.HasRestoredRows;
-        var size = isRoutine ? scope.ScanThrottle.GetRoutineLimits(Options.ScanRows) : scope.ScanThrottle.GetPageLimits(Options.ScanRows);
+        var size = isRoutine
+            ? scope.ScanThrottle.GetRoutineLimits(Options.ScanRows)
+            : scope.ScanThrottle.GetPageLimits(Options.ScanRows);
         var page = FilteredRowPage.Read(local, _cursor, IsOrphaned, throttle.MaxBatchKeys, size);
         (_cursor, _isAtEnd) = (page.ResumeAfter, page.IsLast);
         if (page.Rows.Count == 0)
@@ -210,5 +216,6 @@ internal sealed class OrphanedRowCleanup(NodeScope scope, LocalReplica local, Tr
         _unthrottledRows = 0;
     }
 
-    private void Schedule(TimeSpan wait) => scope.Outbox.Schedule(wait, new NodeTimer.HandStraysOver(++_latestTimerNumber));
+    private void Schedule(TimeSpan wait) =>
+        scope.Outbox.Schedule(wait, new NodeTimer.HandStraysOver(++_latestTimerNumber));
 }

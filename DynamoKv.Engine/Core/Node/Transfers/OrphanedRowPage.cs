@@ -44,7 +44,8 @@ internal sealed class OrphanedRowPage
 
     public ImmutableArray<TransferRow> RemoveConfirmed()
     {
-        ImmutableArray<TransferRow> finished = [.. _orphans.Values.Where(orphan => orphan.UnconfirmedReplicas.Count == 0).Select(orphan => orphan.Row)];
+        var confirmed = _orphans.Values.Where(orphan => orphan.UnconfirmedReplicas.Count == 0);
+        ImmutableArray<TransferRow> finished = [.. confirmed.Select(orphan => orphan.Row)];
         foreach (var row in finished)
         {
             _orphans.Remove(row.Key);

@@ -38,5 +38,6 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
         scope.Outbox.Send(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged]));
     }
 
-    private bool IsCurrentStableEpoch(long epoch) => scope.Placement is { Next: null } placement && placement.Epoch == epoch;
+    private bool IsCurrentStableEpoch(long epoch) =>
+        scope.Placement is { Next: null } placement && placement.Epoch == epoch;
 }
