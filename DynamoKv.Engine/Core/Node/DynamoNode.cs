@@ -316,6 +316,8 @@ public sealed class DynamoNode : INodeRoles
 
     internal bool IsRebuilding => _rebuild.RemainingSources.Any();
 
+    internal long RejectedOrphanCount => _transfers.RejectedOrphanCount;
+
     internal MembershipView View => _membership.View;
 
     internal ulong MembershipDigest => _membership.View.Digest;
@@ -343,6 +345,8 @@ public sealed class DynamoNode : INodeRoles
     bool INodeRoles.HasDataForNextRing => _transfers.HasDataForNextRing;
 
     bool INodeRoles.HasSentAllRanges => _transfers.HasSentAllRanges;
+
+    bool INodeRoles.HasHandedOffOrphans => _transfers.HasHandedOffOrphans;
 
     TransferPlan? INodeRoles.TransferPlan => _transfers.Plan;
 

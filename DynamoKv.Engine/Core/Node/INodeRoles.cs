@@ -9,6 +9,9 @@ internal interface INodeRoles
     /// <inheritdoc cref="Transfers.TransferRole.HasSentAllRanges"/>
     bool HasSentAllRanges { get; }
 
+    /// <inheritdoc cref="Transfers.OrphanedRowHandoff.IsDone"/>
+    bool HasHandedOffOrphans { get; }
+
     /// <summary>The transfers of the pending membership change, or null if there is none.</summary>
     Transfers.TransferPlan? TransferPlan { get; }
 

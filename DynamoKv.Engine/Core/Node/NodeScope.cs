@@ -45,6 +45,10 @@ internal sealed class NodeScope(
     public bool AuditsRejoins { get; } =
         environment.Profile.Has(ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.RejoinAudit);
 
+    /// <summary>True if a leave waits for the member's orphaned rows, as it does for its ranges and hints.</summary>
+    public bool HandsOffOrphansOnLeave { get; } =
+        environment.Profile.Has(ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.SafeHints);
+
     public bool HasDiskReserve { get; } = environment.Profile.Has(ProtocolFeatures.DiskReserve);
 
     public RecoveryState Recovery { get; } = new();

@@ -56,5 +56,9 @@ public abstract partial record Message
     public sealed record StrayRows(long Epoch, ImmutableArray<TransferRow> Rows) : OfTransfer(Epoch);
 
     /// <summary>Acknowledges the orphaned rows that a replica has merged.</summary>
-    public sealed record StrayRowsMerged(long Epoch, ImmutableArray<StrayKey> Keys) : OfTransfer(Epoch);
+    public sealed record StrayRowsMerged(long Epoch, ImmutableArray<StrayKey> Keys) : OfTransfer(Epoch)
+    {
+        /// <summary>A leaving member's rows that the replica refuses, because they may have been deleted.</summary>
+        internal ImmutableArray<StrayKey> Rejected { get; init; } = [];
+    }
 }

@@ -28,7 +28,7 @@ public static class MessageSubject
         Message.StrayCheck check => check.Keys.Any(row => row.Key == key),
         Message.StrayChecked check => check.Held.Any(row => row.Key == key) || check.Wanted.Contains(key),
         Message.StrayRows stray => stray.Rows.Any(row => row.Key == key),
-        Message.StrayRowsMerged merged => merged.Keys.Any(row => row.Key == key),
+        Message.StrayRowsMerged merged => merged.Keys.Concat(merged.Rejected).Any(row => row.Key == key),
         _ => KeyOf(message) == key,
     };
 }

@@ -13,4 +13,7 @@ public abstract partial record NodeTimer
 
     /// <summary>Continues orphaned row cleanup. Only the timer with the latest number takes effect.</summary>
     public sealed record HandStraysOver(long Number) : OfTransfer;
+
+    /// <summary>Continues a leaving member's handoff of orphaned rows. Only the latest timer takes effect.</summary>
+    internal sealed record HandOffOrphans(long Number) : OfTransfer;
 }

@@ -241,7 +241,7 @@ internal sealed class MembershipRole
 
     // A member that stays does not report readiness until it has saved the membership to disk.
     private bool IsReadyForChange() => Departures.AwaitsThisNode
-        ? Departures.HasHandedOffHints() && _scope.Roles.HasSentAllRanges
+        ? Departures.HasHandedOffHints() && _scope.Roles.HasSentAllRanges && _scope.Roles.HasHandedOffOrphans
         : !_hasUnsavedView && _scope.Roles.HasDataForNextRing;
 
     /// <summary>Handles an operator's command, such as a join or a leave (section 4.8.1).</summary>

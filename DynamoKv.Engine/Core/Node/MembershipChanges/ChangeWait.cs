@@ -37,6 +37,9 @@ internal sealed record ChangeWait
     /// <summary>The members that a rebuild or an audit waits for, if known. Both delay the transfers.</summary>
     public ImmutableArray<NodeId> NeededForRecovery { get; init; } = [];
 
+    /// <summary>The owners that have not confirmed a leaving member's orphaned rows, if known.</summary>
+    public ImmutableArray<NodeId> NeededForOrphans { get; init; } = [];
+
     /// <summary>False in the plain profile, in which a leaving member does not report that it is ready.</summary>
     public required bool AwaitsLeavingMembers { get; init; }
 
@@ -57,6 +60,8 @@ internal sealed record ChangeWait
         IEnumerable<AwaitedMember> awaited =
         [
             .. unconfirmed.Select(node => new AwaitedMember(node, WaitReason.HasNotConfirmed)),
+            .. from node in NeededForOrphans.Intersect(staying).Intersect(Silent)
+               select new AwaitedMember(node, WaitReason.HasNotConfirmed),
             .. from node in leaving
                where unconfirmed.Count == 0 || Silent.Contains(node)
                select new AwaitedMember(node, WaitReason.HasNotHandedOff),
@@ -71,6 +76,7 @@ internal sealed record ChangeWait
     public bool Equals(ChangeWait? other) => other is not null && AwaitsLeavingMembers == other.AwaitsLeavingMembers
         && Unready.SequenceEqual(other.Unready) && Silent.SequenceEqual(other.Silent)
         && Forgotten.SequenceEqual(other.Forgotten) && HintsGivenUp.SequenceEqual(other.HintsGivenUp)
+        && NeededForOrphans.SequenceEqual(other.NeededForOrphans)
         && NeededForRecovery.SequenceEqual(other.NeededForRecovery);
 
     public override int GetHashCode() => Unready.Length;

@@ -10,13 +10,14 @@ namespace DynamoKv.Engine.Node.Reaping;
 internal sealed class ResurrectionGuard(NodeScope scope, LocalReplica local)
 {
     /// <summary>Merges a row if that is safe. Returns false if the row is rejected or the disk is full.</summary>
-    public bool TryAccept(Key key, SiblingSet versions, StoreReason reason)
-    {
-        if (!HasValuePastGracePeriod(versions))
-        {
-            return local.Merge(null, key, versions, reason);
-        }
+    public bool TryAccept(Key key, SiblingSet versions, StoreReason reason) =>
+        HasValuePastGracePeriod(versions) ? IsKnown(key, versions) : local.Merge(null, key, versions, reason);
 
+    /// <summary>Returns true if a row may have been deleted. A full disk is not a rejection.</summary>
+    public bool Rejects(Key key, SiblingSet versions) => HasValuePastGracePeriod(versions) && !IsKnown(key, versions);
+
+    private bool IsKnown(Key key, SiblingSet versions)
+    {
         var stored = local.Read(key) ?? SiblingSet.Empty;
         return local.Rules.Merge(stored, versions).Equals(stored);
     }

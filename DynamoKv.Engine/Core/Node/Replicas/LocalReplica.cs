@@ -27,6 +27,9 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <summary>The number of writes since the node started that added a tombstone, or a key with a TTL.</summary>
     public long TemporaryRowCount { get; private set; }
 
+    /// <summary>The number of writes to keys that this node does not replicate, while it was leaving.</summary>
+    public long LateOrphanCount { get; private set; }
+
     public VersionRules Rules => _versionRules;
 
     public StoreStatistics Statistics => store.Statistics;
@@ -149,6 +152,7 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
         }
 
         ChangeCount++;
+        LateOrphanCount += scope.IsLeaving && !scope.GetReplicaGroup(key).Contains(scope.Self) ? 1 : 0;
         Digests.Update(key, versions);
         if (scope.Outbox.IsNotingChanges)
         {

@@ -5,7 +5,8 @@ namespace DynamoKv.Engine.Node.Transfers;
 /// <summary>Hands off orphaned rows, which this node stores but no longer replicates, and then removes them.</summary>
 /// <remarks>
 /// A row is removed only after all its replicas confirm that they hold it. Cleanup does not run during a membership
-/// change, and scans at full speed only after a restore or while it finds orphaned rows.
+/// change, when a leaving member uses <see cref="OrphanedRowHandoff"/> instead. It scans at full speed only after a
+/// restore or while it finds orphaned rows.
 /// </remarks>
 internal sealed class OrphanedRowCleanup(
     NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
@@ -82,7 +83,7 @@ internal sealed class OrphanedRowCleanup(
 
     private void Continue()
     {
-        if (_page is not null && IsQueuedAtReplica(_page))
+        if (_page is not null && _page.IsQueuedAtReplica(scope))
         {
             Schedule(Options.RetryAfter);
             return;
@@ -111,24 +112,6 @@ internal sealed class OrphanedRowCleanup(
     // After several attempts, the remaining rows wait for the next pass, because their replica may be down.
     private bool DeservesRetry(OrphanedRowPage? page) =>
         page is { IsEmpty: false } && page.AttemptCount <= Options.PatienceRetries;
-
-    private bool IsQueuedAtReplica(OrphanedRowPage page)
-    {
-        if (scope.QueuedRows is not { } queued)
-        {
-            return false;
-        }
-
-        foreach (var (replica, _) in page.GetUnconfirmedKeysByReplica())
-        {
-            if (scope.IsReachable(replica) && queued.HasBatch(scope.Self, replica, sent => sent is Message.StrayRows))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
 
     private void ScanNextPage()
     {

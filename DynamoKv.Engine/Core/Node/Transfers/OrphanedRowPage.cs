@@ -31,17 +31,29 @@ internal sealed class OrphanedRowPage
         [.. keys.Where(_orphans.ContainsKey).Select(key => _orphans[key].Row)];
 
     /// <summary>Records a replica's confirmations. A confirmation with a different digest is ignored.</summary>
-    public void Acknowledge(NodeId primary, ImmutableArray<StrayKey> keys)
+    public void Acknowledge(NodeId primary, ImmutableArray<StrayKey> keys) => Record(primary, keys, isHeld: true);
+
+    /// <summary>Stops waiting for a replica that refuses rows. The caller must then keep them on disk.</summary>
+    public void Reject(NodeId primary, ImmutableArray<StrayKey> keys) => Record(primary, keys, isHeld: false);
+
+    public int CountRejectedByAll() =>
+        _orphans.Values.Count(orphan => orphan is { UnconfirmedReplicas.Count: 0, IsHeldByReplica: false });
+
+    /// <summary>Returns true if rows that this node sent earlier still wait in a simulated replica's queue.</summary>
+    public bool IsQueuedAtReplica(NodeScope scope) =>
+        scope.QueuedRows is { } queued
+        && GetUnconfirmedKeysByReplica().Any(replica => scope.IsReachable(replica.Primary)
+            && queued.HasBatch(scope.Self, replica.Primary, sent => sent is Message.StrayRows));
+
+    public void RemoveWhere(Func<TransferRow, bool> isRemoved)
     {
-        foreach (var key in keys)
+        foreach (var row in _orphans.Values.Select(orphan => orphan.Row).Where(isRemoved).ToList())
         {
-            if (_orphans.TryGetValue(key.Key, out var orphan) && orphan.Row.Versions.Digest == key.Digest)
-            {
-                orphan.UnconfirmedReplicas.Remove(primary);
-            }
+            _orphans.Remove(row.Key);
         }
     }
 
+    /// <summary>Removes and returns the rows that wait for no replica.</summary>
     public ImmutableArray<TransferRow> RemoveConfirmed()
     {
         var confirmed = _orphans.Values.Where(orphan => orphan.UnconfirmedReplicas.Count == 0);
@@ -54,5 +66,20 @@ internal sealed class OrphanedRowPage
         return finished;
     }
 
-    private sealed record OrphanedRow(TransferRow Row, SortedSet<NodeId> UnconfirmedReplicas);
+    private void Record(NodeId primary, ImmutableArray<StrayKey> keys, bool isHeld)
+    {
+        foreach (var key in keys)
+        {
+            if (_orphans.TryGetValue(key.Key, out var orphan) && orphan.Row.Versions.Digest == key.Digest)
+            {
+                orphan.UnconfirmedReplicas.Remove(primary);
+                orphan.IsHeldByReplica |= isHeld;
+            }
+        }
+    }
+
+    private sealed record OrphanedRow(TransferRow Row, SortedSet<NodeId> UnconfirmedReplicas)
+    {
+        public bool IsHeldByReplica { get; set; }
+    }
 }

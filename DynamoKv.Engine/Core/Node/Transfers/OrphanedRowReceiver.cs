@@ -4,25 +4,26 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Accepts orphaned rows from nodes that have the same membership epoch.</summary>
+/// <remarks>During a membership change, only a leaving member sends them (<see cref="OrphanedRowHandoff"/>).</remarks>
 internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
 {
     private readonly ResurrectionGuard _resurrectionGuard = new(scope, local);
 
     public void Handle(Message.StrayCheck check, NodeId sender)
     {
-        if (!IsCurrentStableEpoch(check.Epoch))
+        if (!Accepts(check.Epoch))
         {
             return;
         }
 
-        var held = check.Keys.Where(key => local.Read(key.Key)?.Digest == key.Digest).ToImmutableArray();
+        var held = check.Keys.Where(IsHeld).ToImmutableArray();
         var wanted = check.Keys.Except(held).Select(key => key.Key);
         scope.Outbox.Send(sender, new Message.StrayChecked(check.Epoch, held, [.. wanted]));
     }
 
     public void Handle(Message.StrayRows rows, NodeId sender)
     {
-        if (!IsCurrentStableEpoch(rows.Epoch))
+        if (!Accepts(rows.Epoch))
         {
             return;
         }
@@ -35,9 +36,26 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
                 ? local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)
                 : _resurrectionGuard.TryAccept(row.Key, row.Versions, StoreReason.Transferred))
             .Select(row => new StrayKey(row.Key, row.Versions.Digest));
-        scope.Outbox.Send(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged]));
+        scope.Outbox.Send(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged])
+        {
+            Rejected = isContinuousMember || !IsChanging ? [] : FindRejected(rows.Rows),
+        });
     }
 
-    private bool IsCurrentStableEpoch(long epoch) =>
-        scope.Placement is { Next: null } placement && placement.Epoch == epoch;
+    private bool IsChanging => scope.Placement?.Next is not null;
+
+    private bool Accepts(long epoch) =>
+        scope.Placement?.Epoch == epoch && (!IsChanging || scope.HandsOffOrphansOnLeave);
+
+    // A leaving member's disk may be discarded next, so a row that is only in the write buffer must be sent again.
+    private bool IsHeld(StrayKey key) =>
+        local.Read(key.Key)?.Digest == key.Digest && !(IsChanging && local.Buffer.TryRead(key.Key, out _));
+
+    // A row that did not fit on the disk is not listed, so its sender keeps trying.
+    private ImmutableArray<StrayKey> FindRejected(ImmutableArray<TransferRow> rows) =>
+    [
+        .. from row in rows
+           where _resurrectionGuard.Rejects(row.Key, row.Versions)
+           select new StrayKey(row.Key, row.Versions.Digest),
+    ];
 }

@@ -15,6 +15,7 @@ internal sealed class TransferRole
     private readonly TransferSender _sender;
     private readonly TransferReceiver _receiver;
     private readonly OrphanedRowCleanup _orphanCleanup;
+    private readonly OrphanedRowHandoff _orphanHandoff;
     private readonly OrphanedRowReceiver _orphanReceiver;
     private Placement? _plannedPlacement;
     private bool _isRetryScheduled;
@@ -27,6 +28,7 @@ internal sealed class TransferRole
         _sender = new TransferSender(scope, local, _throttle, rebuild);
         _receiver = new TransferReceiver(scope, local, stateStore, _throttle);
         _orphanCleanup = new OrphanedRowCleanup(scope, local, stateStore, _throttle);
+        _orphanHandoff = new OrphanedRowHandoff(scope, local, _throttle);
         _orphanReceiver = new OrphanedRowReceiver(scope, local);
     }
 
@@ -38,6 +40,12 @@ internal sealed class TransferRole
     /// <summary>True once every target has confirmed that it has this node's rows.</summary>
     /// <remarks>A target can be ready without them, because other replicas may have supplied its ranges.</remarks>
     public bool HasSentAllRanges => !_scope.RebuildsReplicas || (IsPlanCurrent && _sender.IsDone);
+
+    /// <inheritdoc cref="OrphanedRowHandoff.IsDone"/>
+    public bool HasHandedOffOrphans => _orphanHandoff.IsDone;
+
+    /// <inheritdoc cref="OrphanedRowHandoff.FinalRejectedCount"/>
+    public long RejectedOrphanCount => _orphanHandoff.FinalRejectedCount;
 
     /// <summary>The transfers of the pending membership change, or null if there is none.</summary>
     public TransferPlan? Plan { get; private set; }
@@ -51,7 +59,7 @@ internal sealed class TransferRole
         Plan = TransferPlan.FromPlacement(_scope.Self, _scope.Placement);
         _sender.ApplyPlan(Plan);
         _receiver.ApplyPlan(Plan);
-        _orphanCleanup.OnPlacementChanged();
+        RestartCleanup();
         ScheduleRetry();
     }
 
@@ -65,6 +73,10 @@ internal sealed class TransferRole
             case Message.TransferBatch batch: _receiver.Handle(batch, sender); break;
             case Message.TransferPaused paused: _receiver.Handle(paused, sender); break;
             case Message.TransferFinished finished: _sender.Handle(finished, sender); break;
+
+            // A leaving member offers the rows that it does not own to their replicas in the next ring.
+            case Message.StrayChecked @checked when _scope.IsLeaving: _orphanHandoff.Handle(@checked, sender); break;
+            case Message.StrayRowsMerged merged when _scope.IsLeaving: _orphanHandoff.Handle(merged, sender); break;
 
             // Before a node deletes a row that it no longer owns, it offers the row to the current replicas.
             case Message.StrayCheck check: _orphanReceiver.Handle(check, sender); break;
@@ -82,6 +94,7 @@ internal sealed class TransferRole
             case NodeTimer.RetryTransfers: Retry(); break;
             case NodeTimer.ServeTransfers due: _sender.Handle(due); break;
             case NodeTimer.HandStraysOver due: _orphanCleanup.Handle(due); break;
+            case NodeTimer.HandOffOrphans due: _orphanHandoff.Handle(due); break;
             default: throw _scope.CreateUnsupportedInputException(timer);
         }
     }
@@ -152,12 +165,17 @@ internal sealed class TransferRole
         return true;
     }
 
-    /// <summary>Discards the orphaned rows that the cleanup holds in memory, and scans again.</summary>
-    public void RestartCleanup() => _orphanCleanup.OnPlacementChanged();
+    /// <summary>Discards the orphaned rows that are held in memory, and scans again.</summary>
+    public void RestartCleanup()
+    {
+        _orphanCleanup.OnPlacementChanged();
+        _orphanHandoff.Restart();
+    }
 
     public TransferSnapshot Snapshot() => new(
         _throttle.IsPaused, [.. _sender.GetViews(Plan), .. _receiver.GetViews(Plan)], _orphanCleanup.RemainingCount)
     {
         HasRestoredRows = _scope.HasRestoredRows,
+        Orphans = _orphanHandoff.GetStatus(),
     };
 }

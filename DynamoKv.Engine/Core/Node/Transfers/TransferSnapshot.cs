@@ -1,4 +1,6 @@
 // Snapshots of a node's incoming and outgoing range transfers, for display.
+using System.Text.Json.Serialization;
+
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>A snapshot of a node's range transfers (Dynamo paper, section 4.9).</summary>
@@ -12,6 +14,10 @@ public sealed record TransferSnapshot(bool IsPaused, ImmutableArray<TransferView
 
     /// <summary>True while the node may hold rows from a backup that belong on other nodes.</summary>
     public bool HasRestoredRows { get; init; }
+
+    /// <summary>Null if the node neither sends nor accepts orphaned rows during a change, as in 0.7.0.</summary>
+    [JsonInclude]
+    internal OrphanedRowStatus? Orphans { get; init; }
 }
 
 /// <summary>The state of a range transfer.</summary>

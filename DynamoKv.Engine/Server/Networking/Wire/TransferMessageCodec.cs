@@ -33,7 +33,10 @@ internal static class TransferMessageCodec
                 writer.KeyListField(3, answer.Wanted);
                 break;
             case Message.StrayRows stray: WriteRows(writer, 2, stray.Rows); break;
-            case Message.StrayRowsMerged merged: WriteKeys(writer, 2, merged.Keys); break;
+            case Message.StrayRowsMerged merged:
+                WriteKeys(writer, 2, merged.Keys);
+                WriteKeys(writer, 3, merged.Rejected);
+                break;
         }
 
         writer.EndMessage(mark);
@@ -55,7 +58,10 @@ internal static class TransferMessageCodec
         EnvelopeField.StrayCheck => new Message.StrayCheck(reader.ReadInt64(1), ReadKeys(ref reader, 2)),
         EnvelopeField.StrayChecked => new Message.StrayChecked(reader.ReadInt64(1), ReadKeys(ref reader, 2), reader.KeyListField(3)),
         EnvelopeField.StrayRows => new Message.StrayRows(reader.ReadInt64(1), ReadRows(ref reader, 2)),
-        EnvelopeField.StrayRowsMerged => new Message.StrayRowsMerged(reader.ReadInt64(1), ReadKeys(ref reader, 2)),
+        EnvelopeField.StrayRowsMerged => new Message.StrayRowsMerged(reader.ReadInt64(1), ReadKeys(ref reader, 2))
+        {
+            Rejected = ReadKeys(ref reader, 3),
+        },
         _ => null,
     };
 

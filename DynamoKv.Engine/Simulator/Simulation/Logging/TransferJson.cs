@@ -73,6 +73,11 @@ internal static class TransferJson
                 break;
             case Message.StrayRowsMerged merged:
                 json.WriteKeys(merged.Keys.Select(key => key.Key));
+                if (!merged.Rejected.IsEmpty)
+                {
+                    json.WriteKeys(merged.Rejected.Select(key => key.Key), "rejected");
+                }
+
                 break;
             default:
                 throw new InvalidOperationException($"The event log cannot serialize the type {message.GetType().Name}.");

@@ -142,5 +142,6 @@ internal static class MessageSamples
         new Message.StrayChecked(1, [new StrayKey(Key1, 2)], [Key2]),
         new Message.StrayRows(1, [new TransferRow(Key1, SampleSiblings)]),
         new Message.StrayRowsMerged(1, [new StrayKey(Key1, 2)]),
+        new Message.StrayRowsMerged(1, [new StrayKey(Key1, 2)]) { Rejected = [new StrayKey(Key2, 3)] },
     ];
 }
