@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Hosting.Supervision;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
 
@@ -28,6 +29,9 @@ internal sealed partial class ReplicaRecoveryLogger(ILogger log, NodeSettings se
             : "is complete. The node has synchronized with all members that share its keys");
     }
 
+    public void OrphansRejected(long rows) =>
+        Rejected(log, OrphanedRowWarnings.DescribeRejectedRows(settings.Id, rows));
+
     public void Exported(string path, int keys) => SetAside(log, settings.Id.Value, keys, path, settings.DataFolder);
 
     public void ExportFailed(Exception error) => NotExported(log, settings.Id.Value, error.Message);
@@ -43,6 +47,9 @@ internal sealed partial class ReplicaRecoveryLogger(ILogger log, NodeSettings se
         + "held the only copy of a write, stop the node and run 'dynamokv restore --deleted-keys-may-return' with this "
         + "file, the node's --id and --data {Folder}. Otherwise, delete the file.")]
     private static partial void SetAside(ILogger log, string node, int keys, string path, string? folder);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
+    private static partial void Rejected(ILogger log, string warning);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} could not export the values that it set aside. "
         + "They remain in its database. Fix the cause and restart the node. Cause: {Reason}")]

@@ -40,12 +40,16 @@ internal static class ChangeWarnings
             ? MembershipPlanFormatter.DescribeWait(awaited, "is waiting")
             : [];
 
-    /// <summary>Adds the members that other members' rebuilds and audits wait for, which gossip does not show.</summary>
+    /// <summary>Adds the members that rebuilds, audits and orphaned rows wait for, which gossip omits.</summary>
     public static ChangeWait? GetWait(IClusterMembers session, NodeSnapshot planner)
     {
-        var needed = StopSafety.GetStatuses(session, session.Current.Head).Values.OfType<NodeSnapshot>()
+        var statuses = StopSafety.GetStatuses(session, session.Current.Head).Values.OfType<NodeSnapshot>().ToList();
+        var owners = statuses.SelectMany(status => status.Transfers.Orphans?.WaitingFor ?? []).Distinct().Order();
+        var needed = statuses
             .SelectMany(status => (status.AntiEntropy?.FilledFrom ?? []).Concat(status.Audit?.WaitingFor ?? []));
-        return planner.Membership.Wait is { } wait ? wait with { NeededForRecovery = [.. needed.Distinct().Order()] } : null;
+        return planner.Membership.Wait is { } wait
+            ? wait with { NeededForRecovery = [.. needed.Distinct().Order()], NeededForOrphans = [.. owners] }
+            : null;
     }
 
     private static ChangeForecast? Forecast(

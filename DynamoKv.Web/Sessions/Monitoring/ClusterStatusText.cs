@@ -32,6 +32,7 @@ internal static class ClusterStatusText
             $"{node.State}; {alive} of {members.Length} members are responding.",
             .. risks,
             .. NodeHealthSummary.GetResourceWarnings(session, cluster),
+            .. OrphanedRowWarnings.Describe(statuses),
             .. ChangeWarnings.DescribeWait(session, own),
             DefaultQuorumCheck.CountReachable(session, cluster) is { } reachable
                 ? DefaultQuorumCheck.DescribeShortfall(quorum, reachable, Math.Max(1, members.Length))

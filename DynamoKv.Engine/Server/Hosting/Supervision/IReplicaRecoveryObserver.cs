@@ -7,6 +7,9 @@ internal interface IReplicaRecoveryObserver
 
     void RebuildChanged(bool isActive);
 
+    /// <summary>Reports the orphaned rows that a leaving node keeps, before its leave can finish.</summary>
+    void OrphansRejected(long rows);
+
     void Exported(string path, int keys);
 
     void ExportFailed(Exception error);

@@ -9,6 +9,7 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
 {
     private HostedIncarnation? _lastExported;
     private bool _isAuditing, _isRebuilding;
+    private long _rejectedOrphans;
 
     /// <summary>Call after each commit. A failed export is repeated at the next start.</summary>
     public void Update(HostedIncarnation incarnation)
@@ -23,6 +24,15 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
         {
             _isRebuilding = !_isRebuilding;
             observer?.RebuildChanged(_isRebuilding);
+        }
+
+        if (_rejectedOrphans != incarnation.Node.RejectedOrphanCount)
+        {
+            _rejectedOrphans = incarnation.Node.RejectedOrphanCount;
+            if (_rejectedOrphans > 0)
+            {
+                observer?.OrphansRejected(_rejectedOrphans);
+            }
         }
 
         if (_lastExported != incarnation && !_isAuditing && folder is not null)
