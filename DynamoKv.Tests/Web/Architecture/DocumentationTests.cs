@@ -5,12 +5,18 @@ namespace DynamoKv.Tests.Architecture;
 
 public sealed partial class DocumentationTests
 {
-    [Fact]
-    public void Every_file_mentioned_in_the_architecture_document_exists() =>
-        ProblemAssert.None(FindFileReferences(File.ReadAllText(Repository.GetPath("ARCHITECTURE.md"))).Where(path => !Exists(path)));
+    [Theory]
+    [InlineData("ARCHITECTURE.md")]
+    [InlineData("docs/contributing/extending.md")]
+    [InlineData("docs/contributing/pages.md")]
+    [InlineData("docs/contributing/experiments-and-grading.md")]
+    public void Every_file_mentioned_in_an_architecture_document_exists(string document)
+    {
+        var paths = FindFileReferences(File.ReadAllText(Repository.GetPath(document))).ToList();
 
-    [Fact]
-    public void Architecture_document_mentions_at_least_one_file() => Assert.NotEmpty(FindFileReferences(File.ReadAllText(Repository.GetPath("ARCHITECTURE.md"))));
+        Assert.NotEmpty(paths);
+        ProblemAssert.None(paths.Where(path => !Exists(path)));
+    }
 
     [Fact]
     public void Detects_a_reference_to_a_missing_file() =>

@@ -5,7 +5,7 @@ namespace DynamoKv.Tests.Architecture;
 
 /// <summary>
 /// Defines the allowed dependencies between folders and checks compiled assemblies against them. ARCHITECTURE.md
-/// describes the same rules.
+/// and docs/contributing/pages.md describe the same rules.
 /// </summary>
 internal static class LayeringRules
 {
