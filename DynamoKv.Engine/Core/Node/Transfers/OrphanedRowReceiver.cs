@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Reaping;
 using DynamoKv.Engine.Node.Replicas;
+using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Node.Transfers;
 
@@ -28,9 +29,7 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
             return;
         }
 
-        // A node that never left the cluster took part in every reaping vote, so its rows cannot resurrect a deleted
-        // key.
-        var isContinuousMember = scope.Placement!.HasMember(sender) && !scope.Placement.RejoinedMembers.Contains(sender);
+        var isContinuousMember = OrphanedRowTrust.IsTrusted(sender, rows.Epoch, scope.Placement!, scope.AuditsRejoins);
         var merged = rows.Rows
             .Where(row => isContinuousMember
                 ? local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)
