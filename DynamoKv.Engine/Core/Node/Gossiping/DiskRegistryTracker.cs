@@ -18,9 +18,9 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
 
     // The membership digest in each peer's latest gossip. Never enumerated.
     private readonly Dictionary<NodeId, ulong> _reportedDigests = [];
+    private readonly NewDiskExemption _newDisk = new(scope, local.Store);
     private long? _reportedChangeCount;
     private bool _isConfirmed; // True once every member has had the chance to reveal a rollback.
-    private bool _isNewDisk;
     private bool _hadValuesAtStart;
     private int _roundCount;
 
@@ -55,7 +55,11 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         initial = scope.HasRestoredRows ? initial.Merge([DiskRegistry.Empty.Find(scope.Self)]) : initial;
         TrySave(initial);
         Current = initial;
-        _isNewDisk = initial.ClusterId == 0 && initial.Find(scope.Self).Revision == 0;
+        if (initial.ClusterId == 0 && initial.Find(scope.Self).Revision == 0)
+        {
+            _newDisk.Begin();
+        }
+
         _hadValuesAtStart = local.Statistics.Keys > local.Statistics.Tombstones;
         Horizon.OnStarted(previousIncarnation);
     }
@@ -73,14 +77,21 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
 
         // An older release sends no registry, so the sender's disk is unknown.
         var peer = gossip.DiskRegistry ?? DiskRegistry.Empty with { Disks = [DiskRegistry.Empty.Find(sender)] };
-        var isBehind = peer.Find(scope.Self).Revision > Current.Find(scope.Self).Revision;
+        var remembered = peer.Find(scope.Self).Revision;
+        var isBehind = remembered > Current.Find(scope.Self).Revision;
+        var isRolledBack = isBehind && !_newDisk.Excuses(remembered);
         var isConfirmed = _isConfirmed || scope.Placement?.Current.Members.All(
             member => member.Id == scope.Self || member.Id == sender || HasHeardFrom(member.Id)) == true;
         var merged = Current.Merge(peer);
         var hasChanged = _reportedChangeCount != ChangeCount || isBehind || isConfirmed != _isConfirmed;
-        if (!TrySave(hasChanged ? AddOwnChange(merged, isBehind, isConfirmed) : merged, isBehind && !_isNewDisk))
+        if (!TrySave(hasChanged ? AddOwnChange(merged, isBehind, isConfirmed) : merged, isRolledBack))
         {
             return;
+        }
+
+        if (isConfirmed && !_isConfirmed)
+        {
+            _newDisk.End();
         }
 
         (_reportedChangeCount, _isConfirmed) = (ChangeCount, isConfirmed);
@@ -129,7 +140,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
         var own = registry.Find(scope.Self);
         var changed = new DiskRecord(
             scope.Self, isBehind ? DiskRecord.MaybeReplaced : own.FirstDisk,
-            own.Revision + (isBehind ? RecoveryStep : isConfirmed ? ConfirmedStep : 1));
+            Math.Max(own.Revision, _newDisk.Boundary) + (isBehind ? RecoveryStep : isConfirmed ? ConfirmedStep : 1));
         return registry.Merge(new DiskRegistry(0, ReapWatermark.Read(local.Store) ?? Instant.Zero, [changed]));
     }
 

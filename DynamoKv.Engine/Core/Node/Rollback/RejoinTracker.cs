@@ -25,6 +25,8 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
 
     private bool HasData => local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0;
 
+    private bool IsRestored => local.Store.ReadNote(RestoredMarkerName) is not null;
+
     /// <summary>Marks an empty store that receives a backup, before its node starts.</summary>
     public static void MarkRestored(IReplicaStore store) => store.WriteNote(RestoredMarkerName, new byte[] { 1 });
 
@@ -82,24 +84,30 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
     private bool HasRejoined(MembershipView reported) =>
         reported.Find(scope.Self)?.Record is { Phase: not MemberPhase.Removed } record
         && record.Generation > membership.View.Find(scope.Self)?.Record.Generation
-        && membership.DiskRegistry.Current?.Find(scope.Self).Revision > 0;
+        && membership.DiskRegistry.Current?.Find(scope.Self).Revision > 0
+        && !RejoinedBeforeRestore(record);
 
     // A removal completes only after every remaining member has stored that the node is leaving. A member that never
     // saw that phase has lost its disk since, and has treated the removed node as a source for its rebuild.
     private bool HasMissedRemoval(MembershipView reported) =>
         reported.Epoch > membership.View.Epoch
         && reported.Find(scope.Self)?.Record.IsInCurrentRing == true
-        && membership.View.Members.Any(known =>
-            WasRemoved(known.Record, reported.Find(known.Record.Id)?.Record) && MayHaveCopiedFrom(known.Record.Id));
+        && membership.View.Members.Any(known => reported.Find(known.Record.Id)?.Record is { } record
+            && WasRemoved(known.Record, record) && !RejoinedBeforeRestore(record) && MayHaveCopiedFrom(record.Id));
+
+    // A restored disk without the cluster's identity has met only other new disks, whose lists of founders show no
+    // rejoin. A join needs the joining member, so another disk has completed this node's own. If that disk came after
+    // this one, its revisions reveal a rollback, which starts the audit instead.
+    private bool RejoinedBeforeRestore(MemberRecord reported) =>
+        reported.Phase == MemberPhase.Joined && membership.DiskRegistry.Current is { ClusterId: 0 } && IsRestored;
 
     // An audit would undo a restore. A restored node requests no data from a peer before that peer has gossiped, and
     // the gossip carries a revision of the peer's disk, also through other nodes. An empty disk does not wait.
     private bool MayHaveCopiedFrom(NodeId removed) =>
-        local.Store.ReadNote(RestoredMarkerName) is null
-        || membership.DiskRegistry.Current?.Find(removed).Revision != 0;
+        !IsRestored || membership.DiskRegistry.Current?.Find(removed).Revision != 0;
 
-    private static bool WasRemoved(MemberRecord known, MemberRecord? reported) => known.Phase == MemberPhase.Joined
-        && reported?.Step >= (known with { Phase = MemberPhase.Removed }).Step;
+    private static bool WasRemoved(MemberRecord known, MemberRecord reported) => known.Phase == MemberPhase.Joined
+        && reported.Step >= (known with { Phase = MemberPhase.Removed }).Step;
 
     private MemberRecord? FindChangingRecord(NodeId peer) =>
         IsActive && membership.View.Find(peer)?.Record is { Phase: MemberPhase.Joining or MemberPhase.Leaving } record
