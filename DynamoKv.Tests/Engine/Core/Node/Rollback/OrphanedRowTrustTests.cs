@@ -2,6 +2,7 @@ using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Tests.Node.Rollback;
 
+/// <summary>Tests whose orphaned rows a replica accepts at any age.</summary>
 public sealed class OrphanedRowTrustTests
 {
     private static readonly RingMember Founder = new(new("A"), 4), Sender = new(new("B"), 4);
