@@ -29,15 +29,15 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
             return;
         }
 
-        var isContinuousMember = OrphanedRowTrust.IsTrusted(sender, rows.Epoch, scope.Placement!, scope.AuditsRejoins);
+        var isTrusted = OrphanedRowTrust.IsTrusted(sender, rows.Epoch, scope.Placement!, scope.AuditsRejoins);
         var merged = rows.Rows
-            .Where(row => isContinuousMember
+            .Where(row => isTrusted
                 ? local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)
                 : _resurrectionGuard.TryAccept(row.Key, row.Versions, StoreReason.Transferred))
             .Select(row => new StrayKey(row.Key, row.Versions.Digest));
         scope.Outbox.Send(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged])
         {
-            Rejected = isContinuousMember || !IsChanging ? [] : FindRejected(rows.Rows),
+            Rejected = isTrusted || !IsChanging ? [] : FindRejected(rows.Rows),
         });
     }
 
