@@ -7,7 +7,8 @@ namespace DynamoKv.Engine.Node.Transfers;
 /// <param name="ResumeAfter">The last key examined, or null if the store is empty.</param>
 /// <param name="IsLast">True if no rows follow this page.</param>
 /// <param name="Scanned">The number of rows and bytes examined.</param>
-internal sealed record FilteredRowPage(IReadOnlyList<TransferRow> Rows, Key? ResumeAfter, bool IsLast, ScanLimits Scanned)
+internal sealed record FilteredRowPage(
+    IReadOnlyList<TransferRow> Rows, Key? ResumeAfter, bool IsLast, ScanLimits Scanned)
 {
     private const int MinRowsPerScan = 64; // Each scan has a fixed cost, so very small scans are avoided.
 
@@ -15,7 +16,8 @@ internal sealed record FilteredRowPage(IReadOnlyList<TransferRow> Rows, Key? Res
     /// <param name="limits">The approximate limits on the rows and bytes examined.</param>
     /// <param name="auditOwner">The owner of an audited scan, or null if a skipped row would do no harm.</param>
     public static FilteredRowPage Read(
-        LocalReplica local, Key? after, Func<Key, bool> filter, int maxKeys, ScanLimits limits, object? auditOwner = null)
+        LocalReplica local, Key? after, Func<Key, bool> filter, int maxKeys, ScanLimits limits,
+        object? auditOwner = null)
     {
         var found = new List<TransferRow>();
         var rowsPerScan = Math.Min(limits.Rows, Math.Max(maxKeys, MinRowsPerScan));
@@ -23,7 +25,8 @@ internal sealed record FilteredRowPage(IReadOnlyList<TransferRow> Rows, Key? Res
         while (scanned.Rows < limits.Rows && scanned.Bytes < limits.Bytes)
         {
             var size = new ScanLimits(rowsPerScan, limits.Bytes - scanned.Bytes);
-            if ((auditOwner is null ? local.Scan(after, size) : local.ScanAudited(auditOwner, after, size)) is not { } page)
+            var scan = auditOwner is null ? local.Scan(after, size) : local.ScanAudited(auditOwner, after, size);
+            if (scan is not { } page)
             {
                 break;
             }

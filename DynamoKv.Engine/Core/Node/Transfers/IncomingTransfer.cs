@@ -14,12 +14,17 @@ internal sealed class IncomingTransfer(RangeMove move, IncomingTransferStream so
     public IEnumerable<IncomingTransferStream> Streams => _replacementStreams.Prepend(SourceStream);
 
     /// <summary>True once all rows have arrived from the source, or from all the other replicas.</summary>
-    public bool IsDone => SourceStream.Progress.IsDone || (IsSourceReplaced && Array.TrueForAll(_replacementStreams, stream => stream.Progress.IsDone));
+    public bool IsDone => SourceStream.Progress.IsDone || AreReplacementsDone;
 
     public long ReceivedKeyCount => Streams.Sum(stream => stream.Progress.KeyCount);
 
-    /// <summary>Returns the stream from a sender, or null if there is none.</summary>
-    public IncomingTransferStream? FindStream(NodeId sender) => Streams.FirstOrDefault(stream => stream.Sender == sender);
+    private bool AreReplacementsDone =>
+        IsSourceReplaced && Array.TrueForAll(_replacementStreams, stream => stream.Progress.IsDone);
 
-    public void ReplaceSource(IEnumerable<IncomingTransferStream> replacements) => _replacementStreams = [.. replacements];
+    /// <summary>Returns the stream from a sender, or null if there is none.</summary>
+    public IncomingTransferStream? FindStream(NodeId sender) =>
+        Streams.FirstOrDefault(stream => stream.Sender == sender);
+
+    public void ReplaceSource(IEnumerable<IncomingTransferStream> replacements) =>
+        _replacementStreams = [.. replacements];
 }

@@ -5,14 +5,13 @@ internal sealed class IncomingTransferInitializer(NodeScope scope, TransferState
 {
     /// <summary>Returns the incoming transfers for a plan, which is null if no change is in progress.</summary>
     /// <param name="previous">The previous transfers. Progress is kept only if the same ranges still move.</param>
-    public ImmutableArray<IncomingTransfer> CreateTransfers(TransferPlan? plan, ImmutableArray<IncomingTransfer> previous)
+    public ImmutableArray<IncomingTransfer> CreateTransfers(
+        TransferPlan? plan, ImmutableArray<IncomingTransfer> previous)
     {
         ImmutableArray<IncomingTransfer> current = plan is null ? [] :
-        [
-            .. plan.Moves.Where(move => move.Target == scope.Self)
-                .Select(move => CarryOverProgress(previous.FirstOrDefault(known => CanResume(known, move, plan)), plan) ?? LoadTransfer(move, plan)),
-        ];
-        foreach (var obsolete in previous.Where(known => current.All(incoming => incoming.Move.Digest != known.Move.Digest)))
+            [.. plan.Moves.Where(move => move.Target == scope.Self).Select(move => ResumeOrLoad(move, plan, previous))];
+        var currentMoves = current.Select(incoming => incoming.Move.Digest).ToList();
+        foreach (var obsolete in previous.Where(known => !currentMoves.Contains(known.Move.Digest)))
         {
             foreach (var stream in obsolete.Streams)
             {
@@ -31,12 +30,19 @@ internal sealed class IncomingTransferInitializer(NodeScope scope, TransferState
     private static bool CanResume(IncomingTransfer known, RangeMove move, TransferPlan plan) =>
         known.Move.Digest == move.Digest && (plan.Epoch - known.SourceStream.Progress.Epoch) is 0 or 1;
 
-    private IncomingTransfer? CarryOverProgress(IncomingTransfer? known, TransferPlan plan)
+    private IncomingTransfer ResumeOrLoad(RangeMove move, TransferPlan plan, ImmutableArray<IncomingTransfer> previous)
     {
-        foreach (var stream in known?.Streams ?? [])
+        var resumable = previous.FirstOrDefault(known => CanResume(known, move, plan));
+        return resumable is null ? LoadTransfer(move, plan) : CarryOverProgress(resumable, plan);
+    }
+
+    // A full disk loses only the checkpoint.
+    private IncomingTransfer CarryOverProgress(IncomingTransfer known, TransferPlan plan)
+    {
+        foreach (var stream in known.Streams)
         {
             stream.Progress = stream.Progress with { Epoch = plan.Epoch };
-            stateStore.TrySaveProgress(known!.Move, stream.Sender, stream.Progress); // A full disk loses only the checkpoint.
+            stateStore.TrySaveProgress(known.Move, stream.Sender, stream.Progress);
         }
 
         return known;

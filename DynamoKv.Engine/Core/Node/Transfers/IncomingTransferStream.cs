@@ -1,7 +1,8 @@
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Tracks the rows that one sender transfers to this node.</summary>
-internal sealed class IncomingTransferStream(NodeId sender, NodeId? replacedSource, TransferProgress progress, bool isResumed)
+internal sealed class IncomingTransferStream(
+    NodeId sender, NodeId? replacedSource, TransferProgress progress, bool isResumed)
 {
     public NodeId Sender { get; } = sender;
 
@@ -57,8 +58,9 @@ internal sealed class IncomingTransferStream(NodeId sender, NodeId? replacedSour
             : problem is not null || ConsecutiveTimeouts > 0 ? TransferState.Waiting
             : HasSentRequest ? TransferState.Running
             : TransferState.Offered;
+        var reason = plan.FormatReason(incoming.Move);
         return new TransferView(
-            Sender, ReplacedSource, scope.Self, incoming.Move.Ranges.Length, plan.FormatReason(incoming.Move), Progress.KeyCount, KeysTotal,
+            Sender, ReplacedSource, scope.Self, incoming.Move.Ranges.Length, reason, Progress.KeyCount, KeysTotal,
             keys, bytes, state, problem);
     }
 }

@@ -40,15 +40,17 @@ internal sealed class OutgoingTransfer(RangeMove move, bool isPlannedSource)
     public TransferView ToView(NodeScope scope, TransferPlan plan, bool isPaused)
     {
         var (keys, bytes) = _meter.GetRates(scope.Now);
-        var isSilent = LastContactAt is not { } lastContact || scope.Now - lastContact > scope.Options.Transfers.RetryAfter * 2;
+        var maxSilence = scope.Options.Transfers.RetryAfter * 2;
+        var isSilent = LastContactAt is not { } lastContact || scope.Now - lastContact > maxSilence;
         var problem = IsDone || scope.IsReachable(Move.Target) ? null : $"{Move.Target} is unreachable";
         var state = IsDone ? TransferState.Done
             : isPaused ? TransferState.Paused
             : problem is not null || (HasReceivedRequest && isSilent) ? TransferState.Waiting
             : HasReceivedRequest ? TransferState.Running
             : TransferState.Offered;
+        NodeId? replacedSource = IsPlannedSource ? null : Move.Source;
         return new TransferView(
-            IsPlannedSource ? Move.Source : scope.Self, IsPlannedSource ? null : Move.Source, Move.Target, Move.Ranges.Length,
+            scope.Self, replacedSource, Move.Target, Move.Ranges.Length,
             plan.FormatReason(Move), _sentKeyCount, KeysTotal, keys, bytes, state, problem);
     }
 }

@@ -27,7 +27,8 @@ internal sealed class RateMeter
             }
         }
 
-        var elapsedSeconds = _firstSecond < 0 ? 1 : Math.Clamp(ToWholeSeconds(now) - _firstSecond + 1, 1, WindowSeconds);
+        var secondsSinceFirst = _firstSecond < 0 ? 0 : ToWholeSeconds(now) - _firstSecond;
+        var elapsedSeconds = Math.Clamp(secondsSinceFirst + 1, 1, WindowSeconds);
         return (keys / elapsedSeconds, bytes / elapsedSeconds);
     }
 

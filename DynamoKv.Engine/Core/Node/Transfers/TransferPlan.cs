@@ -5,7 +5,7 @@ internal sealed class TransferPlan
 {
     private readonly NodeId _self;
     private readonly HashRing _nextRing;
-    private long _replicatedPositionCount = -1; // Computed on first use.
+    private long? _replicatedPositionCount; // Computed on first use.
 
     private TransferPlan(NodeId self, Placement placement, HashRing next)
     {
@@ -45,8 +45,9 @@ internal sealed class TransferPlan
     /// <summary>Estimates the keys in a move, assuming that keys are spread evenly over this node's ranges.</summary>
     public long EstimateKeyCount(RangeMove move, long keys)
     {
-        _replicatedPositionCount = _replicatedPositionCount >= 0 ? _replicatedPositionCount : CountReplicatedPositions();
-        return _replicatedPositionCount == 0 ? 0 : (long)Math.Round(keys * Math.Min(1.0, (double)move.Length / _replicatedPositionCount));
+        var positions = _replicatedPositionCount ??= CountReplicatedPositions();
+        var movedShare = positions == 0 ? 0 : Math.Min(1.0, (double)move.Length / positions);
+        return (long)Math.Round(keys * movedShare);
     }
 
     /// <summary>
@@ -62,7 +63,7 @@ internal sealed class TransferPlan
             : leaves.Contains(move.Source) ? [FormatLeave(move.Source)]
             : joins.Select(FormatJoin).Concat(leaves.Select(FormatLeave)).ToArray();
         return reasons.Length > 0 ? string.Join(", ", reasons)
-            : Placement.Quorum != Placement.NextQuorum ? $"N, R and W become {Placement.NextQuorum.N}, {Placement.NextQuorum.R} and {Placement.NextQuorum.W}"
+            : Placement.Quorum != Placement.NextQuorum ? FormatQuorumChange(Placement.NextQuorum)
             : "the tokens are dealt anew";
     }
 
@@ -73,6 +74,8 @@ internal sealed class TransferPlan
     private static string FormatJoin(NodeId node) => $"{node} joins";
 
     private static string FormatLeave(NodeId node) => $"{node} leaves";
+
+    private static string FormatQuorumChange(Quorum next) => $"N, R and W become {next.N}, {next.R} and {next.W}";
 
     private static NodeId[] GetMembersNotIn(HashRing ring, HashRing from) =>
         [.. ring.Members.Select(member => member.Id).Except(from.Members.Select(member => member.Id))];

@@ -3,7 +3,8 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Pulls the ranges that this node will own, with at most one request in flight per sender.</summary>
-internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
+internal sealed class TransferReceiver(
+    NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
 {
     private readonly IncomingTransferInitializer _initializer = new(scope, stateStore);
     private TransferPlan? _plan;
@@ -14,7 +15,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     /// <summary>True if all incoming transfers are complete or no membership change is in progress.</summary>
     public bool IsDone => _incoming.All(incoming => incoming.IsDone);
 
-    /// <summary>True if the only data that is still missing is on silent members that an operator has forgotten.</summary>
+    /// <summary>True if all the missing data is on silent members that an operator has forgotten.</summary>
     /// <remarks>The transfers from those members stay open, and continue if one of them returns in time.</remarks>
     public bool HasReceivedSurvivingData => _incoming.All(incoming => incoming.IsDone || AwaitsOnlyLostData(incoming));
 
@@ -54,7 +55,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
 
     public void Handle(Message.TransferPaused paused, NodeId sender)
     {
-        if (FindTransfer(paused.Epoch, paused.Move) is not { } incoming || incoming.FindStream(sender) is not { } stream)
+        var incoming = FindTransfer(paused.Epoch, paused.Move);
+        if (incoming?.FindStream(sender) is not { } stream)
         {
             return;
         }
@@ -75,7 +77,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
 
     public void Handle(Message.TransferBatch batch, NodeId sender)
     {
-        if (FindTransfer(batch.Epoch, batch.Move) is not { } incoming || incoming.FindStream(sender) is not { } stream)
+        var incoming = FindTransfer(batch.Epoch, batch.Move);
+        if (incoming?.FindStream(sender) is not { } stream)
         {
             return;
         }
@@ -125,11 +128,7 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
                 RequestNextBatch(incoming, stream);
             }
 
-            // A wrong presumption only asks all the other replicas as well. For W = 1, see "A key moved while every node
-            // that acknowledged a write was unreachable" in guarantees.md.
-            var source = incoming.Move.Source;
-            var isLost = scope.IsPresumedLost(source) || (incoming.SourceStream.ConsecutiveTimeouts > Options.PatienceRetries && IsUnavailable(source));
-            if (!incoming.IsDone && isLost && _plan!.CanReplaceSource(source))
+            if (!incoming.IsDone && AppearsLost(incoming.SourceStream) && _plan!.CanReplaceSource(incoming.Move.Source))
             {
                 ReplaceSource(incoming);
             }
@@ -175,7 +174,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     private bool NeedsMoreRows(IncomingTransfer incoming, IncomingTransferStream stream) => !stream.Progress.IsDone
         && (!incoming.IsDone || (stream == incoming.SourceStream && MustDrainSource(incoming)));
 
-    private bool MustDrainSource(IncomingTransfer incoming) => scope.RebuildsReplicas && _plan!.Removes(incoming.Move.Source);
+    private bool MustDrainSource(IncomingTransfer incoming) =>
+        scope.RebuildsReplicas && _plan!.Removes(incoming.Move.Source);
 
     private bool AwaitsOnlyLostData(IncomingTransfer incoming) => TransferSuppliers.FindMissing(
         _plan!,
@@ -183,9 +183,17 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
         hasSupplied: member => incoming.FindStream(member) is { Progress.IsDone: true },
         maySkip: scope.Roles.MaySkip).IsEmpty;
 
+    // A wrong presumption only asks all the other replicas as well. For W = 1, see "A key moved while every node that
+    // acknowledged a write was unreachable" in guarantees.md.
+    private bool AppearsLost(IncomingTransferStream stream)
+    {
+        var hasExhaustedRetries = stream.ConsecutiveTimeouts > Options.PatienceRetries;
+        return scope.IsPresumedLost(stream.Sender) || (hasExhaustedRetries && IsUnavailable(stream.Sender));
+    }
+
     // A peer that never sent a heartbeat is never marked down, so it needs a separate check.
-    private bool IsUnavailable(NodeId source) =>
-        !scope.IsReachable(source) || (scope.Options.Gossip is not null && !scope.FailureDetector.HasReceivedHeartbeat(source));
+    private bool IsUnavailable(NodeId source) => !scope.IsReachable(source)
+        || (scope.Options.Gossip is not null && !scope.FailureDetector.HasReceivedHeartbeat(source));
 
     private bool HasTimedOut(IncomingTransferStream stream) => scope.Now - stream.WaitingSince >= Options.RetryAfter;
 
@@ -209,7 +217,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
         }
         else if (!stream.HasSentRequest)
         {
-            scope.Outbox.Trace(new TraceEvent.TransferStarted(stream.Sender, incoming.Move.Ranges.Length, _plan!.FormatReason(incoming.Move)));
+            var reason = _plan!.FormatReason(incoming.Move);
+            scope.Outbox.Trace(new TraceEvent.TransferStarted(stream.Sender, incoming.Move.Ranges.Length, reason));
         }
 
         stream.RecordRequest(scope.Now);
@@ -229,7 +238,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
 
     private void RecordBatchProgress(IncomingTransferStream stream, Message.TransferBatch batch)
     {
-        stream.Meter.Record(scope.Now, batch.Rows.Length, batch.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes));
+        var bytes = batch.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
+        stream.Meter.Record(scope.Now, batch.Rows.Length, bytes);
         var done = stream.Progress.KeyCount;
         var total = batch.IsLast ? done : Math.Max(done, batch.KeysTotal);
         stream.KeysTotal = total;
@@ -243,7 +253,8 @@ internal sealed class TransferReceiver(NodeScope scope, LocalReplica local, Tran
     private void CompleteTransfer(IncomingTransfer incoming)
     {
         scope.Counters.TransfersCompleted++;
-        scope.Outbox.Trace(new TraceEvent.TransferCompleted(incoming.Move.Source, incoming.ReceivedKeyCount, _plan!.FormatReason(incoming.Move)));
+        var reason = _plan!.FormatReason(incoming.Move);
+        scope.Outbox.Trace(new TraceEvent.TransferCompleted(incoming.Move.Source, incoming.ReceivedKeyCount, reason));
         foreach (var stream in incoming.Streams.Where(stream => !NeedsMoreRows(incoming, stream)))
         {
             scope.Outbox.Send(stream.Sender, new Message.TransferFinished(_plan!.Epoch, incoming.Move.Digest));

@@ -4,7 +4,8 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Serves transfer batches from the local store, queuing at most one request per transfer.</summary>
-internal sealed class TransferSender(NodeScope scope, LocalReplica local, TransferThrottle throttle, ReplicaRebuild rebuild)
+internal sealed class TransferSender(
+    NodeScope scope, LocalReplica local, TransferThrottle throttle, ReplicaRebuild rebuild)
 {
     private readonly List<OutgoingTransfer> _outgoing = [];
     // A transfer is queued at most once, and only while it has a pending request.
@@ -32,7 +33,8 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
         {
             if (move.Source == scope.Self)
             {
-                SendOffer(AddTransfer(move, before.FirstOrDefault(known => known.IsPlannedSource && known.Move.Digest == move.Digest)));
+                var known = before.FirstOrDefault(old => old.IsPlannedSource && old.Move.Digest == move.Digest);
+                SendOffer(AddTransfer(move, known));
             }
         }
     }
@@ -58,7 +60,7 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
     {
         foreach (var outgoing in _outgoing)
         {
-            if (finished.Epoch == _plan?.Epoch && outgoing.Move.Target == sender && outgoing.Move.Digest == finished.Move)
+            if (finished.Epoch == _plan?.Epoch && IsMove(outgoing.Move, sender, finished.Move))
             {
                 outgoing.IsDone = true;
             }
@@ -75,7 +77,8 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
     {
         foreach (var outgoing in _outgoing)
         {
-            if (outgoing is { IsPlannedSource: true, IsDone: false } && !(scope.Now - outgoing.LastContactAt < Options.RetryAfter))
+            var hadRecentContact = scope.Now - outgoing.LastContactAt < Options.RetryAfter;
+            if (outgoing is { IsPlannedSource: true, IsDone: false } && !hadRecentContact)
             {
                 SendOffer(outgoing);
             }
@@ -84,6 +87,9 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
 
     public IEnumerable<TransferView> GetViews(TransferPlan? plan) =>
         plan is null ? [] : _outgoing.Select(outgoing => outgoing.ToView(scope, plan, throttle.IsPaused));
+
+    private static bool IsMove(RangeMove move, NodeId target, ulong digest) =>
+        move.Target == target && move.Digest == digest;
 
     private OutgoingTransfer AddTransfer(RangeMove move, OutgoingTransfer? known)
     {
@@ -99,15 +105,16 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
 
     private void SendOffer(OutgoingTransfer outgoing)
     {
-        var move = outgoing.Move;
+        var (move, keys) = (outgoing.Move, outgoing.KeysTotal);
         if (!outgoing.WasOffered)
         {
-            scope.Outbox.Trace(new TraceEvent.TransferOffered(move.Target, move.Ranges.Length, outgoing.KeysTotal, _plan!.FormatReason(move)));
+            var reason = _plan!.FormatReason(move);
+            scope.Outbox.Trace(new TraceEvent.TransferOffered(move.Target, move.Ranges.Length, keys, reason));
         }
 
         outgoing.WasOffered = true;
         outgoing.LastContactAt = scope.Now;
-        scope.Outbox.Send(move.Target, new Message.TransferOffer(_plan!.Epoch, move.Digest, move.Ranges.Length, outgoing.KeysTotal));
+        scope.Outbox.Send(move.Target, new Message.TransferOffer(_plan!.Epoch, move.Digest, move.Ranges.Length, keys));
     }
 
     private OutgoingTransfer? FindOrAddTransfer(Message.TransferRequest request, NodeId target)
@@ -119,7 +126,7 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
 
         foreach (var outgoing in _outgoing)
         {
-            if (outgoing.Move.Target == target && outgoing.Move.Digest == request.Move)
+            if (IsMove(outgoing.Move, target, request.Move))
             {
                 return outgoing;
             }
@@ -127,7 +134,8 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
 
         foreach (var move in _plan.Moves)
         {
-            if (move.Source == request.InsteadOf && move.Target == target && move.Digest == request.Move && move.Others.Contains(scope.Self))
+            var canReplaceSource = move.Source == request.InsteadOf && move.Others.Contains(scope.Self);
+            if (canReplaceSource && IsMove(move, target, request.Move))
             {
                 return AddTransfer(move, known: null);
             }
@@ -178,10 +186,11 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
         }
     }
 
-    private void SendPaused(OutgoingTransfer outgoing, Message.TransferRequest request, bool hasCorruptRows = false) =>
-        scope.Outbox.Send(
-            outgoing.Move.Target,
-            new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf) { HasCorruptRows = hasCorruptRows });
+    private void SendPaused(OutgoingTransfer outgoing, Message.TransferRequest request, bool hasCorruptRows = false)
+    {
+        var paused = new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf);
+        scope.Outbox.Send(outgoing.Move.Target, paused with { HasCorruptRows = hasCorruptRows });
+    }
 
     private void SendBatch(OutgoingTransfer outgoing, Message.TransferRequest request)
     {
@@ -196,9 +205,11 @@ internal sealed class TransferSender(NodeScope scope, LocalReplica local, Transf
         }
 
         throttle.RecordSentKeys(page.Rows.Count);
-        outgoing.RecordBatch(scope.Now, page.Rows.Count, page.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes));
+        var bytes = page.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
+        outgoing.RecordBatch(scope.Now, page.Rows.Count, bytes);
         outgoing.LastContactAt = scope.Now;
         scope.Outbox.Send(outgoing.Move.Target, new Message.TransferBatch(
-            request.Epoch, request.Move, request.InsteadOf, request.After, [.. page.Rows], page.ResumeAfter, page.IsLast, outgoing.KeysTotal));
+            request.Epoch, request.Move, request.InsteadOf, request.After, [.. page.Rows], page.ResumeAfter,
+            page.IsLast, outgoing.KeysTotal));
     }
 }

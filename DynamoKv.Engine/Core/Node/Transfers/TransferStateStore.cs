@@ -30,9 +30,11 @@ internal sealed class TransferStateStore(IReplicaStore store)
     public bool TrySaveProgress(RangeMove move, NodeId sender, TransferProgress progress) =>
         TryWriteMetadata(GetProgressMetadataKey(move, sender), progress.Encode());
 
-    public void DeleteProgress(RangeMove move, NodeId sender) => TryWriteMetadata(GetProgressMetadataKey(move, sender), null);
+    public void DeleteProgress(RangeMove move, NodeId sender) =>
+        TryWriteMetadata(GetProgressMetadataKey(move, sender), null);
 
-    public bool TrySavePaused(bool isPaused) => TryWriteMetadata(PausedMetadataKey, isPaused ? FlagValue : default(ReadOnlyMemory<byte>?));
+    public bool TrySavePaused(bool isPaused) =>
+        TryWriteMetadata(PausedMetadataKey, isPaused ? FlagValue : default(ReadOnlyMemory<byte>?));
 
     public bool TryMarkAsMember() => TryWriteMetadata(WasMemberMetadataKey, FlagValue);
 

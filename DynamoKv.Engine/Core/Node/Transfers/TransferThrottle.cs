@@ -33,7 +33,8 @@ internal sealed class TransferThrottle(NodeScope scope, TransferStateStore state
     {
         if (Options.KeysPerSecond is { } rate)
         {
-            _nextSendAt = (_nextSendAt > scope.Now ? _nextSendAt : scope.Now) + TimeSpan.FromSeconds((double)keys / Math.Max(1, rate));
+            var start = _nextSendAt > scope.Now ? _nextSendAt : scope.Now;
+            _nextSendAt = start + TimeSpan.FromSeconds((double)keys / Math.Max(1, rate));
         }
     }
 }
