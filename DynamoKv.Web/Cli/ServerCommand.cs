@@ -78,7 +78,7 @@ internal abstract class ServerCommand : CliCommand
         new("--anti-entropy-interval", SectionPrefix + "Replication:AntiEntropyInterval",
             "Time between two anti-entropy exchanges. Default: 10s."),
         new("--transfer-rate", SectionPrefix + "Replication:TransferKeysPerSecond",
-            "Maximum keys per second that a node sends during a membership change. Default: no limit."),
+            "Maximum keys per second that a node copies to new replicas in a membership change. Default: no limit."),
         new("--tombstone-grace", SectionPrefix + "Replication:TombstoneGrace",
             "How long a tombstone is kept before it can be reaped. Default: 1h."),
     ];

@@ -19,6 +19,12 @@ public sealed class MerkleDescent(MerkleView mine)
     /// <summary>The leaves that differ, in the order in which they were found.</summary>
     public IReadOnlyList<MerkleAddress> Leaves => _differingLeaves;
 
+    /// <summary>Selects the ranges whose differences are ignored. By default, there are none.</summary>
+    internal Func<RingRange, bool>? SkipsRange { get; init; }
+
+    /// <summary>True if an ignored range differs.</summary>
+    internal bool HasSkippedDifferences { get; private set; }
+
     /// <summary>Dequeues the next batch of hashes to send to the peer.</summary>
     public ImmutableArray<MerkleHashAt> Next(int limit)
     {
@@ -59,6 +65,11 @@ public sealed class MerkleDescent(MerkleView mine)
         for (var index = differing.Length - 1; index >= 0; index--)
         {
             var (address, left, right) = differing[index];
+            if (TrySkip(address))
+            {
+                continue;
+            }
+
             if (mine.IsLeaf(address))
             {
                 _differingLeaves.Add(address);
@@ -74,7 +85,7 @@ public sealed class MerkleDescent(MerkleView mine)
     private void Compare(MerkleAddress address, ulong peerHash)
     {
         HashesCompared++;
-        if (mine.HashOf(address) == peerHash)
+        if (mine.HashOf(address) == peerHash || TrySkip(address))
         {
             return;
         }
@@ -88,5 +99,12 @@ public sealed class MerkleDescent(MerkleView mine)
         var (left, right) = mine.ChildrenOf(address);
         _addressesToCompare.Push(right);
         _addressesToCompare.Push(left);
+    }
+
+    private bool TrySkip(MerkleAddress differing)
+    {
+        var isSkipped = SkipsRange is not null && mine.FindRange(differing) is { } range && SkipsRange(range);
+        HasSkippedDifferences |= isSkipped;
+        return isSkipped;
     }
 }

@@ -56,6 +56,9 @@ public sealed class MerkleView
     /// <summary>Returns a leaf's keys in order, starting after <paramref name="after"/> if that key is given.</summary>
     public IReadOnlyList<KeyDigest> KeysOf(MerkleAddress leaf, Key? after = null) => GetTree(leaf).KeysOf(leaf.Node, after);
 
+    /// <summary>Returns the ring range of a tree node, or null if the tree node is above the ranges.</summary>
+    internal RingRange? FindRange(MerkleAddress address) => address.Range >= 0 ? GetTree(address).Range : null;
+
     private MerkleTree GetTree(MerkleAddress address) => _forest.Trees[_rangeIndexes[address.Range]];
 
     // Each summary tree leaf is the root of a range's tree, so no hash is compared twice.

@@ -50,4 +50,7 @@ internal enum ProtocolFeatures
 
     /// <summary>A full node still stores deletes and metadata, and passes puts on (docs/adr/0072).</summary>
     DiskReserve = 16384,
+
+    /// <summary>Neither anti-entropy nor other replicas copy what a transfer is delivering (docs/adr/0011).</summary>
+    SinglePathTransfers = 32768,
 }

@@ -21,7 +21,8 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
         | ProtocolFeatures.EncodedRows | ProtocolFeatures.SendBeforeCommit | ProtocolFeatures.ScanThrottling
         | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass
         | ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.EntryNodeReads | ProtocolFeatures.StartupAntiEntropy
-        | ProtocolFeatures.SafeHints | ProtocolFeatures.RejoinAudit | ProtocolFeatures.DiskReserve);
+        | ProtocolFeatures.SafeHints | ProtocolFeatures.RejoinAudit | ProtocolFeatures.DiskReserve
+        | ProtocolFeatures.SinglePathTransfers);
 
     /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
     public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;

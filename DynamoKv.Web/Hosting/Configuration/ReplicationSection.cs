@@ -23,7 +23,9 @@ internal sealed record ReplicationSection
     /// <summary>Time between two anti-entropy exchanges.</summary>
     public TimeSpan? AntiEntropyInterval { get; init; }
 
-    /// <summary>Maximum rate at which a node sends keys during a membership change. Default: no limit.</summary>
+    /// <summary>
+    /// Maximum rate at which a node copies keys to new replicas in a membership change. Default: no limit.
+    /// </summary>
     [Range(1, 100_000_000)] public int? TransferKeysPerSecond { get; init; }
 
     /// <summary>How long a tombstone is kept before it can be reaped. All members must agree.</summary>

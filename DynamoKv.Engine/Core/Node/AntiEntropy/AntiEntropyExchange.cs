@@ -18,10 +18,10 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 /// <param name="view">The trees of all ranges that the two nodes share, joined under one root.</param>
 internal sealed class AntiEntropyExchange(
     NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options, MerkleView view,
-    ExchangeParameters parameters, ExchangeId id)
+    ExchangeParameters parameters, FutureReplicaFilter filter, ExchangeId id)
 {
     private readonly ExchangeStatistics _statistics = new();
-    private readonly MerkleDescent _descent = new(view);
+    private readonly MerkleDescent _descent = new(view) { SkipsRange = filter.Skips };
     private readonly Queue<DifferingKey> _keysToSynchronize = new();
     private readonly ExchangeTerms _terms =
         new(scope.RingEpoch, view.Shape, IsByHand: parameters.CommandNumber is not null);
@@ -43,7 +43,8 @@ internal sealed class AntiEntropyExchange(
     public bool IsComplete { get; private set; }
 
     /// <summary>True if this node will hold all the data found on the peer once the exchange completes.</summary>
-    public bool PullsAllPeerData => parameters.ShouldPull(KeyDifference.Missing) && _rejectedPulls == 0;
+    public bool PullsAllPeerData =>
+        parameters.ShouldPull(KeyDifference.Missing) && _rejectedPulls == 0 && !_descent.HasSkippedDifferences;
 
     public void Start()
     {
@@ -146,7 +147,7 @@ internal sealed class AntiEntropyExchange(
 
         foreach (var (key, _) in localDigests)
         {
-            if (unmatched.ContainsKey(key))
+            if (unmatched.ContainsKey(key) && filter.MayPush(key))
             {
                 RecordDifference(new DifferingKey(key, KeyDifference.Extra));
             }
@@ -187,7 +188,7 @@ internal sealed class AntiEntropyExchange(
                 wanted.Add(key);
             }
 
-            var held = parameters.ShouldPush(difference) ? local.Read(key) : null;
+            var held = parameters.ShouldPush(difference) && filter.MayPush(key) ? local.Read(key) : null;
             if (held is { IsEmpty: false } && !TrySkipPush(held))
             {
                 offered.Add(new KeyVersions(key, held));

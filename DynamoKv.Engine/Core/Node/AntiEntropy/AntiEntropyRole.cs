@@ -110,8 +110,9 @@ internal sealed class AntiEntropyRole
         _exchangeCount++;
         var id = new ExchangeId(_scope.Self, _localReplica.DotGenerator.Incarnation, _exchangeCount);
         var sharedTrees = _trees.GetView(parameters.Peer)!;
+        var filter = FutureReplicaFilter.Create(_scope, _diskRebuild, parameters);
         _currentExchange =
-            new AntiEntropyExchange(_scope, _localReplica, _responder, _options, sharedTrees, parameters, id);
+            new AntiEntropyExchange(_scope, _localReplica, _responder, _options, sharedTrees, parameters, filter, id);
         _currentExchange.Start();
     }
 

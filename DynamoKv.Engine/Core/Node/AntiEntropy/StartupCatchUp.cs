@@ -39,7 +39,7 @@ internal sealed class StartupCatchUp(NodeScope scope, MerkleForestManager trees,
         _triedInPass.Clear();
         (_backoff, _nextPassAt) = (CheckInterval, null);
 
-        // A joining node waits for its transfers first, because exchanges would bypass their rate limit.
+        // A joining node waits for its transfers first, which bring it all its ranges.
         if (_isUnfinished && scope.Placement?.Current is { } ring && ring.HasMember(scope.Self))
         {
             _remainingPeers.UnionWith(trees.Peers.Where(ring.HasMember));

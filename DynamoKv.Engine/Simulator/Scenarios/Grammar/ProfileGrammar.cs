@@ -51,7 +51,10 @@ internal static class ProfileGrammar
             "Whether a node keeps an undelivered hint until W replicas confirm it, and refuses new hints at a limit."),
         Define("disk_reserve", ProtocolFeatures.DiskReserve,
             "Whether a node with a full disk still stores deletes and metadata, "
-            + "and lets another replica coordinate puts."));
+            + "and lets another replica coordinate puts."),
+        Define("single_path_transfers", ProtocolFeatures.SinglePathTransfers,
+            "Whether anti-entropy leaves a new replica's ranges to its transfers, "
+            + "and other replicas stop sending them when the source returns."));
 
     private static MappingField<FeatureOverrides> Define(string name, ProtocolFeatures feature, string summary) =>
         Fields.DefineOptional(
