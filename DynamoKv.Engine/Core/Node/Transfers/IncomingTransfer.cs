@@ -4,6 +4,7 @@ namespace DynamoKv.Engine.Node.Transfers;
 internal sealed class IncomingTransfer(RangeMove move, IncomingTransferStream sourceStream)
 {
     private IncomingTransferStream[] _replacementStreams = [];
+    private Instant? _replacementsResumeAt; // Not stored. After a restart, the source's next batch sets it again.
 
     public RangeMove Move { get; } = move;
 
@@ -27,4 +28,14 @@ internal sealed class IncomingTransfer(RangeMove move, IncomingTransferStream so
 
     public void ReplaceSource(IEnumerable<IncomingTransferStream> replacements) =>
         _replacementStreams = [.. replacements];
+
+    /// <summary>Returns true if a stream requests nothing for now, because the source sends the same ranges.</summary>
+    /// <remarks>A suspended stream keeps its cursor, and has no effect on <see cref="IsDone"/>.</remarks>
+    public bool IsSuspended(IncomingTransferStream stream, Instant now) =>
+        stream != SourceStream && now < _replacementsResumeAt;
+
+    /// <summary>Suspends the streams that replace the source. Streams that are added later start at once.</summary>
+    public void SuspendReplacements(Instant until) => _replacementsResumeAt = IsSourceReplaced ? until : null;
+
+    public void ResumeReplacements() => _replacementsResumeAt = null;
 }

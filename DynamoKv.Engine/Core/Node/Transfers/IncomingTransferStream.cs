@@ -51,10 +51,12 @@ internal sealed class IncomingTransferStream(
         NodeScope scope, TransferPlan plan, IncomingTransfer incoming, bool isPausedHere, bool isDraining)
     {
         var (keys, bytes) = Meter.GetRates(scope.Now);
+        var isSuspended = !incoming.IsDone && incoming.IsSuspended(this, scope.Now);
         var problem = Progress.IsDone ? null
+            : isSuspended ? $"suspended while {ReplacedSource} delivers these keys"
             : Error ?? (scope.IsReachable(Sender) ? null : $"{Sender} is unreachable");
         var state = (incoming.IsDone && !isDraining) || Progress.IsDone ? TransferState.Done
-            : isPausedHere || IsSenderPaused ? TransferState.Paused
+            : isPausedHere || IsSenderPaused || isSuspended ? TransferState.Paused
             : problem is not null || ConsecutiveTimeouts > 0 ? TransferState.Waiting
             : HasSentRequest ? TransferState.Running
             : TransferState.Offered;

@@ -62,6 +62,11 @@ internal sealed class TransferReceiver(
         }
 
         stream.RecordResponse(isPaused: !paused.HasCorruptRows);
+        if (stream == incoming.SourceStream)
+        {
+            incoming.ResumeReplacements();
+        }
+
         if (!paused.HasCorruptRows)
         {
             return;
@@ -97,6 +102,11 @@ internal sealed class TransferReceiver(
         }
 
         RecordBatchProgress(stream, batch);
+        if (stream == incoming.SourceStream && batch.Next != batch.After)
+        {
+            SuspendReplacements(incoming);
+        }
+
         if (incoming.IsDone && !wasDone)
         {
             CompleteTransfer(incoming);
@@ -119,7 +129,7 @@ internal sealed class TransferReceiver(
         {
             foreach (var stream in GetUnfinishedStreams(incoming))
             {
-                if (!HasTimedOut(stream) || IsNextBatchQueued(incoming, stream))
+                if (!HasTimedOut(stream) || !CanRequest(incoming, stream))
                 {
                     continue;
                 }
@@ -197,6 +207,9 @@ internal sealed class TransferReceiver(
 
     private bool HasTimedOut(IncomingTransferStream stream) => scope.Now - stream.WaitingSince >= Options.RetryAfter;
 
+    private bool CanRequest(IncomingTransfer incoming, IncomingTransferStream stream) =>
+        !throttle.IsPaused && !incoming.IsSuspended(stream, scope.Now) && !IsNextBatchQueued(incoming, stream);
+
     private bool IsNextBatchQueued(IncomingTransfer incoming, IncomingTransferStream stream) =>
         scope.QueuedRows?.HasBatch(stream.Sender, scope.Self, message => message is Message.TransferBatch batch
             && FindTransfer(batch.Epoch, batch.Move) == incoming && batch.After == stream.Progress.Cursor) == true;
@@ -206,7 +219,7 @@ internal sealed class TransferReceiver(
 
     private void RequestNextBatch(IncomingTransfer incoming, IncomingTransferStream stream)
     {
-        if (throttle.IsPaused || IsNextBatchQueued(incoming, stream))
+        if (!CanRequest(incoming, stream))
         {
             return;
         }
@@ -258,6 +271,16 @@ internal sealed class TransferReceiver(
         foreach (var stream in incoming.Streams.Where(stream => !NeedsMoreRows(incoming, stream)))
         {
             scope.Outbox.Send(stream.Sender, new Message.TransferFinished(_plan!.Epoch, incoming.Move.Digest));
+        }
+    }
+
+    // Only progress counts, because a source may respond without delivering. It gets as long for its next batch as it
+    // had before it was replaced, because a rate limit makes the batches of its targets take turns.
+    private void SuspendReplacements(IncomingTransfer incoming)
+    {
+        if (scope.Environment.Profile.Has(ProtocolFeatures.SinglePathTransfers))
+        {
+            incoming.SuspendReplacements(until: scope.Now + (Options.RetryAfter * (Options.PatienceRetries + 1)));
         }
     }
 

@@ -32,7 +32,10 @@ public enum TransferState
     /// <summary>The peer is not responding, or an error blocks the transfer.</summary>
     Waiting,
 
-    /// <summary>An administrator has paused transfers on the source or the target.</summary>
+    /// <summary>
+    /// An administrator has paused transfers on the source or the target, or the transfer is suspended because the
+    /// node that it replaces has returned.
+    /// </summary>
     Paused,
 
     Done,
@@ -47,7 +50,7 @@ public enum TransferState
 /// <param name="KeysTotal">The estimated total, or null if unknown.</param>
 /// <param name="KeysPerSecond">The recent average key rate.</param>
 /// <param name="BytesPerSecond">The recent average throughput of keys and values.</param>
-/// <param name="Problem">A description of the error that blocks the transfer, if any.</param>
+/// <param name="Problem">A description of what blocks or suspends the transfer, if anything.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransferView(
     NodeId Source, NodeId? InsteadOf, NodeId Target, int Ranges, string Reason, long KeysDone, long? KeysTotal,
