@@ -137,6 +137,7 @@ public sealed class SuspendedStreamTests : IDisposable
     {
         _cluster.Restart(C);
         _cluster.RunFor(5); // The requests that were in flight are still served.
+        Assert.DoesNotContain(Replacements, view => view.State == TransferState.Done);
     }
 
     private void AssertStreamsAreNeverSuspended()
