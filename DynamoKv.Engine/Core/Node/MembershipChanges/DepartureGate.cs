@@ -39,9 +39,10 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintP
     public ChangeWait GetWait(MembershipView view)
     {
         var present = view.Members.Where(member => member.Record.Phase != MemberPhase.Removed).ToList();
+        var unready = present.Where(member => member.Pulse.ReadyFor != view.Digest);
         return new()
         {
-            Unready = [.. present.Where(member => member.Pulse.ReadyFor != view.Digest).Select(member => member.Record.Id)],
+            Unready = [.. unready.Select(member => member.Record.Id)],
             Silent = [.. present.Select(member => member.Record.Id).Where(scope.IsPresumedLost)],
             Forgotten = GivenUp.Find(GivenUpData.RowsAndHints),
             HintsGivenUp = GivenUp.Find(GivenUpData.Hints),
@@ -50,7 +51,9 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintP
     }
 
     /// <summary>Returns true if this node may complete the pending change.</summary>
-    /// <remarks>An operator may stop a member as soon as it reports its removal, so one that stays must know first.</remarks>
+    /// <remarks>
+    /// An operator may stop a member as soon as it reports its removal, so a member that stays must know first.
+    /// </remarks>
     public bool CanComplete(MembershipView view) =>
         !AwaitsThisNode && GetWait(view).FindAwaited(view, plan: null).IsEmpty;
 

@@ -6,12 +6,28 @@ internal static class MembershipPlanFormatter
     /// <summary>Formats a plan as one sentence per change.</summary>
     /// <param name="quorum">The new N, R and W, or null if unchanged.</param>
     /// <param name="members">The number of current members that stay or are joining.</param>
-    public static string FormatSummary(ImmutableArray<NodeId> joining, ImmutableArray<NodeId> leaving, Quorum? quorum, int members) => string.Join(' ', (string[])
-    [
-        .. joining.IsEmpty ? [] : new[] { $"{FormatNodes(joining)} will join the cluster." },
-        .. leaving.IsEmpty ? [] : new[] { $"{FormatNodes(leaving)} will leave the cluster." },
-        .. quorum is null ? [] : (string[])[$"The cluster will use {Format(quorum)}.", .. GetQuorumWarnings(quorum, members)],
-    ]);
+    public static string FormatSummary(
+        ImmutableArray<NodeId> joining, ImmutableArray<NodeId> leaving, Quorum? quorum, int members)
+    {
+        List<string> sentences = [];
+        if (!joining.IsEmpty)
+        {
+            sentences.Add($"{FormatNodes(joining)} will join the cluster.");
+        }
+
+        if (!leaving.IsEmpty)
+        {
+            sentences.Add($"{FormatNodes(leaving)} will leave the cluster.");
+        }
+
+        if (quorum is not null)
+        {
+            sentences.Add($"The cluster will use {Format(quorum)}.");
+            sentences.AddRange(GetQuorumWarnings(quorum, members));
+        }
+
+        return string.Join(' ', sentences);
+    }
 
     public static IEnumerable<string> GetQuorumWarnings(Quorum quorum, int members)
     {
@@ -50,7 +66,8 @@ internal static class MembershipPlanFormatter
     }
 
     /// <summary>Formats a node list with a matching verb, such as "Node a is" or "Nodes a, b are".</summary>
-    public static string FormatNodesWithVerb(IReadOnlyCollection<NodeId> nodes, string singularVerb, string pluralVerb) =>
+    public static string FormatNodesWithVerb(
+        IReadOnlyCollection<NodeId> nodes, string singularVerb, string pluralVerb) =>
         $"{FormatNodes(nodes)} {(nodes.Count == 1 ? singularVerb : pluralVerb)}";
 
     private static string FormatNodes(IReadOnlyCollection<NodeId> nodes) =>

@@ -4,11 +4,11 @@ namespace DynamoKv.Engine.Node.MembershipChanges;
 /// <remarks>This keeps a lost member from blocking the change forever (docs/adr/0011).</remarks>
 internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departures, Func<MembershipView> view)
 {
-    public string FormatBlockedMessage(string retryVerb)
+    /// <param name="isRemoval">True for 'forget' and 'replace'.</param>
+    public string FormatBlockedMessage(bool isRemoval)
     {
-        var waiting = departures.GetAwaitedMembers(view());
-        return $"Another cluster change is in progress and is waiting for {string.Join(", ", waiting)}. "
-            + $"{retryVerb} again when it has finished.{FormatUnresponsiveAdvice(waiting)}";
+        var awaited = departures.GetAwaitedMembers(view());
+        return PlannerMessages.ChangeInProgress(awaited, isRemoval) + FormatUnresponsiveAdvice(awaited);
     }
 
     /// <summary>Suggests how to handle unresponsive nodes. Returns an empty string if all nodes respond.</summary>
@@ -16,36 +16,55 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
     public string FormatUnresponsiveAdvice(ImmutableArray<NodeId> nodes)
     {
         var unresponsive = nodes.RemoveAll(node => scope.IsReachable(node) && !scope.PeerReachability.IsSuspect(node) && !scope.IsPresumedLost(node));
-        return unresponsive.IsEmpty ? ""
-            : $" {MembershipPlanFormatter.FormatNodesWithVerb(unresponsive, "is", "are")} not responding. Start {MembershipPlanFormatter.GetPronoun(unresponsive.Length)}, "
-                + "or use 'replace' or 'forget' for a node that is permanently lost.";
+
+        return unresponsive.IsEmpty ? "" : $" {PlannerMessages.NotResponding(unresponsive)}";
     }
 
     /// <summary>Returns the reason a member cannot be removed as lost, or null if it can.</summary>
     /// <remarks>The presumption only guards against a mistake. The operator decides that the member is lost.</remarks>
-    public string? ValidateLostMember(NodeCommand.ForgetMember lost) =>
-        view().Find(lost.Node) is null ? $"Cannot remove node {lost.Node} because it is not a member of the cluster."
-        : lost.Node == scope.Self ? $"Node {lost.Node} cannot remove itself as a lost node because it is still running."
-        : lost.By?.Node == lost.Node
-            ? $"Node {lost.Node} cannot replace itself. To keep the same ID, start it with an empty data folder and a seed node. "
-                + "The other members will then rebuild its data."
-        : !scope.IsPresumedLost(lost.Node)
-            ? $"Node {lost.Node} responded recently, so it cannot be treated as lost. If it has just failed, wait 10 gossip rounds (10 seconds by default) "
-                + "and try again. Otherwise, stop it first or stage it to leave."
-        : null;
+    public string? ValidateLostMember(NodeCommand.ForgetMember lost)
+    {
+        if (view().Find(lost.Node) is null)
+        {
+            return PlannerMessages.CannotRemoveUnknown(lost.Node);
+        }
+
+        if (lost.Node == scope.Self)
+        {
+            return PlannerMessages.CannotRemoveSelf(lost.Node);
+        }
+
+        if (lost.By?.Node == lost.Node)
+        {
+            return PlannerMessages.CannotReplaceItself(lost.Node);
+        }
+
+        if (!scope.IsPresumedLost(lost.Node))
+        {
+            return PlannerMessages.RespondedRecently(lost.Node);
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns true if a plan removes exactly the joining nodes, and the pending change is waiting only for them. No
     /// acknowledged write can be lost, because operations need a quorum in both rings.
     /// </summary>
-    public bool CancelsPendingJoins(SortedDictionary<NodeId, MemberRecord> staged)
+    public bool CancelsPendingJoins(StagedChanges staged)
     {
-        var changing = view().Members.Select(member => member.Record).Where(record => record.Phase is MemberPhase.Joining or MemberPhase.Leaving).ToList();
-        return view().Numbers is not { IsChanging: true }
-            && changing.TrueForAll(record => record.Phase == MemberPhase.Joining)
-            && staged.Values.All(record => record.Phase == MemberPhase.Leaving)
-            && staged.Keys.SequenceEqual(changing.Select(record => record.Id))
-            && view().NotReady().All(staged.ContainsKey);
+        if (staged.Quorum is not null || !staged.Joining.IsEmpty)
+        {
+            return false;
+        }
+
+        if (view().Numbers is { IsChanging: true } || FindMembers(MemberPhase.Leaving).Any())
+        {
+            return false;
+        }
+
+        return staged.Leaving.SequenceEqual(FindMembers(MemberPhase.Joining))
+            && view().NotReady().All(staged.Records.ContainsKey);
     }
 
     /// <summary>Returns true if a plan removes only silent members, and may amend the pending change.</summary>
@@ -53,32 +72,43 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
     /// A change that waits for a lost member cannot have completed elsewhere, so all quorums still overlap. If that
     /// presumption is wrong, see "A member was removed while it was unreachable" in guarantees.md.
     /// </remarks>
-    /// <param name="isLost">True for 'forget' and 'replace'.</param>
-    public bool CanAmendWith(IReadOnlyCollection<MemberRecord> staged, bool isLost)
+    /// <param name="isRemoval">True for 'forget' and 'replace'.</param>
+    public bool CanAmendWith(StagedChanges staged, bool isRemoval)
     {
-        var leaving = staged.Where(record => record.Phase == MemberPhase.Leaving).ToList();
-        var givesUpMember = isLost && departures.UsesDecisions; // It may already be leaving, and so not be staged.
-        if ((leaving.Count == 0 && !givesUpMember) || !leaving.TrueForAll(record => scope.IsPresumedLost(record.Id)))
+        if (staged.Quorum is not null || !staged.Leaving.All(scope.IsPresumedLost))
         {
             return false;
         }
 
-        // A member that is given up may be a canceled join, whose keys only its former replicas hold. Those replicas are
-        // not the sources of any transfer, so a planned leave would drop their keys without an operator's decision.
-        if (!isLost && !departures.GivenUp.Members.IsEmpty)
+        var givesUpMember = isRemoval && departures.UsesDecisions; // It may already be leaving, and so not be staged.
+        if (staged.Leaving.IsEmpty && !givesUpMember)
+        {
+            return false;
+        }
+
+        // A member that is given up may be a canceled join, whose keys only its former replicas hold. They are not
+        // the sources of any transfer, so a planned leave would drop their keys without an operator's decision.
+        if (!isRemoval && !departures.GivenUp.Members.IsEmpty)
         {
             return false;
         }
 
         // A rebuild, an audit or a hint may wait for any member, which other nodes cannot see. So 'forget' is always
         // accepted. If the change has just completed elsewhere, the removal follows it as a change of its own.
-        var isForget = givesUpMember && leaving.Count == staged.Count;
-        return isForget || departures.GetAwaitedMembers(view()).Any(scope.IsPresumedLost);
+        if (givesUpMember && staged.Joining.IsEmpty)
+        {
+            return true;
+        }
+
+        return departures.GetAwaitedMembers(view()).Any(scope.IsPresumedLost);
     }
 
     /// <summary>Adjusts the staged records to remove a joining node immediately, as it owns no keys yet.</summary>
     public IEnumerable<MemberRecord> GetAmendedRecords(IEnumerable<MemberRecord> staged) => staged.Select(record =>
-        record.Phase == MemberPhase.Leaving && view().Find(record.Id) is { Record: { Phase: MemberPhase.Joining } known }
+        record.Phase == MemberPhase.Leaving && view().Find(record.Id)?.Record is { Phase: MemberPhase.Joining } known
             ? known with { Phase = MemberPhase.Removed, ChangedAt = record.ChangedAt }
             : record);
+
+    private IEnumerable<NodeId> FindMembers(MemberPhase phase) =>
+        view().Members.Where(member => member.Record.Phase == phase).Select(member => member.Record.Id);
 }
