@@ -4,7 +4,10 @@ namespace DynamoKv.Engine.Membership;
 /// <summary>What an operator has given up. A later value includes the earlier one.</summary>
 internal enum GivenUpData
 {
-    /// <summary>The operator committed the leave while the member was silent.</summary>
+    /// <summary>
+    /// The operator committed the leave while the member was silent. That gives up its hints, and the rows that no
+    /// other replica has. The change still waits for a range that the other replicas cannot supply.
+    /// </summary>
     Hints,
 
     /// <summary>The operator removed the member with 'forget' or 'replace'.</summary>

@@ -1,4 +1,5 @@
 // Types that preview a membership change, including ring ownership and data movement.
+using System.Text.Json.Serialization;
 
 namespace DynamoKv.Engine.Membership;
 
@@ -22,6 +23,13 @@ public sealed record MembershipPlan(
 
     /// <summary>The member whose data 'forget' or 'replace' gives up, if the plan previews such a command.</summary>
     internal NodeId? Forgotten { get; init; }
+
+    /// <summary>The leaving members whose data the commit may not give up, if the plan previews a commit.</summary>
+    internal ImmutableArray<NodeId> WithoutConsent { get; init; } = [];
+
+    /// <summary>False if the plan is stored on release 0.7.0 or earlier, which ignores a commit's consent.</summary>
+    [JsonInclude]
+    internal bool ChecksConsent { get; init; }
 
     /// <inheritdoc cref="MembershipPlanId"/>
     internal string Id => MembershipPlanId.Compute(this);

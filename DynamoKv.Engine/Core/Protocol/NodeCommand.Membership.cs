@@ -34,6 +34,17 @@ public abstract partial record NodeCommand
         [JsonInclude]
         internal string? PlanId { get; init; }
 
+        /// <summary>The members whose data the operator has agreed to give up, or null if unspecified.</summary>
+        [JsonInclude]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        internal PlanConsent? Consent { get; init; }
+
+        /// <summary>The only members whose data may be given up, or null if there is no limit.</summary>
+        /// <remarks>A commit by ID needs consent, because a member may have become silent since the review.</remarks>
+        internal PlanConsent? ConsentLimit => Consent ?? (PlanId is null ? null : PlanConsent.None);
+
+        internal bool MayGiveUp(NodeId member) => ConsentLimit?.Members.Contains(member) ?? true;
+
         /// <summary>Returns a refusal if the command names a plan other than the one that a node stores.</summary>
         internal CommandAnswer.Refused? RefuseOtherPlan(NodeId holder, MembershipPlan? stored)
         {

@@ -18,6 +18,7 @@ internal static class NodeCommandFormatter
         NodeCommand.StageQuorum { Quorum: var quorum } =>
             $"stage_quorum: {{ n: {quorum.N}, r: {quorum.R}, w: {quorum.W}, pr: {quorum.PrimariesRead}, pw: {quorum.PrimariesWrite} }}",
         NodeCommand.ShowPlan => "plan: show",
+        NodeCommand.CommitPlan { Consent: { } consent } => $"plan: commit, give_up: {FormatNodeList(consent.Members)}",
         NodeCommand.CommitPlan => "plan: commit",
         NodeCommand.ClearPlan => "plan: clear",
         NodeCommand.DeliverHints deliver => deliver.Target is { } target ? $"deliver_hints: {FormatString(target.Value)}" : "deliver_hints: all",

@@ -25,7 +25,7 @@ internal static class MembershipDtoMapper
         .. snapshots.SelectMany(snapshot => (snapshot.AntiEntropy?.FilledFrom ?? []).Select(source => BuildRebuildInfo(snapshot, source))),
     ];
 
-    public static PlanInfo? BuildPlanInfo(NodeId planner, MembershipPlan? plan, long keys)
+    public static PlanInfo? BuildPlanInfo(NodeId planner, MembershipPlan? plan, long keys, PlanConsent givesUp)
     {
         if (plan is null)
         {
@@ -39,7 +39,7 @@ internal static class MembershipDtoMapper
             planner.Value, ApiDtoMapper.ToNodeNames(plan.Joining), ApiDtoMapper.ToNodeNames(plan.Leaving),
             [.. plan.Shares.Select(share => new ShareInfo(share.Node.Value, share.Before, share.After))], moves,
             (long)Math.Round(plan.Moves.Sum(move => move.RingShare) * keys), plan.Quorum is { } quorum ? QuorumEndpoints.ToDto(quorum) : null,
-            plan.Id);
+            plan.Id, ApiDtoMapper.ToNodeNames(givesUp.Members));
     }
 
     public static PeerInfo BuildPeerInfo(IClusterMembers session, MemberView member)

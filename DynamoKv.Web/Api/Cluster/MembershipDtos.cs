@@ -22,10 +22,12 @@ internal sealed record PlanAnswer(string Message, PlanInfo? Plan, double Timesta
     "The 'at' field is the node that stores the plan. The 'quorum' field contains N, R and W after the change, or "
     + "is null if they do not change. The 'before' and 'after' fields are each node's share of the ring, from 0 to 1. "
     + "keys_to_move is estimated from the share of the ring that moves, and counts each replica of a key separately. "
-    + "To commit only this plan, pass its 'id' as the 'plan' parameter of POST cluster/commit.")]
+    + "To commit only this plan, pass its 'id' as the 'plan' parameter of POST cluster/commit. "
+    + "gives_up lists the leaving members that do not respond, and whose unreplicated writes the plan would give up. "
+    + "To accept that loss, pass their names as the 'give_up' parameter.")]
 internal sealed record PlanInfo(
     string At, IReadOnlyList<string> Joining, IReadOnlyList<string> Leaving, IReadOnlyList<ShareInfo> Shares, IReadOnlyList<MoveInfo> Moves, long KeysToMove, QuorumShape? Quorum,
-    string Id);
+    string Id, IReadOnlyList<string> GivesUp);
 
 /// <summary>The replication factor (N), read quorum (R) and write quorum (W).</summary>
 [Description(

@@ -16,6 +16,11 @@ internal static class MembershipEndpoints
         "The ID of the plan that you reviewed. If the plan has changed since then, nothing is committed. By default, "
         + "all planned changes are committed, including those of other operators.");
 
+    private static readonly QueryParameter GiveUp = new("give_up", ApiValueKind.Text,
+        "The leaving members whose hints and unreplicated rows may be given up if they do not respond, separated by "
+        + "commas. Copy them from 'gives_up' in the plan. The change waits for any other member. Default: none with "
+        + "'plan', and otherwise all.");
+
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi("POST", "/cluster/join", JoinAsync, ApiQueryParameters.PlannerNode)
@@ -39,7 +44,7 @@ internal static class MembershipEndpoints
             .Describe<PlanAnswer>(ApiTag.Membership, "getPlan", "Show the plan",
                 "Returns each node's share of the ring before and after the planned change, and the data that would move.",
                 400, 404, 409, 503, 504);
-        routes.MapApi("POST", "/cluster/commit", CommitAsync, ApiQueryParameters.PlannerNode, PlanId)
+        routes.MapApi("POST", "/cluster/commit", CommitAsync, ApiQueryParameters.PlannerNode, PlanId, GiveUp)
             .Describe<MembershipAnswer>(ApiTag.Membership, "commitPlan", "Commit the plan",
                 "Applies all planned membership and quorum changes. If the plan cannot be applied, nothing changes, "
                 + "and the response is 409 with the reason.", 400, 404, 409, 503, 504);
@@ -116,8 +121,13 @@ internal static class MembershipEndpoints
         }
     }
 
-    public static MembershipAnswer BuildResponse(ApiRequestContext call, NodeId planner, string message) => new(
-        message, ClusterEndpoints.GetCluster(call), MembershipDtoMapper.BuildPlanInfo(planner, call.Session.GetNodeStatus(planner)?.Membership.Plan, call.Session.KeyCount));
+    public static MembershipAnswer BuildResponse(ApiRequestContext call, NodeId planner, string message)
+    {
+        var plan = call.Session.GetNodeStatus(planner)?.Membership.Plan;
+        var givesUp = Review(call, planner, plan).Consent;
+        var info = MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount, givesUp);
+        return new(message, ClusterEndpoints.GetCluster(call), info);
+    }
 
     private static async Task<IResult> JoinAsync(ApiRequestContext call)
     {
@@ -138,9 +148,10 @@ internal static class MembershipEndpoints
         var plan = (response as CommandAnswer.PlanShown)?.Plan;
         var shortage = plan?.Quorum?.GetShortageWarning(
             call.Session.Ring.Members.Length + plan.Staged.Sum(record => record.Phase == MemberPhase.Joining ? 1 : -1));
+        var review = Review(call, planner, plan);
         return JsonBodyResult.Create(new PlanAnswer(
-            JoinLines(AdminCommandSender.FormatMessage(response), shortage, DescribeDownMembers(call, planner, plan)),
-            MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount), call.UnixTimeNow));
+            JoinLines(AdminCommandSender.FormatMessage(response), shortage, review.Warning),
+            MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount, review.Consent), call.UnixTimeNow));
     }
 
     private static async Task<IResult> CommitAsync(ApiRequestContext call)
@@ -153,18 +164,24 @@ internal static class MembershipEndpoints
                 + "in the 'id' field of the plan.");
         }
 
+        var commit = new NodeCommand.CommitPlan(default) { PlanId = planId, Consent = ReadConsent(call) };
         var planner = SelectPlanner(call);
-        var commit = new NodeCommand.CommitPlan(default) { PlanId = planId };
-        var warning = DescribeDownMembers(call, planner, call.Session.GetNodeStatus(planner)?.Membership.Plan);
+        var plan = call.Session.GetNodeStatus(planner)?.Membership.Plan;
+        var preview = plan is null ? null : plan with { WithoutConsent = plan.Leaving.RemoveAll(commit.MayGiveUp) };
+        var warning = Review(call, planner, preview).Warning;
         var response = await AdminCommandSender.SendAsync(call, planner, commit);
         var message = JoinLines(AdminCommandSender.FormatMessage(response), warning);
         return JsonBodyResult.Create(BuildResponse(call, planner, message));
     }
 
-    private static string? DescribeDownMembers(ApiRequestContext call, NodeId planner, MembershipPlan? plan) =>
-        plan is not null && call.Session.GetNodeStatus(planner) is { } status
-            ? ChangeWarnings.Describe(call.Session, status, plan, ChangeWarnings.FindDownMembers(call.Session, status))
-            : null;
+    private static PlanConsent? ReadConsent(ApiRequestContext call) => call.Query.GetText(GiveUp.Name) is { } names
+        ? PlanConsent.Parse(names) ?? throw ApiException.BadRequest(
+            $"'{InputExcerpt.Truncate(names)}' is not a list of node names. Use the names in the 'gives_up' field of "
+            + "the plan, separated by commas.")
+        : null;
+
+    private static PlanReview Review(ApiRequestContext call, NodeId planner, MembershipPlan? plan) =>
+        plan is null ? PlanReview.None : ChangeWarnings.Review(call.Session, call.Session.GetNodeStatus(planner), plan);
 
     public static string JoinLines(params string?[] lines) =>
         string.Join('\n', lines.Where(line => !string.IsNullOrEmpty(line)));

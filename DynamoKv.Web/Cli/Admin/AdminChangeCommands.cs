@@ -68,18 +68,26 @@ internal static class AdminChangeCommands
             throw new SettingException($"Invalid value '{planId}' for --plan. Use the ID that 'admin plan' prints.");
         }
 
+        var giveUp = call.GetOption("give-up");
+        if (giveUp is not null && PlanConsent.Parse(giveUp) is null)
+        {
+            throw new SettingException(
+                $"Invalid value '{giveUp}' for --give-up. Use the node names that 'admin plan' prints.");
+        }
+
+        string?[] parameters = [planId is null ? null : $"plan={planId}", giveUp is null ? null : $"give_up={giveUp}"];
+        var query = string.Join('&', parameters.OfType<string>());
         try
         {
-            var query = planId is null ? "" : $"?plan={planId}";
-            var response = await call.Client.PostAsync($"/api/v1/cluster/commit{query}", null);
+            var response = await call.Client.PostAsync($"/api/v1/cluster/commit?{query}".TrimEnd('?'), null);
             return await call.PrintResponseAsync(response, AdminTables.WriteMessage);
         }
-        catch (RequestRejectedException error) when (planId is not null && error.Status == HttpStatusCode.BadRequest)
+        catch (RequestRejectedException error) when (query.Length > 0 && error.Status == HttpStatusCode.BadRequest)
         {
-            // The ID is well formed, so the most likely cause is that the server does not know the parameter.
+            // The values are well formed, so the most likely cause is that the server does not know a parameter.
             throw new RequestRejectedException(
-                $"{error.Message} Nothing was committed. If {call.Client.Url} runs release 0.4.0 or earlier, "
-                + "set --url to an upgraded member.");
+                $"{error.Message} Nothing was committed. If {call.Client.Url} runs release "
+                + $"{(giveUp is null ? "0.4.0" : "0.7.0")} or earlier, set --url to an upgraded member.");
         }
     }
 

@@ -183,6 +183,11 @@ internal static class AdminTables
 
         // An older release reports no ID.
         var option = GetText(plan, "id") is { Length: > 0 } id ? $" --plan {id}" : "";
+        if (plan.TryGetProperty("gives_up", out var givesUp) && givesUp.GetArrayLength() > 0)
+        {
+            option += $" --give-up {FormatNames(plan, "gives_up").Replace(", ", ",", StringComparison.Ordinal)}";
+        }
+
         output.WriteLine($"To apply this plan, run: dynamokv admin commit{option}");
     }
 

@@ -33,6 +33,12 @@ internal static class ChangeWarnings
         IClusterMembers session, NodeSnapshot planner, MembershipPlan? plan, IReadOnlySet<NodeId> down) =>
         string.Join('\n', Forecast(session, planner, plan, down)?.Describe() ?? []);
 
+    /// <summary>Returns what an operator must know before committing a plan.</summary>
+    public static PlanReview Review(IClusterMembers session, NodeSnapshot? planner, MembershipPlan? plan) =>
+        planner is not null && Forecast(session, planner, plan, FindDownMembers(session, planner)) is { } forecast
+            ? new(string.Join('\n', forecast.Describe()), PlanConsent.Of(forecast.HintsGivenUp))
+            : PlanReview.None;
+
     /// <summary>Says why the change in progress waits for members that are down, if it does, and what to do.</summary>
     public static IEnumerable<string> DescribeWait(IClusterMembers session, NodeSnapshot? member) =>
         member?.Placement?.Next is not null

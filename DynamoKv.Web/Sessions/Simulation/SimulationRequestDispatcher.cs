@@ -68,7 +68,7 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
                     return refusal;
                 }
 
-                command = commit with { PlanId = null };
+                command = WithoutPlanId(node, commit);
             }
 
             number = state.Run.NextCommand;
@@ -118,6 +118,15 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
                 commit.Number,
                 $"Nothing was committed. Node {node} is paused, or another command is changing the plan. "
                 + "Review the plan and try again.");
+    }
+
+    // The recorded commit keeps its consent. An empty one matters only if the change can wait for a leaving member.
+    private NodeCommand.CommitPlan WithoutPlanId(NodeId node, NodeCommand.CommitPlan commit)
+    {
+        var known = state.Run.Inspect(node)!.Membership;
+        var mayWait = known is { Plan.Leaving.IsEmpty: false, Wait.AwaitsLeavingMembers: true };
+        var namesMembers = commit.Consent is { Members.IsEmpty: false };
+        return commit with { PlanId = null, Consent = mayWait || namesMembers ? commit.ConsentLimit : null };
     }
 
     private void Cancel(Action removePending)

@@ -112,7 +112,10 @@ internal sealed record ChangeForecast
         ({ } lost, _) =>
             [$"Removing {lost} gives up the rows and hints that are stored there, and any write that has no other copy."],
         (_, [_, ..]) =>
-            [$"Removing {string.Join(", ", HintsGivenUp)} gives up the hints that are stored there, which may be the only copies of writes."],
+        [
+            $"Removing {string.Join(", ", HintsGivenUp)} gives up the hints that are stored there, and the rows that "
+            + "no other replica has. These may be the only copies of acknowledged writes.",
+        ],
         _ => [],
     };
 
@@ -130,7 +133,7 @@ internal sealed record ChangeForecast
         };
         var isNewView = change.Quorum is not null || !change.Staged.All(present.Contains);
         NodeId[] forgotten = change.Forgotten is { } lost ? [lost] : [];
-        var withoutHints = change.Leaving.Where(node => wait.Silent.Contains(node)
+        var withoutHints = change.Leaving.Where(node => wait.Silent.Except(change.WithoutConsent).Contains(node)
             || present.Exists(record => record.Id == node && record.Phase == MemberPhase.Joining));
         return wait with
         {

@@ -18,6 +18,9 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintP
     /// <inheritdoc cref="IHintPolicy.IsHandingOffAllHints"/>
     public bool AwaitsThisNode => hintPolicy.IsHandingOffAllHints;
 
+    /// <inheritdoc cref="IHintPolicy.AwaitsLeavingMembers"/>
+    public bool AwaitsLeavingMembers => hintPolicy.AwaitsLeavingMembers;
+
     /// <summary>False in the plain profile, in which no rule uses an operator's decision.</summary>
     public bool UsesDecisions => hintPolicy.AwaitsLeavingMembers || scope.RebuildsReplicas;
 

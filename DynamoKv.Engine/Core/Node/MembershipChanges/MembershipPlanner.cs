@@ -55,7 +55,7 @@ internal sealed class MembershipPlanner(
         var shares = PlannedShare.Of(now.Current, now.Quorum.N, next, planned.NextQuorum.N);
         var moves = RangeMoves.Of(planned with { Current = now.Current })
             .Select(move => new PlannedMove(move.Source, move.Target, (double)move.Length / RingPosition.Count));
-        return new MembershipPlan(records, shares, [.. moves]) { Quorum = _staged.Quorum };
+        return new MembershipPlan(records, shares, [.. moves]) { Quorum = _staged.Quorum, ChecksConsent = true };
     }
 
     private CommandAnswer Execute(NodeCommand.OfMembership command) => command switch
@@ -146,19 +146,28 @@ internal sealed class MembershipPlanner(
             return Refuse(command, PlannerMessages.NothingToCommit(scope.Self));
         }
 
+        if (command.Consent?.Members.RemoveRange(_staged.Leaving) is [var staying, ..])
+        {
+            return Refuse(command, PlannerMessages.CannotGiveUp(staying));
+        }
+
         if (ValidateCommit(isRemoval: false) is { } problem)
         {
             return Refuse(command, problem);
         }
 
-        var givenUp = _staged.Leaving.RemoveAll(node => !GivesUpHints(node));
-        return new CommandAnswer.Done(command.Number, Commit(givenUp, GivenUpData.Hints));
+        var givenUp = _staged.Leaving.RemoveAll(node => !GivesUp(node, command));
+        var awaited = _staged.Leaving.RemoveRange(givenUp).RemoveAll(node => !scope.IsPresumedLost(node));
+        var message = Commit(givenUp, GivenUpData.Hints);
+        var waits = !awaited.IsEmpty && departures.AwaitsLeavingMembers;
+        return new CommandAnswer.Done(command.Number, waits ? PlannerMessages.NotGivenUp(message, awaited) : message);
     }
 
-    // The plan shows the operator which members are down. See "Removing an unreachable member" in guarantees.md.
-    // A node that never finished joining was not a fallback node, so it has no hints that counted toward W.
-    private bool GivesUpHints(NodeId leaving) =>
-        scope.IsPresumedLost(leaving) || FindRecord(leaving)?.Phase == MemberPhase.Joining;
+    // See "Removing an unreachable member" in guarantees.md. A node that never finished joining needs no consent,
+    // because every acknowledged write has a quorum without it. CanAmendWith relies on the decision about such a node.
+    private bool GivesUp(NodeId leaving, NodeCommand.CommitPlan command) =>
+        FindRecord(leaving)?.Phase == MemberPhase.Joining
+        || (scope.IsPresumedLost(leaving) && command.MayGiveUp(leaving));
 
     /// <summary>Removes a permanently lost member, even during another change, and may add a replacement.</summary>
     private CommandAnswer RemoveLostMember(NodeCommand.ForgetMember lost)

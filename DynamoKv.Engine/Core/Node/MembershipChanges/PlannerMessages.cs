@@ -27,6 +27,20 @@ internal static class PlannerMessages
     public static string Committed(string summary) =>
         $"{summary} Gossip will spread the change to all members, and key transfers will begin.";
 
+    public static string NotGivenUp(string committed, ImmutableArray<NodeId> silent) =>
+        $"{committed} {FormatNodesWithVerb(silent, "is", "are")} not responding, and this commit did not give up "
+        + $"{(silent.Length == 1 ? "its" : "their")} data, so the change waits. Start {GetPronoun(silent.Length)}, "
+        + "or run 'admin forget' for a node that is permanently lost.";
+
+    public static string CannotGiveUp(NodeId node) =>
+        $"Nothing was committed. The data of {node} cannot be given up, because {node} is not planned to leave.";
+
+    public static string OlderHolderWouldGiveUp(NodeId holder, IReadOnlyCollection<NodeId> silent) =>
+        $"Nothing was committed. {FormatNodesWithVerb(silent, "is", "are")} not responding, and the plan is stored on "
+        + $"{holder}, whose older release would give up the writes that only {string.Join(", ", silent)} "
+        + $"{(silent.Count == 1 ? "has" : "have")}. Start {GetPronoun(silent.Count)} first. To accept that loss, "
+        + $"add '--give-up {string.Join(',', silent)}', or commit without the plan's ID.";
+
     public static string InvalidTokenCount(NodeCommand.StageJoin join) =>
         $"Node {join.Node} cannot join with {join.Tokens} tokens. Use 1 to {RingMember.MaxTokens}.";
 

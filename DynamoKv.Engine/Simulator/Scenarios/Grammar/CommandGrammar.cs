@@ -24,6 +24,12 @@ internal static class CommandGrammar
             DefineCommand("forget", "Removes a permanently failed member.", CreateForgetCodec(), forget => new NodeCommand.ForgetMember(0, forget.Node!.Value, forget.ReplacementJoin)),
             DefineCommand("plan", "Shows, commits or clears the cluster plan (the list of staged changes).", ScalarCodecs.Choice<NodeCommand>(
                 ("show", new NodeCommand.ShowPlan(0)), ("commit", new NodeCommand.CommitPlan(0)), ("clear", new NodeCommand.ClearPlan(0))), command => command),
+            CommandFields.Define<PlanConsent>(
+                "give_up",
+                "The only leaving members whose data `plan: commit` may give up if they are silent. Default: all.",
+                new ConvertingCodec<ImmutableArray<NodeId>, PlanConsent>(
+                    NameCodecs.NodeList, nodes => PlanConsent.Of(nodes), _ => ""),
+                _ => null!, (draft, consent) => draft with { Consent = consent }),
             DefineCommand("deliver_hints", "Immediately delivers stored hints to the named node. Use `all` for every node.",
                 ScalarCodecs.Text, target => new NodeCommand.DeliverHints(0, target == AllKeyword ? null : ParseNodeId(target))),
             DefineCommand("reap", "Reaps old tombstones now.", ScalarCodecs.Choice(("now", true)), _ => new NodeCommand.ReapNow(0)),
@@ -100,6 +106,9 @@ internal static class CommandGrammar
         { CommandCount: not 1 } =>
             ConversionResult<ScenarioAction>.Failure(
                 "'command' must contain exactly one command, such as stage_join, stage_leave, stage_quorum, plan, deliver_hints, reap or exchange_with."),
+        { Command: NodeCommand.CommitPlan commit } =>
+            new CommandAction(draft.TargetNode!.Value, commit with { Consent = draft.Consent }),
+        { Consent: not null } => ConversionResult<ScenarioAction>.Failure("'give_up' applies only to 'plan: commit'."),
         { Command: NodeCommand.ExchangeWith exchange } => new CommandAction(draft.TargetNode!.Value, exchange with { Mode = draft.Mode, IsDryRun = draft.IsDryRun }),
         _ => new CommandAction(draft.TargetNode!.Value, draft.Command!),
     };
@@ -118,6 +127,8 @@ internal static class CommandGrammar
         public int CommandCount { get; init; }
 
         public NodeCommand? Command { get; init; }
+
+        public PlanConsent? Consent { get; init; }
 
         public SyncMode Mode { get; init; }
 

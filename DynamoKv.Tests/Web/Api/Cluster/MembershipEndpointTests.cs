@@ -17,7 +17,9 @@ public sealed class MembershipEndpointTests(SharedServer server)
         Assert.Equal(["cluster", "current_node", "pending", "transfers"], join["cluster"].GetPropertyNames());
         Assert.Empty(join["cluster"].GetProperty("pending").GetProperty("joining").EnumerateArray());
         var plan = (await server.PostAsync(run + "/cluster/plan", null))["plan"];
-        Assert.Equal(["at", "joining", "leaving", "shares", "moves", "keys_to_move", "quorum", "id"], plan.GetPropertyNames());
+        Assert.Equal(
+            ["at", "joining", "leaving", "shares", "moves", "keys_to_move", "quorum", "id", "gives_up"],
+            plan.GetPropertyNames());
         var share = plan.GetProperty("shares").EnumerateArray().Single(one => one.GetProperty("node_id").GetString() == "F");
         Assert.Equal(0, share.GetProperty("before").GetDouble());
         Assert.InRange(share.GetProperty("after").GetDouble(), 0.05, 0.35);
@@ -71,6 +73,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
 
         (await CommitAsync(reviewed)).AssertProblem(409, "has changed");
         (await server.PostAsync(run + "/cluster/commit?plan=", null)).AssertProblem(400, "not a plan ID");
+        (await server.PostAsync(run + "/cluster/commit?give_up=A,", null)).AssertProblem(400, "list of node names");
         Assert.DoesNotContain(
             server.GetSession(run).Controls!.ScenarioLines, line => line.Contains("commit", StringComparison.Ordinal));
 
@@ -206,6 +209,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
         await server.PostAsync(run + "/cluster/clear", null);
         var removal = await server.PostAsync(run + "/cluster/forget", new { node_id = "E", confirm = "E" });
 
+        Assert.Equal(["E"], plan["plan"].GetProperty("gives_up").GetStrings());
         Assert.All([plan, removal], response => Assert.Matches(
             "Nodes D, E are down.*at least 1 replica.*\nRemoving E gives up.*hints(.*\n)+.*will wait for D(.*\n)+Start D",
             response["message"].GetString()));

@@ -76,18 +76,42 @@ public sealed class AdminMembershipTests : IAsyncDisposable
     {
         await _nodes.StartAsync(0, "a/node-1");
         await _nodes.SucceedAsync(0, "PUT", "data/cart");
-        var reviewed = await PlanQuorumAsync("3", "3", "2");
-        var changed = await PlanQuorumAsync("3", "3", "1");
+        var reviewed = await PlanAsync("quorum", "3", "3", "2");
+        var changed = await PlanAsync("quorum", "3", "3", "1");
 
         await AssertAdminAsync(1, "has changed", reviewed);
         await Assert.ThrowsAsync<SettingException>(() => AssertAdminAsync(2, "", "commit", "--plan", ""));
+        await Assert.ThrowsAsync<SettingException>(() => AssertAdminAsync(2, "", "commit", "--give-up", "a&b"));
+        await AssertAdminAsync(1, "not planned to leave", [.. changed, "--give-up", "node-1"]);
         await AssertAdminAsync(0, "W = 1", changed);
     }
 
-    /// <summary>Returns the admin command that the plan suggests.</summary>
-    private async Task<string[]> PlanQuorumAsync(params string[] quorum)
+    [Theory]
+    [InlineData(false, "did not give up its data(.*\n)+The change will wait for node-4")]
+    [InlineData(true, "Removing node-4 gives up the hints.*rows that no other replica has")]
+    public async Task The_printed_command_gives_up_only_what_its_plan_said(bool reviewsAgain, string expected)
     {
-        var plan = await AdminCommandFixture.RunAsync(null, ["admin", "quorum", .. quorum, "--url", _nodes.Url(0)]);
+        await _nodes.StartClusterAsync("a", [0, 1, 2, 3]);
+        var commit = await PlanAsync("plan", "leave", "node-4");
+        await _nodes.StopAsync(3);
+        await Eventually.AssertAsync(
+            async () => (await PlanAsync("plan")).SequenceEqual([.. commit, "--give-up", "node-4"]),
+            "the plan gives up node-4");
+        commit = reviewsAgain ? await PlanAsync("plan") : commit;
+
+        var result = await AdminCommandFixture.RunAsync(null, ["admin", .. commit, "--url", _nodes.Url(0)]);
+
+        Assert.Matches(expected, result.Output);
+        Assert.Equal(reviewsAgain, result.Output.Contains("gives up", StringComparison.Ordinal));
+        await _nodes.WaitAsync(0, node => reviewsAgain
+            ? node.Scope.Placement is { Next: null, Current.Members.Length: 3 }
+            : node.MembershipSnapshot() is { WaitingFor: [{ Value: "node-4" }], Wait.HintsGivenUp: [] });
+    }
+
+    /// <summary>Returns the admin command that the plan suggests.</summary>
+    private async Task<string[]> PlanAsync(params string[] command)
+    {
+        var plan = await AdminCommandFixture.RunAsync(null, ["admin", .. command, "--url", _nodes.Url(0)]);
         return plan.Output.Split("dynamokv admin ")[^1].Trim().Split(' ');
     }
 

@@ -10,8 +10,8 @@ internal sealed class MembershipModel
 {
     private readonly LastResult<RingCatalogue> _catalog = new();
     private readonly LastResult<RingComparison> _comparison = new();
-    private readonly LastResult<string> _changeWarning = new();
-    private readonly LastResult<string> _removalWarning = new();
+    private readonly LastResult<PlanReview> _changeReview = new();
+    private readonly LastResult<PlanReview> _removalReview = new();
     private IReadOnlyCluster _session = null!;
     private ClusterSnapshot _cluster = null!;
 
@@ -90,21 +90,21 @@ internal sealed class MembershipModel
         IsLive && Planner is { } planner && ChangeWarnings.FindDownMembers(_session, planner).Contains(node);
 
     /// <summary>Says what the members that are down mean for the planned or pending change, if there are any.</summary>
-    public string DescribeDownMembers() =>
-        HasChange && Planner is { } planner ? Describe(_changeWarning, planner, Plan) : "";
+    public PlanReview ReviewChange() =>
+        HasChange && Planner is { } planner ? Review(_changeReview, planner, Plan) : PlanReview.None;
 
     /// <summary>Says what would happen if a member were removed as lost, without a replacement.</summary>
     public string DescribeRemoval(NodeId lost) => Planner is { } planner
-        ? Describe(_removalWarning, planner, ChangeForecast.PlanRemoval(planner.Membership, new(0, lost, By: null)))
+        ? Review(_removalReview, planner, ChangeForecast.PlanRemoval(planner.Membership, new(0, lost, null))).Warning
         : "";
 
     // A forecast visits every range of the ring, which is too slow for every frame.
-    private string Describe(LastResult<string> cache, NodeSnapshot planner, MembershipPlan? plan)
+    private PlanReview Review(LastResult<PlanReview> cache, NodeSnapshot planner, MembershipPlan? plan)
     {
         var down = ChangeWarnings.FindDownMembers(_session, planner);
         var wait = ChangeWarnings.GetWait(_session, planner);
         var inputs = (planner.Membership.Digest, plan?.Id, string.Join(' ', down), wait);
-        return cache.Get(inputs, () => ChangeWarnings.Describe(_session, planner, plan, down));
+        return cache.Get(inputs, () => ChangeWarnings.Review(_session, planner, plan));
     }
 
     private HashRing? FindStagedRing()

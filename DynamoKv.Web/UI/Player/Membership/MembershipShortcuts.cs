@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Player.Runs;
 
 namespace DynamoKv.Web.UI.Player.Membership;
@@ -86,6 +87,10 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
             session.Controls!.Apply(new StartNodeAction(join.Node));
         }
 
-        tasks.ShowInfo(notice);
+        // No plan was displayed, so the commit has given up nothing, and may wait for a member that is down.
+        var wait = stage is NodeCommand.StageLeave
+            ? ChangeWarnings.DescribeWait(session, session.GetNodeStatus(planner.Self))
+            : [];
+        tasks.ShowInfo(string.Join(' ', [notice, .. wait]));
     }
 }

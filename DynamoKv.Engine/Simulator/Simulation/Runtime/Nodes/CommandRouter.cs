@@ -57,11 +57,11 @@ internal sealed class CommandRouter(SimulationWorld world)
         {
             _decisions.Add(new OperatorDecision(forget.Node, IsForgotten: true));
         }
-        else if (command is NodeCommand.CommitPlan && node.Placement is { Next: { } next } placement)
+        else if (command is NodeCommand.CommitPlan commit && node.Placement is { Next: { } next } placement)
         {
             _decisions.AddRange(
                 from member in placement.Current.Members
-                where !next.HasMember(member.Id) && node.IsPresumedLost(member.Id)
+                where !next.HasMember(member.Id) && node.IsPresumedLost(member.Id) && commit.MayGiveUp(member.Id)
                 select new OperatorDecision(member.Id, IsForgotten: false));
         }
     }

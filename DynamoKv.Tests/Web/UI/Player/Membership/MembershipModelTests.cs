@@ -24,12 +24,12 @@ public sealed class MembershipModelTests : IDisposable
     {
         Start();
         Send(new NodeCommand.StageLeave(default, new NodeId("C")));
-        Assert.Empty(_model.DescribeDownMembers());
+        Assert.Empty(_model.ReviewChange().Warning);
 
         _session.Controls!.Apply(new CrashAction(new NodeId("B"), CrashLoss.Memory));
         Advance(12);
 
-        Assert.Matches("^Node B is down.*\n.*will wait for B", _model.DescribeDownMembers());
+        Assert.Matches("^Node B is down.*\n.*will wait for B", _model.ReviewChange().Warning);
         Assert.Matches("Removing B gives up.*\n.*the change can finish", _model.DescribeRemoval(new NodeId("B")));
     }
 
@@ -53,7 +53,7 @@ public sealed class MembershipModelTests : IDisposable
 
         var members = _model.Planner!.Membership.Members;
         Assert.Equal(PeerStatus.Up, members.Single(member => member.Record.Id == silent).Status);
-        Assert.Matches("^Node B is down.*\nRemoving B gives up the hints", _model.DescribeDownMembers());
+        Assert.Matches("^Node B is down.*\nRemoving B gives up the hints", _model.ReviewChange().Warning);
         Assert.Matches("will wait for .*B", _model.DescribeRemoval(new NodeId("C")));
     }
 
@@ -69,7 +69,7 @@ public sealed class MembershipModelTests : IDisposable
         Send(new NodeCommand.CommitPlan(default));
 
         Assert.Contains(F, _model.Planner!.Membership.Wait!.Silent);
-        Assert.Empty(_model.DescribeDownMembers());
+        Assert.Empty(_model.ReviewChange().Warning);
     }
 
     [Slow]
