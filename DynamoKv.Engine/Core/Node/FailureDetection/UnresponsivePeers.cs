@@ -8,14 +8,20 @@ namespace DynamoKv.Engine.Node.FailureDetection;
 /// </remarks>
 internal static class UnresponsivePeers
 {
-    /// <summary>Returns the peers that have missed heartbeats or a request, or have never been heard from.</summary>
-    public static ImmutableSortedSet<NodeId> Find(NodeSnapshot observer)
-    {
-        var membership = observer.Membership;
-        var doubted = membership.Members.Where(member => member.Status != PeerStatus.Up);
-        var removed = membership.Members.Where(member => member.Record.Phase == MemberPhase.Removed);
-        ImmutableSortedSet<NodeId> peers =
-            [.. doubted.Select(member => member.Record.Id), .. observer.Suspects, .. membership.Wait?.Silent ?? []];
-        return peers.Except(removed.Select(member => member.Record.Id));
-    }
+    /// <summary>Returns true if a running node finds a peer unresponsive.</summary>
+    public static bool Contains(NodeScope observer, NodeId peer) => peer != observer.Self
+        && IsUnresponsive(observer.FailureDetector.GetStatus(peer), observer.IsPresumedLost(peer));
+
+    /// <summary>Returns the members that a node found unresponsive when it reported its status.</summary>
+    public static ImmutableSortedSet<NodeId> Find(NodeSnapshot observer) =>
+    [
+        .. from member in observer.Membership.Present
+           let isPresumedLost = observer.Membership.Wait?.Silent.Contains(member.Record.Id) == true
+           where IsUnresponsive(member.Status, isPresumedLost)
+           select member.Record.Id,
+    ];
+
+    // A peer is not up if it has missed heartbeats or a request, or has never been heard from.
+    private static bool IsUnresponsive(PeerStatus status, bool isPresumedLost) =>
+        status != PeerStatus.Up || isPresumedLost;
 }

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.FailureDetection;
+
 namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>Decides when a membership change that is in progress may be canceled or amended.</summary>
@@ -15,7 +17,7 @@ internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departur
     /// <remarks>A wrong presumption changes only this advice.</remarks>
     public string FormatUnresponsiveAdvice(ImmutableArray<NodeId> nodes)
     {
-        var unresponsive = nodes.RemoveAll(node => scope.IsReachable(node) && !scope.PeerReachability.IsSuspect(node) && !scope.IsPresumedLost(node));
+        var unresponsive = nodes.RemoveAll(node => !UnresponsivePeers.Contains(scope, node));
 
         return unresponsive.IsEmpty ? "" : $" {PlannerMessages.NotResponding(unresponsive)}";
     }
