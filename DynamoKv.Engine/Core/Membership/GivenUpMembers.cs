@@ -24,6 +24,15 @@ internal sealed record GivenUpMembers(ImmutableArray<GivenUpMember> Members)
 {
     public static GivenUpMembers None { get; } = new([]);
 
+    /// <summary>Returns true if committing a member's leave gives up <see cref="GivenUpData.Hints"/>.</summary>
+    /// <remarks>
+    /// See "Removing an unreachable member" in guarantees.md. A node that never finished joining needs no consent,
+    /// because every acknowledged write has a quorum without it. Later amendments rely on the decision about that node.
+    /// </remarks>
+    /// <param name="member">The member's record before the commit.</param>
+    public static bool IsGivenUpByCommit(MemberRecord? member, bool isSilent, bool hasConsent) =>
+        member?.Phase == MemberPhase.Joining || (isSilent && hasConsent);
+
     /// <summary>Returns the members of which at least this much is given up, sorted by node ID.</summary>
     public ImmutableArray<NodeId> Find(GivenUpData data) =>
         [.. Members.Where(member => member.Data >= data).Select(member => member.Node)];

@@ -110,7 +110,9 @@ internal sealed record ChangeForecast
     private IEnumerable<string> DescribeLoss() => (Forgotten, HintsGivenUp) switch
     {
         ({ } lost, _) =>
-            [$"Removing {lost} gives up the rows and hints that are stored there, and any write that has no other copy."],
+        [
+            $"Removing {lost} gives up the rows and hints that are stored there, and any write that has no other copy.",
+        ],
         (_, [_, ..]) =>
         [
             $"Removing {string.Join(", ", HintsGivenUp)} gives up the hints that are stored there, and the rows that "
@@ -133,8 +135,10 @@ internal sealed record ChangeForecast
         };
         var isNewView = change.Quorum is not null || !change.Staged.All(present.Contains);
         NodeId[] forgotten = change.Forgotten is { } lost ? [lost] : [];
-        var withoutHints = change.Leaving.Where(node => wait.Silent.Except(change.WithoutConsent).Contains(node)
-            || present.Exists(record => record.Id == node && record.Phase == MemberPhase.Joining));
+        var withoutHints = change.Leaving.Where(node => GivenUpMembers.IsGivenUpByCommit(
+            present.Find(record => record.Id == node),
+            isSilent: wait.Silent.Contains(node),
+            hasConsent: !change.WithoutConsent.Contains(node)));
         return wait with
         {
             Unready = isNewView ? [.. present.Concat(change.Staged).Select(record => record.Id)] : wait.Unready,

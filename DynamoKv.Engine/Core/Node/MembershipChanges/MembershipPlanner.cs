@@ -163,11 +163,8 @@ internal sealed class MembershipPlanner(
         return new CommandAnswer.Done(command.Number, waits ? PlannerMessages.NotGivenUp(message, awaited) : message);
     }
 
-    // See "Removing an unreachable member" in guarantees.md. A node that never finished joining needs no consent,
-    // because every acknowledged write has a quorum without it. CanAmendWith relies on the decision about such a node.
-    private bool GivesUp(NodeId leaving, NodeCommand.CommitPlan command) =>
-        FindRecord(leaving)?.Phase == MemberPhase.Joining
-        || (scope.IsPresumedLost(leaving) && command.MayGiveUp(leaving));
+    private bool GivesUp(NodeId leaving, NodeCommand.CommitPlan command) => GivenUpMembers.IsGivenUpByCommit(
+        FindRecord(leaving), scope.IsPresumedLost(leaving), command.MayGiveUp(leaving));
 
     /// <summary>Removes a permanently lost member, even during another change, and may add a replacement.</summary>
     private CommandAnswer RemoveLostMember(NodeCommand.ForgetMember lost)
