@@ -9,6 +9,21 @@ public sealed partial class SourceFormattingTests
     public void Source_files_use_LF_and_have_no_tabs_or_trailing_whitespace() =>
         ProblemAssert.None(Repository.Sources.SelectMany(file => FindWhitespaceProblems(file.Path, File.ReadAllText(Repository.GetPath(file.Path)))));
 
+    [Theory]
+    [InlineData("DynamoKv.Engine/Core/Node/MembershipChanges/")]
+    [InlineData("DynamoKv.Engine/Core/Node/Transfers/")]
+    public void Code_for_membership_changes_fits_in_120_columns(string folder)
+    {
+        var files = Repository.Sources.Where(file => file.Path.StartsWith(folder, StringComparison.Ordinal)).ToList();
+
+        Assert.NotEmpty(files);
+        ProblemAssert.None(
+            from file in files
+            from line in file.Lines.Index()
+            where line.Item.Length > 120
+            select $"{file.Path}:{line.Index + 1} is longer than 120 columns");
+    }
+
     [Fact]
     public void Using_directives_are_sorted() =>
         ProblemAssert.None(Repository.Sources.Where(file => file.Extension == ".cs").Select(FindMisplacedUsing).OfType<string>());

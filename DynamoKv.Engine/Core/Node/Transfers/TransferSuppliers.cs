@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Decides whose rows the target of a move must receive before it is ready (docs/adr/0011).</summary>
-/// <remarks>The target applies the rule to its streams, and the status applies it to the members that respond.</remarks>
+/// <remarks>The target applies the rule to its streams, and the status to the members that respond.</remarks>
 internal static class TransferSuppliers
 {
     /// <summary>Returns the members whose rows are still missing. If there are none, the move is supplied.</summary>
