@@ -210,6 +210,7 @@ public static class DynamoKvServer
             antiforgery => antiforgery.SuppressXFrameOptionsHeader = options.FrameAncestors.Count > 0);
         services.AddSingleton<IReplayPageRenderer, SessionReplayExporter>();
         services.AddAccessControl(options.Tokens);
+        services.AddApiCors(options.AllowedOrigins);
         if (options is { Class: not null, Tokens.IsAuthenticationDisabled: true })
         {
             services.AddScoped<IVisitorAccessor, ClassVisitor>();
@@ -252,6 +253,7 @@ public static class DynamoKvServer
         app.UseHeadRequestsForPages();
         app.UseHostHeaderFilter(app.Services.GetRequiredService<ServerOptions>().AllowedHosts);
         app.UseWebSocketOriginCheck();
+        app.UseApiCors(app.Services.GetRequiredService<ServerOptions>().AllowedOrigins);
         app.UseApiErrors();
         app.UseNodeStartupGuard();
         if (app.Services.GetRequiredService<ServerOptions>().Class is not null)

@@ -188,6 +188,9 @@ internal sealed class SecuritySection
     /// <summary>Origins that may embed the pages in a frame, separated by ';'.</summary>
     public string? FrameAncestors { get; init; }
 
+    /// <summary>Origins whose pages may call the data API (CORS), separated by ';'. Wildcards are refused.</summary>
+    public string? AllowedOrigins { get; init; }
+
     public List<TokenSection> Tokens { get; init; } = [];
 }
 

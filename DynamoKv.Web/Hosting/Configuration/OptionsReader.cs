@@ -23,6 +23,7 @@ public static class OptionsReader
             Tokens = tokens,
             TeacherPassword = new(settings.Security.TeacherPassword),
             FrameAncestors = FrameAncestorsReader.Read(settings.Security.FrameAncestors),
+            AllowedOrigins = AllowedOriginsReader.Read(settings.Security.AllowedOrigins),
             Classes = new()
             {
                 MaxClasses = limits.MaxClasses,

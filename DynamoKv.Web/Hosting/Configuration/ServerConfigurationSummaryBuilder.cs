@@ -89,6 +89,9 @@ public static class ServerConfigurationSummaryBuilder
             SecurityGroup, "Security:FrameAncestors", "Sites that may embed the pages",
             options.FrameAncestors.Count == 0 ? "none" : string.Join(", ", options.FrameAncestors));
         yield return new(
+            SecurityGroup, "Security:AllowedOrigins", "Sites that may call the data API",
+            options.AllowedOrigins.Count == 0 ? "none" : string.Join(", ", options.AllowedOrigins));
+        yield return new(
             SecurityGroup, "Security:TeacherPassword", "Teacher password",
             options.TeacherPassword.IsSet ? "set (hidden)" : "not set");
         if (options.Node is { } node)

@@ -43,6 +43,9 @@ public sealed record ServerOptions(Quorum Quorum, SimulationOptions Simulation, 
     /// <summary>The origins that may show the pages in a frame. If there are none, framing is forbidden.</summary>
     public IReadOnlyList<string> FrameAncestors { get; init; } = [];
 
+    /// <summary>The origins whose pages may call the data API from a browser.</summary>
+    public IReadOnlyList<string> AllowedOrigins { get; init; } = [];
+
     public ProxyOptions Proxy { get; init; } = new(PathString.Empty, [], UsesFrameworkSwitch: false);
 
     /// <summary>The real node's settings, or null in simulation mode.</summary>
