@@ -1,0 +1,73 @@
+using DynamoKv.Tests.Browser.Site;
+using DynamoKv.Tests.Documents;
+using DynamoKv.Tests.Storage;
+using Microsoft.Playwright;
+
+namespace DynamoKv.Tests.Browser;
+
+/// <summary>Calls the API from a page on another port, with the manual's JavaScript example.</summary>
+[Collection(BrowserCollection.Name)]
+public sealed class CrossOriginBrowserTests(BrowserFixture fixture) : BrowserTest
+{
+    private const string CallExample = """
+        ([node, key, tag]) => addTag(node, key, tag).then(tags => tags.join(), error => error.message)
+        """;
+
+    private const string GetStatus = """
+        ([url, options]) => fetch(url, JSON.parse(options)).then(response => `${response.status}`, () => "blocked")
+        """;
+
+    [Fact]
+    public Task Example_merges_siblings_and_ignores_a_tombstone() =>
+        RunExampleAsync(example => example.CheckSiblingsAsync());
+
+    [Fact]
+    public Task Example_keeps_a_write_that_follows_its_read() =>
+        RunExampleAsync(example => example.CheckConcurrentWriteAsync());
+
+    [Fact]
+    public Task Example_reads_again_after_a_504_whose_write_was_stored() =>
+        RunExampleAsync(example => example.CheckTimeoutAsync());
+
+    [Fact]
+    public Task Example_reports_an_invalid_request() => RunExampleAsync(example => example.CheckErrorAsync());
+
+    [Fact]
+    public Task Browser_allows_a_token_and_blocks_cookies_admin_routes_and_other_origins() =>
+        OpenPageAsync(async (server, page) =>
+        {
+            const string Batch = """
+                {"method": "POST", "body": "{\"op\": \"get\", \"key\": \"a\"}",
+                 "headers": {"Content-Type": "application/x-ndjson", "Authorization": "Bearer token"}}
+                """;
+            Task<string> FetchAsync(string path, string options = "{}") =>
+                page.EvaluateAsync<string>(GetStatus, new[] { $"{server.Address}/api/v1/{path}", options });
+
+            Assert.Equal("200", await FetchAsync("data:batch", Batch));
+            Assert.Equal("200", await FetchAsync("keys"));
+            Assert.Equal("blocked", await FetchAsync("keys", """{"credentials": "include"}"""));
+            Assert.Equal("blocked", await FetchAsync("cluster"));
+
+            await page.GotoAsync(page.Url.Replace("127.0.0.1", "localhost", StringComparison.Ordinal));
+
+            Assert.Equal("blocked", await FetchAsync("data/a", """{"method": "PUT", "body": "milk"}"""));
+            Assert.Equal(404, (await server.GetAsync("/api/v1/data/a")).Status);
+        });
+
+    private Task RunExampleAsync(Func<TagExample, Task> check) => OpenPageAsync((server, page) => check(new(
+        server, (key, tag) => page.EvaluateAsync<string>(CallExample, new[] { server.Address, key, tag }))));
+
+    private async Task OpenPageAsync(Func<InterceptingServer, IPage, Task> test)
+    {
+        using var folder = new TemporaryFolder();
+        await using var site = new StaticFileHost(folder.Path);
+        await site.StartAsync();
+        site.Upload("tags.html", $"<!DOCTYPE html><script>{TagExample.ReadCode("js")}</script>");
+        await using var server = new InterceptingServer(new Uri(site.Address).GetLeftPart(UriPartial.Authority));
+        await using var context = await fixture.Browser.NewContextAsync();
+        context.SetDefaultTimeout(ChromiumLauncher.TimeoutMs);
+        var page = await context.NewPageAsync();
+        await page.GotoAsync(site.Address + "/tags.html");
+        await test(server, page);
+    }
+}
