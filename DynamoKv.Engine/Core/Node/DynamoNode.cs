@@ -348,6 +348,8 @@ public sealed class DynamoNode : INodeRoles
 
     bool INodeRoles.HasHandedOffOrphans => _transfers.HasHandedOffOrphans;
 
+    bool INodeRoles.HasConfirmedRing => DiskRegistry.Current is not { ClusterId: 0 } || PeerGossip.HaveAllGossiped;
+
     TransferPlan? INodeRoles.TransferPlan => _transfers.Plan;
 
     bool INodeRoles.MaySkip(NodeId member) => _membership.Departures.MaySkip(member);

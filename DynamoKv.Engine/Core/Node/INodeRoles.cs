@@ -12,6 +12,9 @@ internal interface INodeRoles
     /// <inheritdoc cref="Transfers.OrphanedRowHandoff.IsDone"/>
     bool HasHandedOffOrphans { get; }
 
+    /// <summary>False while this node's ring may be only the list of founders that its new disk started with.</summary>
+    bool HasConfirmedRing { get; }
+
     /// <summary>The transfers of the pending membership change, or null if there is none.</summary>
     Transfers.TransferPlan? TransferPlan { get; }
 

@@ -10,6 +10,9 @@ internal sealed class PeerGossipTracker(NodeScope scope)
     public bool AllAcceptBoundContexts =>
         scope.Placement is { } placement && IsUpgraded(placement.Current) && IsUpgraded(placement.Next);
 
+    /// <summary>True if every member of the current ring has gossiped.</summary>
+    public bool HaveAllGossiped => scope.Placement?.Current.Members.All(member => HasGossiped(member.Id)) == true;
+
     public bool HasGossiped(NodeId peer) => _sendsHorizon.ContainsKey(peer);
 
     public void Record(Message.OfMembership gossip, NodeId sender) =>

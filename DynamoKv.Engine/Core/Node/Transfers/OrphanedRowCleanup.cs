@@ -24,6 +24,9 @@ internal sealed class OrphanedRowCleanup(
 
     private TransferOptions Options => scope.Options.Transfers;
 
+    // Restored rows that fit the founders' ring may be orphaned in the ring that a peer has yet to report.
+    private bool AwaitsActualRing => scope.HasRestoredRows && !scope.Roles.HasConfirmedRing;
+
     public void OnPlacementChanged()
     {
         StartPass();
@@ -31,7 +34,9 @@ internal sealed class OrphanedRowCleanup(
         _wasMember = _wasMember || stateStore.WasMember || (IsMember() && stateStore.TryMarkAsMember());
         if (CanRun())
         {
-            ClearRestoredIf(IsMember() && scope.Placement!.Current.Members.Length <= scope.Quorum.N);
+            var ownsEveryKey = IsMember() && scope.Placement!.Current.Members.Length <= scope.Quorum.N;
+            ClearRestoredIf(ownsEveryKey);
+            _isAtEnd = ownsEveryKey && AwaitsActualRing;
             Schedule(scope.HasRestoredRows ? TimeSpan.Zero : Options.RetryAfter);
         }
     }
@@ -180,6 +185,12 @@ internal sealed class OrphanedRowCleanup(
     private void EndPass()
     {
         RemainingCount = _orphansFoundInPass;
+        if (_orphansFoundInPass == 0 && AwaitsActualRing)
+        {
+            Schedule(Options.RetryAfter); // The pass stays at its end, unless another ring restarts it.
+            return;
+        }
+
         ClearRestoredIf(_orphansFoundInPass == 0);
         var wait = _orphansFoundInPass > 0 ? Options.RetryAfter : Options.StraysEvery;
         StartPass();
@@ -187,7 +198,8 @@ internal sealed class OrphanedRowCleanup(
     }
 
     private void ClearRestoredIf(bool hasNoOrphans) =>
-        scope.HasRestoredRows = scope.HasRestoredRows && !(hasNoOrphans && stateStore.TryClearRestored());
+        scope.HasRestoredRows = AwaitsActualRing
+            || (scope.HasRestoredRows && !(hasNoOrphans && stateStore.TryClearRestored()));
 
     private void StartPass()
     {
