@@ -5,8 +5,9 @@ namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Copies a leaving member's orphaned rows to their owners in the next ring (docs/adr/0011).</summary>
 /// <remarks>
-/// No range transfer covers these rows, and they may be the only copies. The scan passes a row only after every owner
-/// has confirmed or rejected it. Nothing is removed, because an amended change may give the row to other owners.
+/// No range transfer covers these rows, and they may be the only copies. They include the member's own ranges, if the
+/// change leaves fewer replicas and no member takes its place. The scan passes a row only after every owner has
+/// confirmed or rejected it. Nothing is removed, because an amended change may give the row to other owners.
 /// </remarks>
 internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, TransferThrottle throttle)
 {
@@ -21,7 +22,7 @@ internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, Tr
     public long FinalRejectedCount => _rejectedCount > 0 && IsDone ? _rejectedCount : 0;
 
     private bool MayAbandonRows =>
-        scope.HandsOffOrphansOnLeave && scope.IsLeaving && scope.Placement!.Current.Members.Length > scope.Quorum.N;
+        scope.HandsOffOrphansOnLeave && scope.IsLeaving && !TransfersCoverEveryKey(scope.Placement!);
 
     private TransferOptions Options => scope.Options.Transfers;
 
@@ -66,7 +67,8 @@ internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, Tr
         }
 
         page.Acknowledge(sender, @checked.Held);
-        var rows = page.GetRows(@checked.Wanted).RemoveAll(IsOutdated);
+        page.Refresh(@checked.Wanted, local.Read);
+        var rows = page.GetRows(@checked.Wanted);
         if (rows.Length > 0)
         {
             throttle.RecordSentKeys(rows.Length);
@@ -94,14 +96,16 @@ internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, Tr
         return scope.HandsOffOrphansOnLeave ? new([.. overdue.Select(owner => owner.Primary)], stillStored) : null;
     }
 
+    // The leaving member then replicates every key, and a new replica takes its place in each range.
+    private static bool TransfersCoverEveryKey(Placement placement) =>
+        placement.Current.Members.Length <= placement.Quorum.N
+        && placement.Current.Members.Length <= Math.Min(placement.NextQuorum.N, placement.Next!.Members.Length);
+
     private bool IsCurrent(Pass pass) =>
         ReferenceEquals(pass.Placement, scope.Placement) && pass.LateOrphanCount == local.LateOrphanCount;
 
     private OrphanedRowPage? FindPage(long epoch) =>
         _pass is { Page: { IsEmpty: false } page } && epoch == scope.RingEpoch ? page : null;
-
-    // A page can wait indefinitely, and must not bring back a row that has been replaced or removed meanwhile.
-    private bool IsOutdated(TransferRow row) => local.Read(row.Key)?.Digest != row.Versions.Digest;
 
     // The rate limit applies only to the rows that are sent, so it does not slow down a scan that finds none.
     private void ScanNextPage(Pass pass)
@@ -120,7 +124,7 @@ internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, Tr
         Schedule(TimeSpan.Zero); // A zero delay yields to queued inputs.
     }
 
-    private bool IsOrphaned(Key key) => !scope.GetReplicaGroup(key).Contains(scope.Self);
+    private bool IsOrphaned(Key key) => !scope.Roles.TransferPlan!.Sends(key);
 
     private void SendDigestChecks(OrphanedRowPage page)
     {
@@ -133,7 +137,7 @@ internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, Tr
 
         if (page.AttemptCount++ > 0)
         {
-            page.RemoveWhere(IsOutdated);
+            page.Refresh(page.Keys, local.Read);
         }
 
         foreach (var (owner, keys) in page.GetUnconfirmedKeysByReplica())

@@ -19,6 +19,8 @@ internal sealed class OrphanedRowPage
 
     public int Count => _orphans.Count;
 
+    public ImmutableArray<Key> Keys => [.. _orphans.Keys];
+
     /// <summary>Groups the unconfirmed keys by replica, sorted by node ID.</summary>
     public IEnumerable<(NodeId Primary, ImmutableArray<StrayKey> Keys)> GetUnconfirmedKeysByReplica() =>
         from orphan in _orphans.Values
@@ -45,11 +47,20 @@ internal sealed class OrphanedRowPage
         && GetUnconfirmedKeysByReplica().Any(replica => scope.IsReachable(replica.Primary)
             && queued.HasBatch(scope.Self, replica.Primary, sent => sent is Message.StrayRows));
 
-    public void RemoveWhere(Func<TransferRow, bool> isRemoved)
+    /// <summary>Reads rows again, so that a page that has waited brings back no replaced or removed version.</summary>
+    /// <remarks>Confirmations of the earlier versions remain, so the caller must keep the rows on disk.</remarks>
+    public void Refresh(ImmutableArray<Key> keys, Func<Key, SiblingSet?> read)
     {
-        foreach (var row in _orphans.Values.Select(orphan => orphan.Row).Where(isRemoved).ToList())
+        foreach (var key in keys.Where(_orphans.ContainsKey))
         {
-            _orphans.Remove(row.Key);
+            if (read(key) is { IsEmpty: false } stored)
+            {
+                _orphans[key] = _orphans[key] with { Row = new TransferRow(key, stored) };
+            }
+            else
+            {
+                _orphans.Remove(key);
+            }
         }
     }
 

@@ -33,6 +33,13 @@ internal sealed class TransferPlan
             && (_self == move.Source || Placement.Current.PreferenceList(position, Placement.Quorum.N).Contains(_self));
     }
 
+    /// <summary>Returns true if this node is the source of a move that contains a key.</summary>
+    public bool Sends(Key key)
+    {
+        var position = RingPosition.OfKey(key);
+        return Moves.Any(move => move.Source == _self && move.Contains(position));
+    }
+
     /// <summary>
     /// Returns true if other replicas may replace an unresponsive source. During a quorum change, a source that stays
     /// in the cluster cannot be replaced, because it may hold the only copy of some writes.
