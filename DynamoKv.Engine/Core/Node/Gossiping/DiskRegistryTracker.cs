@@ -37,6 +37,9 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
     /// <summary>Returns true if a peer's registry has been merged and stored since this node started.</summary>
     public bool HasHeardFrom(NodeId peer) => _reportedDigests.ContainsKey(peer);
 
+    /// <inheritdoc cref="NewDiskExemption.BeganAfter"/>
+    public bool IsDiskNewerThan(Instant time) => _newDisk.BeganAfter(time);
+
     public bool HasRecordOf(NodeId peer) => Current?.Disks.Any(disk => disk.Node == peer) == true;
 
     /// <param name="previousIncarnation">The last incarnation on this disk, or zero if there was none.</param>

@@ -23,9 +23,9 @@ internal sealed class NewDiskExemption(NodeScope scope, IReplicaStore store)
     /// <summary>Starts or resumes the exemption of a disk that has no revision yet.</summary>
     public void Begin()
     {
-        if (store.ReadNote(StorageKey) is { } stored)
+        if (ReadBoundary() is { } stored)
         {
-            Boundary = long.Parse(Encoding.ASCII.GetString(stored), CultureInfo.InvariantCulture);
+            Boundary = stored;
             return;
         }
 
@@ -39,6 +39,9 @@ internal sealed class NewDiskExemption(NodeScope scope, IReplicaStore store)
     /// <remarks>A disk cannot be rolled back during its first run, so that run needs no correct clock.</remarks>
     public bool Excuses(long revision) => _isFirstStart || revision <= Boundary;
 
+    /// <summary>Returns true if the exemption has not ended, and its disk first started after a time.</summary>
+    public bool BeganAfter(Instant time) => ReadBoundary() / RevisionsPerMicrosecond > time.Microseconds;
+
     /// <summary>Ends the exemption, because every member has reported the revision that it remembers.</summary>
     public void End()
     {
@@ -48,6 +51,10 @@ internal sealed class NewDiskExemption(NodeScope scope, IReplicaStore store)
             TryStore(null);
         }
     }
+
+    private long? ReadBoundary() => store.ReadNote(StorageKey) is { } stored
+        ? long.Parse(Encoding.ASCII.GetString(stored), CultureInfo.InvariantCulture)
+        : null;
 
     // A full disk is harmless. Without the record, the next start counts as the first, unless the disk has a revision
     // by then. That revision is above the boundary, so it also makes a remaining record irrelevant.

@@ -99,7 +99,13 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
     // rejoin. A join needs the joining member, so another disk has completed this node's own. If that disk came after
     // this one, its revisions reveal a rollback, which starts the audit instead.
     private bool RejoinedBeforeRestore(MemberRecord reported) =>
-        reported.Phase == MemberPhase.Joined && membership.DiskRegistry.Current is { ClusterId: 0 } && IsRestored;
+        membership.DiskRegistry.Current is { ClusterId: 0 } && IsRestored
+        && (reported.Phase == MemberPhase.Joined || IsLeavingAfterEarlierJoin(reported));
+
+    // A leave may be a canceled join, which no other disk has completed. Only the time of the join can then tell.
+    private bool IsLeavingAfterEarlierJoin(MemberRecord reported) =>
+        reported is { Phase: MemberPhase.Leaving, Stays: [.., var latest] }
+        && membership.DiskRegistry.IsDiskNewerThan(latest.JoinedAt);
 
     // An audit would undo a restore. A restored node requests no data from a peer before that peer has gossiped, and
     // the gossip carries a revision of the peer's disk, also through other nodes. An empty disk does not wait.

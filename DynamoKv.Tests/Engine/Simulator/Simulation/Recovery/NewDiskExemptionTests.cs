@@ -9,6 +9,7 @@ public sealed class NewDiskExemptionTests
 
     private static readonly NodeId A = new("A"), B = new("B"), C = new("C");
     private static readonly Scenario ThreeMembers = RecoveryTrial.CreateScenario(3, Quorum.Default, seed: 5);
+    private static readonly NodeOptions TwoReplicas = ThreeMembers.Node with { Quorum = new(2, 1, 2) };
 
     [Theory]
     [InlineData(true)]
@@ -115,6 +116,59 @@ public sealed class NewDiskExemptionTests
 
         AssertReadable(cluster, keys, keys);
         AssertNeverAudited(cluster);
+    }
+
+    [Fact]
+    public void Restore_survives_the_leave_of_a_member_that_once_rejoined()
+    {
+        using var cluster = new BackedUpCluster(ThreeMembers with { Node = TwoReplicas });
+        cluster.Forget(C, CrashLoss.Disk);
+        cluster.Run.Apply(new RestartAction(C));
+        cluster.Join(C);
+        Assert.True(cluster.Settle());
+        var keys = cluster.Write("key", 12);
+        var restored = cluster.FindStored(C, keys);
+        var backup = cluster.BackUp(C);
+        cluster.DeleteAndReap(keys);
+        RestoreBesideNewDisk(cluster, backup);
+        cluster.Run.Apply(new PauseAction(C));
+        cluster.Run.Apply(new RestartAction(A));
+
+        StartLeaveOfC(cluster);
+        cluster.Restart(C, CrashLoss.Memory);
+
+        AssertReadable(cluster, keys, restored);
+        AssertNeverAudited(cluster);
+    }
+
+    [Fact]
+    public void Restored_disk_that_met_only_new_disks_is_audited_when_its_rejoin_is_canceled()
+    {
+        using var cluster = new BackedUpCluster(ThreeMembers with { Node = TwoReplicas });
+        var (keys, backup) = BackUpAndLoseKeys(cluster);
+        RestoreBesideNewDisk(cluster, backup);
+        cluster.Run.Apply(new PauseAction(C));
+        cluster.Run.Apply(new RestartAction(A));
+        cluster.Forget(C, CrashLoss.Memory);
+        cluster.DeleteAndReap(cluster.FindReadable(keys));
+        cluster.Join(C);
+        cluster.Run.RunFor(3_000);
+
+        cluster.Run.Apply(new PauseAction(B)); // The leave must not finish before C has learned of it.
+        StartLeaveOfC(cluster);
+        cluster.Run.Apply(new RestartAction(C));
+        cluster.Run.RunFor(500);
+        cluster.Run.Apply(new ResumeAction(B));
+
+        AssertReadable(cluster, keys, expected: []);
+        Assert.NotEmpty(cluster.Run.SetAsideRows(C));
+    }
+
+    private static void StartLeaveOfC(BackedUpCluster cluster)
+    {
+        cluster.Run.ExecuteCommand(A, new NodeCommand.StageLeave(default, C), 10);
+        var commit = new NodeCommand.CommitPlan(default) { Consent = PlanConsent.None };
+        Assert.IsType<CommandAnswer.Done>(cluster.Run.ExecuteCommand(A, commit, 10));
     }
 
     private static (List<Key> Keys, List<string> Backup) BackUpAndLoseKeys(BackedUpCluster cluster, int seconds = 0)
