@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Client;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Storage;
@@ -94,6 +95,39 @@ public sealed class UpgradeTests : IDisposable
         Assert.All(_nodes, node => Assert.DoesNotContain("old copy", node.RecentOutput, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task An_old_and_a_new_node_continue_each_others_listing_or_refuse_its_cursor()
+    {
+        Requires.OldProgram(_oldProgramPath);
+        CreateNodes();
+        var (old, current) = (_nodes[0], _nodes[1]);
+        old.AssemblyPath = _oldProgramPath;
+        await old.StartAsync();
+        await StartAndWaitForJoinAsync(current);
+        await WriteKeysAsync("user", "");
+        await WriteBatchAsync(current, "tmp", count: 2_001);
+        async Task<BufferedResponse> ContinueAsync(RealNode first, RealNode second, string filter, string repeated)
+        {
+            var page = await SendAsync(first, HttpMethod.Get, $"/api/v1/keys?limit=1{filter}");
+            return await SendAsync(second, HttpMethod.Get, $"/api/v1/keys?cursor={page["next_cursor"]}{repeated}");
+        }
+
+        using var client = new DynamoKvClient(new DynamoKvClientOptions
+        {
+            Nodes = { old.ClientAddress, current.ClientAddress },
+        });
+        var token = TestContext.Current.CancellationToken;
+        var listed = await client.ListKeysAsync("tmp", token).ToListAsync(token);
+        var fromOld = await ContinueAsync(old, current, "&prefix=tmp-200", "&prefix=tmp-200");
+        var unfiltered = await ContinueAsync(current, old, "", "&limit=1");
+        var filtered = await ContinueAsync(current, old, "&prefix=tmp-200", "");
+
+        Assert.Equal(2_001, listed.Count);
+        Assert.Equal(["tmp-2000"], fromOld["keys"].GetStrings());
+        Assert.Equal(["tmp-1"], unfiltered["keys"].GetStrings());
+        Assert.True(filtered.Status == 400 || filtered["keys"].GetStrings() is ["tmp-2000"], filtered.Text);
+    }
+
     private void CreateNodes()
     {
         var ports = FreePorts.FindConsecutive(6);
@@ -145,9 +179,9 @@ public sealed class UpgradeTests : IDisposable
     }
 
     // Replicas running the old version ignore bulk puts, so in a two-node cluster every bulk put would miss its quorum.
-    private async Task WriteBatchAsync(RealNode node, string name)
+    private async Task WriteBatchAsync(RealNode node, string name, int count = 50)
     {
-        string[] keys = [.. Enumerable.Range(0, 50).Select(number => $"{name}-{number}")];
+        string[] keys = [.. Enumerable.Range(0, count).Select(number => $"{name}-{number}")];
         var lines = string.Concat(keys.Select(key => $$"""{"op":"put","key":"{{key}}","value":"v"}""" + "\n"));
         using var body = new StringContent(lines, Encoding.UTF8, "application/x-ndjson");
         using var response = await _http.PostAsync(new Uri(node.ClientAddress, "/api/v1/data:batch"), body);

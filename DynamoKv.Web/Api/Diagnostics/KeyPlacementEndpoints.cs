@@ -27,20 +27,21 @@ internal static class KeyPlacementEndpoints
 
     private static async Task<IResult> ListKeysAsync(ApiRequestContext call)
     {
-        var prefix = call.Query.GetText(ApiQueryParameters.Prefix.Name) ?? "";
+        var cursor = PageCursor.Parse(call.Query);
+        var prefix = call.Query.GetText(ApiQueryParameters.Prefix.Name) ?? cursor?.Filter ?? "";
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
         var budget = ShortPagesHeader.ParseBudget(call.Http.Request);
         var page = await KeyListing.ListAsync(
-            call.Session, call.LatestSnapshot, prefix, ParseCursor(call), limit, budget, call.CancellationToken);
-        var next = page.NextAfter is { } after ? PageCursor.Encode(after.Text) : null;
+            call.Session, call.LatestSnapshot, prefix, ParseLastKey(cursor), limit, budget, call.CancellationToken);
+        var next = page.NextAfter is { } after ? new PageCursor(after.Text, prefix).Encode() : null;
         var coverage = new CoverageInfo(
             page.RespondingNodeCount, page.IsComplete ? page.RespondingNodeCount : page.TotalNodeCount,
             [.. page.UnresponsiveNodes.Select(node => node.Value)]);
         return JsonBodyResult.Create(new KeysAnswer([.. page.Rows.Select(row => row.Key.Text)], next, coverage));
     }
 
-    private static Key? ParseCursor(ApiRequestContext call) => PageCursor.Decode(call.Query.GetText(ApiQueryParameters.Cursor.Name)) is not { } text ? null
-        : Key.TryCreate(text, out var key, out var error) ? key : throw ApiException.BadRequest(error);
+    private static Key? ParseLastKey(PageCursor? cursor) => cursor is null ? null
+        : Key.TryCreate(cursor.Position, out var key, out var error) ? key : throw ApiException.BadRequest(error);
 
     private static JsonBodyResult GetPreferenceList(ApiRequestContext call)
     {

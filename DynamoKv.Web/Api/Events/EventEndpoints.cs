@@ -28,11 +28,13 @@ internal static class EventEndpoints
     private static async Task<IResult> ListEventsAsync(ApiRequestContext call)
     {
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
-        var key = ParseKeyFilter(call);
+        var cursor = PageCursor.Parse(call.Query);
+        var key = ParseKeyFilter(call.Query.GetText(ApiQueryParameters.EventKey.Name) ?? cursor?.Filter);
         var tick = call.Session.Current;
         var viewer = call.GetReportingNode();
-        var (page, next) = ReadPage(call, key, tick.Playback.LastEvent, limit);
-        if (key is { } queriedKey && ParseCursor(call) is null && await call.Session.GetKeyEventsAsync(queriedKey, call.CancellationToken) is { Count: > 0 } retained)
+        var (page, next) = ReadPage(call, key, Math.Min(ParseEventNumber(cursor), tick.Playback.LastEvent), limit);
+        if (key is { } queriedKey && cursor is null
+            && await call.Session.GetKeyEventsAsync(queriedKey, call.CancellationToken) is { Count: > 0 } retained)
         {
             (page, next) = MergeRetainedEvents(page, next, retained, limit);
         }
@@ -40,16 +42,16 @@ internal static class EventEndpoints
         EventInfo ToDto(LogEntry entry) => EventDtoMapper.ToEventInfo(entry, key);
         var history = key is null ? [] : page.Where(entry => entry.What is TraceEvent.VersionsStored).Select(ToDto);
         var rows = await VectorClockEndpoints.ReadRowsAsync(call, viewer);
+        var nextCursor = next is { } number ? CreateCursor(number, key) : null;
         return JsonBodyResult.Create(new EventsAnswer(
-            viewer.Value, tick.Playback.LastEvent, [.. page.Select(ToDto)], next, [.. history],
+            viewer.Value, tick.Playback.LastEvent, [.. page.Select(ToDto)], nextCursor, [.. history],
             [.. rows.Where(row => row.Versions.Siblings.Length > 1).Take(MaxConflicts).Select(row => new ConflictInfo(row.Key.Text, ApiDtoMapper.ToSiblingInfos(row.Versions)))],
             ApiDtoMapper.ToCounterMap(VectorClockEndpoints.MergeClocks(rows)), call.UnixTimeNow));
     }
 
-    /// <summary>Scans backward from the cursor or the end of the log. Returns matches oldest first.</summary>
-    private static (List<LogEntry> Page, string? Next) ReadPage(ApiRequestContext call, Key? key, long lastEvent, int limit)
+    /// <summary>Scans backward from an event. Returns the matches, oldest first, and the event to scan next.</summary>
+    private static (List<LogEntry> Page, long? Next) ReadPage(ApiRequestContext call, Key? key, long last, int limit)
     {
-        var last = Math.Min(ParseCursor(call) ?? long.MaxValue, lastEvent);
         var first = Math.Max(call.Session.FirstEvent, last - MaxScannedEntries + 1);
         var entries = call.Session.ReadLog(first, (int)(last - first + 1));
         LogEntry? Find(long number) => number <= 0 ? null
@@ -67,43 +69,30 @@ internal static class EventEndpoints
 
         page.Reverse();
         var oldestSeen = index >= 0 ? entries[index].Number : first - 1;
-        return (page, oldestSeen >= call.Session.FirstEvent ? CreateCursor(oldestSeen) : null);
+        return (page, oldestSeen >= call.Session.FirstEvent ? oldestSeen : null);
     }
 
     /// <summary>
     /// Merges the events that nodes have retained into a page of log entries. If the page overflows, the oldest log
     /// entries move to the next page.
     /// </summary>
-    private static (List<LogEntry> Page, string? Next) MergeRetainedEvents(List<LogEntry> page, string? next, IReadOnlyList<LogEntry> retained, int limit)
+    private static (List<LogEntry> Page, long? Next) MergeRetainedEvents(
+        List<LogEntry> page, long? next, IReadOnlyList<LogEntry> retained, int limit)
     {
         var merged = RetainedEventMerger.Merge(page, next is null ? retained : retained.Where(one => page.Count == 0 || one.At >= page[0].At));
         var excess = Math.Max(0, merged.Count - limit);
         var older = merged.Take(excess).LastOrDefault(one => one.Number > 0);
-        return (merged[excess..], older is null ? next : CreateCursor(older.Number));
+        return (merged[excess..], older?.Number ?? next);
     }
 
-    private static string CreateCursor(long number) => PageCursor.Encode(number.ToString(CultureInfo.InvariantCulture));
+    private static string CreateCursor(long number, Key? key) =>
+        new PageCursor(number.ToString(CultureInfo.InvariantCulture), key?.Text).Encode();
 
-    private static long? ParseCursor(ApiRequestContext call)
-    {
-        if (PageCursor.Decode(call.Query.GetText(ApiQueryParameters.Cursor.Name)) is not { } text)
-        {
-            return null;
-        }
+    private static long ParseEventNumber(PageCursor? cursor) => cursor is null ? long.MaxValue
+        : long.TryParse(cursor.Position, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number
+        : throw ApiException.BadRequest(
+            "The cursor is not valid for this route. Use the next_cursor value from the previous page.");
 
-        return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw ApiException.BadRequest(
-                "The cursor is not valid for this route. Use the next_cursor value from the previous page.");
-    }
-
-    private static Key? ParseKeyFilter(ApiRequestContext call)
-    {
-        if (call.Query.GetText(ApiQueryParameters.EventKey.Name) is not { } text)
-        {
-            return null;
-        }
-
-        return Key.TryCreate(text, out var key, out var error) ? key : throw ApiException.BadRequest(error);
-    }
+    private static Key? ParseKeyFilter(string? text) => text is null ? null
+        : Key.TryCreate(text, out var key, out var error) ? key : throw ApiException.BadRequest(error);
 }

@@ -50,7 +50,8 @@ internal static class ApiQueryParameters
     public static readonly QueryParameter Limit = new("limit", ApiValueKind.Number,
         "The maximum number of entries to return (1 to 1000). Default: 100.");
     public static readonly QueryParameter Cursor = new("cursor", ApiValueKind.Text,
-        "The page to return. Use the next_cursor value from the previous page.");
+        "The page to return. Use the next_cursor value from the previous page. The cursor keeps the prefix or key of "
+        + "its listing, unless this request specifies one.");
     public static readonly QueryParameter EventKey = new("key", ApiValueKind.Text, "Returns only events that involve this key.");
 
     public const int MaxTimeoutMilliseconds = 60_000;

@@ -2,20 +2,39 @@ using System.Buffers.Text;
 
 namespace DynamoKv.Web.Api.Http;
 
-/// <summary>Encodes and decodes opaque, URL-safe pagination cursors.</summary>
-internal static class PageCursor
+/// <summary>The place where a listing continues, and the filter of that listing.</summary>
+/// <remarks>
+/// The URL-safe form is the position in base64url. If the listing has a filter, a dot and the filter in base64url
+/// follow. Releases up to 0.7.0 know only the position and reject the dot, so they cannot continue without the filter.
+/// The .NET client repeats its prefix and sends only the position, which every release accepts.
+/// </remarks>
+/// <param name="Position">The last key of the page, or the number of the next event.</param>
+/// <param name="Filter">The prefix of a key listing or the key of an event listing. Null or empty for none.</param>
+internal sealed record PageCursor(string Position, string? Filter)
 {
-    public static string Encode(string last) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(last));
+    private const char Separator = '.';
+    private const int MaxPartLength = 2_048;
 
-    public static string? Decode(string? cursor)
-    {
-        if (string.IsNullOrEmpty(cursor))
+    /// <summary>Returns the cursor of a request, or null if the request is for the first page.</summary>
+    public static PageCursor? Parse(IQueryCollection query) =>
+        query.GetText(ApiQueryParameters.Cursor.Name)?.Split(Separator) switch
         {
-            return null;
-        }
+            null or [""] => null,
+            [var position] => new PageCursor(DecodePart(position), null),
+            [var position, var filter] => new PageCursor(DecodePart(position), DecodePart(filter)),
+            _ => throw CreateInvalidCursorError(),
+        };
 
-        return cursor.Length <= 2_048 && Base64Url.IsValid(cursor)
-            ? Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor))
-            : throw ApiException.BadRequest("The cursor is not valid. Use the next_cursor value from the previous page.");
-    }
+    public string Encode() =>
+        string.IsNullOrEmpty(Filter) ? EncodePart(Position) : EncodePart(Position) + Separator + EncodePart(Filter);
+
+    private static string EncodePart(string text) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(text));
+
+    private static string DecodePart(string part) =>
+        part.Length <= MaxPartLength && Base64Url.IsValid(part, out var length) && length > 0
+            ? Encoding.UTF8.GetString(Base64Url.DecodeFromChars(part))
+            : throw CreateInvalidCursorError();
+
+    private static ApiException CreateInvalidCursorError() =>
+        ApiException.BadRequest("The cursor is not valid. Use the next_cursor value from the previous page.");
 }
