@@ -5,13 +5,17 @@ internal static class WriteLimits
 {
     public const int MaxValueBytes = 1024 * 1024;
 
+    /// <summary>The TTL of a value whose expiration time has already passed. A TTL must be positive.</summary>
+    public static readonly TimeSpan ElapsedTimeToLive = TimeSpan.FromMicroseconds(1);
+
     public static string? FindSizeProblem(long bytes) => bytes > MaxValueBytes
         ? $"The value is {bytes:N0} bytes long. The limit is {MaxValueBytes:N0} bytes (1 MiB)."
         : null;
 
     /// <summary>Returns the TTL that ends at a time. A value whose time has passed is written and expires at once.</summary>
     public static TimeSpan GetTimeToLive(long expiresAtMilliseconds, Instant now) => TimeSpan.FromMicroseconds((long)Math.Clamp(
-        (expiresAtMilliseconds * 1_000.0) - now.Microseconds, 1, WriteContent.MaxTimeToLive.TotalMicroseconds));
+        (expiresAtMilliseconds * 1_000.0) - now.Microseconds, ElapsedTimeToLive.TotalMicroseconds,
+        WriteContent.MaxTimeToLive.TotalMicroseconds));
 
     public static string? FindTimeToLiveProblem(long seconds)
     {

@@ -15,7 +15,7 @@ internal sealed record BatchLineRequest(
     "Results are in request order. The status field is the HTTP status that the operation would return as a single "
     + "request. Fields that do not apply are omitted. A get that finds one value returns value, encoding, "
     + "content_type, content_encoding and etag. A get that finds several (status 300) returns siblings. A failed "
-    + "operation returns error.")]
+    + "operation returns error. A put that stored an empty value with a TTL returns a warning in message.")]
 internal sealed record BatchAnswer(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Op,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Key,
@@ -37,6 +37,9 @@ internal sealed record BatchAnswer(
     public string? Etag { get; init; }
 
     public string? Error { get; init; }
+
+    /// <summary>A warning about a likely mistake in a successful put.</summary>
+    public string? Message { get; init; }
 
     /// <summary>
     /// "no" if a write that failed with a 5xx status was not applied and never will be. Otherwise, the field is

@@ -12,6 +12,7 @@ internal static class BatchResponseFactory
         ClientResponse.Stored stored => new BatchAnswer(line.OperationName, line.Key.Text, StatusCodes.Status200OK)
         {
             Context = stored.Context.EncodeFor(line.Binding),
+            Message = line.Warning,
         },
         ClientResponse.Read read => FromRead(line, read),
         ClientResponse.NothingToDelete nothing => CreateNotFound(line, nothing.Context),

@@ -45,11 +45,11 @@ internal sealed class BatchResponseWriter(PipeWriter output, ReadSizeEstimator s
 
     /// <summary>
     /// Writes the response to a successful put or delete without allocating. Returns false if the key needs JSON
-    /// escaping.
+    /// escaping, or if the response needs a warning.
     /// </summary>
     private bool TryWriteFastPath(BatchLine line, ClientResponse.Stored stored)
     {
-        if (line.Key.Text.AsSpan().ContainsAnyExcept(UnescapedChars))
+        if (line.Warning is not null || line.Key.Text.AsSpan().ContainsAnyExcept(UnescapedChars))
         {
             return false;
         }

@@ -39,10 +39,10 @@ internal static class DataEndpoints
                 + "write without a context is a blind write, which supersedes the versions stored on its coordinator. "
                 + "With If-Match, the write succeeds only if the ETag matches the stored version. With If-None-Match: "
                 + "*, it succeeds only if the key does not exist. After ttl_seconds, the value is treated as deleted. "
-                + "The response includes the ETag of the new version unless the key has siblings. If a JSON body was "
-                + "stored verbatim because it was sent with another content type, the response contains a warning in "
-                + "\"message\". A simulation also warns there if the TTL exceeds the time that can pass between two "
-                + "requests.",
+                + "The response includes the ETag of the new version unless the key has siblings. It contains a "
+                + "warning in \"message\" if expires_at_ms has already passed, if an empty value was stored with a "
+                + "TTL, or if a JSON body was stored verbatim because it was sent with another content type. A "
+                + "simulation also warns there if the TTL exceeds the time that can pass between two requests.",
                 400, 409, 412, 413, 415, 503, 504)
             .WithMetadata(PutBody)
             .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance).RequireAuthorization(AccessPolicies.Write);
@@ -95,9 +95,8 @@ internal static class DataEndpoints
             ? await ConditionalWrite.SubmitAsync(call.Client, put, conditions, call.CancellationToken)
             : (await call.Client.SubmitAsync(put, call.CancellationToken), null);
         OperationDetails.AddIfRequested(call, response);
-        var message = RequestBody.IsJson(call.Http.Request) ? null : MislabeledJsonDetector.GetWarning(content);
         return failure is null
-            ? DataResults.FromPut(call, response, content, message)
+            ? DataResults.FromPut(call, response, content)
             : DataResults.PreconditionFailed(call, response.GetContext(), failure);
     }
 

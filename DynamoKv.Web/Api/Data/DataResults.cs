@@ -1,12 +1,13 @@
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Web.Api.Http.Bodies;
 
 namespace DynamoKv.Web.Api.Data;
 
 /// <summary>Converts the engine's responses for key operations to HTTP responses.</summary>
 internal static class DataResults
 {
-    /// <summary>Creates the response to a put. The message is an optional warning for the client.</summary>
-    public static IResult FromPut(ApiRequestContext call, ClientResponse response, WriteContent content, string? message)
+    /// <summary>Creates the response to a put, with a warning about each likely mistake in the request.</summary>
+    public static IResult FromPut(ApiRequestContext call, ClientResponse response, WriteContent content)
     {
         if (response is not ClientResponse.Written written)
         {
@@ -24,9 +25,7 @@ internal static class DataResults
             call.Key.Text, value, encoding, context, written.Dot.ToString(), GetFirstPrimaryReplica(call), written.Coordinator.Value, GetContactedNodes(written),
             ApiDtoMapper.ToWriteResult(call.Key, written.Replicas, true), ApiDtoMapper.ToCounterMap(written.Versions.Context), call.Session.LastEvent, call.UnixTimeNow)
         {
-            Message = RunClock.GetTimeToLiveWarning(call.Session, content.TimeToLive) is { } warning
-                ? $"{message} {warning}".TrimStart()
-                : message,
+            Message = FindWarnings(call, content),
         }));
     }
 
@@ -79,6 +78,16 @@ internal static class DataResults
 
     public static IReadOnlyList<string> GetContactedNodes(ClientResponse response) => ApiDtoMapper.ToNodeNames(
         response is ClientResponse.Read ? response.Replicas.Contacted : response.Replicas.Asked);
+
+    private static string? FindWarnings(ApiRequestContext call, WriteContent content)
+    {
+        var mislabeled = RequestBody.IsJson(call.Http.Request) ? null : MislabeledJsonDetector.GetWarning(content);
+        var slowClock = RunClock.GetTimeToLiveWarning(call.Session, content.TimeToLive);
+        return JoinSentences(JoinSentences(mislabeled, ExpiryWarning.Find(content)), slowClock);
+    }
+
+    private static string? JoinSentences(string? first, string? second) =>
+        first is null || second is null ? first ?? second : $"{first} {second}";
 
     private static IResult CreateRejection(ApiRequestContext call, ClientResponse response)
     {
