@@ -1,18 +1,11 @@
-using System.Text.Json;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
-using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Api.Batch;
 
 /// <summary>A validated line of a batch request: one put, get or delete on one key.</summary>
 internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Content, CausalContext? Context)
 {
-    private const string InvalidLineMessage =
-        "The line must be a JSON object such as {\"op\":\"put\",\"key\":\"...\",\"value\":\"...\"}, where op is put, "
-        + "get or delete. A put also accepts encoding, content_type and ttl_seconds. Both put and delete accept "
-        + "context, if_match and if_none_match.";
-
     /// <summary>The preconditions of the write, or null if the write is unconditional.</summary>
     public Preconditions? Conditions { get; private init; }
 
@@ -33,20 +26,6 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
         OperationKind.Get => "get",
         _ => "delete",
     };
-
-    /// <summary>Deserializes a batch line without validating its fields.</summary>
-    public static BatchLineRequest Parse(ReadOnlySpan<byte> bytes)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(bytes, BatchJson.Default.BatchLineRequest) ?? throw ApiException.BadRequest(InvalidLineMessage);
-        }
-        catch (Exception problem) when (problem is JsonException or InvalidOperationException)
-        {
-            // InvalidOperationException indicates an unpaired surrogate in a string.
-            throw JsonErrorDiagnoser.FindNonSyntaxError(bytes, JsonErrorDiagnoser.LineSubject) ?? ApiException.BadRequest(InvalidLineMessage);
-        }
-    }
 
     public static BatchLine FromRequest(BatchLineRequest request, IClusterSession session, BatchRequestOptions options)
     {
@@ -96,14 +75,10 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
 
     private static WriteContent ParseContent(BatchLineRequest request)
     {
-        var value = request.Value ?? throw ApiException.BadRequest("A put requires the field 'value'.");
-        var bytes = request.Encoding switch
-        {
-            null or "utf8" => Encoding.UTF8.GetBytes(value),
-            "base64" => ImportLine.DecodeBase64(value),
-            var other => throw ApiException.BadRequest($"Unknown encoding '{other}'. Use utf8 or base64."),
-        };
-        RequestBody.ValidateValueSize(bytes.Length);
+        var value = request.Value ?? throw ApiException.BadRequest(request.TtlSeconds is null
+            ? "A put requires the field 'value'."
+            : "A put requires the field 'value', because it cannot change only the TTL. Nothing was written.");
+        var bytes = LineValue.Decode(value, request.Encoding);
         var type = DataEndpoints.ValidateContentType(request.ContentType ?? WriteContent.TextContentType);
         return new WriteContent(bytes, type) { TimeToLive = request.TtlSeconds is { } ttlSeconds ? DataEndpoints.ValidateTimeToLive(ttlSeconds) : null };
     }

@@ -22,7 +22,7 @@ internal sealed class BatchLineReader(
         BatchLineRequest? request = null;
         try
         {
-            request = BatchLine.Parse((bytes ?? throw CreateLineTooLongError()).Span);
+            request = BatchLineParser.Parse(bytes ?? throw CreateLineTooLongError());
             return Authorize(BatchLine.FromRequest(request, session, options), size);
         }
         catch (Exception problem) when (ApiErrorMiddleware.IsExpected(problem))

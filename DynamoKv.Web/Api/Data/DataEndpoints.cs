@@ -243,7 +243,7 @@ internal static class DataEndpoints
         return seconds is { } ttl ? TimeSpan.FromSeconds(ttl) : null;
     }
 
-    private static TimeSpan? ParseTimeToLive(JsonElement body)
+    public static TimeSpan? ParseTimeToLive(JsonElement body)
     {
         if (!body.TryGetProperty("ttl_seconds", out var ttl) || ttl.ValueKind == JsonValueKind.Null)
         {

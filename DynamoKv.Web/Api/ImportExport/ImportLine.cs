@@ -45,11 +45,11 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
 
         if (!line.TryGetProperty("siblings", out var siblings))
         {
-            RejectUnknownFields(line, [.. LineFields, .. VersionFields]);
+            line.RejectUnknownFields([.. LineFields, .. VersionFields]);
             return Create(key, [ReadVersion(line)], line);
         }
 
-        RejectUnknownFields(line, [.. LineFields, "siblings"]);
+        line.RejectUnknownFields([.. LineFields, "siblings"]);
         return Create(key, ReadVersions(siblings), line);
     }
 
@@ -70,17 +70,6 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         : throw ApiException.BadRequest(
             "The field 'context' is invalid for this key. Send the line as it was exported, or omit the context.");
 
-    private static void RejectUnknownFields(JsonElement line, IReadOnlyList<string> allowed)
-    {
-        foreach (var property in line.EnumerateObject())
-        {
-            if (!allowed.Contains(property.Name))
-            {
-                throw ApiException.BadRequest(InputExcerpt.FormatUnknownName("field", property.Name, allowed));
-            }
-        }
-    }
-
     private static List<ImportedVersion> ReadVersions(JsonElement siblings)
     {
         if (siblings.ValueKind != JsonValueKind.Array || siblings.GetArrayLength() is 0 or > MaxSiblings)
@@ -91,7 +80,7 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
 
         foreach (var sibling in siblings.EnumerateArray().Where(sibling => sibling.ValueKind == JsonValueKind.Object))
         {
-            RejectUnknownFields(sibling, VersionFields);
+            sibling.RejectUnknownFields(VersionFields);
         }
 
         return [.. siblings.EnumerateArray().Select(ReadVersion)];
@@ -113,13 +102,7 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
             throw ApiException.BadRequest("Each version requires the field 'value'.");
         }
 
-        var bytes = sibling.GetOptionalString("encoding") switch
-        {
-            null or "utf8" => Encoding.UTF8.GetBytes(value),
-            "base64" => DecodeBase64(value),
-            var other => throw ApiException.BadRequest($"Unknown encoding '{InputExcerpt.Truncate(other)}'. Use utf8 or base64."),
-        };
-        RequestBody.ValidateValueSize(bytes.Length);
+        var bytes = LineValue.Decode(value, sibling.GetOptionalString("encoding"));
         return new WriteContent(bytes, DataEndpoints.ValidateContentType(sibling.GetOptionalString("content_type") ?? WriteContent.TextContentType))
         {
             // A released node exports the origin along with the other metadata.
@@ -135,14 +118,6 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     private static string ValidateMetadata(string text) => WriteContent.IsMetadata(text)
         ? text
         : throw ApiException.BadRequest($"The field 'metadata' exceeds the limit of {WriteContent.MaxMetadataBytes:N0} bytes.");
-
-    public static byte[] DecodeBase64(string text)
-    {
-        var bytes = new byte[text.Length];
-        return Convert.TryFromBase64String(text, bytes, out var length)
-            ? bytes[..length]
-            : throw ApiException.BadRequest("The field 'value' is not valid base64.");
-    }
 }
 
 /// <summary>One version of a key in an import line.</summary>

@@ -85,7 +85,9 @@ public sealed class InputEncodingTests
         Assert.Null(file);
         Assert.Matches($"^line 3, column 12: .*UTF-8.*0x{(int)letter:X2}", Assert.Single(problems).ToString());
         Assert.Matches($"UTF-8.*0x{(int)letter:X2}.* column 10[.]", Assert.Throws<ApiException>(() => ImportLine.Parse(line)).Message);
-        Assert.Matches($"UTF-8.*0x{(int)letter:X2}.* column 10[.]", Assert.Throws<ApiException>(() => BatchLine.Parse(line)).Message);
+        Assert.Matches(
+            $"UTF-8.*0x{(int)letter:X2}.* column 10[.]",
+            Assert.Throws<ApiException>(() => BatchLineParser.Parse(line)).Message);
     }
 
     private static string NormalizeScenario(byte[] bytes) =>

@@ -43,15 +43,19 @@ internal static class RequestBody
                 $"The request body must be a JSON object. Allowed fields: {string.Join(", ", allowed)}.");
         }
 
-        foreach (var property in element.EnumerateObject())
+        element.RejectUnknownFields(allowed);
+        return element;
+    }
+
+    public static void RejectUnknownFields(this JsonElement body, IReadOnlyList<string> allowed)
+    {
+        foreach (var property in body.EnumerateObject())
         {
             if (!allowed.Contains(property.Name))
             {
                 throw ApiException.BadRequest(InputExcerpt.FormatUnknownName("field", property.Name, allowed));
             }
         }
-
-        return element;
     }
 
     public static string? GetOptionalString(this JsonElement body, string name)
@@ -99,8 +103,9 @@ internal static class RequestBody
             using var document = JsonDocument.Parse(text, StrictJsonOptions);
             return document.RootElement.Clone();
         }
-        catch (JsonException)
+        catch (Exception problem) when (problem is JsonException or InvalidOperationException)
         {
+            // InvalidOperationException indicates an unpaired surrogate in a field name.
             throw JsonErrorDiagnoser.Diagnose(text.Span, subject, example);
         }
     }

@@ -41,7 +41,7 @@ internal static class JsonErrorDiagnoser
     }
 
     /// <summary>Returns an error for bad encoding, a duplicate property or deep nesting; otherwise, null.</summary>
-    public static ApiException? FindNonSyntaxError(ReadOnlySpan<byte> bytes, string subject)
+    private static ApiException? FindNonSyntaxError(ReadOnlySpan<byte> bytes, string subject)
     {
         if (TextDecoding.ProblemOf(bytes) is { } encodingError)
         {
@@ -63,9 +63,14 @@ internal static class JsonErrorDiagnoser
                 }
             }
         }
-        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        catch (JsonException)
         {
-            return null; // InvalidOperationException indicates an unpaired surrogate in a property name.
+            return null;
+        }
+        catch (InvalidOperationException)
+        {
+            return ApiException.BadRequest(
+                "A field name contains an unpaired UTF-16 surrogate. Send valid Unicode text.");
         }
 
         return null;

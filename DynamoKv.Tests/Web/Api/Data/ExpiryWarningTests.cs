@@ -1,0 +1,86 @@
+using System.Text.Json;
+using DynamoKv.Tests.Live;
+
+namespace DynamoKv.Tests.Api.Data;
+
+/// <summary>Tests the warnings about puts that destroy a value, in a simulation and on a real node.</summary>
+public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture node)
+    : IClassFixture<LiveServerFixture>
+{
+    private const string Expired = "The value expired at once";
+    private const string Empty = "An empty value was stored";
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Only_an_expiry_in_the_past_gets_a_warning(bool isReal)
+    {
+        var (server, root) = GetTarget(isReal);
+        var path = $"{root}/data/login";
+        await server.PutAsync($"{path}?w=3", new { value = "old", ttl_seconds = 86_400 });
+        var seconds = (long)(await server.GetAsync(path))["siblings"][0].GetProperty("expires_at").GetDouble();
+        var past = isReal ? seconds : 0; // A simulation starts at time 0.
+
+        var kept = await server.PutAsync($"{path}?w=3&expires_at_ms={seconds * 1_000}", new { value = "kept" });
+        var lost = await server.PutAsync($"{path}?w=3&expires_at_ms={past}", new { value = "lost" });
+
+        Assert.Equal((200, null), (kept.Status, GetMessage(kept.Json)));
+        Assert.Equal(200, lost.Status);
+        Assert.StartsWith(Expired, GetMessage(lost.Json), StringComparison.Ordinal);
+        Assert.Equal(404, (await server.GetAsync(path)).Status);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_put_without_a_body_gets_a_warning_only_if_it_has_a_ttl(bool isReal)
+    {
+        var (server, root) = GetTarget(isReal);
+
+        var plain = await server.SendAsync(HttpMethod.Put, $"{root}/data/marker");
+        var withTtl = await server.SendAsync(HttpMethod.Put, $"{root}/data/lease?ttl_seconds=30");
+
+        Assert.Equal((200, null), (plain.Status, GetMessage(plain.Json)));
+        Assert.Equal((200, ""), (withTtl.Status, withTtl["value"].GetString()));
+        Assert.StartsWith(Empty, GetMessage(withTtl.Json), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_batch_warns_only_about_a_stored_empty_value_with_a_ttl(bool isReal)
+    {
+        var (server, root) = GetTarget(isReal);
+        using var body = ServerFixture.CreateTextContent(
+            """
+            {"op":"put","key":"a","value":"","ttl_seconds":86400}
+            {"op":"put","key":"b","value":"v","ttl_seconds":86400}
+            {"op":"put","key":"c","value":""}
+            {"op":"put","key":"b","ttl_seconds":86400}
+            {"op":"put","key":"b","value":"","ttl_seconds":86400,"if_none_match":"*"}
+            """,
+            "application/x-ndjson");
+
+        var response = await server.SendAsync(HttpMethod.Post, $"{root}/data:batch", body);
+
+        var lines = response.Text.TrimEnd().Split('\n').Select(line => JsonElement.Parse(line)).ToList();
+        Assert.Equal([200, 200, 200, 400, 412], lines.Select(line => line.GetProperty("status").GetInt32()));
+        Assert.StartsWith(Empty, GetMessage(lines[0]), StringComparison.Ordinal);
+        Assert.All(lines.Skip(1), line => Assert.Null(GetMessage(line)));
+        Assert.Contains("only the TTL", lines[3].GetProperty("error").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_simulation_adds_its_own_warning()
+    {
+        var put = await simulator.SendAsync(HttpMethod.Put, "/api/v1/data/long-empty-lease?ttl_seconds=7200");
+
+        Assert.Matches($"^{Empty}.* This value can outlive its TTL", GetMessage(put.Json));
+    }
+
+    private static string? GetMessage(JsonElement response) =>
+        response.TryGetProperty("message", out var message) ? message.GetString() : null;
+
+    private (ServerFixture Server, string Root) GetTarget(bool isReal) =>
+        isReal ? (node, "/api/v1") : (simulator, simulator.CreateIsolatedRun());
+}
