@@ -69,7 +69,7 @@ public sealed class ReverseProxyTests(ReverseProxyTests.ProxiedServer server)
         var servers = (await SendAsync("GET", "/kv/openapi/v1.json"))["servers"];
 
         Assert.Equal("/kv", Assert.Single(servers.EnumerateArray()).GetProperty("url").GetString());
-        Assert.DoesNotContain("servers", (await SendAsync("GET", "/openapi/v1.json")).PropertyNames);
+        Assert.Equal("/", (await SendAsync("GET", "/openapi/v1.json"))["servers"][0].GetProperty("url").GetString());
     }
 
     [Theory]

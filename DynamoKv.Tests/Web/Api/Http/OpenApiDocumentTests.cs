@@ -25,6 +25,14 @@ public sealed class OpenApiDocumentTests(SharedServer server)
     private static string? _document;
 
     [Fact]
+    public async Task The_server_is_the_origin_of_the_document()
+    {
+        var servers = (await GetDocumentAsync())["servers"]!.AsArray();
+
+        Assert.Equal("/", (string?)Assert.Single(servers)!["url"]);
+    }
+
+    [Fact]
     public async Task Every_operation_has_a_unique_camel_case_id()
     {
         var ids = GetOperations(await GetDocumentAsync()).Select(operation => operation.Id).ToList();

@@ -65,9 +65,10 @@ public sealed class RouteScopeTests(SharedServer server)
     {
         var open = from path in (await server.GetAsync("/openapi/v1.json"))["paths"].EnumerateObject()
                    from operation in path.Value.EnumerateObject()
-                   where !operation.Value.TryGetProperty("security", out _)
+                   where operation.Value.GetProperty("security").GetArrayLength() == 0
                    select path.Name;
 
+        Assert.Contains("/health/ready", open);
         Assert.All(open, path => Assert.True(path.StartsWith("/health/", StringComparison.Ordinal) || path.EndsWith("/info", StringComparison.Ordinal), path));
     }
 

@@ -34,7 +34,7 @@ internal static partial class OpenApiDocumentSetup
             document.Info.Title = "DynamoKv";
             document.Info.Version = BuildInfo.Current.Version;
             document.Info.Description = $"{DocumentDescription}\n\n{ApiDescriptions.General}";
-            document.Servers = GetRelativeServers(document);
+            document.Servers = [new OpenApiServer { Url = GetBasePath(document) }];
             return Task.CompletedTask;
         });
         options.AddOperationTransformer((operation, context, cancellation) =>
@@ -51,11 +51,11 @@ internal static partial class OpenApiDocumentSetup
 
     // The framework lists the request's absolute base URL. Only its path is kept, because a proxy may have replaced the
     // scheme and the host.
-    private static List<OpenApiServer> GetRelativeServers(OpenApiDocument document) =>
+    private static string GetBasePath(OpenApiDocument document) =>
         document.Servers is [var server, ..] && Uri.TryCreate(server.Url, UriKind.Absolute, out var url)
             && url.AbsolutePath.TrimEnd('/') is { Length: > 0 } basePath
-            ? [new OpenApiServer { Url = basePath }]
-            : [];
+            ? basePath
+            : "/";
 
     private static void DescribeRequest(OpenApiOperation operation, OpenApiOperationTransformerContext context)
     {

@@ -1,5 +1,6 @@
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Sessions.Access;
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
@@ -19,7 +20,12 @@ internal static class OpenApiSecurity
     {
         options.AddOperationTransformer((operation, context, _) =>
         {
-            if (RequiredScope.GetDeclaredScopes(context.Description.ActionDescriptor.EndpointMetadata) is { } anyOf)
+            var metadata = context.Description.ActionDescriptor.EndpointMetadata;
+            if (metadata.OfType<IAllowAnonymous>().Any())
+            {
+                operation.Security = []; // In OpenAPI, an empty list states that the route needs no token.
+            }
+            else if (RequiredScope.GetDeclaredScopes(metadata) is { } anyOf)
             {
                 AddSecurityRequirements(operation, anyOf, context.Document);
             }
