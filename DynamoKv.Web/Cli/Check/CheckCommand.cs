@@ -11,6 +11,9 @@ namespace DynamoKv.Web.Cli.Check;
 /// <summary>The 'check' command, which checks a history recorded from any system for consistency violations.</summary>
 internal sealed class CheckCommand : OfflineCommand
 {
+    private const string SplitAdvice =
+        "Split the history by key, keeping all operations on a key in the same file, and check each file.";
+
     private static readonly string[] CsvColumns =
         ["client", "call", "key", "value", "expected", "start", "end", "outcome"];
 
@@ -75,7 +78,8 @@ internal sealed class CheckCommand : OfflineCommand
         Exit codes:
           0   No check found a violation.
           1   At least one check failed.
-          2   The result is unknown. For example, the file cannot be read, or a check listed in --only does not apply.
+          2   The result is unknown. For example, the file cannot be read or is too large for the available memory,
+              or a check listed in --only does not apply.
         """;
 
     protected override string FormatArgumentCountError(ParseResult result) => result.UnmatchedTokens is [var extra, ..]
@@ -85,7 +89,25 @@ internal sealed class CheckCommand : OfflineCommand
     protected override async Task<int> ExecuteAsync(
         ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
-        var (file, errors) = (result.GetRequiredValue(_fileArgument), context.Error);
+        var file = result.GetRequiredValue(_fileArgument);
+        try
+        {
+            return await CheckFileAsync(file, result, context);
+        }
+        catch (Exception error) when (error.GetBaseException() is OutOfMemoryException)
+        {
+            // Only the failed call referred to the history, so its memory is available again.
+            await context.Error.WriteLineAsync(string.Create(
+                CultureInfo.InvariantCulture,
+                $"{file}: The history is too large to check in {MemoryBudget.AvailableBytes >> 20:N0} MiB of memory. "
+                + $"{SplitAdvice} You can also give the command more memory or, if the file is small, lower --steps."));
+            return ExitCodes.Inconclusive;
+        }
+    }
+
+    private async Task<int> CheckFileAsync(string file, ParseResult result, CommandContext context)
+    {
+        var errors = context.Error;
         RecordedHistory recorded;
         try
         {
@@ -205,6 +227,6 @@ internal sealed class CheckCommand : OfflineCommand
             ? File.ReadAllBytes(path)
             : throw new SettingException(
                 $"The file '{path}' is larger than the limit of {RecordedHistory.MaxBytes >> 20:N0} MiB. "
-                + "Split the history by key, keeping all operations on a key in the same file, and check each file.");
+                + SplitAdvice);
     }
 }
