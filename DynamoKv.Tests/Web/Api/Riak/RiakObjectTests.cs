@@ -21,6 +21,32 @@ public sealed class RiakObjectTests(RiakServer server)
     }
 
     [Fact]
+    public async Task A_default_bucket_discards_a_hidden_sibling_on_the_next_write()
+    {
+        var bucket = server.CreateBucketName();
+        var (path, stored) = ($"/buckets/{bucket}/keys/k", $"/api/v1/data/riak:default/{bucket}/k");
+        var read = await ReadAfterConcurrentWritesAsync(path);
+        var before = await server.GetAsync(stored);
+
+        await server.StoreAsync(path + "?w=3", read.Text + ", more", ("X-Riak-Vclock", read.GetVclock()));
+
+        Assert.Equal((200, "right"), (read.Status, read.Text));
+        Assert.Equal(2, before["siblings"].GetArrayLength());
+        var after = Assert.Single((await server.GetAsync(stored))["siblings"].EnumerateArray());
+        Assert.Equal("right, more", after.GetProperty("value").GetString());
+    }
+
+    [Fact]
+    public async Task A_bucket_with_allow_mult_or_a_type_returns_concurrent_writes()
+    {
+        var typed = $"/types/shop/buckets/{server.CreateBucketName()}";
+        var configured = await server.CreateSiblingBucketAsync();
+
+        Assert.Equal(300, (await ReadAfterConcurrentWritesAsync($"{typed}/keys/k")).Status);
+        Assert.Equal(300, (await ReadAfterConcurrentWritesAsync($"{configured}/keys/k")).Status);
+    }
+
+    [Fact]
     public async Task A_last_write_wins_bucket_ignores_vclocks()
     {
         var bucket = "/buckets/" + server.CreateBucketName();
@@ -143,5 +169,13 @@ public sealed class RiakObjectTests(RiakServer server)
         await server.SendAsync(HttpMethod.Post, "/api/v1/import", ServerFixture.CreateTextContent(export.Text, "application/x-ndjson"));
 
         Assert.Equal("blue", (await server.GetAsync($"/buckets/{bucket}/keys/k")).Headers["X-Riak-Meta-Color"]);
+    }
+
+    private async Task<BufferedResponse> ReadAfterConcurrentWritesAsync(string path)
+    {
+        var vclock = ("X-Riak-Vclock", (await server.StoreAsync(path + "?returnbody=true&w=3", "base")).GetVclock());
+        Assert.Equal(204, (await server.StoreAsync(path + "?w=3", "left", vclock)).Status);
+        Assert.Equal(204, (await server.StoreAsync(path + "?w=3", "right", vclock)).Status);
+        return await server.GetAsync(path);
     }
 }
