@@ -1,4 +1,5 @@
 # Nodes communicate on port 9080, which they discover through port 8080. Client pods need the label dynamokv-client: "true".
+# If a client runs in another namespace, that namespace needs the label too.
 # Access tokens and the cluster secret protect the cluster even without this policy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -21,6 +22,12 @@ spec:
         - port: 9080
     - from:
         - podSelector:
+            matchLabels:
+              dynamokv-client: "true"
+        - namespaceSelector:
+            matchLabels:
+              dynamokv-client: "true"
+          podSelector:
             matchLabels:
               dynamokv-client: "true"
         - namespaceSelector: {}

@@ -1,9 +1,11 @@
 # The sweep of deploy/sweep in one file, for use without kustomize. The part after the ConfigMap is a copy of jobs.yaml.
-# Run all four commands for every sweep. Kubernetes never runs a finished Job again, so the first removes the old Jobs.
+# Run all five commands for every sweep. Kubernetes never runs a finished Job again, so the first removes the old Jobs.
 #   kubectl delete job dynamokv-sweep dynamokv-merge --ignore-not-found --cascade=foreground
 #   kubectl apply -f deploy/kubernetes/sweep.yaml
-#   kubectl wait job/dynamokv-merge --for=jsonpath='{.status.conditions[0].status}'=True --timeout=24h
+#   kubectl wait pvc/dynamokv-sweep --for=jsonpath='{.status.phase}'=Bound --timeout=5m &&
+#   kubectl wait job/dynamokv-merge --for=jsonpath='{.status.conditions[0].status}'=True --timeout=24h &&
 #   kubectl logs job/dynamokv-merge
+# If the first wait times out, the storage class may lack ReadWriteMany. See "kubectl describe pvc dynamokv-sweep".
 # Do not use "kubectl delete -f" with this file, because that also deletes the volume with all earlier results.
 # To change the number of parts, set PARTS in both Jobs and completions in the first Job to the same value.
 apiVersion: v1

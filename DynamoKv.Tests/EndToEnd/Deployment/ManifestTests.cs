@@ -110,6 +110,33 @@ public sealed class ManifestTests(SharedServer server) : IClassFixture<SharedSer
     }
 
     [Fact]
+    public void A_client_in_another_namespace_needs_the_label_on_its_pod_and_its_namespace()
+    {
+        var rule = GetManifest("NetworkPolicy")["spec", "ingress"].Items[^1];
+        var peer = Assert.Single(rule["from"].Items, from => from.Find("namespaceSelector")?.Map.Count > 0);
+
+        Assert.Equal("true", peer["namespaceSelector", "matchLabels", "dynamokv-client"].Text);
+        Assert.Equal("true", peer["podSelector", "matchLabels", "dynamokv-client"].Text);
+        Assert.Equal("8080", Assert.Single(rule["ports"].Items)["port"].Text);
+    }
+
+    [Theory]
+    [InlineData("dynamokv", 200)]
+    [InlineData("dynamokv.default.svc.cluster.local", 200)]
+    [InlineData("dynamokv.default", 400)]
+    public async Task Nodes_accept_the_documented_names_of_the_service(string host, int status)
+    {
+        var hosts = Container["env"].Items.Single(variable => variable["name"].Text == "DynamoKv__Hosts")["value"].Text;
+        await using var node = server.WithWebHostBuilder(builder => builder.UseSetting("DynamoKv:Hosts", hosts));
+        using var client = node.CreateClient();
+
+        using var response = await client.GetAsync(
+            new Uri($"http://{host}:8080/api/v1/status"), TestContext.Current.CancellationToken);
+
+        Assert.Equal(status, (int)response.StatusCode);
+    }
+
+    [Fact]
     public void Client_service_uses_client_ip_session_affinity() =>
         Assert.Equal("ClientIP", AllManifests.Single(one => one["kind"].Text == "Service" && one["metadata", "name"].Text == "dynamokv")["spec", "sessionAffinity"].Text);
 

@@ -41,10 +41,22 @@ public sealed class SweepJobTests : IDisposable
             .Where(line => line.StartsWith("#   kubectl ", StringComparison.Ordinal))
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[2..]).ToArray();
 
-        Assert.Equal(["delete", "apply", "wait", "logs"], commands.Select(words => words[0]));
+        Assert.Equal(["delete", "apply", "wait", "wait", "logs"], commands.Select(words => words[0]));
         Assert.Equal(
             Jobs.Select(job => job["metadata", "name"].Text).Prepend("job"),
             commands[0].Skip(1).Where(word => !word.StartsWith("--", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("docs/operate/kubernetes.md")]
+    [InlineData("deploy/kubernetes/sweep.yaml")]
+    public void Instructions_wait_for_the_shared_volume_before_they_wait_for_the_jobs(string file)
+    {
+        var claim = GetVolumeClaimName(Jobs[0]);
+
+        Assert.Matches(
+            $"(?s)kubectl wait pvc/{claim} [^\n]*=Bound --timeout=5m.*kubectl wait job/",
+            File.ReadAllText(Repository.GetPath(file)));
     }
 
     [Fact]
