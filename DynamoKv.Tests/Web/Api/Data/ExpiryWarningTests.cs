@@ -17,12 +17,13 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
     {
         var (server, root) = GetTarget(isReal);
         var path = $"{root}/data/login";
-        await server.PutAsync($"{path}?w=3", new { value = "old", ttl_seconds = 86_400 });
+        var everywhere = $"{path}?w={(isReal ? 2 : 3)}"; // Writing to all N replicas prevents siblings.
+        await server.PutAsync(everywhere, new { value = "old", ttl_seconds = 86_400 });
         var seconds = (long)(await server.GetAsync(path))["siblings"][0].GetProperty("expires_at").GetDouble();
         var past = isReal ? seconds : 0; // A simulation starts at time 0.
 
-        var kept = await server.PutAsync($"{path}?w=3&expires_at_ms={seconds * 1_000}", new { value = "kept" });
-        var lost = await server.PutAsync($"{path}?w=3&expires_at_ms={past}", new { value = "lost" });
+        var kept = await server.PutAsync($"{everywhere}&expires_at_ms={seconds * 1_000}", new { value = "kept" });
+        var lost = await server.PutAsync($"{everywhere}&expires_at_ms={past}", new { value = "lost" });
 
         Assert.Equal((200, null), (kept.Status, GetMessage(kept.Json)));
         Assert.Equal(200, lost.Status);

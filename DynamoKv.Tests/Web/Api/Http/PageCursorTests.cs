@@ -45,7 +45,7 @@ public sealed class PageCursorTests(SharedServer server)
         var run = await CreateRunAsync("a1", "a2", "b1");
         var cursor = GetCursor(await server.GetAsync($"{run}/keys?limit=1&prefix=a"));
 
-        var page = await server.GetAsync($"{run}/keys?prefix={prefix}&cursor={cursor}");
+        var page = await server.GetAsync($"{run}/keys?limit=2&prefix={prefix}&cursor={cursor}");
 
         Assert.Equal(expected.Split(' '), page["keys"].GetStrings());
     }
@@ -56,9 +56,12 @@ public sealed class PageCursorTests(SharedServer server)
         const string AfterA1 = "YTE";
         var run = await CreateRunAsync("a1", "a2", "b1");
 
+        var filtered = await server.GetAsync($"{run}/keys?prefix=a&cursor={AfterA1}");
+        var unfiltered = await server.GetAsync($"{run}/keys?limit=2&cursor={AfterA1}");
+
         Assert.Equal(AfterA1, GetCursor(await server.GetAsync($"{run}/keys?limit=1")));
-        Assert.Equal(["a2"], (await server.GetAsync($"{run}/keys?prefix=a&cursor={AfterA1}"))["keys"].GetStrings());
-        Assert.Equal(["a2", "b1"], (await server.GetAsync($"{run}/keys?cursor={AfterA1}"))["keys"].GetStrings());
+        Assert.Equal(["a2"], filtered["keys"].GetStrings());
+        Assert.Equal(["a2", "b1"], unfiltered["keys"].GetStrings());
     }
 
     // Every release up to 0.7.0 accepts a cursor only if the whole cursor is base64url.
