@@ -4,7 +4,8 @@ using DynamoKv.Web.Cli;
 
 namespace DynamoKv.Tests.Cli.Check;
 
-/// <summary>Runs 'check' as a process with a heap of 32 MiB.</summary>
+/// <summary>Runs 'check' as a process with a heap of 64 MiB.</summary>
+/// <remarks>With a heap of 36 MiB or less, the .NET 10 runtime can crash instead of throwing an exception.</remarks>
 public sealed class CheckMemoryTests : IDisposable
 {
     private const string Header = "client,call,key,value,start,end";
@@ -14,14 +15,14 @@ public sealed class CheckMemoryTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData(150_000)] // The text fits, but its operations do not.
-    [InlineData(1_200_000)] // The file itself does not fit.
+    [InlineData(250_000)] // The text fits, but its operations do not.
+    [InlineData(1_200_000)] // The text does not fit.
     public async Task Reports_a_file_that_does_not_fit(int rows)
     {
         var (code, errors) = await CheckAsync(CreateSequentialHistory(rows));
 
         Assert.Equal(ExitCodes.Inconclusive, code);
-        Assert.Contains("ops.csv: The history is too large to check in 32 MiB", errors, StringComparison.Ordinal);
+        Assert.Contains("ops.csv: The history is too large to check in 64 MiB", errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -54,7 +55,7 @@ public sealed class CheckMemoryTests : IDisposable
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment = { ["DOTNET_GCHeapHardLimit"] = "0x2000000" },
+            Environment = { ["DOTNET_GCHeapHardLimit"] = "0x4000000" },
         };
 
         using var process = Process.Start(start)!;
