@@ -35,11 +35,14 @@ internal sealed record Exemption(string Title)
     public static Exemption KeyMovedWithoutWrite { get; } =
         new("A key moved while every node that acknowledged a write was unreachable.");
 
+    public static Exemption ForgottenJoiner { get; } =
+        new("A joining node was forgotten through a member that is cut off.");
+
     public static Exemption OldSnapshots { get; } = new("Disk snapshots can restore deleted keys.");
 
     public static ImmutableArray<Exemption> All { get; } =
     [
         LostDisks, ForgottenMember, SetAside, WrongClock, UnsafeHints, SimulatorSettings, WeakQuorums, UndetectedLoss,
-        CorruptRow, RemovedMemberServes, KeyMovedWithoutWrite, OldSnapshots,
+        CorruptRow, RemovedMemberServes, KeyMovedWithoutWrite, ForgottenJoiner, OldSnapshots,
     ];
 }
