@@ -75,6 +75,10 @@ internal sealed class KeyHistory(Key key)
         return held;
     }
 
+    /// <summary>Returns true if a node, and no other, has a write in its row or hints.</summary>
+    public bool IsOnlyOn(NodeId node, LedgerWrite write) =>
+        _replicaStates.Keys.All(holder => GetWritesOnNode(holder).Contains(write.Index) == (holder == node));
+
     private void AddClosure(WriteSet closure, SiblingSet versions)
     {
         foreach (var sibling in versions.Siblings)

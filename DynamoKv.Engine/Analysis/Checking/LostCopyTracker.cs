@@ -93,6 +93,12 @@ internal sealed class LostCopyTracker(CausalLedger ledger)
             {
                 Lose(history, history.GetCausalClosure(hint), decision.Member, CopyLoss.Forgotten);
             }
+
+            // The change must still copy any row that another node can supply.
+            foreach (var write in history.Writes.Where(write => history.IsOnlyOn(decision.Member, write)))
+            {
+                write.LostCopies.TryAdd(decision.Member, CopyLoss.Forgotten);
+            }
         }
     }
 

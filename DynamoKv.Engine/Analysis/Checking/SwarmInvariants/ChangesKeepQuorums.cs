@@ -52,5 +52,6 @@ internal sealed class ChangesKeepQuorums(CausalLedger ledger, RunVerdict verdict
         _hasLostBuffers ? Exemption.SimulatorSettings
         : write.AcknowledgingQuorum.Count <= _replacedSources.Count ? Exemption.KeyMovedWithoutWrite
         : CountErasedCopies(write) >= write.AcknowledgingQuorum.Count ? Exemption.LostDisks
+        : write.LostCopies.Count >= write.AcknowledgingQuorum.Count ? Exemption.ForgottenMember
         : null;
 }
