@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -8,6 +9,8 @@ namespace DynamoKv.Client.Json;
 /// <summary>Finds the contracts of a type's parts. Null means that a converter hides the part.</summary>
 internal static class JsonContracts
 {
+    private static readonly ConditionalWeakTable<JsonPropertyInfo, JsonSerializerOptions> ConvertedOptions = [];
+
     public static JsonTypeInfo? Find(JsonSerializerOptions options, Type type) =>
         options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out var contract) ? contract : null;
 
@@ -35,14 +38,18 @@ internal static class JsonContracts
     /// <summary>Returns a contract that reads a property's value with the property's own converter.</summary>
     public static JsonTypeInfo? FindConverted(JsonPropertyInfo? property)
     {
-        if (property?.CustomConverter is not { } converter)
+        if (property?.CustomConverter is null)
         {
             return null;
         }
 
-        var options = new JsonSerializerOptions(property.Options);
-        options.Converters.Insert(0, converter);
-        options.MakeReadOnly();
+        var options = ConvertedOptions.GetValue(property, static converted =>
+        {
+            var copy = new JsonSerializerOptions(converted.Options);
+            copy.Converters.Insert(0, converted.CustomConverter!);
+            copy.MakeReadOnly();
+            return copy;
+        });
         return options.TryGetTypeInfo(property.PropertyType, out var contract) ? contract : null;
     }
 

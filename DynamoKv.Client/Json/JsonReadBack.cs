@@ -20,7 +20,16 @@ internal static class JsonReadBack
 
     /// <summary>Returns true if a stored part, without the rest of its document, reads as a given value.</summary>
     public static bool ReadsAs(JsonElement part, JsonTypeInfo type, JsonElement expected) =>
-        TryRead(JsonMarshal.GetRawUtf8Value(part), type) is { } read && JsonElement.DeepEquals(read, expected);
+        TryRead(part, type) is { } read && JsonElement.DeepEquals(read, expected);
+
+    /// <summary>Returns what the type writes for a part, or null if it cannot read the part alone.</summary>
+    public static JsonElement? TryRead(JsonElement part, JsonTypeInfo type) =>
+        TryRead(JsonMarshal.GetRawUtf8Value(part), type);
+
+    /// <summary>Returns true if an object reads differently once one member is replaced with its baseline.</summary>
+    public static bool DependsOnStoredForm(StoredJson owner, JsonTypeInfo type, string name, JsonElement baseline) =>
+        TryRead(ReplaceMember(owner.Stored, name, baseline), type) is { } read
+        && JsonDifferences.Find(owner.Baseline, owner.Repeat, read).Any();
 
     /// <summary>
     /// Returns true if a member that a type does not write changes how the type reads an object. That is how a type

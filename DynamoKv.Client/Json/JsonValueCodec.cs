@@ -42,6 +42,11 @@ internal readonly struct JsonValueCodec<T>
 
     private bool ChecksWrites => DefaultConverters.AreIn(_type.Options);
 
+    // Reference IDs are numbered across the whole document, so its parts cannot be combined.
+    private JsonTypeInfo? MergedType => _type.Options.ReferenceHandler == ReferenceHandler.Preserve ? null
+        : Nullable.GetUnderlyingType(typeof(T)) is { } underlying ? JsonContracts.Find(_type.Options, underlying)
+        : _type;
+
     public BinaryData Write(T value)
     {
         var json = Serialize(value);
@@ -86,9 +91,27 @@ internal readonly struct JsonValueCodec<T>
             RequireSameJson(result, changed, expected);
         }
 
-        return new BinaryData(
-            isReproduced ? changed : KeepUnchanged(versions, changed, expected, discardsUnknown), MediaType);
+        if (isReproduced)
+        {
+            return new BinaryData(changed, MediaType);
+        }
+
+        var parsed = new List<StoredJson>();
+        foreach (var (stored, baseline) in versions)
+        {
+            parsed.Add(new StoredJson(Parse(stored), Parse(baseline), Parse(Serialize(Deserialize(stored)))));
+        }
+
+        var chosen = FindChosenSibling(values, result);
+        return new BinaryData(KeepUnchanged(parsed, chosen, changed, expected, discardsUnknown), MediaType);
     }
+
+    // A converter can return one shared instance for several siblings, which then identifies none of them.
+    private static int? FindChosenSibling(T[] siblings, T result) =>
+        siblings.Length > 1 && !typeof(T).IsValueType
+        && siblings.Index().Where(one => ReferenceEquals(one.Item, result)).ToList() is [var only]
+            ? only.Index
+            : null;
 
     private static ReadOnlyMemory<byte> TrimByteOrderMark(ReadOnlyMemory<byte> json) =>
         json.Span.StartsWith(Encoding.UTF8.Preamble) ? json[Encoding.UTF8.Preamble.Length..] : json;
@@ -165,24 +188,35 @@ internal readonly struct JsonValueCodec<T>
 
     private JsonElement Parse(ReadOnlyMemory<byte> json) => JsonElement.Parse(json.Span, DocumentOptions);
 
+    /// <param name="chosen">The sibling whose own instance the function returned, if any.</param>
     /// <param name="expected">How the changed JSON reads back on its own, as it would with the plain serializer.</param>
     private ReadOnlyMemory<byte> KeepUnchanged(
-        (ReadOnlyMemory<byte> Stored, byte[] Baseline)[] versions, byte[] changed, byte[] expected, bool discardsUnknown)
+        List<StoredJson> versions, int? chosen, byte[] changed, byte[] expected, bool discardsUnknown)
     {
-        var parsed = new List<StoredJson>();
-        foreach (var (stored, baseline) in versions)
-        {
-            parsed.Add(new StoredJson(Parse(stored), Parse(baseline), Parse(Serialize(Deserialize(stored)))));
-        }
-
-        var merged = Merge(parsed, changed, discardsUnknown, readsAlone: false);
-        if (TryReadBack(merged) is { } copy && FindDifference(changed, expected, copy) is null)
+        var merged = Merge(versions, changed, discardsUnknown, readsAlone: false);
+        var isCertain = FindUncertainValue(versions, changed, discardsUnknown, readsAlone: false) is null;
+        if (isCertain && TryReadBack(merged) is { } copy && FindDifference(changed, expected, copy) is null)
         {
             return merged;
         }
 
-        // The type migrates what it reads, so the stored form of an unchanged value gives the others another meaning.
-        merged = Merge(parsed, changed, discardsUnknown, readsAlone: true);
+        if (!isCertain && chosen is { } index && versions[index].IsUnchangedIn(Parse(changed)))
+        {
+            return KeepUnchanged([versions[index]], null, changed, expected, discardsUnknown);
+        }
+
+        // If the type migrates what it reads, the stored form of an unchanged value gives the others another meaning.
+        // The next attempt writes the new form, so the origin of a migrated value no longer matters.
+        if (FindUncertainValue(versions, changed, discardsUnknown, readsAlone: true) is { } uncertain)
+        {
+            throw new JsonDataLossException(
+                $"The update was refused, because {typeof(T).Name} reads different stored values at {uncertain.Path} "
+                + "as the same value, and the client cannot tell which sibling or list element the result came from. "
+                + "Make the property keep the stored value, for example as a string. Otherwise, return one sibling "
+                + "unchanged from the merge function, and edit one list element per update without moving it.");
+        }
+
+        merged = Merge(versions, changed, discardsUnknown, readsAlone: true);
         return FindDifference(changed, expected, ReadBack(merged)) is { } path
             ? throw new JsonDataLossException(
                 $"The update was refused, because the value at {path} of {typeof(T).Name} would not be read back as "
@@ -195,17 +229,22 @@ internal readonly struct JsonValueCodec<T>
         ? null
         : JsonDifferences.Find(Parse(expected), Parse(ReadBack(changed)), Parse(actual)).FirstOrDefault();
 
+    private StoredLeaf? FindUncertainValue(
+        List<StoredJson> versions, byte[] changed, bool discardsUnknown, bool readsAlone)
+    {
+        var type = MergedType;
+        return UncertainOrigins.Find(
+            versions.ConvertAll(version => new StoredPart(version, type, "$", discardsUnknown, readsAlone)),
+            Parse(changed));
+    }
+
     private ReadOnlyMemory<byte> Merge(List<StoredJson> versions, byte[] changed, bool discardsUnknown, bool readsAlone)
     {
-        // Reference IDs are numbered across the whole document, so its parts cannot be combined.
-        var type = _type.Options.ReferenceHandler == ReferenceHandler.Preserve ? null
-            : Nullable.GetUnderlyingType(typeof(T)) is { } underlying ? JsonContracts.Find(_type.Options, underlying)
-            : _type;
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, new() { Encoder = _type.Options.Encoder }))
         {
             new UnchangedJsonWriter(writer, typeof(T).Name, discardsUnknown, readsAlone)
-                .Write(type, versions, Parse(changed), "$");
+                .Write(MergedType, versions, Parse(changed), "$");
         }
 
         return buffer.WrittenMemory;

@@ -37,7 +37,8 @@ internal sealed class StoredObjectMembers
             {
                 Unknown[member.Name] = member.Value;
             }
-            else if (property is not null && (JsonContracts.IsNeverWritten(property) || JsonContracts.IsUnreadData(type, property)))
+            else if (property is not null && (JsonContracts.IsNeverWritten(property)
+                || JsonContracts.IsUnreadData(type, property) || HidesValue(property, member.Value)))
             {
                 Unknown[property.Name] = member.Value; // The type knows the name, but cannot pass the value on.
             }
@@ -52,6 +53,14 @@ internal sealed class StoredObjectMembers
 
     /// <summary>Returns the value of an unknown member. A missing member holds no more data than a null.</summary>
     public JsonElement GetUnknown(string name) => Unknown.GetValueOrDefault(name, Null);
+
+    // A converter can read a value that it does not know as the default, which the serializer then omits.
+    private static bool HidesValue(JsonPropertyInfo property, JsonElement stored) =>
+        stored.ValueKind is JsonValueKind.String or JsonValueKind.Number
+        && (JsonContracts.FindConverted(property) ?? JsonContracts.Find(property.Options, property.PropertyType))
+            is { } type
+        && JsonReadBack.TryRead(stored, type) is { } read
+        && JsonSpellings.FindHiddenValue(new(stored, read, read), type) is not null;
 
     private static Dictionary<string, JsonElement> ByName(JsonElement value) => value.EnumerateObject()
         .Reverse().DistinctBy(member => member.Name).ToDictionary(member => member.Name, member => member.Value);

@@ -155,13 +155,12 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
             return;
         }
 
-        var lists = versions.ConvertAll(version => new StoredListElements(elementType, version.Stored));
+        var lists = versions.ConvertAll(version => new StoredListElements(elementType, version.Stored, changed));
         var elementPath = $"{path}[]";
         writer.WriteStartArray();
-        foreach (var element in changed.EnumerateArray())
+        foreach (var (position, element) in changed.EnumerateArray().Index())
         {
-            var origins = lists.Select(list => list.Take(element)).OfType<StoredJson>().ToList();
-            Write(elementType, origins, element, elementPath);
+            Write(elementType, StoredListElements.GetOrigins(lists, position), element, elementPath);
         }
 
         writer.WriteEndArray();
@@ -199,5 +198,6 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
 
     private JsonDataLossException CreateLossError(string path, string reason) => new(
         $"The update would lose the stored property {path}, because {typeName} does not read it and {reason}. "
-        + "Add a property with a setter to the type, or set UpdateOptions.DiscardUnknownProperties.");
+        + "Add the property with a setter, or [JsonExtensionData], to the type, or set "
+        + "UpdateOptions.DiscardUnknownProperties.");
 }

@@ -8,6 +8,7 @@ namespace DynamoKv.Tests.Client.Json.Laws;
 /// <remarks>
 /// An update either throws, or reads back as its function's result. A stored value is unchanged unless the function
 /// replaced it or the type migrated it. An update that the plain serializer performs without a loss is not refused.
+/// No value comes from the wrong sibling or list element, and neither spellings nor certain origins cause a refusal.
 /// </remarks>
 public sealed class UpdateLawTests
 {
@@ -67,6 +68,7 @@ public sealed class UpdateLawTests
         new UpdateSample<SealedSample>(
             new() { ["seal"] = ["""{"value":7}"""], ["version"] = ["1", "2"], ["size"] = ["4"] }, ["$.version", "$.size"],
             ("$.size", box => box.Size++)) { HasUnreadablePart = true },
+        new OriginSample(),
     }.ToDictionary(sample => sample.Name);
 
     public static TheoryData<string> Names => [.. Samples.Keys];

@@ -12,6 +12,9 @@ internal abstract class UpdateSample
 
     /// <returns>Whether the update was stored, and the broken law, if any.</returns>
     public abstract (bool IsStored, string? Problem) Check(DeterministicRandom random, JsonSerializerOptions options);
+
+    protected static TItem Pick<TItem>(DeterministicRandom random, TItem[] items) =>
+        items[random.NextInt32(items.Length)];
 }
 
 /// <inheritdoc/>
@@ -139,8 +142,6 @@ internal sealed class UpdateSample<T>(
         change(value);
         return value;
     }
-
-    private static TItem Pick<TItem>(DeterministicRandom random, TItem[] items) => items[random.NextInt32(items.Length)];
 
     private static TResult? Try<TResult>(Func<TResult?> work)
         where TResult : class
