@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using DynamoKv.Client.Json;
 using DynamoKv.Client.Mergeable;
@@ -9,9 +10,9 @@ namespace DynamoKv.Client;
 /// <summary>Reads and writes text and JSON values.</summary>
 /// <remarks>
 /// JSON uses the client's <see cref="IDynamoKvClient.SerializerOptions"/>, unless a call passes its own contract. With
-/// the default options, a write stores all of an object's public data, and an update keeps what it did not change.
-/// Otherwise, the call throws a <see cref="JsonException"/> before it writes. The overloads with a contract have a
-/// lower priority, so that a call that passes <c>null</c> for its options is not ambiguous.
+/// the default options, a write stores all of an object's public data, or throws a <see cref="JsonException"/> before
+/// it writes. The overloads with a contract have a lower priority, so that a call that passes <c>null</c> for its
+/// options is not ambiguous.
 /// </remarks>
 public static class DynamoKvClientExtensions
 {
@@ -62,7 +63,12 @@ public static class DynamoKvClientExtensions
     }
 
     /// <summary>Reads a JSON value, merges its siblings, changes it, and writes it with the read's context.</summary>
-    /// <remarks>Stored properties that <typeparamref name="T"/> lacks are kept.</remarks>
+    /// <remarks>
+    /// To keep the stored properties that <typeparamref name="T"/> lacks, give each of its classes a
+    /// <see cref="JsonExtensionDataAttribute"/> property. Otherwise, they survive only where an object stays in place,
+    /// because an update cannot tell a moved object from a new one. An update does not necessarily store the new form
+    /// of a document that the type migrates while reading it.
+    /// </remarks>
     /// <param name="client">The client.</param>
     /// <param name="key">The key to update.</param>
     /// <param name="change">Returns the new value. Its argument is <c>default</c> if the key does not exist.</param>
@@ -71,7 +77,8 @@ public static class DynamoKvClientExtensions
     /// <param name="cancellationToken">Stops waiting for the update.</param>
     /// <exception cref="DynamoKvException">The update was not applied.</exception>
     /// <exception cref="JsonException">
-    /// A stored value is not a <typeparamref name="T"/>, or the update would lose part of it. Nothing was written.
+    /// A stored value is not a <typeparamref name="T"/>, the update cannot place an unknown property, or it cannot
+    /// tell which of several stored values that read the same to keep. Nothing was written.
     /// </exception>
     public static Task<WriteResponse> UpdateAsync<T>(
         this IDynamoKvClient client,

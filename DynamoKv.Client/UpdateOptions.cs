@@ -22,8 +22,8 @@ public sealed record UpdateOptions
     public bool KeepTimeToLive { get; init; }
 
     /// <summary>
-    /// Makes a JSON update drop the stored properties that its type lacks, instead of keeping them, or throwing if it
-    /// cannot. Default: false.
+    /// Makes a JSON update drop the stored properties that its type lacks, instead of keeping those of objects that
+    /// stay in place, and throwing for those that it cannot place. Extension data is kept either way. Default: false.
     /// </summary>
     public bool DiscardUnknownProperties { get; init; }
 

@@ -3,9 +3,9 @@ using DynamoKv.Client;
 namespace DynamoKv.Tests.Client.Mergeable;
 
 /// <summary>A decorator that changes nothing.</summary>
-internal sealed class ForwardingClient(IDynamoKvClient inner) : IDynamoKvClient
+internal class ForwardingClient(IDynamoKvClient inner) : IDynamoKvClient
 {
-    public Task<GetResult> GetAsync(string key, GetOptions? options, CancellationToken cancellationToken) =>
+    public virtual Task<GetResult> GetAsync(string key, GetOptions? options, CancellationToken cancellationToken) =>
         inner.GetAsync(key, options, cancellationToken);
 
     public Task<WriteResponse> PutAsync(

@@ -18,6 +18,8 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
     {
         var source = File.ReadAllText(Repository.GetPath("DynamoKv.Tests/Web/Client/Examples/ApplicationExamples.cs"))
             .Replace("\n        ", "\n", StringComparison.Ordinal)
+            + File.ReadAllText(Repository.GetPath("DynamoKv.Tests/Engine/Client/Examples/MigrationExample.cs"))
+                .Replace("\n    ", "\n", StringComparison.Ordinal)
             + string.Concat(Directory.GetFiles(Repository.GetPath("examples/cart"), "*.cs").Select(File.ReadAllText));
         var blocks = ManualCodeBlocks.Read(page, "csharp");
 
@@ -55,16 +57,33 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
     }
 
     [Fact]
-    public async Task An_update_stores_the_migrated_form_of_a_product()
+    public async Task An_update_that_changes_a_migrated_value_stores_the_new_form()
     {
         using var client = server.Connect();
         await client.PutJsonAsync(KeyContext.Blind("product"), new { Version = 1, Price = 1250 }, null, Cancellation);
 
-        await client.UpdateAsync<ApplicationExamples.Migration.Product>(
+        await client.UpdateAsync<MigrationExample.Product>(
             "product", product => new() { Price = product!.Price + 1 }, all => all[0], null, Cancellation);
 
         var stored = Assert.Single((await client.GetAsync("product", cancellationToken: Cancellation)).Siblings);
         Assert.Equal("""{"version":2,"price":13.5}""", stored.Value.ToString());
+    }
+
+    [Fact]
+    public async Task Rewrite_stores_the_new_form_as_JSON_and_keeps_the_expiration()
+    {
+        using var client = server.Connect();
+        var oneDay = new WriteOptions { TimeToLive = TimeSpan.FromDays(1) };
+        var old = new { Version = 1, Price = 50, Size = 3 };
+        await client.PutJsonAsync(KeyContext.Blind("product/1"), old, oneDay, Cancellation);
+        var before = Assert.Single((await client.GetAsync("product/1", null, Cancellation)).Siblings);
+
+        Assert.Empty(await MigrationExample.RewriteAsync(client, all => all[0]));
+
+        var after = Assert.Single((await client.GetAsync("product/1", null, Cancellation)).Siblings);
+        Assert.Equal("""{"version":2,"price":0.5,"size":3}""", after.Value.ToString());
+        Assert.Equal(before.Value.MediaType, after.Value.MediaType);
+        Assert.Equal(before.ExpiresAt!.Value, after.ExpiresAt!.Value, TimeSpan.FromMinutes(1));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using DynamoKv.Client;
 using DynamoKv.Client.Mergeable;
 
@@ -80,17 +79,5 @@ internal static class ApplicationExamples
             merge: siblings => siblings.Max(),
             new UpdateOptions { IsIdempotent = true });
         return response;
-    }
-
-    public static class Migration
-    {
-        public sealed class Product : IJsonOnDeserialized
-        {
-            public int Version { get; set; } = 2;
-            public decimal Price { get; set; }
-
-            // Version 1 stored cents, and version 2 stores euros.
-            public void OnDeserialized() => (Price, Version) = (Version == 1 ? Price / 100 : Price, 2);
-        }
     }
 }
