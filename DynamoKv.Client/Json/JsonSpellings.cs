@@ -48,7 +48,7 @@ internal static class JsonSpellings
     private static (JsonElement Standard, bool IsBaseline) Standardize(
         JsonElement stored, JsonElement baseline, JsonTypeInfo type, Type valueType)
     {
-        // The web defaults also stand in for a property's [JsonNumberHandling], which its contract lacks.
+        // If the application has its own converter for a framework type, the web defaults have the built-in one.
         foreach (var builtIn in new[] { type, FindWebContract(valueType) }.OfType<JsonTypeInfo>().Where(IsBuiltIn))
         {
             if (TryRead(stored, builtIn) is { } value && KeepsDigits(stored, value))
@@ -89,7 +89,11 @@ internal static class JsonSpellings
             ? Try(() => JsonSerializerOptions.Web.GetTypeInfo(type))
             : null;
 
-    private static object? TryRead(JsonElement json, JsonTypeInfo type) => Try(() => json.Deserialize(type));
+    // A property's [JsonNumberHandling] can allow a quoted number, which the contract of its type rejects.
+    private static object? TryRead(JsonElement json, JsonTypeInfo type) => Try(() => json.Deserialize(type))
+        ?? (json.ValueKind == JsonValueKind.String && IsBuiltIn(type)
+            ? Try(() => JsonSerializer.Deserialize(json.ToString(), type))
+            : null);
 
     private static JsonElement? TryWrite(object? value, JsonTypeInfo type) =>
         value is null ? null : Try<JsonElement?>(() => JsonSerializer.SerializeToElement(value, type));

@@ -210,7 +210,7 @@ internal readonly struct JsonValueCodec<T>
         if (FindUncertainValue(versions, changed, discardsUnknown, readsAlone: true) is { } uncertain)
         {
             throw new JsonDataLossException(
-                $"The update was refused, because {typeof(T).Name} reads different stored values at {uncertain.Path} "
+                $"The update was refused, because different stored values at {uncertain.Path} are read "
                 + "as the same value, and the client cannot tell which sibling or list element the result came from. "
                 + "Make the property keep the stored value, for example as a string. Otherwise, return one sibling "
                 + "unchanged from the merge function, and edit one list element per update without moving it.");
