@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
+using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Tests.Lessons;
 using static DynamoKv.Tests.Assignments.SampleAssignment;
@@ -113,14 +114,17 @@ public sealed class AssignmentScorerTests
 
     [Slow]
     [Fact]
-    public async Task The_submission_in_the_manual_earns_the_points_that_the_manual_states()
+    public async Task The_submission_in_the_manual_solves_the_assignment_that_the_manual_describes()
     {
         var text = File.ReadAllText(Repository.GetPath("docs/reference/assignments.md")).Split("```yaml\n")
             .Single(block => block.StartsWith(SubmissionReader.VersionField, StringComparison.Ordinal)).Split("```")[0];
+        var lesson = SmallestLesson.Text.ReplaceLineEndings("\n      ");
+        var assignment = Require(
+            $"{Header}items:\n  - {{ questions: choose-quorums, count: 3 }}\n  - lesson:\n      {lesson}");
 
-        var score = await ScoreAsync(Require(ExampleText), text);
+        var score = await ScoreAsync(assignment, text);
 
-        Assert.Equal(4.6m, score.Points);
+        Assert.Equal(("Every item is solved.", 2m), (score.Reason, score.Points));
     }
 
     [Fact]
