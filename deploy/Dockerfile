@@ -6,9 +6,7 @@ ARG RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0
 FROM $SDK_IMAGE AS build
 WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
-COPY docs/reference/glossary.md docs/reference/
-COPY docs/examples/quorums-homework.yaml docs/examples/
-COPY docs/scenario.schema.json docs/
+COPY docs/ docs/
 COPY scenarios/ scenarios/
 COPY exercises/ exercises/
 COPY DynamoKv.Client/ DynamoKv.Client/

@@ -275,6 +275,7 @@ public static class DynamoKvServer
         app.MapSignIn();
         app.MapApi();
         app.MapMetrics();
+        app.MapManual();
         app.MapGet("/lab", (HttpRequest request) => Results.LocalRedirect($"~/lab/{RunRegistry.MainName}{request.QueryString}"))
             .ExcludeFromDescription().AllowAnonymous();
         app.MapRazorComponents<App>()

@@ -19,7 +19,8 @@ public sealed class DockerFileTests
         var copied = GetArguments("COPY").Where(rest => !rest.StartsWith("--from", StringComparison.Ordinal)).SelectMany(rest => rest.Split(' ')[..^1]).ToList();
         ProblemAssert.None(copied.Where(path => !File.Exists(Repository.GetPath(path)) && !Directory.Exists(Repository.GetPath(path))));
         string[] needed = ["Directory.Build.props", "Directory.Packages.props", "DynamoKv.Client/", "DynamoKv.Engine/", "DynamoKv.Web/",
-            .. GetExternalIncludes("DynamoKv.Engine"), .. GetExternalIncludes("DynamoKv.Web")];
+            .. GetExternalIncludes("DynamoKv.Engine"), .. GetExternalIncludes("DynamoKv.Web"),
+            "docs/"]; // DynamoKv.Web/Manual embeds the whole folder.
         ProblemAssert.None(needed.Where(path => !copied.Any(from => path == from || (from.EndsWith('/') && path.StartsWith(from, StringComparison.Ordinal)))));
     }
 

@@ -70,6 +70,10 @@ internal static class LayeringRules
             Layers = [["Web.Sessions"]],
             ExcludedFolders = ["Engine.Hosting"], // Sessions also run in the browser.
         },
+        new("DynamoKv.Web/Manual", "DynamoKv.Web/Sessions")
+        {
+            Layers = [["Web.Manual"]], // The pages must not use it, or the static site would download it.
+        },
         new(PageGroup, [.. EngineGroups, "DynamoKv.Web/Sessions"])
         {
             Layers =
@@ -112,7 +116,9 @@ internal static class LayeringRules
         {
             Layers = [["Web.Live"], ["Web.Api"]],
         },
-        new("DynamoKv.Web", [.. EngineGroups, "DynamoKv.Web/Sessions", PageGroup, "DynamoKv.Web"])
+        new(
+            "DynamoKv.Web",
+            [.. EngineGroups, "DynamoKv.Web/Sessions", "DynamoKv.Web/Manual", PageGroup, "DynamoKv.Web"])
         {
             Layers = [["Web.Hosting"], ["Web.RealRuns"]],
         },
@@ -136,6 +142,7 @@ internal static class LayeringRules
         ("Microsoft.AspNetCore", ["Web"]),
         ("Microsoft.Extensions", ["Web"]),
         ("MudBlazor", ["Web"]),
+        ("Markdig", ["Web.Manual"]),
         ("Blazor.Diagrams", ["Web.UI.Shared.Board"]),
         ("SvgPathProperties", ["Web.UI.Shared.Board"]),
         ("Microsoft.Data.Sqlite", ["Engine.Storage.Sqlite", "Engine.Archive"]),

@@ -8,7 +8,7 @@ public sealed class LayeringRulesTests
     private const string FixtureRoot = "DynamoKv.Tests.Architecture.Wrong";
 
     private static readonly string[] ProductAssemblies =
-        ["DynamoKv.Engine", "DynamoKv.Sessions", "DynamoKv.UI", "DynamoKv.Web"];
+        ["DynamoKv.Engine", "DynamoKv.Sessions", "DynamoKv.Manual", "DynamoKv.UI", "DynamoKv.Web"];
 
     private static readonly Lazy<ArchUnitNET.Domain.Architecture> ProductArchitecture = new(() =>
         new ArchLoader().LoadAssemblies([.. ProductAssemblies.Select(System.Reflection.Assembly.Load)]).Build());

@@ -1,6 +1,7 @@
 // Checks that every route declares the scope that it requires.
 using DynamoKv.Tests.Api;
 using DynamoKv.Web.Api.Http.Authorization;
+using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Endpoints;
@@ -24,6 +25,7 @@ public sealed class RouteScopeTests(SharedServer server)
         [
             .. Routes.Where(route => GetRequiredScope(route) is null && route.Metadata.GetMetadata<ComponentTypeMetadata>() is null)
                 .Select(route => "/" + route.RoutePattern.RawText?.TrimStart('/'))
+                .Where(path => path != ManualEndpoints.Route) // The manual consists of pages.
                 .Where(path => !FrameworkRoutePrefixes.Any(prefix => path.StartsWith(prefix, StringComparison.Ordinal))),
         ];
         Assert.Empty(undeclared);
