@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace DynamoKv.Tests.Deployment;
 
 /// <summary>
-/// Tests the last step of publishing the static site, which turns the SDK's output into the site folder. Three small
+/// Tests the last step of publishing the static site, which turns the SDK's output into the site folder. A few small
 /// files take the place of that output, so that nothing needs to be compiled.
 /// </summary>
 public sealed class SiteFolderTests : IDisposable
@@ -17,6 +17,8 @@ public sealed class SiteFolderTests : IDisposable
         Write("staging/wwwroot/index.html", "<base href=\"./\" />");
         Write("staging/wwwroot/sw-files.js", "new");
         Write("staging/wwwroot/_results/index.txt", "");
+        Write("staging/wwwroot/help/manual/files.txt", "index.html\n");
+        Write("staging/wwwroot/help/manual/index.html", "new");
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
@@ -30,6 +32,9 @@ public sealed class SiteFolderTests : IDisposable
         Write("Ann's site/help/index.html", SitePage);
         Write("Ann's site/_results/index.txt", "_results/old.bin\n");
         Write("Ann's site/_results/old.bin", "old");
+        Write("Ann's site/help/manual/files.txt", "index.html\nteach/old.html\n");
+        Write("Ann's site/help/manual/index.html", "old");
+        Write("Ann's site/help/manual/teach/old.html", "old");
         Write("Ann's site/old.css", "old");
         Write("Ann's site/old.css.br", "old");
         Write("Ann's site/_framework/old.wasm", "old");
@@ -38,6 +43,7 @@ public sealed class SiteFolderTests : IDisposable
 
         Assert.True(exitCode == 0, output);
         Assert.Equal("new", Read("Ann's site/sw-files.js"));
+        Assert.Equal("new", Read("Ann's site/help/manual/index.html"));
         Assert.Empty(Directory.GetFiles(_root, "old.*", SearchOption.AllDirectories));
         Assert.False(Directory.Exists(Path.Combine(_root, "Ann's site/lessons/retired")));
         Assert.Empty(Read("Ann's site/.nojekyll"));
