@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # A starting point for users of Cassandra and ScyllaDB: replication factor 3, with reads and writes at QUORUM.
-# docs/experiment/cassandra-and-scylladb.md explains these settings, and lists what they cannot model.
+# "For users of Cassandra and ScyllaDB" in the manual explains these settings, and lists what they cannot model.
 dynamokv: 1
 name: a-cassandra-like-cluster
 title: A Cassandra-like cluster survives a crash

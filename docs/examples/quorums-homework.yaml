@@ -1,4 +1,4 @@
-# An example of homework. The format is described in docs/reference/assignments.md.
+# An example of homework. The manual describes its format in "Assignment and submission formats".
 dynamokv_assignment: 1
 id: quorums-homework
 title: "Homework 2: Quorums"

@@ -20,8 +20,9 @@ internal static class FaultEndpoints
 
         routes.MapApi("POST", "/faults", InjectAsync).DescribeCreated<FaultCreatedAnswer>(
             ApiTag.Faults, "injectFault", "Inject a fault",
-            "A simulation accepts any fault that is valid in the 'faults' section of a scenario (see "
-            + "docs/reference/scenario-language.md). Examples: {\"for\": \"10s\", \"crash\": {\"node\": \"primary(cart)\"}}, "
+            "A simulation accepts any fault that is valid in the 'faults' section of a scenario (see the "
+            + "[scenario language](../help/manual/reference/scenario-language.html)). "
+            + "Examples: {\"for\": \"10s\", \"crash\": {\"node\": \"primary(cart)\"}}, "
             + "{\"partition\": {\"shape\": \"halves\"}}, {\"disk\": {\"node\": \"random(1)\", \"bitflip\": {\"keys\": "
             + "3}}}, {\"join\": {\"node\": \"F\"}}. The fault starts immediately unless you specify 'at', 'on' or "
             + "'every'. It lasts until it is healed unless you specify 'for'. expires_at is in simulated seconds. If "

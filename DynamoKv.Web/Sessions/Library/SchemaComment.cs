@@ -12,13 +12,21 @@ public static class SchemaComment
     internal const string SavedLine = Prefix + SavedSchemaPath;
 
     /// <summary>Starts a downloaded scenario, whose folder is unknown.</summary>
-    internal const string DownloadLine = "# Fields: see docs/reference/scenario-fields.md. For completion in an editor, use "
+    internal const string DownloadLine = "# Fields: see Scenario fields in the manual, under Help. " + SchemaAdvice;
+
+    /// <summary>Starts a scenario that release 0.7.0 downloaded.</summary>
+    private const string FormerDownloadLine = "# Fields: see docs/reference/scenario-fields.md. " + SchemaAdvice;
+
+    private const string SchemaAdvice = "For completion in an editor, use "
         + "docs/scenario.schema.json, beside the folder that 'dynamokv scenarios' prints.";
 
     private const string Prefix = "# yaml-language-server: $schema=";
 
     private static readonly string[] KnownLines =
-        [SavedLine, DownloadLine, Prefix + "../docs/scenario.schema.json", Prefix + "../../docs/scenario.schema.json"];
+    [
+        SavedLine, DownloadLine, FormerDownloadLine,
+        Prefix + "../docs/scenario.schema.json", Prefix + "../../docs/scenario.schema.json",
+    ];
 
     /// <summary>Returns a scenario's text as it is downloaded. JSON has no comments, so it is unchanged.</summary>
     internal static string AddForDownload(string text) =>

@@ -60,7 +60,8 @@ internal static class ScenarioGrammar
                 + "as they do in the experiment form.",
             ScalarCodecs.Boolean, file => file.AdaptsToSweep, (file, adapts) => file with { AdaptsToSweep = adapts }),
         ScenarioFields.Define("charts",
-            "Metrics that the experiment page shows and the commands plot, most important first. They are listed in `docs/reference/measures.md`.",
+            "Metrics that the experiment page shows and the commands plot, most important first. "
+            + "The manual lists them in Assertions and metrics.",
             ChartGrammar.Charts, file => file.Charts, (file, charts) => file with { Charts = charts }),
         ScenarioFields.Define<HuntPart>("hunt", "Limits on the faults that `dynamokv hunt` generates.",
             HuntGrammar.Hunt, file => file.Hunt!, (file, hunt) => file with { Hunt = hunt }))

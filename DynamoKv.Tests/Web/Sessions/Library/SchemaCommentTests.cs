@@ -61,6 +61,15 @@ public sealed class SchemaCommentTests
     }
 
     [Fact]
+    public void A_download_of_an_older_release_runs_as_the_same_bytes()
+    {
+        const string Line = "# Fields: see docs/reference/scenario-fields.md. For completion in an editor, use "
+            + "docs/scenario.schema.json, beside the folder that 'dynamokv scenarios' prints.\n";
+
+        Assert.Equal("name: a"u8.ToArray(), SchemaComment.Remove(Encoding.UTF8.GetBytes(Line + "name: a")));
+    }
+
+    [Fact]
     public void A_comment_that_names_another_schema_is_kept()
     {
         var bytes = Encoding.UTF8.GetBytes($"{Prefix}mine.json\ndynamokv: 1\n");

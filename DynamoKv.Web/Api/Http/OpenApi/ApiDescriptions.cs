@@ -75,7 +75,8 @@ internal static class ApiDescriptions
         - Read the whole response, because processing advances only as you read.
         - A client that reads while sending, such as curl, can send any number of lines. Python's `requests` and
         `urllib` and .NET's `HttpClient` send the whole body before reading the response. The server buffers these,
-        up to a limit (docs/reference/limits.md), in a node's data folder or the simulator's temporary folder.
+        up to a [limit](../help/manual/reference/limits.html), in a node's data folder or the simulator's temporary
+        folder.
         - If the request has a `Content-Length`, the response starts when the whole request has arrived, as nginx
         requires. The same buffer holds the lines that are waiting. The response starts earlier if the buffer is
         full, or if the client pauses for 1 second after a line or 30 seconds within a line. With chunked encoding,
