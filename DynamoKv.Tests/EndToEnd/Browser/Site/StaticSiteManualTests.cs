@@ -1,3 +1,4 @@
+using DynamoKv.Tests.Lessons;
 using DynamoKv.Tests.Manual;
 using DynamoKv.Web.Manual;
 using DynamoKv.Web.Sessions.Links;
@@ -45,7 +46,7 @@ public sealed class StaticSiteManualTests(StaticSiteFixture fixture) : BrowserTe
 
         await Expect(manual.Locator("h1")).ToHaveTextAsync("How Dynamo works");
         await manual.GetByRole(AriaRole.Link, new() { Name = "Lesson 1", Exact = true }).ClickAsync();
-        await Expect(manual.Locator("svg.ring").First).ToBeVisibleAsync();
+        await Expect(manual.Locator("main h1")).ToContainTextAsync(LessonFiles.Load("two-calls").Title);
         Assert.StartsWith($"{fixture.Address}/lessons/two-calls", manual.Url, StringComparison.Ordinal);
         watched.AssertNoErrors();
     }
