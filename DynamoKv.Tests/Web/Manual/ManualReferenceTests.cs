@@ -46,7 +46,9 @@ public sealed partial class ManualReferenceTests(SharedServer server)
     [Fact]
     public async Task Every_link_from_the_API_reference_has_a_target()
     {
-        var links = ApiLinkRegex().Matches((await server.GetAsync("/openapi/v1.json")).Text);
+        var document = await server.Client.GetStringAsync("/openapi/v1.json", TestContext.Current.CancellationToken);
+
+        var links = ApiLinkRegex().Matches(document);
 
         Assert.NotEmpty(links);
         Assert.All(links, link => Assert.True(Exists(link.Groups["path"].Value, link.Groups["section"].Value)));

@@ -90,6 +90,6 @@ public sealed class ManualServerTests(SharedServer server)
         await crawler.CrawlAsync();
 
         ProblemAssert.None(crawler.Problems);
-        Assert.Equal(ManualSite.BuiltIn.Files.Keys, crawler.Files);
+        Assert.Equal(ManualSite.BuiltIn.Files.Keys, crawler.Files.ToList());
     }
 }

@@ -20,7 +20,7 @@ public sealed class StaticSiteManualTests(StaticSiteFixture fixture) : BrowserTe
         await crawler.CrawlAsync();
 
         ProblemAssert.None(crawler.Problems);
-        Assert.Equal(ManualSite.BuiltIn.Files.Keys, crawler.Files);
+        Assert.Equal(ManualSite.BuiltIn.Files.Keys, crawler.Files.ToList());
         ProblemAssert.None(
             crawler.Files.Where(path => !ReadManualFile(path).AsSpan().SequenceEqual(ManualSite.BuiltIn.Files[path])));
     }
