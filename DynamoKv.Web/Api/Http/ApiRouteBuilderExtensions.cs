@@ -10,10 +10,19 @@ internal static class ApiRouteBuilderExtensions
 {
     /// <summary>Maps a route that rejects undeclared query parameters.</summary>
     public static RouteHandlerBuilder MapApi(
-        this IEndpointRouteBuilder routes, string method, string pattern, Func<ApiRequestContext, Task<IResult>> handler, params QueryParameter[] parameters) =>
-        // Without the cast, the lambda would be treated as a RequestDelegate and its result would be discarded.
-        routes.MapMethods(pattern, [method], (Delegate)(async (HttpContext http) => await handler(await ApiRequestContext.CreateAsync(http))))
+        this IEndpointRouteBuilder routes, string method, string pattern, Func<ApiRequestContext, Task<IResult>> handler, params QueryParameter[] parameters)
+    {
+        // For any other delegate type, ASP.NET Core would compile a wrapper per route at startup.
+        RequestDelegate serve = async http =>
+        {
+            var result = await handler(await ApiRequestContext.CreateAsync(http));
+            await result.ExecuteAsync(http);
+        };
+
+        // The cast selects the overload whose routes appear in the OpenAPI document.
+        return routes.MapMethods(pattern, [method], (Delegate)serve)
             .WithMetadata(new AllowedQueryParameters(parameters)).WithDefaultPolicy(method);
+    }
 
     public static RouteHandlerBuilder MapApi(
         this IEndpointRouteBuilder routes, string method, string pattern, Func<ApiRequestContext, IResult> handler, params QueryParameter[] parameters) =>
