@@ -1,5 +1,4 @@
 // The in-memory test server and helpers for inspecting its responses.
-using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Text.Json;
 using DynamoKv.Tests.Api.Http;
@@ -17,8 +16,9 @@ namespace DynamoKv.Tests.Api;
 /// <summary>Hosts the whole server in memory. Runs advance at 1,000 times real time, in short ticks.</summary>
 public class ServerFixture : WebApplicationFactory<Program>
 {
-    // Generating the OpenAPI document takes longer than starting a server, so servers of one type share the result.
-    private static readonly ConcurrentDictionary<Type, Lazy<Task<OpenApiResponseValidator>>> Validators = new();
+    // Generating the OpenAPI document takes longer than starting a server, and no setting changes its operations.
+    private static Task<OpenApiResponseValidator>? _validator;
+    private static object? _validatorLock;
 
     private HttpClient? _client;
 
@@ -63,11 +63,14 @@ public class ServerFixture : WebApplicationFactory<Program>
     }
 
     /// <summary>Returns the OpenAPI validator that checks every response from <see cref="SendAsync"/>.</summary>
-    public Task<OpenApiResponseValidator> GetValidatorAsync() => Validators.GetOrAdd(GetType(), _ => new(async () =>
+    public Task<OpenApiResponseValidator> GetValidatorAsync() =>
+        LazyInitializer.EnsureInitialized(ref _validator, ref _validatorLock, CreateValidatorAsync);
+
+    private async Task<OpenApiResponseValidator> CreateValidatorAsync()
     {
         var document = await Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1").GetOpenApiDocumentAsync();
         return new OpenApiResponseValidator(await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1));
-    })).Value;
+    }
 
     public Task<BufferedResponse> GetAsync(string path, params (string Name, string Value)[] headers) =>
         SendAsync(HttpMethod.Get, path, null, headers);
