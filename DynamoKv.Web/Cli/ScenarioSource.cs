@@ -44,7 +44,7 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
     public static string SuggestName(string argument, string fallback, params IEnumerable<string> otherNames) =>
         SpellingSuggestions.FormatSuggestion(
             System.IO.Path.GetFileNameWithoutExtension(argument),
-            new BuiltInScenarios(BuiltInScenarios.DefaultRoot).Ids.Concat(otherNames),
+            BuiltInScenarios.Default.Ids.Concat(otherNames),
             fallback);
 
     /// <summary>Lists the scenario files in a folder, sorted by name. Any other path is returned as it is.</summary>

@@ -54,7 +54,7 @@ public sealed class HelpTests
         var names = lines.Where(line => line.StartsWith(' ')).Select(line => line.TrimStart().Split(' ')[0]).ToList();
 
         Assert.Contains("a-node-crashes", names);
-        Assert.Equal(new BuiltInScenarios(BuiltInScenarios.DefaultRoot).Ids, names.Order(StringComparer.Ordinal));
+        Assert.Equal(BuiltInScenarios.Default.Ids, names.Order(StringComparer.Ordinal));
     }
 
     private static async Task<string[]> PrintInTerminalAsync(int width, string[] arguments)

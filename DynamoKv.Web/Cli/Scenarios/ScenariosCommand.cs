@@ -19,7 +19,7 @@ internal sealed class ScenariosCommand() : CliCommand("scenarios", "List the bun
     protected override async Task<int> RunAsync(
         ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
-        var topics = new BuiltInScenarios(BuiltInScenarios.DefaultRoot).All
+        var topics = BuiltInScenarios.Default.All
             .GroupBy(scenario => scenario.Theme is [_, ..] theme ? theme : "other", StringComparer.OrdinalIgnoreCase)
             .OrderBy(topic => topic.Key, StringComparer.OrdinalIgnoreCase)
             .Select(topic => HelpLayout.FormatList(

@@ -13,6 +13,9 @@ public sealed class BuiltInScenarios(string root)
 
     public static string DefaultRoot => Path.Combine(AppContext.BaseDirectory, "scenarios");
 
+    /// <summary>The scenarios in <see cref="DefaultRoot"/>, shared so that a process parses each file once.</summary>
+    public static BuiltInScenarios Default { get; } = new(DefaultRoot);
+
     /// <summary>All built-in scenarios, sorted by ID.</summary>
     public IReadOnlyList<ScenarioEntry> All => [.. _files.Value.Select(file => file.Entry.Value)];
 

@@ -27,7 +27,7 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     private const string LessonsFolder = "lessons";
     private const string LecturesFolder = "lectures";
 
-    public static LessonLibrary BuiltInOnly { get; } = new(BuiltInScenarios.DefaultRoot, new BuiltInScenarios(BuiltInScenarios.DefaultRoot));
+    public static LessonLibrary BuiltInOnly { get; } = new(BuiltInScenarios.DefaultRoot, BuiltInScenarios.Default);
 
     private readonly Lock _gate = new();
     private readonly FileTextStore? _store = savedFolder is null ? null : new FileTextStore(savedFolder);
@@ -39,7 +39,7 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
 
     /// <summary>Creates a server's library. A null data folder selects the default location.</summary>
     public static LessonLibrary Create(string? dataFolder) => new(
-        BuiltInScenarios.DefaultRoot, new BuiltInScenarios(BuiltInScenarios.DefaultRoot), Path.Combine(dataFolder ?? ServerFolder.GetDefaultRoot(), LessonsFolder));
+        BuiltInScenarios.DefaultRoot, BuiltInScenarios.Default, Path.Combine(dataFolder ?? ServerFolder.GetDefaultRoot(), LessonsFolder));
 
     public bool CanSave => _store is not null;
 

@@ -7,7 +7,7 @@ public sealed record ScenarioLibrary(BuiltInScenarios BuiltIn, SavedScenarioStor
 {
     /// <summary>Creates a server's library. A null data folder selects the default location.</summary>
     public static ScenarioLibrary Create(string? dataFolder) => new(
-        new BuiltInScenarios(BuiltInScenarios.DefaultRoot), new SavedScenarioStore(Path.Combine(dataFolder ?? ServerFolder.GetDefaultRoot(), "scenarios")));
+        BuiltInScenarios.Default, new SavedScenarioStore(Path.Combine(dataFolder ?? ServerFolder.GetDefaultRoot(), "scenarios")));
 
     /// <summary>Returns all scenarios, with user-saved scenarios first.</summary>
     /// <exception cref="IOException">The saved scenarios cannot be read.</exception>

@@ -34,7 +34,7 @@ public sealed class ScenarioCatalogTests : IDisposable
             .Where(file => !ChallengeLibrary.IsChallengeFile(Repository.GetPath("scenarios"), file))
             .Where(file => !LessonLibrary.IsLessonFile(Repository.GetPath("scenarios"), file)).Select(Path.GetFileNameWithoutExtension).Order(StringComparer.Ordinal);
 
-        var shipped = new BuiltInScenarios(BuiltInScenarios.DefaultRoot).All;
+        var shipped = BuiltInScenarios.Default.All;
 
         Assert.Equal(files, shipped.Select(entry => entry.Id));
         ProblemAssert.None(shipped.SelectMany(entry => entry.ParseResult.Problems.Select(problem => $"{entry.Id}: {problem}")));
@@ -175,7 +175,7 @@ public sealed class ScenarioCatalogTests : IDisposable
     [Fact]
     public void Every_built_in_scenario_has_a_known_theme() =>
         ProblemAssert.None(
-                new BuiltInScenarios(BuiltInScenarios.DefaultRoot).All.Where(
+                BuiltInScenarios.Default.All.Where(
                     entry => !ScenarioTheme.IsKnown(entry.Theme))
             .Select(entry => $"{entry.Id}: '{entry.Theme}'"));
 

@@ -7,7 +7,7 @@ namespace DynamoKv.Tests.UI.Lab;
 
 public sealed class QuorumPanelTests : ComponentTestBase
 {
-    private static readonly QuorumMetricsCache MetricsCache = new(new BuiltInScenarios(BuiltInScenarios.DefaultRoot));
+    private static readonly QuorumMetricsCache MetricsCache = new(BuiltInScenarios.Default);
 
     [Slow]
     [Theory]

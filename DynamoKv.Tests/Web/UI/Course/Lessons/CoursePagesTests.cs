@@ -147,7 +147,7 @@ public sealed class CoursePagesTests : LessonPageTestBase
     {
         File.WriteAllText(Path.Combine(_folder.CreateSubdirectory("lessons").FullName, "my-first.yaml"), text);
         BunitContext.Services.AddSingleton(
-            new LessonLibrary(_folder.FullName, new BuiltInScenarios(BuiltInScenarios.DefaultRoot)));
+            new LessonLibrary(_folder.FullName, BuiltInScenarios.Default));
         var browser = BunitContext.JSInterop.SetupModule("./js/settings.js");
         browser.Mode = JSRuntimeMode.Loose;
         browser.Setup<string?>("readKept", StorageKey).SetResult(saved?.Serialize());

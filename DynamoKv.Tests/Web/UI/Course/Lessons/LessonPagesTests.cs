@@ -33,7 +33,7 @@ public sealed class LessonPagesTests : LessonPageTestBase
         Directory.CreateDirectory(Path.Combine(_folder.FullName, "lessons"));
         File.WriteAllText(Path.Combine(_folder.FullName, "lessons", "two-calls.yaml"), Tests.Lessons.LessonFiles.ReadText("two-calls"));
         File.WriteAllText(Path.Combine(_folder.FullName, "lessons", "torn.yaml"), "dynamokv_lesson: 1\nid: torn\nnumbre: 3\n");
-        BunitContext.Services.AddSingleton(new LessonLibrary(_folder.FullName, new BuiltInScenarios(BuiltInScenarios.DefaultRoot)));
+        BunitContext.Services.AddSingleton(new LessonLibrary(_folder.FullName, BuiltInScenarios.Default));
 
         var page = Open("/lessons", "article");
 
@@ -99,7 +99,7 @@ public sealed class LessonPagesTests : LessonPageTestBase
     [Fact]
     public async Task A_saved_lesson_can_be_started_or_taught_from_the_editor()
     {
-        var library = new LessonLibrary(BuiltInScenarios.DefaultRoot, new BuiltInScenarios(BuiltInScenarios.DefaultRoot), Path.Combine(_folder.FullName, "own"));
+        var library = new LessonLibrary(BuiltInScenarios.DefaultRoot, BuiltInScenarios.Default, Path.Combine(_folder.FullName, "own"));
         BunitContext.Services.AddSingleton(library);
         var page = Open("/lessons/edit", ".result");
 

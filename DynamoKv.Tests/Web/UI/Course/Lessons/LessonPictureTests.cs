@@ -198,7 +198,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
     {
         var file = Path.Combine(_folder.CreateSubdirectory("lessons").FullName, $"{id}.yaml");
         await File.WriteAllTextAsync(file, text, TestContext.Current.CancellationToken);
-        var library = new LessonLibrary(_folder.FullName, new BuiltInScenarios(BuiltInScenarios.DefaultRoot));
+        var library = new LessonLibrary(_folder.FullName, BuiltInScenarios.Default);
         BunitContext.Services.AddSingleton(library);
         Assert.Empty(library.Find(id)!.ParseResult.Problems);
         var (pictures, marks) = (new List<RenderedPicture>(), LessonProgress.Begin.Marks);

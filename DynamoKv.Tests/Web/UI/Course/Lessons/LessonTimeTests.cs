@@ -87,7 +87,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         await base.InitializeAsync();
         var file = Path.Combine(_folder.CreateSubdirectory("lessons").FullName, "timed.yaml");
         await File.WriteAllTextAsync(file, LessonFile, TestContext.Current.CancellationToken);
-        var library = new LessonLibrary(_folder.FullName, new BuiltInScenarios(BuiltInScenarios.DefaultRoot));
+        var library = new LessonLibrary(_folder.FullName, BuiltInScenarios.Default);
         Assert.Empty(library.Find("timed")!.ParseResult.Problems);
         _lesson = library.Find("timed")!.Lesson!;
         BunitContext.Services.AddSingleton(library);

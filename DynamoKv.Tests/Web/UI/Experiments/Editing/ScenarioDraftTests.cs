@@ -110,7 +110,7 @@ public sealed class ScenarioDraftTests
     [Slow]
     [Fact]
     public void Every_built_in_scenario_round_trips_through_the_form() => Assert.All(
-        new BuiltInScenarios(BuiltInScenarios.DefaultRoot).All,
+        BuiltInScenarios.Default.All,
         entry =>
         {
             var draft = new ScenarioDraft(entry.Text);

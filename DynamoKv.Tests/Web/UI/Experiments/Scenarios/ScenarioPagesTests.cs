@@ -17,7 +17,7 @@ public sealed class ScenarioPagesTests : ComponentTestBase
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("dynamokv-pages-");
 
-    private ScenarioLibrary Library => new(new BuiltInScenarios(BuiltInScenarios.DefaultRoot), new SavedScenarioStore(_folder.FullName));
+    private ScenarioLibrary Library => new(BuiltInScenarios.Default, new SavedScenarioStore(_folder.FullName));
 
     private string CurrentPath => new Uri(BunitContext.Services.GetRequiredService<NavigationManager>().Uri).AbsolutePath;
 
