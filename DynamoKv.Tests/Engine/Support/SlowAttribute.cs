@@ -3,7 +3,7 @@ using Xunit.v3;
 namespace DynamoKv.Tests;
 
 /// <summary>
-/// Marks a test or test class as slow: it takes more than about half a second. Plain "dotnet test" skips slow
+/// Marks a test or test class as slow, by the rule in docs/contributing/testing.md. Plain "dotnet test" skips slow
 /// tests, and "dotnet test -p:AllTests=true" includes them.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]

@@ -48,6 +48,7 @@ public sealed class RequestFuzzTests(ListeningServer server) : IClassFixture<Lis
 
     private readonly RawHttpClient _http = new(server.ClientOptions.BaseAddress);
 
+    [Slow]
     [Fact]
     public void Random_requests_never_return_500() =>
         Gen.Select(AnyOf("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS", "PATCH"), TargetGenerator, HeadersGenerator, JsonGenerator).Sample(

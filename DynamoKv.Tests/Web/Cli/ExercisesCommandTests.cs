@@ -11,7 +11,7 @@ public sealed class ExercisesCommandTests : IDisposable
 
     [Theory]
     [InlineData("")]
-    [InlineData("new/my exercises")]
+    [SlowData("new/my exercises")]
     public async Task Creates_the_starter_with_the_engine_and_without_solutions(string subfolder)
     {
         var project = Path.Combine(_folder, subfolder);

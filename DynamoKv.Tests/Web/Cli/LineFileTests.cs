@@ -47,6 +47,7 @@ public sealed class LineFileTests : IDisposable
         Assert.Equal([(1L, "one"), (3L, "three")], LineFile.ReadNumbered(File.OpenRead(FilePath), "file"));
     }
 
+    [Slow]
     [Theory]
     [InlineData("backup", "--check")]
     [InlineData("restore", "--file")]

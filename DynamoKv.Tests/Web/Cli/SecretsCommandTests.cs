@@ -20,6 +20,7 @@ public sealed class SecretsCommandTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Slow]
     [Fact]
     public async Task Creates_secrets_that_a_node_accepts()
     {

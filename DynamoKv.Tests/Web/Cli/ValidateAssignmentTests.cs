@@ -12,8 +12,8 @@ public sealed class ValidateAssignmentTests : IDisposable
 
     [Theory]
     [InlineData("Homework 2", "Homework 3", 0, "Valid, but these items have no solution to play: unack")]
-    [InlineData("lesson: n-r-w", "lesson: missing", 1, "line 10,")]
-    [InlineData("par: 4", "solution: [{ wait: 1s }]", 1, "unacknowledged-write: The solution does not work.")]
+    [SlowData("lesson: n-r-w", "lesson: missing", 1, "line 10,")]
+    [SlowData("par: 4", "solution: [{ wait: 1s }]", 1, "unacknowledged-write: The solution does not work.")]
     public async Task Checks_an_assignment_and_its_inline_items(string text, string edited, int code, string line)
     {
         var path = Path.Combine(_folder.Path, "homework.yaml");

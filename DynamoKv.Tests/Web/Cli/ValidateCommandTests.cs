@@ -27,9 +27,9 @@ public sealed class ValidateCommandTests : IDisposable
 
     [Theory]
     [InlineData("level: easy", "level: hard", 0, "mine.yaml: Valid.")]
-    [InlineData("level: easy", "level: trivial", 1, "mine.yaml: line 5,")]
-    [InlineData("versions: 5", "versions: 6", 1, "mine.yaml: The solution does not work.")]
-    [InlineData("answered, op: get, versions: 5", "node, node: A, is: up", 1, "before the player does anything")]
+    [SlowData("level: easy", "level: trivial", 1, "mine.yaml: line 5,")]
+    [SlowData("versions: 5", "versions: 6", 1, "mine.yaml: The solution does not work.")]
+    [SlowData("answered, op: get, versions: 5", "node, node: A, is: up", 1, "before the player does anything")]
     public async Task Reports_on_each_file_in_a_folder(string original, string replacement, int code, string line)
     {
         await File.WriteAllTextAsync(

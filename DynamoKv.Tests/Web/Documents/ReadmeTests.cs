@@ -13,7 +13,7 @@ public sealed class ReadmeTests
 
     [Theory]
     [InlineData("README.md", "milk")]
-    [InlineData("docs/reference/http-api.md", "buy eggs")]
+    [SlowData("docs/reference/http-api.md", "buy eggs")]
     public async Task Documented_curl_commands_succeed_when_run_in_order(string document, string value)
     {
         await using var server = await RealServer.StartAsync();

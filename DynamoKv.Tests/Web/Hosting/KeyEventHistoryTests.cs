@@ -11,6 +11,7 @@ namespace DynamoKv.Tests.Hosting;
 
 public sealed class KeyEventHistoryTests
 {
+    [Slow]
     [Fact]
     [Limit("Recent events kept for /api/v1/events?key=")]
     public void Default_limits_are_20_events_per_key_20000_in_total_and_16_MiB()
@@ -127,6 +128,7 @@ public sealed class KeyEventHistoryTests
         Task<IReadOnlyList<TracedStep>> GetEventsAsync(string key) => WithTimeout(host.EventsOfAsync(Key.Of(key), CancellationToken.None));
     }
 
+    [Slow]
     [Fact]
     public void Rate_limiter_bounds_the_events_recorded_per_second()
     {
@@ -201,6 +203,7 @@ public sealed class KeyEventHistoryTests
         Assert.Equal(new Instant(2), Assert.Single(events.GetEvents(other)).At);
     }
 
+    [Slow]
     [Fact]
     public void History_does_not_keep_references_to_request_objects()
     {

@@ -90,6 +90,7 @@ public sealed class WrongClockTests : IAsyncDisposable
         Assert.Equal(2, ClockInfo.From(received.Clocks)!.OffsetSeconds["node-2"]!.Value / 86_400, precision: 2);
     }
 
+    [Slow]
     [Fact]
     public async Task Single_node_reaps_after_a_forward_jump_only_once_the_grace_period_has_passed()
     {
@@ -107,6 +108,7 @@ public sealed class WrongClockTests : IAsyncDisposable
         await WaitUntilAsync(async () => (await AdvanceAsync(host, time)).Store.Keys == 0, "the value is reaped");
     }
 
+    [Slow]
     [Fact]
     public async Task Forward_jump_does_not_expire_hints()
     {

@@ -35,6 +35,7 @@ public sealed class IdleLiveSessionTests
         Assert.Equal(NodeCondition.Up, await RefreshAndGetConditionAsync(cluster));
     }
 
+    [Slow]
     [Fact]
     public async Task A_member_that_froze_during_an_idle_period_is_shown_as_down()
     {

@@ -16,7 +16,7 @@ public sealed class InterruptedScanTests : IAsyncDisposable
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SlowData(false)]
     public async Task A_backup_records_a_change_that_finishes_after_its_header(bool changes)
     {
         await WaitForMembersAsync();
@@ -38,6 +38,7 @@ public sealed class InterruptedScanTests : IAsyncDisposable
         Assert.Equal(changes, reader.HasRingChanged);
     }
 
+    [Slow]
     [Fact]
     public async Task An_export_fails_if_a_change_finishes_before_its_end()
     {

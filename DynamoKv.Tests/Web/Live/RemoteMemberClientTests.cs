@@ -22,6 +22,7 @@ public sealed class RemoteMemberClientTests
         Assert.Equal(100, _peer.CallCount);
     }
 
+    [Slow]
     [Fact]
     [Limit("Requests forwarded with via, per member")]
     public async Task Request_that_times_out_in_the_queue_is_rejected_as_busy()

@@ -29,6 +29,7 @@ public sealed class SlowMemberStatusTests
         Assert.Equal(2, blockers.Count(blocker => blocker.Kind == StopBlockerKind.NotResponding));
     }
 
+    [Slow]
     [Fact]
     public async Task Members_that_the_failure_detector_marks_as_down_lose_the_quorum()
     {

@@ -14,7 +14,7 @@ namespace DynamoKv.Tests.Released;
 /// <summary>Opens archives written by released versions.</summary>
 public sealed class ReleasedArchiveTests
 {
-    public static TheoryData<string> Archives => ReleasedFiles.GetCommitsWithFile("archive.db");
+    public static TheoryData<string> Archives => ReleasedFiles.GetTieredCommitsWithFile("archive.db");
 
     [Theory]
     [MemberData(nameof(Archives))]

@@ -20,7 +20,7 @@ public sealed class ReleasedDataTests : IDisposable
 
     public static TheoryData<string> Backups => ReleasedFiles.GetCommitsWithFile("backup");
 
-    public static TheoryData<string> Exports => ReleasedFiles.GetCommitsWithFile("export");
+    public static TheoryData<string> Exports => ReleasedFiles.GetTieredCommitsWithFile("export");
 
     public void Dispose() => _folder.Dispose();
 

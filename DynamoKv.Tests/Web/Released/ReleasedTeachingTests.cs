@@ -45,6 +45,7 @@ public sealed class ReleasedTeachingTests : IDisposable
             ClassResultsCsv.Format(classroom.State).TrimStart('\uFEFF').TrimEnd().Split("\r\n"));
     }
 
+    [Slow]
     [Theory]
     [MemberData(nameof(Assignments))]
     public async Task Gives_a_submission_the_same_grade(string commit)

@@ -62,6 +62,7 @@ public sealed class AccessScopePageTests : ComponentTestBase
         Assert.False(page.Instance.Workspace.Run.IsShared);
     }
 
+    [Slow]
     [Fact]
     public void Scenarios_and_lessons_do_not_require_the_admin_scope()
     {

@@ -22,6 +22,7 @@ public sealed class LivePagesAfterBatchTests() : LivePageTestBase(FastLiveOption
         page.WaitForAssertion(() => Assert.Equal((20, 40), (page.FindAll(".flow-call").Count, page.FindAll(".flow-message").Count)));
     }
 
+    [Slow]
     [Fact]
     public async Task Plots_still_report_an_unreachable_member_after_the_log_overflows()
     {
@@ -35,6 +36,7 @@ public sealed class LivePagesAfterBatchTests() : LivePageTestBase(FastLiveOption
         Assert.Contains("no trace from n3", page.WaitForElement("section[aria-labelledby=plot-gaps]").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task The_key_page_reports_when_history_has_been_evicted()
     {

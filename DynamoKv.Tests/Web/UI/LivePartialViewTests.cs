@@ -18,6 +18,7 @@ namespace DynamoKv.Tests.UI;
 /// </summary>
 public sealed class LivePartialViewTests : LivePageTestBase
 {
+    [Slow]
     [Fact]
     public async Task Shows_the_siblings_of_a_key_written_before_the_page_opened()
     {
@@ -53,6 +54,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
             page.FindAll(".state-grid .is-chosen ~ td").Select(cell => cell.TextContent.Trim())));
     }
 
+    [Slow]
     [Fact]
     public async Task Partial_reports_do_not_make_identical_replicas_appear_divergent()
     {
@@ -96,6 +98,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
         Assert.Equal(("1,200", TextTemplate.Format(StateText.AmongObserved, 0, 1)), (lines[StateText.Tombstones], lines[StateText.Siblings]));
     }
 
+    [Slow]
     [Fact]
     public async Task The_member_list_does_not_count_deleted_keys()
     {
@@ -107,6 +110,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.Equal(["0 keys", "0 keys", "0 keys"], page.FindAll(".node-keys").Select(keys => keys.TextContent)));
     }
 
+    [Slow]
     [Theory]
     [InlineData("/keys/tea?history=1")]
     [InlineData("/lab/main?v=ring,versions,state&k=tea&sel=node:n1")]

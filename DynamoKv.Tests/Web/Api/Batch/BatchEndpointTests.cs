@@ -79,6 +79,7 @@ public sealed class BatchEndpointTests(SharedServer server)
         Assert.Equal("1", lines[1].GetProperty("value").GetString());
     }
 
+    [Slow]
     [Fact]
     public async Task Batch_lines_for_the_same_key_run_sequentially()
     {
@@ -94,6 +95,7 @@ public sealed class BatchEndpointTests(SharedServer server)
         Assert.Equal("20", lines[^1].GetProperty("value").GetString());
     }
 
+    [Slow]
     [Fact]
     public async Task A_batch_larger_than_the_in_flight_limit_returns_all_results_in_order()
     {

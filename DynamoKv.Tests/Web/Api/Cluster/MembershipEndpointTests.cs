@@ -193,6 +193,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
         (await server.PostAsync(run + "/cluster/plan?via=B", null)).AssertProblem(503, "B is down");
     }
 
+    [Slow]
     [Fact]
     public async Task A_plan_and_a_removal_say_what_the_stopped_members_mean()
     {

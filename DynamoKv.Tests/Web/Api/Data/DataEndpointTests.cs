@@ -229,6 +229,7 @@ public sealed class DataEndpointTests(SharedServer server)
         Assert.Equal(200, (await server.GetAsync("/api/v1/data/all?r=3&pr=3&timeout_ms=5000&raw=false&via=C")).Status);
     }
 
+    [Slow]
     [Fact]
     [Limit("Value size")]
     public async Task Limits_values_to_1_MiB()

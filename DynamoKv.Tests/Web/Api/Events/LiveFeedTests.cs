@@ -38,6 +38,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
         Assert.Equal(2, conflict.GetProperty("siblings").GetInt32());
     }
 
+    [Slow]
     [Fact]
     public async Task An_unreachable_member_is_reported_in_a_fault_frame()
     {

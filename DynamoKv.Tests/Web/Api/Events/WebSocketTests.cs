@@ -64,6 +64,7 @@ public sealed class WebSocketTests : IDisposable
         Assert.Equal(["type", "timestamp", "nodes", "storage", "replication"], frame.GetPropertyNames());
     }
 
+    [Slow]
     [Fact]
     public async Task Rejects_a_cross_origin_websocket_connection()
     {
@@ -75,10 +76,12 @@ public sealed class WebSocketTests : IDisposable
         Assert.Contains("403", exception.Message, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_rejected_cross_origin_connection_receives_an_explanation() =>
         (await _server.GetAsync("/ws", ("Origin", "http://evil.example"), ("Upgrade", "websocket"))).AssertProblem(403, "Cross-origin");
 
+    [Slow]
     [Fact]
     public async Task The_run_goes_idle_when_the_last_websocket_disconnects()
     {

@@ -107,6 +107,7 @@ public sealed class FaultEndpointTests(SharedServer server)
         Assert.Equal(200, (await server.GetAsync(run + "/data/k?via=B")).Status);
     }
 
+    [Slow]
     [Fact]
     [Limit("Wait for a healed node to start")]
     public async Task A_heal_reports_a_node_that_cannot_finish_starting()

@@ -16,6 +16,7 @@ public sealed class InputEncodingTests
     private const int Iterations = 400;
     private static readonly TextFileVariant PlainUtf8 = TextFileVariant.All[0];
 
+    [Slow]
     [Fact]
     public void Yaml_scenario_parses_identically_in_every_encoding_and_line_ending() =>
         Gen.Select(TextFileVariant.StringGenerator.Where(word => word.Length > 0), TextFileVariant.StringGenerator, TextFileVariant.Generator).Sample((key, value, form) =>

@@ -164,6 +164,7 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
         Assert.Empty(await ReadValuesAsync(run, "my/gone"));
     }
 
+    [Slow]
     [Fact]
     public async Task Import_does_not_overwrite_a_concurrent_client_write()
     {

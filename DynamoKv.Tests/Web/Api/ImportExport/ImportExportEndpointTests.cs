@@ -49,6 +49,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         Assert.Equal(values.Select(Encoding.UTF8.GetString), read.Order(StringComparer.Ordinal));
     }
 
+    [Slow]
     [Fact]
     [Limit("Import line (all siblings of one key)")]
     public async Task Import_reports_a_line_over_16_MiB_and_continues()
@@ -68,6 +69,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         Assert.Empty((await server.GetAsync(run + "/export?prefix=gone")).Body);
     }
 
+    [Slow]
     [Fact]
     public async Task An_expired_value_is_not_restored_by_import()
     {
@@ -211,6 +213,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         Assert.Contains(line.GetProperty("status").GetInt32(), new[] { 503, 504 });
     }
 
+    [Slow]
     [Fact]
     [Limit("Failed lines listed per import")]
     public async Task Import_lists_the_first_1000_errors_and_counts_the_rest()

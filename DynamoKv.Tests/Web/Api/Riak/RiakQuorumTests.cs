@@ -63,6 +63,7 @@ public sealed class RiakQuorumTests(RiakServer server, RiakQuorumTests.Recording
         Assert.Equal(204, (await server.StoreAsync(path, "bread", ("If-Match", "*"))).Status);
     }
 
+    [Slow]
     [Theory]
     [InlineData("If-Match")]
     [InlineData("If-None-Match")]

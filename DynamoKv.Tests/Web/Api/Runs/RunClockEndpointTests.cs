@@ -12,10 +12,11 @@ public sealed class RunClockEndpointTests : IDisposable
 
     private readonly JumpingServer _server = new();
 
+    [Slow]
     [Theory]
     [InlineData("/api/v1/data/k", "/api/v1/data/k")]
-    [SlowData("/api/v1/data/k", "/api/v1/data/k?r=3")]
-    [SlowData("/buckets/b/keys/k", "/buckets/b/keys/k")]
+    [InlineData("/api/v1/data/k", "/api/v1/data/k?r=3")]
+    [InlineData("/buckets/b/keys/k", "/buckets/b/keys/k")]
     public async Task A_value_in_the_main_run_expires_while_the_client_waits(string write, string read)
     {
         using var value = ServerFixture.CreateTextContent("v", "text/plain");
@@ -28,6 +29,7 @@ public sealed class RunClockEndpointTests : IDisposable
         Assert.Equal((404, false), (expired.Status, expired.Headers.ContainsKey(SkippedHeader)));
     }
 
+    [Slow]
     [Fact]
     public async Task A_timed_fault_in_the_main_run_ends_while_the_client_waits()
     {
@@ -77,10 +79,11 @@ public sealed class RunClockEndpointTests : IDisposable
     public async Task An_unknown_clock_is_rejected() =>
         (await _server.PostAsync("/api/v1/runs?clock=wall", null)).AssertProblem(400, "real_time or on_demand");
 
+    [Slow]
     [Theory]
     [InlineData("/health/ready")]
-    [SlowData("/api/v1/info")]
-    [SlowData("/api/v1/experiments")]
+    [InlineData("/api/v1/info")]
+    [InlineData("/api/v1/experiments")]
     public async Task Polling_a_route_that_does_not_use_the_run_does_not_advance_it(string path)
     {
         await _server.GetAsync("/api/v1/status");

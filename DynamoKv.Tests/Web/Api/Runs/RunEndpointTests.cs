@@ -125,6 +125,7 @@ public sealed class RunEndpointTests(ServerFixture server) : IClassFixture<Serve
     public async Task Controlling_an_unknown_run_returns_404() =>
         (await server.PostAsync("/api/v1/runs/run-99999/control", new { action = "play" })).AssertProblem(404, "Run 'run-99999'");
 
+    [Slow]
     [Fact]
     public async Task Creating_a_run_returns_503_at_the_run_limit()
     {

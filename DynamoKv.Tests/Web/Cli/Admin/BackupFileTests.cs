@@ -66,6 +66,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Contains("manifest.json is missing", (await AdminCommandFixture.RunAsync(null, "backup", "--check", folder)).Errors, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Failed_backup_keeps_the_existing_file_and_leaves_no_partial_file()
     {
@@ -78,10 +79,11 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Empty(Directory.GetFiles(_fixture.Folder.Path, "*.part"));
     }
 
+    [Slow]
     [Theory]
     [InlineData("my diary")]
-    [SlowData("{\n  \"DynamoKv\": {}\n}")]
-    [SlowData("""{"key":"of another service"}""")]
+    [InlineData("{\n  \"DynamoKv\": {}\n}")]
+    [InlineData("""{"key":"of another service"}""")]
     public async Task Backup_does_not_overwrite_an_unrelated_file(string other)
     {
         Assert.Equal(0, (await _fixture.RunAsAdminAsync("backup", "--export", "--out", BackupPath)).Code);
@@ -189,6 +191,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Equal((0, ""), (restored.Code, restored.Errors));
     }
 
+    [Slow]
     [Fact]
     public async Task Importing_unknown_keys_warns_that_deleted_keys_may_reappear()
     {
@@ -201,6 +204,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.Matches("1 of the imported keys.*reappeared", errors);
     }
 
+    [Slow]
     [Fact]
     public async Task Restoring_a_backup_older_than_the_tombstone_retention_period_requires_an_override()
     {

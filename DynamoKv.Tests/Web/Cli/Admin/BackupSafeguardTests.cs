@@ -27,6 +27,7 @@ public sealed class BackupSafeguardTests(AdminCommandFixture fixture) : IClassFi
         Assert.Equal(older.Split('\n'), File.ReadLines($"{_backupPath}.previous"));
     }
 
+    [Slow]
     [Fact]
     public async Task Exporting_an_empty_cluster_fails_and_keeps_the_earlier_export()
     {

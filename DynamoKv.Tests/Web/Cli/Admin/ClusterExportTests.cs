@@ -15,6 +15,7 @@ public sealed class ClusterExportCollection
 [Collection(ClusterExportCollection.Name)]
 public sealed class ClusterExportTests
 {
+    [Slow]
     [Fact]
     public async Task Export_fails_while_too_many_members_are_down_unless_partial_is_set()
     {
@@ -41,6 +42,7 @@ public sealed class ClusterExportTests
         Assert.Contains("\"key\":\"cart\"", await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Export_matches_the_key_prefix_literally()
     {

@@ -43,6 +43,7 @@ public sealed class InterruptedExportTests : IDisposable
         Assert.Empty(Directory.GetFiles(_folder.Path));
     }
 
+    [Slow]
     [Fact]
     public async Task Export_continues_if_the_remaining_members_are_enough()
     {

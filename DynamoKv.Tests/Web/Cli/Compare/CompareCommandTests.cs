@@ -29,6 +29,7 @@ public sealed class CompareCommandTests : IDisposable
 
     private string Results => Path.Combine(Real, "results.jsonl");
 
+    [Slow]
     [Fact]
     public async Task Scenario_file_is_simulated_with_the_production_profile_and_the_real_seeds()
     {
@@ -63,6 +64,7 @@ public sealed class CompareCommandTests : IDisposable
         Assert.Equal(4, html.Split("<svg").Length - 1);
     }
 
+    [Slow]
     [Fact]
     public async Task Sweep_cells_are_matched_by_name_and_summarized()
     {
@@ -80,6 +82,7 @@ public sealed class CompareCommandTests : IDisposable
         Assert.Contains("(1 seed compared)", output);
     }
 
+    [Slow]
     [Fact]
     public async Task An_experiment_without_assertions_is_compared_by_its_metrics_with_the_fixed_placement()
     {
@@ -122,6 +125,7 @@ public sealed class CompareCommandTests : IDisposable
         Assert.Contains("Requests were late.", output);
     }
 
+    [Slow]
     [Fact]
     public async Task Calibrated_scenario_is_simulated_and_saved()
     {
@@ -155,6 +159,7 @@ public sealed class CompareCommandTests : IDisposable
         Assert.Contains(message, await FailAsync(file, Real));
     }
 
+    [Slow]
     [Fact]
     public async Task Invalid_arguments_are_errors()
     {

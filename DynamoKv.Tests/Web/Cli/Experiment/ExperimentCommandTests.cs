@@ -76,6 +76,7 @@ public sealed class ExperimentCommandTests
             Directory.GetFiles(folder.Path, "*.svg").Select(Path.GetFileName).Order(StringComparer.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public async Task Sweep_without_assertions_succeeds()
     {
@@ -148,6 +149,7 @@ public sealed class ExperimentCommandTests
         Assert.Equal(first, File.ReadAllText(Path.Combine(folder.Path, "out", "two-cells-means.csv")));
     }
 
+    [Slow]
     [Fact]
     public async Task Staleness_experiment_accepts_a_latency_file()
     {
@@ -162,6 +164,7 @@ public sealed class ExperimentCommandTests
         Assert.True(File.Exists(Path.Combine(folder.Path, "pbs-my-latencies.csv")));
     }
 
+    [Slow]
     [Fact]
     public async Task Staleness_experiment_reports_how_it_read_the_latency_file()
     {

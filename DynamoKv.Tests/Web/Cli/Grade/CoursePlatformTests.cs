@@ -42,10 +42,10 @@ public sealed class CoursePlatformTests : IDisposable
 
     [Theory]
     [InlineData(",", "Assignment: Week 3 (Real)", "", "5", "0", "-")]
-    [InlineData(",", "ASSIGNMENT: WEEK 3 (REAL)", "", "5", "0", "-")]
-    [InlineData(":", "Week 3", "", "5", "0", "-")]
-    [InlineData("\t", "Week 3", "", "5", "0", "-")]
-    [InlineData(";", "Quiz: Other (Real)", ",Week 3", "-,5", "-,0", "-,")]
+    [SlowData(",", "ASSIGNMENT: WEEK 3 (REAL)", "", "5", "0", "-")]
+    [SlowData(":", "Week 3", "", "5", "0", "-")]
+    [SlowData("\t", "Week 3", "", "5", "0", "-")]
+    [SlowData(";", "Quiz: Other (Real)", ",Week 3", "-,5", "-,0", "-,")]
     public async Task Moodle_gets_a_grade_for_an_unreadable_file(
         string separator, string column, string added, string ann, string bob, string cem)
     {
@@ -174,7 +174,7 @@ public sealed class CoursePlatformTests : IDisposable
 
     [Theory]
     [InlineData("five-siblings", "2 wrong answers are right for s1")]
-    [InlineData("merge-clocks", "the moves in five-siblings fit s1")]
+    [SlowData("merge-clocks", "the moves in five-siblings fit s1")]
     public async Task Only_the_copy_is_flagged(string omitted, string note)
     {
         var original = Solve("s1");
@@ -199,6 +199,7 @@ public sealed class CoursePlatformTests : IDisposable
             text => Assert.Contains(HttpUtility.HtmlEncode(text), Read("out/replays/001-s1.html"), StringComparison.Ordinal));
     }
 
+    [Slow]
     [Theory]
     [InlineData(10_001, 1)]
     [InlineData(257, 1 << 20)]

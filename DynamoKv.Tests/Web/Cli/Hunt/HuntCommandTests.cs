@@ -195,6 +195,7 @@ public sealed class HuntCommandTests : IDisposable
         Assert.False(Directory.Exists(Folder));
     }
 
+    [Slow]
     [Theory]
     [InlineData("r=1", 1)]
     [InlineData("r = 3", 0)]
@@ -223,6 +224,7 @@ public sealed class HuntCommandTests : IDisposable
         Assert.DoesNotContain('\e', error);
     }
 
+    [Slow]
     [Fact]
     public async Task Control_characters_in_a_scenario_do_not_reach_the_terminal()
     {

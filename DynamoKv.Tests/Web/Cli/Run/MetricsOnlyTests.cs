@@ -31,7 +31,7 @@ public sealed class MetricsOnlyTests : IDisposable
 
     [Theory]
     [InlineData("run")]
-    [InlineData("experiment")]
+    [SlowData("experiment")]
     public async Task Writes_the_same_tables_and_plots_without_run_folders_and_hashes(string command)
     {
         await RunAsync("run", "full");
@@ -44,6 +44,7 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.All(ResultsFolder.ReadRecords(GetPath("metrics")), record => Assert.Empty(record.Hash));
     }
 
+    [Slow]
     [Fact]
     public async Task Resuming_or_merging_with_full_runs_adds_the_hashes()
     {
@@ -60,6 +61,7 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.Equal(2, Directory.GetDirectories(GetPath("metrics", "runs")).Length);
     }
 
+    [Slow]
     [Fact]
     public async Task Merged_shards_give_the_same_impact_table_and_conclusion()
     {
@@ -74,6 +76,7 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.Contains(Read("whole", "conclusion.txt"), printed, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Runs_that_were_stored_without_their_impact_are_not_measured()
     {
@@ -89,7 +92,7 @@ public sealed class MetricsOnlyTests : IDisposable
 
     [Theory]
     [InlineData("for = 500ms")]
-    [InlineData("out.for = 500ms")]
+    [SlowData("out.for = 500ms")]
     public async Task A_cell_can_be_selected_by_its_key_or_its_label(string name)
     {
         await RunAsync("run", "one", "--metrics-only", "--cell", name);
@@ -108,6 +111,7 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.Contains("--metrics-only", error.Message, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Pooled_runs_keep_no_histograms_or_timelines()
     {
@@ -119,6 +123,7 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.All(pooled.GetPool("quick", "for = 1s").Timeline.Intervals, slice => Assert.Equal(2, slice.Runs));
     }
 
+    [Slow]
     [Fact]
     public async Task Pooled_runs_keep_only_the_sentences_that_a_report_can_quote()
     {
@@ -137,6 +142,7 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.Equal([1UL, 2UL, 3UL, 5UL], withSentence.Select(run => run.Seed).Order());
     }
 
+    [Slow]
     [Fact]
     public async Task A_resumed_folder_does_not_keep_its_runs_in_memory()
     {
@@ -159,6 +165,7 @@ public sealed class MetricsOnlyTests : IDisposable
         GC.KeepAlive(pooled);
     }
 
+    [Slow]
     [Fact]
     public async Task Resuming_keeps_only_the_last_complete_line_of_each_run()
     {

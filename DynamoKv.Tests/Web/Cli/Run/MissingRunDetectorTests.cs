@@ -10,6 +10,7 @@ public sealed class MissingRunDetectorTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Slow]
     [Fact]
     public async Task Merge_reports_missing_and_incomplete_shards()
     {
@@ -31,7 +32,7 @@ public sealed class MissingRunDetectorTests : IDisposable
 
     [Theory]
     [InlineData("r = 2")]
-    [InlineData("r=2")]
+    [SlowData("r=2")]
     public async Task Cell_option_runs_a_single_sweep_cell(string name)
     {
         var scenario = _folder.WriteScenario("sweep.yaml", RunCommandWorkspace.SweepScenario);

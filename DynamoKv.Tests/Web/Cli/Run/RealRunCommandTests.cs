@@ -45,6 +45,7 @@ public sealed class RealRunCommandTests : IDisposable
         Assert.DoesNotContain("--profile", output, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task An_experiment_runs_every_cell_with_the_fixed_placement_and_lists_the_cells()
     {
@@ -88,6 +89,7 @@ public sealed class RealRunCommandTests : IDisposable
         Assert.Equal(13, _workspace.ReadAllFiles("out").Keys.Count(path => Path.GetFileName(path) == "log.jsonl"));
     }
 
+    [Slow]
     [Fact]
     public async Task An_overloaded_run_is_inconclusive_until_it_is_repeated()
     {
@@ -125,6 +127,7 @@ public sealed class RealRunCommandTests : IDisposable
         Assert.Single(ReadRecords("out"));
     }
 
+    [Slow]
     [Fact]
     public async Task Real_and_simulated_runs_never_share_a_folder()
     {
@@ -145,6 +148,7 @@ public sealed class RealRunCommandTests : IDisposable
             StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public async Task Real_runs_with_different_seeds_can_be_merged()
     {

@@ -30,6 +30,7 @@ public sealed class ResultsManifestTests : IDisposable
             Environment.MachineName, manifest["machine"]!.ToJsonString(), StringComparison.OrdinalIgnoreCase);
     }
 
+    [Slow]
     [Fact]
     public async Task Results_folder_contains_an_exact_copy_of_the_scenario()
     {
@@ -47,6 +48,7 @@ public sealed class ResultsManifestTests : IDisposable
         Assert.Equal((3, 50), ((int)ReadManifest("c")["scenarios"]![0]!["first_seed"]!, (int)ReadManifest("c")["scenarios"]![0]!["last_seed"]!));
     }
 
+    [Slow]
     [Fact]
     public async Task Merged_manifest_lists_the_earlier_commands_of_every_shard()
     {

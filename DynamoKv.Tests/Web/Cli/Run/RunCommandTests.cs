@@ -169,6 +169,7 @@ public sealed class RunCommandTests : IDisposable
         Assert.Equal([1, 1, 2, 2], shardFolders.Select(shard => File.ReadAllLines(Path.Combine(shard, "results.jsonl")).Length).Order());
     }
 
+    [Slow]
     [Fact]
     public async Task Resume_restores_the_full_results_after_an_interrupted_write()
     {
@@ -204,6 +205,7 @@ public sealed class RunCommandTests : IDisposable
         Assert.Equal(_workspace.ReadResultFiles("whole"), _workspace.ReadResultFiles("out"));
     }
 
+    [Slow]
     [Fact]
     public async Task Resuming_with_a_different_seed_is_rejected()
     {
@@ -218,6 +220,7 @@ public sealed class RunCommandTests : IDisposable
         Assert.Equal(0, (await RunCommandWorkspace.RunAsync([.. arguments, "3"])).Code);
     }
 
+    [Slow]
     [Fact]
     public async Task Resuming_with_fewer_seeds_preserves_existing_results()
     {
@@ -230,6 +233,7 @@ public sealed class RunCommandTests : IDisposable
         Assert.Equal(4, Directory.GetFiles(_workspace.GetPath("out/runs"), "history.csv", SearchOption.AllDirectories).Length);
     }
 
+    [Slow]
     [Fact]
     public async Task Scenario_file_in_the_results_folder_is_not_overwritten()
     {
@@ -246,6 +250,7 @@ public sealed class RunCommandTests : IDisposable
     public async Task Rejects_options_that_would_have_no_effect(string option, string value, string pattern) =>
         Assert.Matches(pattern, (await Assert.ThrowsAsync<SettingException>(() => RunCommandWorkspace.RunAsync("a.yaml", option, value))).Message);
 
+    [Slow]
     [Fact]
     public async Task A_new_title_or_summary_does_not_prevent_resuming()
     {
@@ -261,6 +266,7 @@ public sealed class RunCommandTests : IDisposable
         static string GetSetup(string text) => new SweepExperiment(Engine.Scenarios.ScenarioReader.Require(text)).Setup;
     }
 
+    [Slow]
     [Fact]
     public async Task Resume_and_merge_reject_results_from_a_different_scenario_version()
     {

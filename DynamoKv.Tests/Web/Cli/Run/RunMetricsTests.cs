@@ -28,6 +28,7 @@ public sealed class RunMetricsTests : IDisposable
 
     public void Dispose() => _workspace.Dispose();
 
+    [Slow]
     [Fact]
     public async Task Windowed_assertion_is_a_column_a_number_and_a_plot()
     {
@@ -74,6 +75,7 @@ public sealed class RunMetricsTests : IDisposable
         Assert.False(Directory.Exists(_workspace.GetPath("out")));
     }
 
+    [Slow]
     [Fact]
     public async Task Run_and_experiment_write_identical_results()
     {
@@ -85,6 +87,7 @@ public sealed class RunMetricsTests : IDisposable
         Assert.Equal(_workspace.ReadResultFiles("run"), files);
     }
 
+    [Slow]
     [Fact]
     public async Task Experiment_moves_the_runs_of_a_changed_scenario_aside()
     {
@@ -98,6 +101,7 @@ public sealed class RunMetricsTests : IDisposable
         Assert.Equal(before["results.jsonl"], _workspace.ReadAllFiles("out")["before-1/results.jsonl"]);
     }
 
+    [Slow]
     [Fact]
     public async Task Experiment_keeps_another_scenario_file_of_the_same_name()
     {
@@ -130,6 +134,7 @@ public sealed class RunMetricsTests : IDisposable
         Assert.Contains("older version", resumed.Errors, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Sampled_convergence_time_of_an_older_experiment_is_missing()
     {

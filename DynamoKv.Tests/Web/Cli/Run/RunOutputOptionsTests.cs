@@ -30,6 +30,7 @@ public sealed class RunOutputOptionsTests : IDisposable
     /// <summary>
     /// Output is saved for the first run and the next 10 failed runs, so 3 of 14 failed runs are omitted.
     /// </summary>
+    [Slow]
     [Theory]
     [InlineData(11, 0)]
     [InlineData(14, 3)]
@@ -75,8 +76,8 @@ public sealed class RunOutputOptionsTests : IDisposable
 
     [Theory]
     [InlineData("plain", "in log.jsonl,")]
-    [InlineData("gzip", "in log.jsonl.gz,")]
-    [InlineData("none", "replay.html")]
+    [SlowData("gzip", "in log.jsonl.gz,")]
+    [SlowData("none", "replay.html")]
     public async Task Failure_message_points_to_a_log_file_only_if_one_was_written(string logs, string expected)
     {
         var run = await RunCommandWorkspace.RunAsync(AddFailingScenario(), "--out", _workspace.GetPath("out"), "--logs", logs);
@@ -84,6 +85,7 @@ public sealed class RunOutputOptionsTests : IDisposable
         Assert.Equal(logs != "none", run.Errors.Contains("log.jsonl", StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public async Task Decompressed_log_matches_the_hash_of_its_run()
     {

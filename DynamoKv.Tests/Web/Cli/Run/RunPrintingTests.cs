@@ -31,6 +31,7 @@ public sealed class RunPrintingTests : IDisposable
 
     public void Dispose() => _workspace.Dispose();
 
+    [Slow]
     [Fact]
     public async Task A_terminal_gets_the_headline_the_impact_and_the_assertions()
     {
@@ -44,9 +45,9 @@ public sealed class RunPrintingTests : IDisposable
 
     [Theory]
     [InlineData(60, 60)]
-    [InlineData(80, 80)]
-    [InlineData(120, 120)]
-    [InlineData(0, 80)]
+    [SlowData(80, 80)]
+    [SlowData(120, 120)]
+    [SlowData(0, 80)]
     public async Task Details_fit_the_terminal_and_omit_nothing(int reportedWidth, int width)
     {
         var fitted = await RunAsync(Outage, reportedWidth, "--details");
@@ -56,6 +57,7 @@ public sealed class RunPrintingTests : IDisposable
         Assert.Empty(ListWords(redirected).Except(ListWords(fitted)));
     }
 
+    [Slow]
     [Fact]
     public async Task Redirected_output_has_every_table_and_ends_with_the_report()
     {
@@ -78,6 +80,7 @@ public sealed class RunPrintingTests : IDisposable
     public async Task Without_a_folder_the_output_says_that_nothing_was_saved() =>
         Assert.StartsWith("Nothing was saved.", (await RunAsync(Idle, 80)).Split('\n')[^2], StringComparison.Ordinal);
 
+    [Slow]
     [Fact]
     public async Task Merge_names_a_report_of_every_scenario()
     {
@@ -91,6 +94,7 @@ public sealed class RunPrintingTests : IDisposable
         Assert.Equal(["idle", "outage"], FindInReport("<h1>(.*?)</h1>"));
     }
 
+    [Slow]
     [Fact]
     public async Task The_report_has_the_headline_the_table_the_charts_and_the_scenario()
     {
@@ -103,6 +107,7 @@ public sealed class RunPrintingTests : IDisposable
         Assert.DoesNotMatch("<script|<link|src=|href=", Read("report.html"));
     }
 
+    [Slow]
     [Fact]
     public async Task The_text_of_a_scenario_stays_text_in_the_report()
     {

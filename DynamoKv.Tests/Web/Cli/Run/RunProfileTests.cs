@@ -32,7 +32,7 @@ public sealed class RunProfileTests : IDisposable
 
     [Theory]
     [InlineData("plain", "production")]
-    [InlineData("production", "plain")]
+    [SlowData("production", "plain")]
     public async Task The_option_and_the_saved_scenario_give_the_runs_of_that_profile(string own, string wanted)
     {
         var expected = await ReadResultsAsync("expected", Write($"cluster: {{ profile: {wanted} }}"));
@@ -43,6 +43,7 @@ public sealed class RunProfileTests : IDisposable
         Assert.Equal(expected, await ReadResultsAsync("saved", _workspace.GetPath("overridden/small.yaml")));
     }
 
+    [Slow]
     [Fact]
     public async Task A_folder_resumes_only_with_the_same_profile()
     {

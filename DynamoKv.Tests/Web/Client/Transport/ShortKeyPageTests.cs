@@ -34,6 +34,7 @@ public sealed class ShortKeyPageTests : IAsyncDisposable
         _harness.Dispose();
     }
 
+    [Slow]
     [Fact]
     public async Task Only_a_request_with_the_header_gets_a_short_page()
     {

@@ -22,9 +22,9 @@ public sealed class HttpsRenewalTests : IAsyncDisposable
 
     [Theory]
     [InlineData(Listen, Default)]
-    [InlineData("--Kestrel:Endpoints:A:Url=https://127.0.0.1:0", Default)]
-    [InlineData("--Kestrel:Endpoints:A:Url=https://127.0.0.1:0", "--Kestrel:Endpoints:A:Certificate")]
-    [InlineData("--Kestrel:Endpoints:A:Url=https://127.0.0.1:0", "--Kestrel:Endpoints:A:Sni:localhost:Certificate")]
+    [SlowData("--Kestrel:Endpoints:A:Url=https://127.0.0.1:0", Default)]
+    [SlowData("--Kestrel:Endpoints:A:Url=https://127.0.0.1:0", "--Kestrel:Endpoints:A:Certificate")]
+    [SlowData("--Kestrel:Endpoints:A:Url=https://127.0.0.1:0", "--Kestrel:Endpoints:A:Sni:localhost:Certificate")]
     public async Task New_connections_receive_the_renewed_certificate(string listen, string section)
     {
         _authority.Issue("old").WriteTo(CertificateFile, KeyFile);
@@ -39,6 +39,7 @@ public sealed class HttpsRenewalTests : IAsyncDisposable
         Assert.Single(_node.FindLogs("Loaded the renewed HTTPS certificate"));
     }
 
+    [Slow]
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -66,6 +67,7 @@ public sealed class HttpsRenewalTests : IAsyncDisposable
         }
     }
 
+    [Slow]
     [Theory]
     [InlineData("empty certificate")]
     [InlineData("half a certificate")]
@@ -103,6 +105,7 @@ public sealed class HttpsRenewalTests : IAsyncDisposable
         Assert.Equal(["new"], await HandshakeAsync());
     }
 
+    [Slow]
     [Fact]
     public async Task The_status_the_log_and_the_metric_follow_the_certificate_in_use()
     {

@@ -26,6 +26,7 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _node.DisposeAsync();
 
+    [Slow]
     [Fact]
     public async Task Presents_the_renewed_certificate_as_a_server_and_as_a_client()
     {
@@ -39,6 +40,7 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
         Assert.Equal(200, await _node.ScrapeDaysAsync("dynamokv_certificate_remaining_seconds"));
     }
 
+    [Slow]
     [Fact]
     public async Task Refuses_a_foreign_authority_even_if_the_authority_file_has_changed()
     {
@@ -71,6 +73,7 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
         Assert.Equal(2, _node.FindLogs("Cannot reload the node certificate").Length);
     }
 
+    [Slow]
     [Fact]
     public async Task Both_ports_follow_the_symbolic_link_that_Kubernetes_swaps_in_the_secrets_folder()
     {

@@ -11,6 +11,7 @@ public sealed class NodeFaultTests
 {
     private const string DiskFullFault = """{"id": "full", "disk": {"node": "node-1", "full": true}}""";
 
+    [Slow]
     [Fact]
     public async Task Fault_endpoints_return_404_unless_chaos_is_enabled()
     {
@@ -21,6 +22,7 @@ public sealed class NodeFaultTests
         (await node.SendAsync(HttpMethod.Delete, "/api/v1/faults/full")).AssertProblem(404, "--enable-chaos");
     }
 
+    [Slow]
     [Fact]
     public async Task Injecting_and_healing_a_fault_are_both_logged()
     {
@@ -43,6 +45,7 @@ public sealed class NodeFaultTests
         Assert.Single(node.SecurityLog, line => line.StartsWith("Fault slow was healed by an anonymous client", StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public async Task Fault_expires_automatically()
     {
@@ -54,6 +57,7 @@ public sealed class NodeFaultTests
         Assert.Empty(node.Services.GetRequiredService<GrpcTransport>().Faults.Active);
     }
 
+    [Slow]
     [Fact]
     public async Task Fault_duration_defaults_to_one_minute()
     {
@@ -64,13 +68,14 @@ public sealed class NodeFaultTests
         Assert.InRange(created["expires_at"].GetDouble(), expected - 30, expected + 1);
     }
 
+    [Slow]
     [Theory]
     [InlineData("""{"for": "11m", "disk": {"node": "node-1", "full": true}}""", "at most 10m")]
-    [SlowData("""{"for": "-1s", "disk": {"node": "node-1", "full": true}}""", "greater than 0s")]
-    [SlowData("""{"disk": {"node": "node-2", "full": true}}""", "directly to node-2")]
-    [SlowData("""{"clock": {"node": "node-2", "offset": "1s"}}""", "directly to node-2")]
-    [SlowData("""{"partition": {"groups": [["node-2"], ["node-3"]]}}""", "node-1 is not involved")]
-    [SlowData("""{"link": {"from": "node-2", "to": "node-3", "loss": 1}}""", "node-1 is not involved")]
+    [InlineData("""{"for": "-1s", "disk": {"node": "node-1", "full": true}}""", "greater than 0s")]
+    [InlineData("""{"disk": {"node": "node-2", "full": true}}""", "directly to node-2")]
+    [InlineData("""{"clock": {"node": "node-2", "offset": "1s"}}""", "directly to node-2")]
+    [InlineData("""{"partition": {"groups": [["node-2"], ["node-3"]]}}""", "node-1 is not involved")]
+    [InlineData("""{"link": {"from": "node-2", "to": "node-3", "loss": 1}}""", "node-1 is not involved")]
     public async Task Rejects_a_fault_with_an_invalid_duration_or_for_another_node(string fault, string reason)
     {
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");

@@ -22,6 +22,7 @@ public sealed class EncryptedLinkTests : IDisposable
         _otherAuthority.Dispose();
     }
 
+    [Slow]
     [Fact]
     public async Task Nodes_with_the_same_certificate_authority_exchange_messages()
     {
@@ -37,7 +38,7 @@ public sealed class EncryptedLinkTests : IDisposable
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SlowData(false)]
     public async Task A_node_without_a_trusted_certificate_cannot_exchange_messages(bool hasCertificate)
     {
         await using var member = await StartAsync("node-1", _authority);

@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.Hosting.Networking;
 
 public sealed class GrpcTransportTests
 {
+    [Slow]
     [Fact]
     public async Task Delivers_every_message_type_with_the_sender_id()
     {
@@ -55,6 +56,7 @@ public sealed class GrpcTransportTests
         Assert.Equal(sent.Bytes, b.GetPeerMetrics(a.Id).Received.Bytes);
     }
 
+    [Slow]
     [Fact]
     public async Task Splits_and_reassembles_a_message_larger_than_a_frame()
     {

@@ -59,6 +59,7 @@ public sealed class MisbehavingPeerTests
         Assert.Equal(0, a.GetPeerMetrics(SilentPeer).Dropped.Unreachable); // The connection attempt is still pending.
     }
 
+    [Slow]
     [Fact]
     public async Task Connection_attempt_to_a_silent_peer_times_out()
     {

@@ -21,10 +21,10 @@ public sealed class NodePortFinderTests
 
     [Theory]
     [InlineData("{}")]
-    [InlineData("[]")]
-    [InlineData("""{"node_port":"x"}""")]
-    [InlineData("""{"node_port":0}""")]
-    [InlineData("no json")]
+    [SlowData("[]")]
+    [SlowData("""{"node_port":"x"}""")]
+    [SlowData("""{"node_port":0}""")]
+    [SlowData("no json")]
     public async Task Defaults_to_the_http_port_plus_1000(string info)
     {
         await using var server = await StartServerAsync(info);

@@ -19,7 +19,7 @@ public sealed class OlderPeerTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [SlowData(true)]
     public async Task A_connection_with_the_custom_preface_is_closed_without_a_log_entry(bool isEncrypted)
     {
         using var log = new RecordingLoggerProvider();

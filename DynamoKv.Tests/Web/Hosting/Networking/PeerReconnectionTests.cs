@@ -9,6 +9,7 @@ namespace DynamoKv.Tests.Hosting.Networking;
 
 public sealed class PeerReconnectionTests
 {
+    [Slow]
     [Fact]
     public async Task New_address_of_a_restarted_node_propagates_through_other_nodes()
     {
@@ -166,6 +167,7 @@ public sealed class PeerReconnectionTests
         await NodeHostHelpers.WithTimeout(b.DisposeAsync().AsTask());
     }
 
+    [Slow]
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -31,6 +31,7 @@ public sealed class PeerRpcTests
         Assert.Equal(a.Address, b.Transport.AddressOf(a.Id));
     }
 
+    [Slow]
     [Fact]
     public async Task Large_responses_are_delivered_up_to_the_size_limit()
     {
@@ -70,6 +71,7 @@ public sealed class PeerRpcTests
         await TransportTestNode.WaitUntilAsync(() => handler.OpenStreamCount == 0, "the infinite stream is closed");
     }
 
+    [Slow]
     [Fact]
     public async Task Call_fails_when_the_peer_does_not_respond_in_time()
     {
@@ -162,6 +164,7 @@ public sealed class PeerRpcTests
         Assert.Equal(questions.Length, b.Transport.Snapshot().QuestionsAnswered);
     }
 
+    [Slow]
     [Fact]
     public async Task Call_fails_when_the_peer_stays_at_its_handshake_limit()
     {

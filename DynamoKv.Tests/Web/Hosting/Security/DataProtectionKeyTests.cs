@@ -19,7 +19,7 @@ public sealed class DataProtectionKeyTests : IDisposable
 
     [Theory]
     [InlineData("data-protection")]
-    [InlineData("node-1/data-protection", "node", "--id=node-1")]
+    [SlowData("node-1/data-protection", "node", "--id=node-1")]
     public async Task Keys_are_private_files_in_the_data_folder_and_survive_a_restart(string path, params string[] mode)
     {
         await using var first = Build(mode);
@@ -38,7 +38,7 @@ public sealed class DataProtectionKeyTests : IDisposable
 
     [Theory]
     [InlineData("--DynamoKv:Storage:Kind=memory")]
-    [InlineData("node", "--id=node-1", "--DynamoKv:Storage:Kind=memory")]
+    [SlowData("node", "--id=node-1", "--DynamoKv:Storage:Kind=memory")]
     public async Task Keys_stay_in_memory_without_a_data_folder(params string[] mode)
     {
         await using var first = Build(mode);

@@ -44,12 +44,13 @@ public sealed class RouteScopeTests(SharedServer server)
         Assert.Empty(open);
     }
 
+    [Slow]
     [Theory]
     [InlineData("/api/v1/data/{key}", "get", "read")]
-    [SlowData("/api/v1/data/{key}", "put", "write")]
-    [SlowData("/api/v1/runs", "post", "admin")]
-    [SlowData("/api/v1/runs/{run}/faults", "post", "chaos")]
-    [SlowData("/api/v1/data:batch", "post", "read|write")]
+    [InlineData("/api/v1/data/{key}", "put", "write")]
+    [InlineData("/api/v1/runs", "post", "admin")]
+    [InlineData("/api/v1/runs/{run}/faults", "post", "chaos")]
+    [InlineData("/api/v1/data:batch", "post", "read|write")]
     public async Task OpenAPI_document_declares_the_bearer_scheme_and_required_scopes(string path, string method, string expected)
     {
         var document = await server.GetAsync("/openapi/v1.json");

@@ -54,6 +54,7 @@ public sealed class ServerLimitTests(SharedServer server)
         Assert.Equal((TimeSpan.FromSeconds(10), 7L, 4 * 1024 * 1024L), (limits.RequestHeadersTimeout, limits.MaxConcurrentConnections, limits.MaxRequestBodySize));
     }
 
+    [Slow]
     [Fact]
     [Limit("Connections")]
     public async Task Closes_connections_above_the_connection_limit()

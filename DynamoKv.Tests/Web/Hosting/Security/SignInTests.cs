@@ -203,6 +203,7 @@ public sealed class SignInTests(AuthenticatedServer server) : IClassFixture<Auth
         }
     }
 
+    [Slow]
     [Fact]
     public async Task Sign_in_is_not_required_when_no_tokens_are_configured()
     {

@@ -103,6 +103,7 @@ public sealed class NodeServerTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task A_nodes_report_counts_every_request_and_its_latency()
     {

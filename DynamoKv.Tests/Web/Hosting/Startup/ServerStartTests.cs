@@ -26,6 +26,7 @@ public sealed class ServerStartTests
     public async Task Invalid_command_line_exits_with_code_2(string argument) =>
         Assert.Equal(2, await DynamoKvServer.RunAsync([argument]));
 
+    [Slow]
     [Fact]
     public async Task Server_exits_with_code_2_when_its_port_is_in_use()
     {
@@ -59,7 +60,7 @@ public sealed class ServerStartTests
 
     [Theory]
     [InlineData("--port=9123", "http://localhost:9123")]
-    [InlineData("--urls=http://127.0.0.1:9124", "http://127.0.0.1:9124")]
+    [SlowData("--urls=http://127.0.0.1:9124", "http://127.0.0.1:9124")]
     public void Server_uses_the_address_from_the_command_line(string argument, string expected)
     {
         using var app = DynamoKvServer.Build(["--DynamoKv:Storage:Kind=memory", argument]) as IDisposable;
@@ -84,6 +85,7 @@ public sealed class ServerStartTests
         }
     }
 
+    [Slow]
     [Fact]
     public async Task Lab_URL_without_a_run_redirects_to_the_main_run()
     {
@@ -117,6 +119,7 @@ public sealed class ServerStartTests
         Assert.Equal(503, await GetStatusCodeAsync());
     }
 
+    [Slow]
     [Fact]
     public void Server_loads_the_appsettings_file_from_the_repository_root()
     {

@@ -34,9 +34,9 @@ public sealed class StartupErrorTests : IDisposable
 
     [Theory]
     [InlineData(null, "requires a private key")]
-    [InlineData("other.key", "as the private key of")]
-    [InlineData("node.pem", "as the private key of")]
-    [InlineData("missing.key", "as the private key of")]
+    [SlowData("other.key", "as the private key of")]
+    [SlowData("node.pem", "as the private key of")]
+    [SlowData("missing.key", "as the private key of")]
     public void Rejects_an_HTTPS_certificate_with_a_missing_or_mismatched_key(string? key, string expected) =>
         Assert.Contains(expected, Assert.Throws<SettingException>(() => DynamoKvServer.ValidateStartup(BuildArguments(key))).Message, StringComparison.Ordinal);
 
@@ -56,6 +56,7 @@ public sealed class StartupErrorTests : IDisposable
         await WithTimeout(app.StopAsync(TestContext.Current.CancellationToken));
     }
 
+    [Slow]
     [Fact]
     public async Task Node_stopped_during_startup_exits_without_an_error()
     {

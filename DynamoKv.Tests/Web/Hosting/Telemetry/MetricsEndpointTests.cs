@@ -92,6 +92,7 @@ public sealed class MetricsEndpointTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task Stopped_node_reports_that_it_is_down_and_omits_storage_metrics()
     {
@@ -107,6 +108,7 @@ public sealed class MetricsEndpointTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task Simulator_exports_metrics_of_its_main_run_under_the_same_names()
     {
@@ -128,6 +130,7 @@ public sealed class MetricsEndpointTests : IDisposable
         Assert.DoesNotContain("dynamokv_host_inputs_total", metrics.MetricTypes.Keys);
     }
 
+    [Slow]
     [Fact]
     public async Task Metrics_require_the_read_or_metrics_scope_when_tokens_are_configured()
     {
@@ -139,6 +142,7 @@ public sealed class MetricsEndpointTests : IDisposable
         Assert.Equal(200, (await server.GetAsync("/metrics", ("Authorization", "Bearer reader"))).Status);
     }
 
+    [Slow]
     [Fact]
     public async Task Trace_includes_the_operation_and_outcome_but_not_the_key_or_value()
     {
@@ -180,6 +184,7 @@ public sealed class MetricsEndpointTests : IDisposable
     public void Rejects_an_invalid_OTLP_endpoint(string argument) =>
         Assert.Contains("OtlpEndpoint", Assert.Throws<SettingException>(() => DynamoKvServer.Build([argument])).Message, StringComparison.Ordinal);
 
+    [Slow]
     [Fact]
     public async Task Unreachable_OTLP_collector_does_not_block_startup_or_shutdown()
     {
@@ -189,6 +194,7 @@ public sealed class MetricsEndpointTests : IDisposable
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
+    [Slow]
     [Fact]
     public async Task Per_member_metrics_support_1000_time_series()
     {
@@ -217,6 +223,7 @@ public sealed class MetricsEndpointTests : IDisposable
         Assert.InRange(remaining.TotalDays, 9.99, 10);
     }
 
+    [Slow]
     [Fact]
     public async Task Node_exports_the_remaining_lifetime_of_its_HTTPS_certificate()
     {

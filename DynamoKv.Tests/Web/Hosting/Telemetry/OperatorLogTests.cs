@@ -39,6 +39,7 @@ public sealed class OperatorLogTests : IDisposable
         Assert.DoesNotContain(_log.Entries, line => line.Category == typeof(StorageRecoveryLogger).FullName);
     }
 
+    [Slow]
     [Fact]
     public async Task A_backup_logs_its_start_and_its_row_count()
     {
@@ -57,6 +58,7 @@ public sealed class OperatorLogTests : IDisposable
             line => Assert.Matches(@"^Backup of node node-1 completed in \d+ ms\. Rows sent: 2\.$", line));
     }
 
+    [Slow]
     [Fact]
     public async Task A_failed_backup_logs_the_reason()
     {

@@ -44,6 +44,7 @@ public sealed class ServerLoggingTests : IDisposable
         Assert.True(logger.IsEnabled(LogLevel.Error));
     }
 
+    [Slow]
     [Fact]
     public async Task Startup_log_distinguishes_the_client_and_peer_ports()
     {

@@ -125,7 +125,7 @@ public sealed class AdaptiveLimitTests
 
     [Theory]
     [InlineData(0.2)]
-    [InlineData(0.6)]
+    [SlowData(0.6)]
     public void Requests_to_a_failed_member_do_not_throttle_the_others(double lostShare)
     {
         Assert.InRange(MeasureRate(isLimited: true) / MeasureRate(isLimited: false), 0.95, 1.05);

@@ -105,8 +105,8 @@ public sealed class CalibrationTests
     // 10 ms because the coordinator's commit overlaps the write.
     [Theory]
     [InlineData(10, null, null)]
-    [InlineData(20, null, "differs from the real one by more than 30%")]
-    [InlineData(10, "Requests were late.", "Requests were late.")]
+    [SlowData(20, null, "differs from the real one by more than 30%")]
+    [SlowData(10, "Requests were late.", "Requests were late.")]
     public void Calibration_is_checked_against_its_own_run(double realPut, string? overload, string? warning)
     {
         var file = Parse("workload: { clients: 4, rate: { open: 4/s }, coordination: client_driven }");

@@ -69,23 +69,23 @@ public sealed class RealRunEvaluatorTests
 
     [Theory]
     [InlineData("a-coordinator-dies-before-it-answers")]
-    [InlineData("a-value-expires-everywhere")]
-    [InlineData("a-wiped-disk-does-not-count-on")]
-    [InlineData("anti-entropy-alone")]
-    [InlineData("buffered-writes-lose-the-unflushed")]
-    [InlineData("delete-is-not-undone-by-a-replica-that-was-down")]
-    [InlineData("figure-three")]
-    [InlineData("gossip-spreads-a-join")]
-    [InlineData("hinted-handoff")]
-    [InlineData("last-write-wins-and-a-clock-that-lags")]
-    [InlineData("partial-write-appears-later")]
-    [InlineData("stale-read-under-partition")]
+    [SlowData("a-value-expires-everywhere")]
+    [SlowData("a-wiped-disk-does-not-count-on")]
+    [SlowData("anti-entropy-alone")]
+    [SlowData("buffered-writes-lose-the-unflushed")]
+    [SlowData("delete-is-not-undone-by-a-replica-that-was-down")]
+    [SlowData("figure-three")]
+    [SlowData("gossip-spreads-a-join")]
+    [SlowData("hinted-handoff")]
+    [SlowData("last-write-wins-and-a-clock-that-lags")]
+    [SlowData("partial-write-appears-later")]
+    [SlowData("stale-read-under-partition")]
     public void Reaches_the_results_of_the_simulator_for_a_library_scenario(string name) =>
         AssertSameResults(SimulateLibraryScenario(name));
 
     [Theory]
     [InlineData(CrashScenario)]
-    [InlineData(SetScenario)]
+    [SlowData(SetScenario)]
     public void Reaches_the_results_of_the_simulator_for_the_other_assertions(string scenario)
     {
         var simulated = Simulate(scenario);

@@ -33,8 +33,8 @@ public sealed class UnreadVersionTests
 
     [Theory]
     [InlineData("vector_clock", Overwrite, VerdictOutcome.Fail)]
-    [InlineData("vector_clock", Merge, VerdictOutcome.Pass)]
-    [InlineData("dotted", Overwrite, VerdictOutcome.Pass)]
+    [SlowData("vector_clock", Merge, VerdictOutcome.Pass)]
+    [SlowData("dotted", Overwrite, VerdictOutcome.Pass)]
     public void A_write_supersedes_only_what_its_client_read_or_wrote(string mode, string steps, VerdictOutcome expected)
     {
         var simulated = SimulatedObservations.Of(Create(mode, Siblings + steps));

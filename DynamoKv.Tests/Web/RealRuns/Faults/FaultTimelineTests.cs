@@ -11,10 +11,11 @@ public sealed class FaultTimelineTests
 {
     private static readonly NodeId A = new("A");
 
+    [Slow]
     [Theory]
     [InlineData("a-storm-of-faults", 2)]
-    [SlowData("a-rolling-restart", 1)]
-    [SlowData("swizzle-clog", 1)]
+    [InlineData("a-rolling-restart", 1)]
+    [InlineData("swizzle-clog", 1)]
     public void Has_the_same_fault_events_as_the_simulated_run(string name, ulong seed)
     {
         Requires.Signals();

@@ -10,6 +10,7 @@ namespace DynamoKv.Tests.RealRuns.Faults;
 
 public sealed class RealRunSupportTests
 {
+    [Slow]
     [Fact]
     public void Accepts_every_library_scenario_except_the_listed_ones()
     {
@@ -118,6 +119,7 @@ public sealed class RealRunSupportTests
         Assert.Single(RealRunSupport.FindProblems(Read("faults: [{ id: f, at: 1s, for: 1s, rollback: { node: A } }]"))),
         StringComparison.Ordinal);
 
+    [Slow]
     [Fact]
     public void Accepts_and_resolves_the_timed_faults_that_a_hunt_generates()
     {

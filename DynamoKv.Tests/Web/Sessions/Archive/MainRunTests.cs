@@ -38,6 +38,7 @@ public sealed class MainRunTests
         Assert.Single(next.Runs.StoredRuns!.All, run => run.Name == RunRegistry.MainName);
     }
 
+    [Slow]
     [Fact]
     public async Task Acknowledged_writes_survive_a_crash_regardless_of_the_last_save()
     {
@@ -132,6 +133,7 @@ public sealed class MainRunTests
         Assert.Equal("v", await ReadValueAsync(next, "k"));
     }
 
+    [Slow]
     [Fact]
     public async Task Canceling_the_restore_starts_a_new_main_run()
     {

@@ -48,6 +48,7 @@ public sealed class StoredRunTests
         Assert.True(next.Runs.StoredRuns.Find(id)!.Events > stored.Events);
     }
 
+    [Slow]
     [Fact]
     public async Task Log_with_large_values_is_stored_in_chunks_of_bounded_size()
     {
@@ -194,6 +195,7 @@ public sealed class StoredRunTests
         Assert.Null(harness.Runs.Find(readOnlyRun.Name));
     }
 
+    [Slow]
     [Fact]
     public void Run_that_dropped_a_blocked_join_opens_as_a_read_only_recording()
     {

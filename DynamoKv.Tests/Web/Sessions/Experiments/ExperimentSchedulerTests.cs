@@ -28,6 +28,7 @@ public sealed class ExperimentSchedulerTests : IDisposable
         _archive.Dispose();
     }
 
+    [Slow]
     [Fact]
     public async Task Restart_after_a_crash_runs_only_the_unfinished_parts_of_an_experiment()
     {
@@ -68,6 +69,7 @@ public sealed class ExperimentSchedulerTests : IDisposable
         Assert.Null(_scheduler.GetResults(_scheduler.Find(published)!));
     }
 
+    [Slow]
     [Fact]
     public async Task Canceled_experiment_can_be_resumed()
     {

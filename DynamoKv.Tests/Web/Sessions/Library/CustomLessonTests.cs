@@ -14,6 +14,7 @@ public sealed class CustomLessonTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    [Slow]
     [Fact]
     public void Saved_lesson_persists_across_restarts()
     {
@@ -46,6 +47,7 @@ public sealed class CustomLessonTests : IDisposable
         Assert.EndsWith("# other", library.Find("mine")!.Text, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     [Limit("Saved lessons")]
     public void Save_rejects_lessons_that_are_invalid_or_exceed_a_limit()

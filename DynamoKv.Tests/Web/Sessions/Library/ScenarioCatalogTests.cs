@@ -27,6 +27,7 @@ public sealed class ScenarioCatalogTests : IDisposable
         Assert.Equal(expected, new ScenarioEntry(id, origin, "", "", reading).Title);
     }
 
+    [Slow]
     [Fact]
     public void Every_scenario_in_the_repository_ships_with_the_server_and_is_valid()
     {
@@ -113,6 +114,7 @@ public sealed class ScenarioCatalogTests : IDisposable
         Assert.Single(SavedScenarioStore.GetAll());
     }
 
+    [Slow]
     [Fact]
     [Limit("Saved scenarios")]
     public void Save_enforces_the_text_length_and_scenario_count_limits()
@@ -172,6 +174,7 @@ public sealed class ScenarioCatalogTests : IDisposable
         Assert.Equal("", GetTheme("", ""));
     }
 
+    [Slow]
     [Fact]
     public void Every_built_in_scenario_has_a_known_theme() =>
         ProblemAssert.None(

@@ -12,7 +12,7 @@ public sealed class SchemaCommentTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [SlowData(true)]
     public void Every_bundled_scenario_names_the_schema(bool isInstalled)
     {
         var root = isInstalled ? BuiltInScenarios.DefaultRoot : Repository.GetPath("scenarios");

@@ -12,9 +12,9 @@ public sealed class BoundedKeyListingTests : IDisposable
 
     [Theory]
     [InlineData("", null)]
-    [InlineData("", "B")]
-    [InlineData("k1", null)]
-    [InlineData("k2", "C")]
+    [SlowData("", "B")]
+    [SlowData("k1", null)]
+    [SlowData("k2", "C")]
     public async Task Bounded_and_unbounded_pages_list_the_same_keys(string prefix, string? downNode)
     {
         var emptyPages = 0;

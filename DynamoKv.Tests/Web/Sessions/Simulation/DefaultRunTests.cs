@@ -65,6 +65,7 @@ public sealed class DefaultRunTests
         hint, Assert.Single(ScenarioReader.Read("dynamokv: 1\nname: n\nuntil: 9s\n" + line).Problems)
             .Reason, StringComparison.Ordinal);
 
+    [Slow]
     [Fact]
     public async Task The_nodes_option_sets_the_size_of_the_shared_run()
     {

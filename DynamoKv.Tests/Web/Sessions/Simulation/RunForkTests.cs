@@ -23,6 +23,7 @@ public sealed class RunForkTests : IDisposable
 
     public void Dispose() => _harness.Dispose();
 
+    [Slow]
     [Fact]
     [Limit("Runs being replayed at once")]
     public void Parent_run_serves_reads_while_a_fork_replays_its_history()
@@ -46,6 +47,7 @@ public sealed class RunForkTests : IDisposable
     // Reading the log takes the run's lock, so read on a thread other than the forking thread.
     private bool CanReadLogConcurrently() => Task.Run(() => _harness.Main.ReadLog(1, 1).Count).Wait(TimeSpan.FromSeconds(10));
 
+    [Slow]
     [Fact]
     public async Task Fork_replay_yields_so_that_a_single_threaded_page_can_render()
     {
@@ -64,6 +66,7 @@ public sealed class RunForkTests : IDisposable
         Task<T> RunOnUiThread<T>(Func<T> action) => Task.Factory.StartNew(action, TestContext.Current.CancellationToken, TaskCreationOptions.None, thread);
     }
 
+    [Slow]
     [Fact]
     public void Fork_shares_earlier_snapshots_with_its_parent_instead_of_copying_them()
     {
@@ -95,6 +98,7 @@ public sealed class RunForkTests : IDisposable
         await SessionTestHarness.WithTimeout(answer);
     }
 
+    [Slow]
     [Fact]
     public void Canceled_fork_does_not_register_a_run()
     {
@@ -105,6 +109,7 @@ public sealed class RunForkTests : IDisposable
         Assert.Equal([_harness.Main], _harness.Runs.All);
     }
 
+    [Slow]
     [Fact]
     public void Closed_run_is_garbage_collected_while_its_fork_is_still_open()
     {

@@ -52,6 +52,7 @@ public sealed class ClusterPageTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.Equal(["Get through n2", "Put through n2"], GetActions()));
     }
 
+    [Slow]
     [Fact]
     public void Reports_that_no_key_has_a_quorum_when_too_few_members_are_up()
     {

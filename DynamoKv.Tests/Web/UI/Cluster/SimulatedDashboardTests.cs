@@ -30,8 +30,8 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
 
     [Theory]
     [InlineData("BC", "Every key can be read and written.")]
-    [InlineData("BCD", "Some keys cannot be read.")]
-    [InlineData("BCDE", "No key can be read or written.")]
+    [SlowData("BCD", "Some keys cannot be read.")]
+    [SlowData("BCDE", "No key can be read or written.")]
     public void The_sentence_predicts_the_outcome_of_requests(string crashed, string claim)
     {
         var cluster = StartCluster(5);

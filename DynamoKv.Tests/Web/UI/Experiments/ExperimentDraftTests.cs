@@ -126,6 +126,7 @@ public sealed class ExperimentDraftTests
         Assert.Contains($"join: {{ node: {joining},", draft.Source.Text, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void Every_fault_in_the_menu_can_be_added_and_removed() => Assert.All(FaultTemplates.All, template =>
     {
@@ -179,6 +180,7 @@ public sealed class ExperimentDraftTests
         Assert.Equal(after, draft.File.Title);
     }
 
+    [Slow]
     [Fact]
     public void Every_R_and_W_follows_N_within_the_limits_of_the_page()
     {
@@ -199,7 +201,7 @@ public sealed class ExperimentDraftTests
 
     [Theory]
     [InlineData("3", 6)]
-    [InlineData("9", 54)]
+    [SlowData("9", 54)]
     public void The_latency_between_sites_applies_only_between_them_at_any_size(string nodes, int pairs)
     {
         var draft = Open();
@@ -259,13 +261,13 @@ public sealed class ExperimentDraftTests
 
     [Theory]
     [InlineData("cluster.hints.enabled", "nodes: 5", "Turn on sloppy quorums", "Add a crash")]
-    [InlineData("cluster.quorum.sloppy", "nodes: 3", "Use 5 nodes", "Add a crash")]
-    [InlineData("cluster.quorum.sloppy", "hints: off", "Turn on hinted handoff", "Add a crash")]
-    [InlineData("cluster.admission.enabled", "nodes: 5", "Limit the capacity", "Add a crash")]
-    [InlineData("cluster.buffered_writes.enabled", "nodes: 5", "Add 5 ms of disk latency")]
-    [InlineData("cluster.transfers.keys_per_second", "nodes: 5", "Add a join")]
-    [InlineData("cluster.timeout", "nodes: 5", "Add a pause")]
-    [InlineData("faults.clock.clock.offset", "nodes: 5", "Use timestamps")]
+    [SlowData("cluster.quorum.sloppy", "nodes: 3", "Use 5 nodes", "Add a crash")]
+    [SlowData("cluster.quorum.sloppy", "hints: off", "Turn on hinted handoff", "Add a crash")]
+    [SlowData("cluster.admission.enabled", "nodes: 5", "Limit the capacity", "Add a crash")]
+    [SlowData("cluster.buffered_writes.enabled", "nodes: 5", "Add 5 ms of disk latency")]
+    [SlowData("cluster.transfers.keys_per_second", "nodes: 5", "Add a join")]
+    [SlowData("cluster.timeout", "nodes: 5", "Add a pause")]
+    [SlowData("faults.clock.clock.offset", "nodes: 5", "Use timestamps")]
     public void Accepting_the_offers_meets_every_precondition(string path, string cluster, params string[] labels)
     {
         var draft = Open("", "cluster:\n", $"cluster:\n  {cluster}\n");

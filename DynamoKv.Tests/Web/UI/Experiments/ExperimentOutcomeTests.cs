@@ -21,8 +21,8 @@ public sealed class ExperimentOutcomeTests
 
     [Theory]
     [InlineData("sweep: { cluster.quorum.w: [1, 3], cluster.nodes: [3, 4] }", "cluster.quorum.w")]
-    [InlineData("sweep: { cluster.nodes: [3, 4, 5, 6, 7, 8, 9] }", "cluster.nodes")]
-    [InlineData("sweep: { cluster.nodes: [3, 5] }\ncharts: [load_balance]", "cluster.nodes")]
+    [SlowData("sweep: { cluster.nodes: [3, 4, 5, 6, 7, 8, 9] }", "cluster.nodes")]
+    [SlowData("sweep: { cluster.nodes: [3, 5] }\ncharts: [load_balance]", "cluster.nodes")]
     public void Other_sweeps_show_each_metric_against_the_swept_value(string question, string axis)
     {
         var outcome = Run(question, seeds: 1);
@@ -33,8 +33,8 @@ public sealed class ExperimentOutcomeTests
 
     [Theory]
     [InlineData(Crash, "operations_done")]
-    [InlineData("faults: [ { id: slow, at: 1s, for: 1s, link: { delay: 20ms } } ]", "put_p99_ms")]
-    [InlineData(Crash + "charts: [stale_reads]", "stale_reads")]
+    [SlowData("faults: [ { id: slow, at: 1s, for: 1s, link: { delay: 20ms } } ]", "put_p99_ms")]
+    [SlowData(Crash + "charts: [stale_reads]", "stale_reads")]
     public void The_first_chart_shows_the_worst_harm_unless_the_file_chooses(string question, string metric) =>
         Assert.Equal(metric, Run(question, seeds: 6).Metrics[0].Word);
 

@@ -19,7 +19,7 @@ public sealed class FaultPairTests
         """;
 
     public static TheoryData<string> FirstFaults =>
-        FaultTemplates.All.Select(template => template.Label).SlowExcept(FaultLaneText.AddJoin);
+        FaultTemplates.All.Select(template => template.Label).SlowExcept(FaultLaneText.AddPause);
 
     [Theory]
     [MemberData(nameof(FirstFaults))]

@@ -61,13 +61,13 @@ public sealed class ImpactCellTests : ExperimentTestBase
 
     [Theory]
     [InlineData(Overlap, OverlapDetails)]
-    [InlineData(
+    [SlowData(
         $"faults: [{Crash}, {{ id: early, at: 0s, for: 1s, slow: {{ node: B, by: 1ms }} }}]",
         "From 1 to 3 s, C was down.")]
-    [InlineData(
+    [SlowData(
         "faults: [{ id: x, every: 1s, between: [0s, 2500ms], for: 500ms, crash: { node: [B, C] } }]",
         "For a total of 1 s between 1 and 2.5 s, B and C were down.")]
-    [InlineData(
+    [SlowData(
         "faults: [{ id: x, on: { event: request.entered, nth: 10 }, for: 1s, crash: { node: C } }]", " s, C was down.")]
     public void The_details_give_the_time_and_exactly_the_active_faults(string faults, string expected)
     {
@@ -88,7 +88,7 @@ public sealed class ImpactCellTests : ExperimentTestBase
 
     [Theory]
     [InlineData("{ id: out, at: 1s, for: 2s, crash: { node: C } }", "900ms", true)]
-    [InlineData("{ id: out, at: 3s, for: 1s, crash: { node: C } }", "0s", false)]
+    [SlowData("{ id: out, at: 3s, for: 1s, crash: { node: C } }", "0s", false)]
     public void A_join_is_active_for_as_long_as_it_was_measured(string crash, string joinTime, bool isActive)
     {
         var row = Run($"faults: [{{ id: add, at: {joinTime}, join: {{ node: D }} }}, {crash}]")
@@ -129,9 +129,9 @@ public sealed class ImpactCellTests : ExperimentTestBase
 
     [Theory]
     [InlineData("cluster.nodes: [5, 9]", "Nodes", "5")]
-    [InlineData("cluster.quorum.w: [1, 2]", "Write quorum", "W = 1")]
-    [InlineData("cluster.quorum.r: [1, 2], cluster.quorum.w: [2, 3]", "Read quorum, write quorum", "R = 1, W = 2")]
-    [InlineData("cluster.gossip.fanout: [1, 2]", "Fanout", "1")]
+    [SlowData("cluster.quorum.w: [1, 2]", "Write quorum", "W = 1")]
+    [SlowData("cluster.quorum.r: [1, 2], cluster.quorum.w: [2, 3]", "Read quorum, write quorum", "R = 1, W = 2")]
+    [SlowData("cluster.gossip.fanout: [1, 2]", "Fanout", "1")]
     public void The_heading_names_the_compared_setting(string sweep, string heading, string firstRow)
     {
         var names = new CellNames([.. Run($"sweep: {{ {sweep} }}").Cells.Select(cell => cell.Cell)]);

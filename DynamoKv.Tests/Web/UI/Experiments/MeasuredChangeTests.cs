@@ -50,6 +50,7 @@ public sealed class MeasuredChangeTests : ExperimentTestBase
         static long Total(IEnumerable<ChangeSpan> spans) => spans.Sum(span => span.Until - span.From);
     }
 
+    [Slow]
     [Fact]
     public void The_changes_survive_storage_and_the_worker()
     {
@@ -62,6 +63,7 @@ public sealed class MeasuredChangeTests : ExperimentTestBase
         Assert.Equivalent(run.Impact.Changes, SweepRun.FromLine(run.ToLine()).Impact!.Changes, strict: true);
     }
 
+    [Slow]
     [Fact]
     public void The_page_and_the_report_draw_the_wait()
     {

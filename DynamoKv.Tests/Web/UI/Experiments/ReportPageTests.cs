@@ -26,8 +26,8 @@ public sealed class ReportPageTests : ExperimentTestBase
 
     [Theory]
     [InlineData("", "Protocol: as in the paper. Created")]
-    [InlineData("sweep: { cluster.profile: [production] }", "Protocol: as real nodes. Created")]
-    [InlineData("sweep: { workload.retry.max: [0, 1] }", "time out after 250 ms")]
+    [SlowData("sweep: { cluster.profile: [production] }", "Protocol: as real nodes. Created")]
+    [SlowData("sweep: { workload.retry.max: [0, 1] }", "time out after 250 ms")]
     public void Names_the_version_and_the_assumptions(string sweep, string expected)
     {
         var note = Read(Run(Healthy + sweep), ".note")[0];
@@ -51,10 +51,10 @@ public sealed class ReportPageTests : ExperimentTestBase
 
     [Theory]
     [InlineData("at: 1s, for: 1s, crash: { node: [A, C] }", "From 1 s to 2 s: A and C crash.")]
-    [InlineData("at: 1s, join: { node: D }", "At 1 s: D joins.")]
-    [InlineData("at: 1s, disk: { node: all, full: true }", "At 1 s: The disk of every node is full.")]
-    [InlineData("at: 1s, link: { to: B, loss: 5% }", "At 1 s: Links from every node to B have 5% loss.")]
-    [InlineData(
+    [SlowData("at: 1s, join: { node: D }", "At 1 s: D joins.")]
+    [SlowData("at: 1s, disk: { node: all, full: true }", "At 1 s: The disk of every node is full.")]
+    [SlowData("at: 1s, link: { to: B, loss: 5% }", "At 1 s: Links from every node to B have 5% loss.")]
+    [SlowData(
         "every: 1s, between: [0s, 3s], for: 100ms, pause: { node: B }",
         "Repeatedly between 0 s and 3 s: B pauses for 100 ms.")]
     public void Describes_a_fault_in_words(string fault, string expected) =>
@@ -71,6 +71,7 @@ public sealed class ReportPageTests : ExperimentTestBase
             Read(section, "li"));
     }
 
+    [Slow]
     [Fact]
     public void Charts_use_the_names_of_the_table()
     {

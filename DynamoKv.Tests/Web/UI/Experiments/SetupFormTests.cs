@@ -33,6 +33,7 @@ public sealed class SetupFormTests : ComponentTestBase
         Assert.Contains("250 ms", form.Find("[role=note]").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Every_R_and_W_is_one_entry()
     {
@@ -77,6 +78,7 @@ public sealed class SetupFormTests : ComponentTestBase
         Assert.Empty(lane.FindAll(".fault-popover"));
     }
 
+    [Slow]
     [Fact]
     public async Task A_refused_time_stays_in_its_field_until_it_is_corrected()
     {

@@ -42,6 +42,7 @@ public sealed class CleanStartTests : HomePageTestBase
         AdvanceUntil(page, () => !page.Instance.Workspace.Run.IsShared && page.FindAll(".node.is-up").Count == 5);
     }
 
+    [Slow]
     [Fact]
     public async Task A_fault_on_the_tours_ring_does_not_reach_the_shared_run()
     {

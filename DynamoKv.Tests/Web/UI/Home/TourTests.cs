@@ -117,6 +117,7 @@ public sealed class TourTests : HomePageTestBase
         Assert.Equal(StartText.DoRead, _page.Find(".tour-next").TextContent);
     }
 
+    [Slow]
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, true)]
@@ -134,6 +135,7 @@ public sealed class TourTests : HomePageTestBase
         Assert.Equal(ShownRun.Name, Assert.Single(Harness.Runs.All, run => run != Harness.Main).Name);
     }
 
+    [Slow]
     [Fact]
     public void Without_a_free_run_the_tour_uses_the_shared_run_and_starts_over_in_it()
     {
@@ -153,6 +155,7 @@ public sealed class TourTests : HomePageTestBase
         Continue("holds “milk” on");
     }
 
+    [Slow]
     [Fact]
     public async Task A_put_from_another_client_appears_on_the_ring_until_the_tour_continues()
     {
@@ -163,6 +166,7 @@ public sealed class TourTests : HomePageTestBase
         Assert.DoesNotContain("<tea>", _page.Find(".stage-box").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_put_to_the_main_run_briefly_interrupts_a_private_tour()
     {

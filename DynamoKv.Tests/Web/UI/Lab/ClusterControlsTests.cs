@@ -27,6 +27,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal("ABCDE", string.Concat(Harness.Main.Ring.Members.Select(member => member.Id)));
     }
 
+    [Slow]
     [Theory]
     [InlineData(true, 6)]
     [InlineData(false, 4)]
@@ -46,6 +47,7 @@ public sealed class ClusterControlsTests : LabTestBase
             notice => notice.Message!.Contains("change is in progress", StringComparison.Ordinal));
     }
 
+    [Slow]
     [Theory]
     [InlineData("N, replicas", 1, "N 1 · R 1 · W 1")]
     [InlineData("N, replicas", 5, "N 5 · R 2 · W 2")]
@@ -63,6 +65,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal(label[2] - '0', Read(".meter-slot").Length);
     }
 
+    [Slow]
     [Fact]
     public async Task Changes_follow_the_cursor_and_replay_from_a_link()
     {
@@ -85,6 +88,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal(["Latency 60 ms", "Load 2/s", "Faults"], Read(".lab-settings [aria-controls]")[2..]);
     }
 
+    [Slow]
     [Fact]
     public async Task A_new_run_keeps_the_old_run_and_the_other_settings()
     {
@@ -98,6 +102,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal([5, 5, 5, 12], Harness.Runs.All.Select(run => run.Ring.Members.Length).Order());
     }
 
+    [Slow]
     [Fact]
     public async Task A_new_run_starts_with_either_protocol_and_later_runs_keep_it()
     {
@@ -114,6 +119,7 @@ public sealed class ClusterControlsTests : LabTestBase
             bars.Select(bar => bar.Find(".run-protocol").TextContent));
     }
 
+    [Slow]
     [Fact]
     public async Task A_new_run_does_not_show_the_caption_of_the_old_run()
     {
@@ -123,6 +129,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.DoesNotContain(old, Read(".caption-words"));
     }
 
+    [Slow]
     [Fact]
     public async Task The_load_of_named_clients_changes_in_a_new_run()
     {
@@ -144,6 +151,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Contains("'E'", error.Message, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task A_quorum_change_in_progress_is_shown_and_defers_the_next_one()
     {
@@ -156,6 +164,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Empty(Read("#lab-quorum :is(button:disabled, [role=status])"));
     }
 
+    [Slow]
     [Fact]
     public async Task The_request_rate_counts_only_the_current_load()
     {
@@ -170,6 +179,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal("0/s", Read(".traffic dd")[0]);
     }
 
+    [Slow]
     [Fact]
     public async Task The_timeline_names_a_fault_without_its_id()
     {
@@ -179,6 +189,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.Equal(fault.Description, Page.FindAll(".scrub-mark")[^1].GetAttribute("title"));
     }
 
+    [Slow]
     [Fact]
     public async Task After_escape_the_key_box_names_the_key_of_the_pictures()
     {
@@ -189,6 +200,7 @@ public sealed class ClusterControlsTests : LabTestBase
         Assert.NotEmpty(Page.Find("#request-key").GetAttribute("placeholder")!);
     }
 
+    [Slow]
     [Fact]
     public async Task The_node_menu_sends_requests_through_its_node()
     {
@@ -225,8 +237,8 @@ public sealed class ClusterControlsTests : LabTestBase
 
     [Theory]
     [InlineData("Lose disk", "lose: disk")]
-    [InlineData("Slow", "slow: { node: C")]
-    [InlineData("Skew clock", "clock: { node: C")]
+    [SlowData("Slow", "slow: { node: C")]
+    [SlowData("Skew clock", "clock: { node: C")]
     public async Task The_node_menu_injects_a_fault(string label, string line)
     {
         Open();

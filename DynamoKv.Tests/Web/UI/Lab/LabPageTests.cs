@@ -67,6 +67,7 @@ public sealed partial class LabPageTests : ComponentTestBase
         Assert.DoesNotContain(page.OpenMenu("lab-more"), button => button.TextContent == LabText.ToEnd);
     }
 
+    [Slow]
     [Fact]
     public async Task Running_to_the_end_checks_the_assertions()
     {
@@ -86,6 +87,7 @@ public sealed partial class LabPageTests : ComponentTestBase
         Assert.Equal(VerdictOutcome.Pass, Assert.Single(run.CheckAssertions()).Outcome);
     }
 
+    [Slow]
     [Fact]
     public async Task A_measurement_is_not_shown_as_failed()
     {
@@ -104,6 +106,7 @@ public sealed partial class LabPageTests : ComponentTestBase
         Assert.Equal($"Measured (tail): {verdict.Sentence}", page.Find(".verdict-button").TextContent);
     }
 
+    [Slow]
     [Fact]
     public async Task Running_to_the_end_can_be_canceled()
     {
@@ -124,6 +127,7 @@ public sealed partial class LabPageTests : ComponentTestBase
         await page.WaitForElementAsync(".verdict-button");
     }
 
+    [Slow]
     [Fact]
     public async Task A_verdict_is_marked_as_outdated_when_the_run_continues()
     {

@@ -32,6 +32,7 @@ public sealed class LabShortcutTests : ComponentTestBase
           - { id: a1, kind: siblings, max: 0 }
         """);
 
+    [Slow]
     [Fact]
     public async Task Arrow_keys_step_through_events()
     {
@@ -56,6 +57,7 @@ public sealed class LabShortcutTests : ComponentTestBase
         Assert.Equal(30, GetCursor(page));
     }
 
+    [Slow]
     [Fact]
     public async Task Pressing_n_selects_the_next_anomaly()
     {
@@ -68,6 +70,7 @@ public sealed class LabShortcutTests : ComponentTestBase
         Assert.EndsWith($"?e={crash}&sel=event%3A{crash}", CurrentUrl, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public async Task Pressing_f_forks_the_run()
     {
@@ -80,6 +83,7 @@ public sealed class LabShortcutTests : ComponentTestBase
         Assert.Equal(RunBranchFinder.FindLastSharedEvent(Harness.Main, fork), Math.Min(Harness.Main.LastEvent, fork.LastEvent));
     }
 
+    [Slow]
     [Fact]
     public async Task Pressing_v_toggles_the_counterexample_of_a_failed_assertion()
     {

@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.UI.Lab;
 /// <summary>Tests that a Lab link reproduces the choices that a view has made.</summary>
 public sealed class LinkedViewTests : LabTestBase
 {
+    [Slow]
     [Fact]
     public async Task A_link_keeps_the_token_preview()
     {

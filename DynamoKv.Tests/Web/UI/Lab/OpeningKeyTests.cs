@@ -27,7 +27,7 @@ public sealed class OpeningKeyTests : LabTestBase
 
     [Theory]
     [InlineData(true)]
-    [InlineData(false)]
+    [SlowData(false)]
     public async Task The_Lab_opens_and_stays_on_the_last_key_of_the_api(bool isStored)
     {
         _ = Harness.SubmitAsync(SessionTestHarness.CreatePut("first", "tea"));

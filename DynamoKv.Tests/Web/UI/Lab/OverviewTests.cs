@@ -35,6 +35,7 @@ public sealed class OverviewTests : LabTestBase
         Assert.Equal(["Ann", "Ann"], Read(".is-latest .client-name, .request-flow .client-name"));
     }
 
+    [Slow]
     [Fact]
     public void A_lane_and_a_message_are_highlighted_in_the_other_pictures()
     {
@@ -47,6 +48,7 @@ public sealed class OverviewTests : LabTestBase
         Assert.Single(Page.FindAll(".ring .selected-message"));
     }
 
+    [Slow]
     [Fact]
     public async Task A_request_to_the_api_is_shown_but_not_as_the_viewers_own()
     {
@@ -60,6 +62,7 @@ public sealed class OverviewTests : LabTestBase
         Assert.StartsWith("You: get mine succeeded", Read(".view-now")[1], StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void A_picture_expands_and_returns_to_the_overview()
     {
@@ -72,6 +75,7 @@ public sealed class OverviewTests : LabTestBase
         Assert.Equal(4, Read(".pane h2").Length);
     }
 
+    [Slow]
     [Fact]
     public async Task An_empty_view_offers_the_write_that_fills_it()
     {
@@ -98,6 +102,7 @@ public sealed class OverviewTests : LabTestBase
         Assert.NotEqual(first, subject.Operation);
     }
 
+    [Slow]
     [Fact]
     public void The_Lab_and_its_caption_stay_on_the_first_key()
     {

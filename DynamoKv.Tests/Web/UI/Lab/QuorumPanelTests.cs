@@ -32,6 +32,7 @@ public sealed class QuorumPanelTests : ComponentTestBase
         Assert.True(fast.GetP50 < safe.GetP50 && fast.PutP50 < safe.PutP50);
     }
 
+    [Slow]
     [Fact]
     public async Task Moving_a_slider_updates_the_results()
     {

@@ -9,7 +9,7 @@ public sealed class ViewHeadingTests : LabTestBase
 {
     [Theory]
     [InlineData("lab-views")]
-    [InlineData("lab-share")]
+    [SlowData("lab-share")]
     public void With_last_write_wins_a_menu_offers_timestamps(string menu)
     {
         Open($"/lab/{CreateRun().Name}?v=versions");

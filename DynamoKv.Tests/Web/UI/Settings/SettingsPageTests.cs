@@ -34,6 +34,7 @@ public sealed class SettingsPageTests : ComponentTestBase
         Assert.Equal(new ViewSettings(), Settings.Current);
     }
 
+    [Slow]
     [Fact]
     public void A_shortcut_can_be_remapped_and_reset_to_its_default()
     {

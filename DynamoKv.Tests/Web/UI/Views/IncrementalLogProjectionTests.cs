@@ -16,6 +16,7 @@ public sealed class IncrementalLogProjectionTests
 
     private long _entriesRead;
 
+    [Slow]
     [Fact]
     public void A_seek_gives_the_same_result_as_a_full_replay()
     {

@@ -17,8 +17,8 @@ public sealed class LabLatencyTests
 {
     [Theory]
     [InlineData("none")]
-    [InlineData("add_to_set")]
-    [InlineData("replace")]
+    [SlowData("add_to_set")]
+    [SlowData("replace")]
     public void The_plots_show_the_latencies_of_the_results(string modify)
     {
         var file = CreateFile(modify);

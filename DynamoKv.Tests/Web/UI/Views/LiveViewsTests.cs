@@ -9,6 +9,7 @@ namespace DynamoKv.Tests.UI.Views;
 
 public sealed class LiveViewsTests : LivePageTestBase
 {
+    [Slow]
     [Fact]
     public async Task The_flow_view_shows_a_gap_while_a_member_is_disconnected()
     {
@@ -25,6 +26,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         Assert.DoesNotContain(GetFlowData(page).Spans, span => span.Kind == FlowSpanKind.Down);
     }
 
+    [Slow]
     [Fact]
     public async Task The_timeline_marks_the_outage_of_a_member()
     {
@@ -33,6 +35,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.Equal("n3 is not responding", page.Find(".scrub-stop").TextContent));
     }
 
+    [Slow]
     [Fact]
     public async Task The_topology_reports_an_unreachable_member_once_instead_of_on_each_link()
     {
@@ -48,6 +51,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         Assert.Equal(2, page.FindAll(".wire.is-mute").Count);
     }
 
+    [Slow]
     [Fact]
     public async Task The_member_list_shows_each_members_uptime()
     {
@@ -56,6 +60,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.Equal(3, page.FindAll(".node-life").Count(uptime => uptime.TextContent.TrimEnd().EndsWith(" s", StringComparison.Ordinal))));
     }
 
+    [Slow]
     [Fact]
     public async Task The_merkle_view_shows_the_current_trees_of_two_members()
     {
@@ -86,6 +91,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         });
     }
 
+    [Slow]
     [Fact]
     public async Task The_topology_view_shows_the_reachability_and_latency_of_each_link()
     {
@@ -110,6 +116,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         Assert.Equal(3, gaps.QuerySelectorAll("li").Length);
     }
 
+    [Slow]
     [Fact]
     public async Task The_ring_view_previews_a_removal_planned_on_another_member()
     {
@@ -128,6 +135,7 @@ public sealed class LiveViewsTests : LivePageTestBase
         page.WaitForAssertion(() => Assert.Empty(page.FindAll(".band-next")));
     }
 
+    [Slow]
     [Fact]
     public async Task The_ring_view_previews_the_share_of_an_unresponsive_joining_node()
     {

@@ -200,6 +200,7 @@ public sealed class LogViewTests : ViewTestBase
         Assert.Equal(times.OrderDescending(), times);
     }
 
+    [Slow]
     [Fact]
     public void A_lost_message_names_its_sender_and_receiver()
     {

@@ -181,6 +181,7 @@ public sealed class PlotsViewTests : ViewTestBase
         Assert.Equal(PlotKinds.All.Length, plots.Length);
     }
 
+    [Slow]
     [Fact]
     public void The_selected_plot_comes_first()
     {
@@ -214,6 +215,7 @@ public sealed class PlotsViewTests : ViewTestBase
                     Host.SeekTargets[1]));
     }
 
+    [Slow]
     [Fact]
     public void Dragging_over_a_plot_selects_a_time_window()
     {

@@ -27,11 +27,16 @@ namespace DynamoKv.Tests.Storage.Released;
 /// </remarks>
 internal static class ReleasedFiles
 {
+    private const string QuickTierCommit = "2e7332cee";
+
     private static readonly string Folder = Repository.GetPath("DynamoKv.Tests/Engine/Server/Storage/Released");
 
     /// <summary>Returns the commits that have a file of the given kind, such as "replica.db".</summary>
-    public static TheoryData<string> GetCommitsWithFile(string kind) =>
-        [.. Directory.GetFiles(Folder, $"*.{kind}.gz").Select(file => Path.GetFileName(file).Split('.')[0])];
+    public static TheoryData<string> GetCommitsWithFile(string kind) => [.. ListCommits(kind)];
+
+    /// <summary>Returns the same commits, all but one in the slow tier, for a test that starts a server.</summary>
+    public static TheoryData<string> GetTieredCommitsWithFile(string kind) =>
+        ListCommits(kind).SlowExcept(QuickTierCommit);
 
     public static FileStream OpenPacked(string commit, string kind) =>
         File.OpenRead(Path.Combine(Folder, $"{commit}.{kind}.gz"));
@@ -48,4 +53,7 @@ internal static class ReleasedFiles
         packed.CopyTo(target);
         return path;
     }
+
+    private static IEnumerable<string> ListCommits(string kind) =>
+        Directory.GetFiles(Folder, $"*.{kind}.gz").Select(file => Path.GetFileName(file).Split('.')[0]);
 }

@@ -112,6 +112,7 @@ public sealed class ClassStorageTests : IDisposable
         void AssertRecord(string key, string json) => Assert.Equal(json.ReplaceLineEndings(""), records[key]);
     }
 
+    [Slow]
     [Fact]
     public void After_a_restart_the_teachers_run_is_still_locked_and_student_runs_end_with_the_class()
     {
@@ -262,10 +263,10 @@ public sealed class ClassStorageTests : IDisposable
 
     [Theory]
     [InlineData("topic", "{")]
-    [InlineData("topic", "{}")]
-    [InlineData("question_run", "{}")]
-    [InlineData("question/1", """{"number":1,"state":"open"}""")]
-    [InlineData("vote/1/0", """{"option":3,"at":null}""")]
+    [SlowData("topic", "{}")]
+    [SlowData("question_run", "{}")]
+    [SlowData("question/1", """{"number":1,"state":"open"}""")]
+    [SlowData("vote/1/0", """{"option":3,"at":null}""")]
     public void A_corrupt_class_is_reported_and_the_others_are_restored(string key, string record)
     {
         var before = StartHost();

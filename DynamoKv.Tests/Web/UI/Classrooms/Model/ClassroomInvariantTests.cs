@@ -45,6 +45,7 @@ public sealed class ClassroomInvariantTests
         Assert.Equal(room.Members.Count, room.Members.Select(member => member.Nickname.ToUpperInvariant()).Distinct().Count());
     }));
 
+    [Slow]
     [Fact]
     public void Projector_data_contains_no_member_names_or_ids() => StateSequenceGenerator.Sample(states => Assert.All(states, room =>
     {

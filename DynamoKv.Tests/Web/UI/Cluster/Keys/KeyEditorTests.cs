@@ -18,6 +18,7 @@ public sealed class KeyEditorTests : ComponentTestBase
     private ImmutableArray<Sibling> Stored =>
         Harness.Main.Current.Head.Nodes[Harness.Main.Ring.PreferenceListOf(Note, 1)[0]].Rows[Note].Siblings;
 
+    [Slow]
     [Fact]
     public void Saving_resolves_siblings_with_the_type_and_expiration_of_the_selected_one()
     {
@@ -38,6 +39,7 @@ public sealed class KeyEditorTests : ComponentTestBase
         Assert.InRange((saved.ExpiresAt!.Value - expiresAt).TotalSeconds, 0, 1);
     }
 
+    [Slow]
     [Fact]
     public void A_write_during_an_edit_becomes_a_sibling_and_survives_a_double_click()
     {
@@ -52,6 +54,7 @@ public sealed class KeyEditorTests : ComponentTestBase
         Assert.Equal(["mine", "theirs"], Stored.Select(version => version.ValueAsText()).Order());
     }
 
+    [Slow]
     [Fact]
     public void An_untouched_editor_follows_the_key_and_deletes_it_after_a_confirmation()
     {
@@ -84,6 +87,7 @@ public sealed class KeyEditorTests : ComponentTestBase
         Assert.Equal(KeyText.MergeableValue, Open(Harness.Main).Find("#key-save[disabled]").GetAttribute("title"));
     }
 
+    [Slow]
     [Fact]
     public void A_crashed_replica_is_stale_and_has_the_state_that_the_overview_shows()
     {
@@ -128,6 +132,7 @@ public sealed class KeyEditorTests : ComponentTestBase
         }
     }
 
+    [Slow]
     [Theory]
     [InlineData(false, "mine")]
     [InlineData(true, "mine theirs")]

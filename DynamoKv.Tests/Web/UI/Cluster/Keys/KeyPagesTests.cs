@@ -145,15 +145,15 @@ public sealed class KeyPagesTests : ComponentTestBase
 
     [Theory]
     [InlineData(".", "Key .")]
-    [InlineData("..", "Key ..")]
-    [InlineData("../..", "Key ../..")]
-    [InlineData("/a//b/", "Key /a//b/")]
-    [InlineData("ключ ☃", "Key ключ ☃")]
-    [InlineData("basket ", "Key basket‹space›")]
-    [InlineData("a  b", "Key a‹2 spaces›b")]
-    [InlineData("a\nb", "Key a‹line break›b")]
-    [InlineData("a\0b", "Key a‹U+0000›b")]
-    [InlineData("a?b&c=d#e+f%2F", "Key a?b&c=d#e+f%2F")]
+    [SlowData("..", "Key ..")]
+    [SlowData("../..", "Key ../..")]
+    [SlowData("/a//b/", "Key /a//b/")]
+    [SlowData("ключ ☃", "Key ключ ☃")]
+    [SlowData("basket ", "Key basket‹space›")]
+    [SlowData("a  b", "Key a‹2 spaces›b")]
+    [SlowData("a\nb", "Key a‹line break›b")]
+    [SlowData("a\0b", "Key a‹U+0000›b")]
+    [SlowData("a?b&c=d#e+f%2F", "Key a?b&c=d#e+f%2F")]
     public void Links_to_keys_with_special_characters_survive_url_normalization(string text, string title)
     {
         _ = Harness.SubmitAsync(Sessions.SessionTestHarness.CreatePut(text, "awkward"));

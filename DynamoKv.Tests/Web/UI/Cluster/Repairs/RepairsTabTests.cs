@@ -154,6 +154,7 @@ public sealed class RepairsTabTests : ComponentTestBase
         Assert.Equal(["D and B"], GetTexts(page, "#pair-comparison-title"));
     }
 
+    [Slow]
     [Fact]
     public void The_Lab_drawer_shows_the_same_cards()
     {

@@ -19,6 +19,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
 
     private string[] Moves => ReadAll(".moves li");
 
+    [Slow]
     [Fact]
     public async Task The_moves_on_screen_are_the_moves_that_the_judge_replays()
     {
@@ -39,6 +40,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Assert.Equal((true, 2), (verdict.IsSolved, verdict.MovesUsed));
     }
 
+    [Slow]
     [Fact]
     public void A_move_is_animated_without_adding_time_to_the_run()
     {
@@ -71,6 +73,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Page.WaitForAssertion(() => Assert.Equal("2\n[]", StoredStates[^1]));
     }
 
+    [Slow]
     [Fact]
     public void A_refused_move_is_explained_and_not_counted()
     {
@@ -85,6 +88,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Assert.Equal(Instant.Zero, Assert.Single(OpenRuns).Now);
     }
 
+    [Slow]
     [Fact]
     public void Each_client_has_its_own_context_and_can_forget_it()
     {
@@ -140,6 +144,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Assert.Contains("Second hint", Page.Markup, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void A_copied_link_replays_the_answer_move_by_move_and_stores_nothing()
     {
@@ -192,6 +197,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Assert.True(SpinWait.SpinUntil(() => !OpenRuns.Any(), TimeSpan.FromMinutes(1)));
     }
 
+    [Slow]
     [Fact]
     public void A_saved_answer_is_kept_and_not_replayed_if_the_server_cannot_open_a_run()
     {

@@ -57,6 +57,7 @@ public sealed class FixItPageTests : ChallengePageTestBase
         Page.WaitForAssertion(() => Assert.Contains(ChallengeText.Next, ReadAll("a[href='challenges/outage']")));
     }
 
+    [Slow]
     [Fact]
     public void Changing_a_setting_clears_the_verdict_at_once()
     {
@@ -71,6 +72,7 @@ public sealed class FixItPageTests : ChallengePageTestBase
         Assert.Equal(["", ""], ReadAll(".measured"));
     }
 
+    [Slow]
     [Fact]
     public async Task A_test_waits_for_other_hunts_and_is_canceled_by_a_change()
     {

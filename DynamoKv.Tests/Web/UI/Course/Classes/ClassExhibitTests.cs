@@ -126,8 +126,8 @@ public sealed class ClassExhibitTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData("/experiments")]
-    [InlineData("/help")]
-    [InlineData("/lab/main")]
+    [SlowData("/help")]
+    [SlowData("/lab/main")]
     public void Other_pages_link_the_teacher_back_to_the_presented_moment(string address)
     {
         SetUpBrowserIdentity(_classroom.TeacherKey, null, _classroom);

@@ -100,6 +100,7 @@ public sealed class ClassGuidanceTests : ClassroomPageTestBase
         page.WaitForAssertion(() => Assert.Contains(ClassroomText.Explore, page.Find(".student-acts").TextContent, StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public void A_returning_teacher_sees_the_current_subject_selected()
     {

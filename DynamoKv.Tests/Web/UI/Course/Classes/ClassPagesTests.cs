@@ -26,6 +26,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         Assert.NotNull(Classrooms.Find(ClassroomCode.Parse(code)!.Value));
     }
 
+    [Slow]
     [Fact]
     public void The_teachers_browser_reopens_its_class()
     {
@@ -55,6 +56,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         Assert.False(memberships.IsTeacherOf(classroom));
     }
 
+    [Slow]
     [Fact]
     public void A_browser_with_the_wrong_teacher_key_does_not_reopen_the_class()
     {
@@ -186,6 +188,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         Assert.NotNull(page.Find(".notice form"));
     }
 
+    [Slow]
     [Fact]
     public async Task A_members_lesson_progress_appears_in_the_class_grid()
     {

@@ -47,6 +47,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
         _folder.Dispose();
     }
 
+    [Slow]
     [Fact]
     public void Restarting_the_lesson_keeps_the_first_answer_and_counts_the_second_try()
     {
@@ -61,6 +62,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
         Assert.Equal("Yes", Student.StepResults["class-test/overwrite"].LastAnswer);
     }
 
+    [Slow]
     [Fact]
     public async Task A_lesson_file_with_the_id_of_the_class_lesson_earns_no_result()
     {
@@ -76,6 +78,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
         Assert.Empty(Student.StepResults);
     }
 
+    [Slow]
     [Fact]
     public async Task Tries_hints_and_the_solution_add_up_across_cleared_progress()
     {
@@ -141,6 +144,7 @@ public sealed class ClassResultTests : ClassroomPageTestBase
             table.FindAll("tbody th small").Select(note => note.TextContent));
     }
 
+    [Slow]
     [Fact]
     public async Task A_vote_that_cannot_be_saved_is_refused_and_reported_to_the_teacher()
     {

@@ -39,8 +39,8 @@ public sealed class ClassVisitorTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData("/", ".tour")]
-    [InlineData("/lessons/n-r-w", ".lesson-pane")]
-    [InlineData("/challenges/stale-read", ".lesson-timeline")]
+    [SlowData("/lessons/n-r-w", ".lesson-pane")]
+    [SlowData("/challenges/stale-read", ".lesson-timeline")]
     public void A_student_controls_the_run_that_a_page_creates(string address, string content)
     {
         Open(address).WaitForElement(content);
@@ -49,6 +49,7 @@ public sealed class ClassVisitorTests : ClassroomPageTestBase
         Assert.Equal(SessionRestrictions.None, Registry.All[^1].Restrictions);
     }
 
+    [Slow]
     [Fact]
     public async Task The_teacher_password_gives_control_of_the_shared_runs()
     {

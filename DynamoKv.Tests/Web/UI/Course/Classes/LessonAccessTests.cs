@@ -121,6 +121,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Assert.Contains(ClassAccessText.ClassIsOpen, page.Find(".state-note").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Theory]
     [InlineData(false, false, true)]
     [InlineData(true, true, true)]
@@ -149,6 +150,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         AssertRefused(Open(AnswerSheet), ClassAccessText.OlderClassIsOpen);
     }
 
+    [Slow]
     [Fact]
     public async Task A_second_class_cannot_ask_the_question_on_which_the_first_is_voting()
     {
@@ -164,6 +166,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Assert.Equal(ClassAccessText.VotingIsOpen, page.Find(".desk-problem").TextContent.Trim());
     }
 
+    [Slow]
     [Fact]
     public async Task A_second_class_cannot_read_the_answer_in_the_question_form()
     {
@@ -211,6 +214,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Assert.Equal(isShared, access.GetLessonDenialReason(LessonId) is not null);
     }
 
+    [Slow]
     [Fact]
     public void The_teachers_page_attends_a_class_until_another_browser_takes_it_over()
     {
@@ -226,6 +230,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Assert.Empty(page.FindAll(".class-desk"));
     }
 
+    [Slow]
     [Fact]
     public async Task Starting_a_class_in_a_second_tab_continues_the_first_class()
     {
@@ -242,7 +247,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData("/lessons/class-test", ".lesson-pane")]
-    [InlineData("/lessons/class-test/handout", ".sheet")]
+    [SlowData("/lessons/class-test/handout", ".sheet")]
     public void A_lesson_is_withdrawn_only_while_the_class_votes_on_it(string address, string content)
     {
         var classroom = StartLessonClass();
@@ -296,7 +301,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [SlowData(true)]
     public void Only_the_teacher_compares_the_run_of_an_open_question_by_default(bool isTeacher)
     {
         var classroom = StartLessonClass();
@@ -346,6 +351,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Assert.NotNull(Open(AnswerSheet).WaitForElement(".sheet .says"));
     }
 
+    [Slow]
     [Fact]
     public async Task Only_the_right_password_allows_starting_or_taking_over_a_class()
     {

@@ -50,6 +50,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
     public void Only_steps_with_a_task_are_tracked() =>
         Assert.Equal(["class-test/overwrite", "class-test/read"], Subject.Steps.Select(step => step.Id));
 
+    [Slow]
     [Fact]
     public void A_question_waits_at_the_end_of_the_earlier_steps_and_hides_its_answer()
     {
@@ -62,6 +63,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Assert.DoesNotContain(ClassroomText.Demonstrate, page.Find(".bet-desk").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void A_demonstration_plays_and_then_stays_at_the_lessons_outcome()
     {
@@ -78,6 +80,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Assert.True(_classroom.State.CurrentPrediction!.IsDemonstrated);
     }
 
+    [Slow]
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -113,6 +116,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Assert.Equal(outcome.RunName, Cursor.RunName);
     }
 
+    [Slow]
     [Fact]
     public void The_projector_hides_the_picture_of_a_revealed_answer_until_it_shows_the_outcome()
     {
@@ -142,6 +146,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Assert.Equal(["ann", "bob", "bob"], stage.ClientNames.Values.Order(StringComparer.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public void The_next_question_closes_the_previous_questions_run()
     {
@@ -169,6 +174,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Assert.False(_classroom.State.CurrentPrediction!.IsDemonstrated);
     }
 
+    [Slow]
     [Fact]
     public void The_class_page_links_to_the_run_where_a_prediction_is_demonstrated()
     {

@@ -25,8 +25,8 @@ public sealed class SharedPictureTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData(FourPictures, "plain")]
-    [InlineData("ring,flow", "timeline")]
-    [InlineData("flow,gossip", "background")]
+    [SlowData("ring,flow", "timeline")]
+    [SlowData("flow,gossip", "background")]
     public async Task A_shared_picture_equals_a_fresh_one_after_forks_rewinds_and_changes_of_key_or_size(
         string views, string stageName)
     {
@@ -78,7 +78,7 @@ public sealed class SharedPictureTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData(FourPictures, "cart")]
-    [InlineData("ring,flow,gossip", null)]
+    [SlowData("ring,flow,gossip", null)]
     public async Task A_second_student_with_a_similar_screen_computes_nothing(string views, string? key)
     {
         var cluster = StartCluster(5);
@@ -125,7 +125,7 @@ public sealed class SharedPictureTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData("/lab/main?v=ring,flow,versions,merkle")]
-    [InlineData("/lessons/n-r-w")]
+    [SlowData("/lessons/n-r-w")]
     public void A_users_own_page_puts_nothing_into_the_cache(string address)
     {
         Open(address).WaitForElement("svg.ring");

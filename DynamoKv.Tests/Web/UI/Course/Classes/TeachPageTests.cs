@@ -17,6 +17,7 @@ public sealed class TeachPageTests : ClassroomPageTestBase
 {
     private string Address => BunitContext.Services.GetRequiredService<NavigationManager>().Uri;
 
+    [Slow]
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
@@ -54,6 +55,7 @@ public sealed class TeachPageTests : ClassroomPageTestBase
         Assert.EndsWith("/class", Address, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void A_teacher_who_opens_the_class_address_continues_the_class()
     {
@@ -65,6 +67,7 @@ public sealed class TeachPageTests : ClassroomPageTestBase
         Assert.EndsWith("/class/teach", Address, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void The_teacher_of_an_open_class_can_reach_the_lessons_and_homework()
     {
@@ -81,6 +84,7 @@ public sealed class TeachPageTests : ClassroomPageTestBase
         Assert.Equal(classroom.Code.DisplayText, page.Find(".room-code").TextContent);
     }
 
+    [Slow]
     [Fact]
     public void Names_stay_hidden_until_the_teacher_asks_for_them()
     {
@@ -96,6 +100,7 @@ public sealed class TeachPageTests : ClassroomPageTestBase
         Assert.Equal([TeachText.WholeClass, StudentName], ReadRowNames(page));
     }
 
+    [Slow]
     [Fact]
     public void An_open_vote_shows_its_counts_but_not_its_answer()
     {
@@ -112,6 +117,7 @@ public sealed class TeachPageTests : ClassroomPageTestBase
         Assert.StartsWith("0 of 0", page.Find(".total").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void A_new_class_offers_the_lecture()
     {

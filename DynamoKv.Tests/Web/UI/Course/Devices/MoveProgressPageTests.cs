@@ -96,6 +96,7 @@ public sealed class MoveProgressPageTests : ClassroomPageTestBase
         page.WaitForAssertion(() => Assert.EndsWith(Address, Navigation.Uri, StringComparison.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public void The_longest_link_that_fits_a_QR_code_can_be_drawn()
     {

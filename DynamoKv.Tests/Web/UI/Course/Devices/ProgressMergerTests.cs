@@ -18,6 +18,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
     private static readonly Lesson[] Lessons = [.. StudentDevice.Lessons];
     private static readonly Lesson VariedLesson = Lessons.First(lesson => lesson.Steps.Any(StudentQuestions.Varies));
 
+    [Slow]
     [Fact]
     public async Task A_merge_loses_no_progress_and_changes_no_first_answer()
     {
@@ -35,6 +36,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         }
     }
 
+    [Slow]
     [Fact]
     public async Task Merging_a_link_twice_changes_nothing()
     {
@@ -50,6 +52,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         }
     }
 
+    [Slow]
     [Fact]
     public async Task A_finished_course_arrives_whole_with_the_moves_in_every_task_and_challenge()
     {

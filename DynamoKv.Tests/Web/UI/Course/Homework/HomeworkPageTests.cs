@@ -40,6 +40,7 @@ public sealed class HomeworkPageTests : LessonPageTestBase
         BunitContext.Services.AddScoped(_ => _browser.Connect());
     }
 
+    [Slow]
     [Fact]
     public void A_teacher_who_opens_a_file_sees_a_summary_and_copies_a_link()
     {
@@ -193,6 +194,7 @@ public sealed class HomeworkPageTests : LessonPageTestBase
         _page.WaitForAssertion(() => Assert.NotEqual(saved, Session.Work!.Find("a")));
     }
 
+    [Slow]
     [Fact]
     public async Task Starting_again_keeps_the_solution_and_the_new_attempt()
     {
@@ -215,6 +217,7 @@ public sealed class HomeworkPageTests : LessonPageTestBase
         Assert.Equal(Session.Work.Attempts.Find("a"), reloaded.Attempts.Find("a"));
     }
 
+    [Slow]
     [Fact]
     public void An_unfinished_attempt_at_a_lesson_task_is_restored()
     {
@@ -234,6 +237,7 @@ public sealed class HomeworkPageTests : LessonPageTestBase
         Assert.Equal(reached, _page.Find(".lesson").GetAttribute("data-position"));
     }
 
+    [Slow]
     [Fact]
     public async Task A_lesson_records_first_answers_and_moves_apart_from_ordinary_progress()
     {

@@ -21,8 +21,8 @@ public sealed class InterruptedLectureTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData("class/teach")]
-    [InlineData("help")]
-    [InlineData(null)] // The teacher closes the tab.
+    [SlowData("help")]
+    [SlowData(null)] // The teacher closes the tab.
     public async Task The_class_keeps_the_slide_and_sees_no_log(string? destination)
     {
         var page = Present(Vote);
@@ -44,6 +44,7 @@ public sealed class InterruptedLectureTests : ClassroomPageTestBase
         Assert.False(phone.HasComponent<CaptionList>());
     }
 
+    [Slow]
     [Fact]
     public async Task Only_a_page_that_the_teacher_selects_replaces_the_slide()
     {
@@ -68,6 +69,7 @@ public sealed class InterruptedLectureTests : ClassroomPageTestBase
         Assert.Equal(figure, state.Exhibit);
     }
 
+    [Slow]
     [Fact]
     public async Task The_slide_follows_a_vote_that_is_closed_and_revealed_on_Teach()
     {
@@ -86,6 +88,7 @@ public sealed class InterruptedLectureTests : ClassroomPageTestBase
         Assert.Equal(ClassroomText.AwaitingOutcome, projector.Find(".slide-picture").TextContent.Trim());
     }
 
+    [Slow]
     [Fact]
     public async Task The_projector_shows_a_question_that_is_not_on_the_slide_without_a_log()
     {
@@ -102,9 +105,9 @@ public sealed class InterruptedLectureTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData(Vote)]
-    [InlineData(Figure)]
-    [InlineData($"{BundledLecture.Id}:refuse")]
-    [InlineData("versions-that-disagree:which-stays")]
+    [SlowData(Figure)]
+    [SlowData($"{BundledLecture.Id}:refuse")]
+    [SlowData("versions-that-disagree:which-stays")]
     public async Task A_stored_class_has_the_same_slide(string outline)
     {
         await PresentAndLeaveAsync(outline);

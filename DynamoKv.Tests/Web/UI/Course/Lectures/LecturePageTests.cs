@@ -100,8 +100,8 @@ public sealed class LecturePageTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData("counters", "nnn", "(A,2) (C,1)")]
-    [InlineData("clocks", "", "(A,9) (C,1)")]
-    [InlineData("compare", "nn", "(C,1) (A,3)")]
+    [SlowData("clocks", "", "(A,9) (C,1)")]
+    [SlowData("compare", "nn", "(C,1) (A,3)")]
     public void Each_slide_about_clocks_fills_the_entries_that_are_ahead(string id, string keys, string ahead)
     {
         var page = Present($"{BundledLecture.Id}:{id}");
@@ -138,6 +138,7 @@ public sealed class LecturePageTests : ClassroomPageTestBase
                 .Concat(SpreadGeometry.FindProblems(page)).Select(problem => $"{id}: {problem}")));
     }
 
+    [Slow]
     [Fact]
     public void A_task_plays_its_solution()
     {
@@ -176,6 +177,7 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         Assert.Equal("price:milk", GetContext(page).Selection.Key?.Text);
     }
 
+    [Slow]
     [Fact]
     public void A_lecture_holds_one_run_and_saves_no_progress()
     {
@@ -203,8 +205,8 @@ public sealed class LecturePageTests : ClassroomPageTestBase
 
     [Theory]
     [InlineData("nb")] // The lecturer closes the vote by mistake.
-    [InlineData("bn")]
-    [InlineData("nbbnbn")]
+    [SlowData("bn")]
+    [SlowData("nbbnbn")]
     public void Going_back_continues_the_same_vote(string keys)
     {
         var (page, classroom) = PresentToClass(TwoQuestions);
@@ -227,6 +229,7 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         Assert.Equal(ClassroomError.NoOpenPrediction, classroom.Apply(state => state.RecordAnswer(MemberId, 1)));
     }
 
+    [Slow]
     [Fact]
     public void Returning_to_an_earlier_lesson_keeps_the_votes_on_both_questions()
     {

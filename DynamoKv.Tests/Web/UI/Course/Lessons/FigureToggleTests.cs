@@ -8,6 +8,7 @@ namespace DynamoKv.Tests.UI.Course.Lessons;
 /// <summary>Checks the figures in which the student chooses quorum members, crashes nodes or changes Merkle leaves.</summary>
 public sealed class FigureToggleTests : ComponentTestBase
 {
+    [Slow]
     [Fact]
     public void The_read_returns_the_new_value_exactly_if_the_chosen_sets_share_a_replica()
     {

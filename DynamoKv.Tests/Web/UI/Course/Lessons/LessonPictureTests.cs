@@ -22,7 +22,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
     /// <summary>The browser's storage. The pages import its module only once, so all renders share it.</summary>
     private BunitJSModuleInterop _storage = null!;
 
-    public static TheoryData<string> LessonNames => LessonFiles.Names.SlowExcept("n-r-w");
+    public static TheoryData<string> LessonNames => LessonFiles.Names.SlowExcept("last-write-wins");
 
     // Set DYNAMOKV_PICTURE_TEXT to a folder to get the text of every picture.
     [Theory]
@@ -49,6 +49,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
             select $"{picture.Name}: The picture shows a context or an incarnation that the step does not mention."));
     }
 
+    [Slow]
     [Fact]
     public async Task A_named_key_or_node_that_the_picture_lacks_is_reported()
     {
@@ -66,6 +67,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
             FindMissingNames(await RenderPicturesAsync("named", lesson)));
     }
 
+    [Slow]
     [Fact]
     public async Task An_open_prediction_highlights_its_text_but_not_its_answer()
     {
@@ -104,10 +106,12 @@ public sealed class LessonPictureTests : LessonPageTestBase
             .Intersect(prediction.Options[prediction.Right].Says.TrimEnd('.').Split(". "))
         select $"{name}.yaml: the step {prediction.Id} repeats '{sentence}'.");
 
+    [Slow]
     [Fact]
     public async Task The_declarations_of_the_documented_example_hold() =>
         ProblemAssert.None(FindMismatches(await RenderPicturesAsync("my-first", SmallestLesson.Text)));
 
+    [Slow]
     [Fact]
     public async Task A_wrong_declaration_is_reported()
     {

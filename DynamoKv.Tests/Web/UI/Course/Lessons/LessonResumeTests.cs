@@ -57,6 +57,7 @@ public sealed class LessonResumeTests : LessonPageTestBase
         page.WaitForAssertion(() => Assert.Equal(TextTemplate.Format(VersionsText.LeadOne, "cart:alice", "v3"), page.Find(".view-now").TextContent));
     }
 
+    [Slow]
     [Fact]
     public void The_ring_hides_the_answer_to_a_sandbox_question()
     {
@@ -84,7 +85,7 @@ public sealed class LessonResumeTests : LessonPageTestBase
 
     [Theory]
     [InlineData("two-calls", "!")]
-    [InlineData("the-ring", "✓")]
+    [SlowData("the-ring", "✓")]
     public void The_editor_keeps_a_separate_draft_for_each_lesson(string opened, string expectedPrefix)
     {
         var browser = BunitContext.JSInterop.SetupModule("./js/settings.js");

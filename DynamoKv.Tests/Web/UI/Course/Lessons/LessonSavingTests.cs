@@ -35,7 +35,7 @@ public sealed class LessonSavingTests : LessonPageTestBase
 
     [Theory]
     [InlineData(SavedId)]
-    [InlineData(BuiltInId)]
+    [SlowData(BuiltInId)]
     public async Task A_changed_lesson_is_saved_under_its_own_name_and_students_get_it(string id)
     {
         var editor = Open($"/lessons/edit?from={id}", ".result");
@@ -65,7 +65,7 @@ public sealed class LessonSavingTests : LessonPageTestBase
 
     [Theory]
     [InlineData(BuiltInId, SavedId)]
-    [InlineData(SavedId, BuiltInId)]
+    [SlowData(SavedId, BuiltInId)]
     public async Task Another_lesson_is_replaced_only_after_a_confirmation(string opened, string other)
     {
         var editor = Open($"/lessons/edit?from={opened}", ".result");

@@ -99,6 +99,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         _folder.Delete(recursive: true);
     }
 
+    [Slow]
     [Fact]
     public void A_watch_step_plays_to_the_end_of_its_script_and_stays_there()
     {
@@ -112,6 +113,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         AssertShowsStartOf("predict");
     }
 
+    [Slow]
     [Fact]
     public void Replay_and_the_slider_move_within_the_step_without_changing_the_run()
     {
@@ -126,6 +128,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         AssertShowsStartOf("predict");
     }
 
+    [Slow]
     [Fact]
     public void A_prediction_is_still_until_it_is_answered_and_is_explained_after_its_outcome()
     {
@@ -155,6 +158,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.False(Picture.Stage.ShowsTokens);
     }
 
+    [Slow]
     [Fact]
     public void A_wrong_answer_to_a_question_asks_for_another_answer()
     {
@@ -167,6 +171,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.Equal(options.Length, _page.FindAll(".option").Count);
     }
 
+    [Slow]
     [Fact]
     public void The_form_sends_the_context_that_a_scripted_request_received()
     {
@@ -181,6 +186,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         AssertShowsStartOf("race");
     }
 
+    [Slow]
     [Fact]
     public void Returning_to_a_solved_task_shows_the_value_that_the_student_wrote()
     {
@@ -194,6 +200,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.Contains("quince", _page.Find(".pane").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void The_feedback_on_a_failed_check_disappears_when_the_student_acts_again()
     {
@@ -215,6 +222,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.Empty(_page.FindAll(".lesson-tools select"));
     }
 
+    [Slow]
     [Fact]
     public void Time_stops_after_the_remaining_messages_of_a_request_have_arrived()
     {
@@ -229,6 +237,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.DoesNotContain(Picture.Snapshot.InFlight.Values, message => message.Message.About == Run.Controls!.LatestRequest);
     }
 
+    [Slow]
     [Fact]
     public void Messages_stay_in_flight_if_the_solution_races_them_until_the_student_advances_time()
     {
@@ -245,6 +254,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.Equal(before + TimeSpan.FromSeconds(7), Picture.Now);
     }
 
+    [Slow]
     [Fact]
     public void The_next_step_starts_from_the_reference_run_whatever_the_student_wrote()
     {
@@ -259,6 +269,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.Equal(["jam", "milk"], values.Select(value => value.ValueAsText()).Distinct().Order(StringComparer.Ordinal));
     }
 
+    [Slow]
     [Fact]
     public void Going_back_showing_a_solution_and_returning_keeps_the_state_of_the_later_step()
     {
@@ -286,6 +297,7 @@ public sealed class LessonTimeTests : LessonPageTestBase
         Assert.Equal((1, false), (_page.FindAll("#request-key").Count, IsDisabled(LessonText.Next)));
     }
 
+    [Slow]
     [Fact]
     public async Task Reloading_an_unfinished_step_keeps_the_students_run()
     {
@@ -304,8 +316,8 @@ public sealed class LessonTimeTests : LessonPageTestBase
 
     [Theory]
     [InlineData("crash", true)]
-    [InlineData("later", false)]
-    [InlineData("paper", false)]
+    [SlowData("later", false)]
+    [SlowData("paper", false)]
     public void A_caption_describes_only_a_recent_event_of_the_current_step(string step, bool hasCaption)
     {
         OpenAt(step);

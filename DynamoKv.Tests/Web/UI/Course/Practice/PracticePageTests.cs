@@ -27,6 +27,7 @@ public sealed class PracticePageTests : ComponentTestBase
             page.FindAll(".givens li").Select(fact => fact.TextContent));
     }
 
+    [Slow]
     [Fact]
     public async Task Only_the_first_readable_answer_counts()
     {
@@ -77,6 +78,7 @@ public sealed class PracticePageTests : ComponentTestBase
         Assert.Equal("Score: 0 of 0", page.Find(".score").TextContent);
     }
 
+    [Slow]
     [Fact]
     public async Task The_Merkle_picture_has_a_mark_for_each_hash_and_highlights_the_leaves_of_the_answer()
     {

@@ -21,6 +21,7 @@ public sealed class ExplanationCoverageTests
         Assert.DoesNotMatch(@"\d\d|\d\.\d|\d ?(%|ms\b|s\b)", file.Explanation);
     });
 
+    [Slow]
     [Fact]
     public void Every_explanation_has_a_test()
     {

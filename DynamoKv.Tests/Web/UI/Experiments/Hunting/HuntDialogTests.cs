@@ -37,6 +37,7 @@ public sealed class HuntDialogTests : ComponentTestBase
         return base.InitializeAsync();
     }
 
+    [Slow]
     [Fact]
     public async Task A_failure_is_explained_and_opens_in_the_lab_at_the_violation()
     {
@@ -111,6 +112,7 @@ public sealed class HuntDialogTests : ComponentTestBase
         Assert.Equal(HuntText.StoppedEarly, _page.WaitForElement(".hunt [role=alert]").TextContent);
     }
 
+    [Slow]
     [Fact]
     public async Task Leaving_the_page_closes_the_dialog()
     {

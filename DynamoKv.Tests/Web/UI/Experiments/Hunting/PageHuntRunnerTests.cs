@@ -36,6 +36,7 @@ public sealed class PageHuntRunnerTests : IDisposable
         Assert.False(_gate.IsFull);
     }
 
+    [Slow]
     [Fact]
     [Limit("Time per phase of a Find a failure search")]
     public async Task The_time_limit_stops_a_hunt_and_keeps_its_result()

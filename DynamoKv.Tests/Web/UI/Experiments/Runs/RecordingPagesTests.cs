@@ -100,6 +100,7 @@ public sealed class RecordingPagesTests : ComponentTestBase
         Assert.Equal(VerdictOutcome.Unknown, RunListItem.From(Open(Overloaded), archived: null).Verdict);
     }
 
+    [Slow]
     [Fact]
     public void Every_view_shows_a_recording()
     {
@@ -153,6 +154,7 @@ public sealed class RecordingPagesTests : ComponentTestBase
         Assert.Empty(page.FindAll(".comparison-warning"));
     }
 
+    [Slow]
     [Fact]
     public void Comparing_again_reuses_the_simulation()
     {
@@ -166,6 +168,7 @@ public sealed class RecordingPagesTests : ComponentTestBase
         Assert.Equal(3, Harness.Runs.All.Count);
     }
 
+    [Slow]
     [Fact]
     public void The_comparison_shows_differing_verdicts_and_links_to_the_first_differing_result()
     {
@@ -187,6 +190,7 @@ public sealed class RecordingPagesTests : ComponentTestBase
             $"lab/real-2?e={changed.EndLine}&", real.Children[0].GetAttribute("href"), StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void The_comparison_with_an_overloaded_run_is_inconclusive()
     {

@@ -55,6 +55,7 @@ public sealed class RunComparisonPageTests : ComponentTestBase
             page.FindAll(".told a").Select(link => link.GetAttribute("href")!.Split('&')[0]));
     }
 
+    [Slow]
     [Fact]
     public void Metrics_and_verdicts_are_shown_side_by_side()
     {
@@ -73,6 +74,7 @@ public sealed class RunComparisonPageTests : ComponentTestBase
         Assert.Contains("a1", page.Find("section[aria-labelledby=verdicts-title] tbody").TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void Both_runs_share_the_same_plots_and_time_slider()
     {
@@ -99,6 +101,7 @@ public sealed class RunComparisonPageTests : ComponentTestBase
         Assert.All(page.FindAll(".flow-side"), side => Assert.NotEmpty(side.QuerySelectorAll("svg.flow-svg")));
     }
 
+    [Slow]
     [Fact]
     public void A_chart_title_is_a_menu_of_metrics()
     {
@@ -127,6 +130,7 @@ public sealed class RunComparisonPageTests : ComponentTestBase
         Assert.Equal(new RunLabels(firstLabel, secondLabel), RunLabels.Of(runs[0], runs[1]));
     }
 
+    [Slow]
     [Fact]
     public void Reports_no_common_operations_when_the_runs_have_different_clients()
     {
@@ -152,6 +156,7 @@ public sealed class RunComparisonPageTests : ComponentTestBase
         Assert.Equal(CompareText.ClientsNone, page.Find(".clients").TextContent);
     }
 
+    [Slow]
     [Fact]
     public void Plots_end_with_the_shorter_run()
     {

@@ -81,7 +81,7 @@ public sealed class RunsPageTests : ComponentTestBase
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [SlowData(true)]
     public void A_Lab_run_is_named_by_the_faults_of_its_user(bool isClosed)
     {
         var session = _archiveHarness.Runs.Create(CartsScenario.Create(seed: 1, new Quorum(3, 1, 2)), seed: 1);
@@ -160,6 +160,7 @@ public sealed class RunsPageTests : ComponentTestBase
         Assert.Contains(RunsText.Recorded, FindRow(again, OpenedRun.Name).TextContent, StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void Compare_is_enabled_only_once_two_runs_are_selected()
     {

@@ -21,6 +21,7 @@ public sealed class ScenarioPagesTests : ComponentTestBase
 
     private string CurrentPath => new Uri(BunitContext.Services.GetRequiredService<NavigationManager>().Uri).AbsolutePath;
 
+    [Slow]
     [Fact]
     public void The_library_can_be_searched_across_all_themes_or_within_one()
     {
@@ -36,6 +37,7 @@ public sealed class ScenarioPagesTests : ComponentTestBase
         Assert.Equal(["A full disk"], GetScenarioNames(page));
     }
 
+    [Slow]
     [Fact]
     public void A_theme_page_lists_all_scenarios_in_the_theme()
     {
@@ -55,6 +57,7 @@ public sealed class ScenarioPagesTests : ComponentTestBase
         Assert.StartsWith(LibraryText.Quorums, page.Find(".theme[aria-current]").TextContent.Trim(), StringComparison.Ordinal);
     }
 
+    [Slow]
     [Fact]
     public void A_scenario_card_describes_its_assertions_and_non_default_settings()
     {

@@ -14,6 +14,7 @@ public sealed class LiveFaultToolsTests : LivePageTestBase
 
     private static string SlowDiskLabel => TextTemplate.Format(FaultText.SlowDisk, "n2");
 
+    [Slow]
     [Fact]
     public async Task Fault_tools_inject_time_limited_faults_after_confirmation()
     {
@@ -35,6 +36,7 @@ public sealed class LiveFaultToolsTests : LivePageTestBase
         Assert.Empty(Harness.Faults[LiveClusterHarness.N2].ActiveFaults);
     }
 
+    [Slow]
     [Fact]
     public async Task Fault_tools_are_disabled_without_the_chaos_scope()
     {

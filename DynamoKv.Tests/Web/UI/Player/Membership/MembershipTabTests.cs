@@ -36,7 +36,7 @@ public sealed class MembershipTabTests : ComponentTestBase
 
     [Theory]
     [InlineData("", "F joins, with 8 tokens")]
-    [InlineData("150", "F joins, with 150 tokens")]
+    [SlowData("150", "F joins, with 150 tokens")]
     public async Task A_join_is_previewed_and_then_committed(string tokens, string change)
     {
         Click("#add-member");

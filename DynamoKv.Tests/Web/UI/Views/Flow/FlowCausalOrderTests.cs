@@ -7,6 +7,7 @@ namespace DynamoKv.Tests.UI.Views.Flow;
 
 public sealed class FlowCausalOrderTests : FlowViewTestBase
 {
+    [Slow]
     [Fact]
     public void Causal_past_and_future_match_the_reference_implementation()
     {

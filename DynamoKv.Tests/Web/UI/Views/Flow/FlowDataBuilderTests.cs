@@ -8,6 +8,7 @@ namespace DynamoKv.Tests.UI.Views.Flow;
 
 public sealed class FlowDataBuilderTests : FlowViewTestBase
 {
+    [Slow]
     [Fact]
     public void The_flow_model_matches_the_snapshot_at_any_event()
     {

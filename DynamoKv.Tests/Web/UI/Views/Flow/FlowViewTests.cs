@@ -162,6 +162,7 @@ public sealed class FlowViewTests : FlowViewTestBase
         Assert.InRange(line.X2, scene.InitialViewport.From, scene.InitialViewport.To);
     }
 
+    [Slow]
     [Fact]
     public async Task Thousands_of_messages_are_drawn_as_combined_svg_paths()
     {

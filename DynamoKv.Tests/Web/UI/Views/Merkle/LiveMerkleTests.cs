@@ -7,8 +7,8 @@ public sealed class LiveMerkleTests() : LivePageTestBase(quorum: new Quorum(3, 2
 {
     [Theory]
     [InlineData("n2", "merkle")]
-    [InlineData("n3", "merkle")]
-    [InlineData("n3", "ring,flow,versions,merkle")]
+    [SlowData("n3", "merkle")]
+    [SlowData("n3", "ring,flow,versions,merkle")]
     public async Task Equal_roots_are_not_green_while_a_replica_is_unreachable(string replica, string views)
     {
         const string GreenRoot = ".merkle-box .ink-good";

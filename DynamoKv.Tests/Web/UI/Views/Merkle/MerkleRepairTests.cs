@@ -36,6 +36,7 @@ public sealed class MerkleRepairTests() : ComponentTestBase(usesCarts: true)
         Assert.Contains(replicas[^1], (NodeId[])[pair.Left, pair.Right]);
     }
 
+    [Slow]
     [Fact]
     public void The_picture_stays_on_the_key_while_nodes_join()
     {
@@ -52,6 +53,7 @@ public sealed class MerkleRepairTests() : ComponentTestBase(usesCarts: true)
         }
     }
 
+    [Slow]
     [Fact]
     public void Repair_descends_one_level_at_a_time_and_costs_less_than_a_full_copy()
     {

@@ -81,6 +81,7 @@ public sealed class MerkleTreesViewTests : ViewTestBase
         Assert.NotEmpty(view.FindAll(".merkle-box.is-different"));
     }
 
+    [Slow]
     [Fact]
     public async Task The_view_shows_a_divergent_pair_until_the_user_selects_replicas()
     {
@@ -100,6 +101,7 @@ public sealed class MerkleTreesViewTests : ViewTestBase
         IRenderedComponent<MerkleTreesView> Open() => BunitContext.Render<MerkleTreesView>(with => with.Add(it => it.Context, before));
     }
 
+    [Slow]
     [Fact]
     public void The_view_shows_the_differences_that_an_exchange_found()
     {
@@ -129,6 +131,7 @@ public sealed class MerkleTreesViewTests : ViewTestBase
         }
     }
 
+    [Slow]
     [Fact]
     public void Repaired_tree_nodes_are_shown_as_equal()
     {

@@ -60,6 +60,7 @@ public sealed class HypotheticalRingTests : ViewTestBase
 
     }
 
+    [Slow]
     [Fact]
     public async Task Hovering_over_a_range_shows_its_owner_and_share()
     {

@@ -22,11 +22,13 @@ public sealed partial class ReplicaClaimPropertyTests
         Gen.Int[0, 13], Gen.Int[0, 5], Gen.Int[1, 30], Gen.Int[0, 3],
         (kind, node, mask, wait) => new Step(kind, node, mask, Milliseconds: 40 << (2 * wait)));
 
+    [Slow]
     [Fact]
     public void The_ring_describes_each_node_as_the_simulator_has_it() =>
         Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 14])
             .Sample((seed, steps) => Play(seed, steps), iter: 40, threads: 1);
 
+    [Slow]
     [Theory]
     [InlineData(12, 12)]
     [InlineData(50, 4)]

@@ -108,6 +108,7 @@ public sealed class RingLayoutTests : ComponentTestBase
         Assert.Equal(nodes, RingDisplayData.GetOrCreate(ring).BandPaths.Count);
     }
 
+    [Slow]
     [Fact]
     public void A_ring_of_1000_nodes_with_150_tokens_each_renders_as_compact_markup()
     {

@@ -16,6 +16,7 @@ public sealed class RingPartitionTests : ComponentTestBase
     private static readonly Extent Full = new(1180, 490);
     private static readonly Extent[] Sizes = [Full, new(750, 490), new(600, 516), new(400, 380), new(350, 420)];
 
+    [Slow]
     [Theory]
     [InlineData(5, 15)]
     [InlineData(12, 15)]
@@ -37,9 +38,9 @@ public sealed class RingPartitionTests : ComponentTestBase
 
     [Theory]
     [InlineData("ABCDEF|GHIJKL", "Right side|Left side", 0)]
-    [InlineData("A|BCDEFGHIJKL", "Top side|Bottom side", 0)]
-    [InlineData("ABC|DEF|GHIJKL", "A, B, C|D, E, F|G, H, I, J, K, L", 0)]
-    [InlineData("ACE|BDFGHIJKL", "A, C, E|B, D, F, G, H, I, J, K, L", 12)]
+    [SlowData("A|BCDEFGHIJKL", "Top side|Bottom side", 0)]
+    [SlowData("ABC|DEF|GHIJKL", "A, B, C|D, E, F|G, H, I, J, K, L", 0)]
+    [SlowData("ACE|BDFGHIJKL", "A, C, E|B, D, F, G, H, I, J, K, L", 12)]
     public void Nodes_have_marks_only_if_the_sides_interleave(string sides, string headings, int marks)
     {
         var cluster = StartCluster(12);
@@ -57,8 +58,8 @@ public sealed class RingPartitionTests : ComponentTestBase
 
     [Theory]
     [InlineData(5)]
-    [InlineData(12)]
-    [InlineData(50)]
+    [SlowData(12)]
+    [SlowData(50)]
     public void At_full_size_the_cards_beside_the_ring_show_a_long_value_whole(int count)
     {
         var cluster = StartCluster(count);

@@ -15,10 +15,10 @@ public sealed class SpreadPictureTests : ComponentTestBase
 
     [Theory]
     [InlineData("ABCDE")]
-    [InlineData("AB|CDE")]
-    [InlineData("ACE|BD")]
-    [InlineData("A|BCDE")]
-    [InlineData("ABDE|C")]
+    [SlowData("AB|CDE")]
+    [SlowData("ACE|BD")]
+    [SlowData("A|BCDE")]
+    [SlowData("ABDE|C")]
     public void Two_clients_fit_on_a_slide_whichever_node_the_latest_contacts(string sides) => ProblemAssert.None(
         from entry in "ABCDE"
         let diagram = RenderPuts(sides, entry.ToString())

@@ -16,10 +16,10 @@ public sealed class TopologyGeometryTests : ViewTestBase
 
     [Theory]
     [InlineData(5, false)]
-    [InlineData(12, false)]
-    [InlineData(12, true)]
-    [InlineData(50, false)]
-    [InlineData(50, true)]
+    [SlowData(12, false)]
+    [SlowData(12, true)]
+    [SlowData(50, false)]
+    [SlowData(50, true)]
     public void No_text_overlaps_and_every_exception_is_labeled_or_counted(int count, bool hasRacks)
     {
         foreach (var context in InjectRandomFaults(count, hasRacks))
@@ -48,6 +48,7 @@ public sealed class TopologyGeometryTests : ViewTestBase
         }
     }
 
+    [Slow]
     [Theory]
     [InlineData(5, false)]
     [InlineData(12, true)]
@@ -84,6 +85,7 @@ public sealed class TopologyGeometryTests : ViewTestBase
         Assert.True(cleanSides > 0 && cutLabels > 0, $"The faults gave {cleanSides} sides and {cutLabels} cut labels.");
     }
 
+    [Slow]
     [Theory]
     [InlineData(5, false)]
     [InlineData(12, true)]

@@ -13,6 +13,7 @@ public sealed class TopologyViewTests : ViewTestBase
     private static readonly NodeId[] Nodes = [.. new[] { "A", "B", "C", "D", "E" }.Select(name => new NodeId(name))];
     private static readonly string AllConnectedText = TextTemplate.Format(TopologyText.FullyConnected, 5);
 
+    [Slow]
     [Fact]
     public async Task Dragging_a_node_to_the_other_side_injects_a_partition()
     {
@@ -163,6 +164,7 @@ public sealed class TopologyViewTests : ViewTestBase
         Assert.Equal(TextTemplate.Format(TopologyText.Partitioned, "A | B, E | C, D"), GetStatusText(view));
     }
 
+    [Slow]
     [Fact]
     public void The_partition_matches_the_node_positions_after_any_sequence_of_drags()
     {
