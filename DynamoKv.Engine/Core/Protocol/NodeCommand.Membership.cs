@@ -39,7 +39,7 @@ public abstract partial record NodeCommand
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         internal PlanConsent? Consent { get; init; }
 
-        /// <summary>The only members whose data may be given up, or null if there is no limit.</summary>
+        /// <summary>The only members whose data may be given up, or null to allow any member.</summary>
         /// <remarks>A commit by ID needs consent, because a member may have become silent since the review.</remarks>
         internal PlanConsent? ConsentLimit => Consent ?? (PlanId is null ? null : PlanConsent.None);
 

@@ -12,7 +12,7 @@ public sealed class PythonCartComparisonTests : IDisposable
     private const int StepCount = 400;
     private const string ContextHeader = "X-Dynamo-Context";
 
-    // Like a web application, this creates a cart for each request. It flushes where SharedSet retries by itself.
+    // Like a web application, this creates a cart for each request. It flushes where SharedSet would retry.
     private const string Interpreter = """
         import sys
         real_urlopen = urllib.request.urlopen

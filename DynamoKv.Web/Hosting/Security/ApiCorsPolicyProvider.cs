@@ -39,7 +39,7 @@ internal sealed partial class ApiCorsPolicyProvider(IReadOnlyList<string> origin
             _ => null,
         });
 
-    // An access token is an ordinary request header. "Credentials" are cookies, which the browser would add by itself.
+    // An access token is an ordinary request header. "Credentials" are cookies, which browsers add automatically.
     private static CorsPolicy CreatePolicy(IReadOnlyList<string> origins, params string[] methods) =>
         new CorsPolicyBuilder([.. origins])
             .WithMethods(methods)

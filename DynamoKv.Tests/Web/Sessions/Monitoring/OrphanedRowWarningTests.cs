@@ -17,7 +17,7 @@ public sealed class OrphanedRowWarningTests
         Assert.Empty(OrphanedRowWarnings.Describe([Report(NodeA, Idle), Report(NodeB, null)]));
 
     [Fact]
-    public void A_wait_for_an_upgrade_is_told_apart_from_other_waits() => Assert.Collection(
+    public void A_wait_for_an_upgrade_is_distinguished_from_other_waits() => Assert.Collection(
         OrphanedRowWarnings.Describe([Report(NodeA, new([NodeB, NodeC], 0)), Report(NodeB, null), Report(NodeC, Idle)]),
         line => Assert.StartsWith("The leave of a is waiting for the upgrade of b,", line, StringComparison.Ordinal),
         line => Assert.StartsWith("The leave of a is waiting for c to store", line, StringComparison.Ordinal));

@@ -2,7 +2,7 @@ using DynamoKv.Engine.Node.MembershipChanges;
 
 namespace DynamoKv.Tests.Simulation.Recovery;
 
-/// <summary>Compares what the operator is told in a <see cref="ChangeTrial"/> with what then happens.</summary>
+/// <summary>Compares the forecast and the wait of a <see cref="ChangeTrial"/> with what then happens.</summary>
 /// <remarks>The forecast comes with the command. The report is what the status says once the fault is known.</remarks>
 internal sealed class ChangePredictions(SimulationRun run, ChangeClient client, List<string> problems)
 {

@@ -154,7 +154,7 @@ internal sealed class ChangeTrial : IDisposable
             Destroy(_plan.IsRemoval ? [] : _plan.Leaving);
         }
 
-        // A member that still receives messages can complete the change by itself, but cannot announce it.
+        // A member that still receives messages can complete the change locally, but cannot announce it.
         if (_hasFinished && _finalMembers.Except(DownMembers).Any(HasFinalPlacement))
         {
             _predictions.CheckFinish(DownMembers);

@@ -108,7 +108,7 @@ public sealed class ReviewedLeaveTests
         var client = new ChangeClient(run, problems);
         new ChangeWorkload(run, client).Load(run.Nodes);
 
-        // A leaving member that stores the plan stays connected, so that the others hear of the commit.
+        // A leaving member that stores the plan stays connected, so that the others receive the commit.
         var via = plan.IsViaLeaver ? leaving[0] : staying[^1];
         var isolated = plan.IsViaLeaver && leaving.Length > plan.W ? leaving[1..] : leaving;
         var commit = Review(run, via, leaving);
