@@ -27,7 +27,8 @@ public sealed class TeachBrowserTests(BrowserFixture fixture) : BrowserTest, IDi
         await using var teacher = await MonitoredBrowserPage.OpenAsync(
             fixture, "/help", new() { ViewportSize = new() { Width = 1280, Height = 720 } });
         var page = teacher.Page;
-        await page.GetByRole(AriaRole.Link, new() { Name = NavText.Teach, Exact = true }).ClickAsync();
+        var menu = page.GetByRole(AriaRole.Navigation, new() { Name = NavText.Label, Exact = true });
+        await menu.GetByRole(AriaRole.Link, new() { Name = NavText.Teach, Exact = true }).ClickAsync();
         var classroom = fixture.Classrooms.Find(ClassroomCode.Parse(await StartClassAsync(page))!.Value)!;
         string[] members = [.. Enumerable.Range(1, Students).Select(number => $"Pupil {number}")];
         Assert.All(members, name => Assert.Equal(ClassroomError.None, classroom.Apply(now => now.Join(name, name))));
