@@ -102,7 +102,12 @@ public sealed class RunClockEndpointTests : IDisposable
     {
         private readonly JumpingTimeProvider _time = new();
 
-        public void Wait(TimeSpan duration) => _time.Offset += (long)(duration.TotalSeconds * _time.TimestampFrequency);
+        public void Wait(TimeSpan duration)
+        {
+            // A response can arrive before its tick has marked the run as idle. Taking the run's lock waits for that.
+            _ = Assert.IsType<SimulationSession>(Runs.Main).IdleTime;
+            _time.Offset += (long)(duration.TotalSeconds * _time.TimestampFrequency);
+        }
 
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
