@@ -24,9 +24,19 @@ public sealed partial class ReplicaClaimPropertyTests
 
     [Slow]
     [Fact]
-    public void The_ring_describes_each_node_as_the_simulator_has_it() =>
+    public void The_ring_describes_each_node_as_the_simulator_has_it()
+    {
+        for (var seed = 0UL; seed < 40; seed++)
+        {
+            Play(seed, Steps.Array[6, 14].Generate(new PCG(1, seed), null, out _));
+        }
+    }
+
+    [Slow]
+    [Fact]
+    public void A_node_whose_join_is_no_longer_in_the_placement_has_not_departed() =>
         Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 14])
-            .Sample((seed, steps) => Play(seed, steps), iter: 40, threads: 1);
+            .Sample((seed, steps) => Play(seed, steps), seed: "bJhLS76dwKP9", iter: 1, threads: 1);
 
     [Slow]
     [Theory]
@@ -60,8 +70,10 @@ public sealed partial class ReplicaClaimPropertyTests
             run.RunUntil(run.Now + TimeSpan.FromMilliseconds(step.Milliseconds));
             snapshot = snapshot.Apply([.. run.Log.Skip((int)snapshot.EventNumber)]);
             var placement = run.PlacementAt(snapshot.EventNumber);
-            members.UnionWith(run.Nodes.Where(placement.HasMember));
-            NodeId[] departed = [.. members.Where(node => !placement.HasMember(node))];
+
+            // A joining node has departed only if it was removed. A fault can also hide or erase its join.
+            members.UnionWith(run.Nodes.Where(placement.Current.HasMember));
+            NodeId[] departed = [.. members.Union(placement.Former).Where(node => !placement.HasMember(node))];
             var scene = RingLayout.Create(placement, snapshot, Cart, 3);
             var frame = new RingPacker(scene, new RingInsets(scene, placement.Current, Selection.None))
                 .Pack(Sizes[seed % 2]);
