@@ -254,6 +254,7 @@ public static class DynamoKvServer
         app.UseHostHeaderFilter(app.Services.GetRequiredService<ServerOptions>().AllowedHosts);
         app.UseWebSocketOriginCheck();
         app.UseApiCors(app.Services.GetRequiredService<ServerOptions>().AllowedOrigins);
+        app.UseMiddleware<CrossOriginPostGuard>();
         app.UseApiErrors();
         app.UseNodeStartupGuard();
         if (app.Services.GetRequiredService<ServerOptions>().Class is not null)

@@ -5,7 +5,7 @@ namespace DynamoKv.Web.Hosting.Configuration;
 /// <summary>Parses the setting that lists the sites whose pages may call the API.</summary>
 internal static partial class AllowedOriginsReader
 {
-    private const string SettingName = $"{ServerOptions.SectionName}:Security:AllowedOrigins";
+    public const string SettingName = $"{ServerOptions.SectionName}:Security:AllowedOrigins";
     private const string Example = "such as http://localhost:3000;https://shop.example.com";
 
     /// <summary>Returns the origins as browsers send them: in lowercase, and without a default port.</summary>

@@ -50,6 +50,7 @@ internal static class ScenarioNodeApplication
         AddScenarioServices(builder.Services, node, file, settings);
         var app = builder.Build();
         app.UseHostHeaderFilter([]);
+        app.UseMiddleware<CrossOriginPostGuard>();
         app.UseApiErrors();
         app.UseNodeStartupGuard();
         app.UseMiddleware<DataFastPath>();

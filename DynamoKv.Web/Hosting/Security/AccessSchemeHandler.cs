@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using DynamoKv.Web.Api.Riak;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -20,9 +19,6 @@ internal abstract class AccessSchemeHandler(IOptionsMonitor<AuthenticationScheme
     protected sealed override Task<AuthenticateResult> HandleAuthenticateAsync() => Task.FromResult(
         FindUser() is { } user ? AuthenticateResult.Success(new(user, Scheme.Name)) : AuthenticateResult.NoResult());
 
-    /// <summary>Writes an error as JSON on API paths, and as plain text on Riak paths and pages.</summary>
     protected Task RejectAsync(int status, string message) =>
-        ApiErrorMiddleware.IsApiPath(Request.Path) || Request.Path.StartsWithSegments("/scalar")
-            ? ProblemResults.Create(status, message, TimeProvider).ExecuteAsync(Context)
-            : RiakTextResponse.WriteAsync(Context, status, message + "\n");
+        Rejection.WriteAsync(Context, status, message, TimeProvider);
 }

@@ -36,16 +36,17 @@ public sealed class AccessTokens(IReadOnlyList<AccessToken> tokens)
     /// data fast path call this method. Riak clients support only Basic authentication, so they send the token as the
     /// password.
     /// </summary>
-    internal AccessToken? Authenticate(HttpRequest request)
-    {
-        var header = request.Headers.Authorization.ToString();
-        return GetSchemeParameter(header, "Bearer ") is { } token ? Find(token)
-            : GetSchemeParameter(header, "Basic ") is { } basic && RiakPathParser.IsRiakPath(request.Path) ? Find(DecodeBasicPassword(basic))
+    internal AccessToken? Authenticate(HttpRequest request) =>
+        GetBearerToken(request) is { } token ? Find(token)
+        : GetSchemeParameter(request, "Basic ") is { } basic && RiakPathParser.IsRiakPath(request.Path)
+            ? Find(DecodeBasicPassword(basic))
             : null;
-    }
 
-    private static string? GetSchemeParameter(string header, string prefix) =>
-        header.StartsWith(prefix, StringComparison.OrdinalIgnoreCase) ? header[prefix.Length..].Trim() : null;
+    internal static string? GetBearerToken(HttpRequest request) => GetSchemeParameter(request, "Bearer ");
+
+    private static string? GetSchemeParameter(HttpRequest request, string prefix) =>
+        request.Headers.Authorization.ToString() is var header
+        && header.StartsWith(prefix, StringComparison.OrdinalIgnoreCase) ? header[prefix.Length..].Trim() : null;
 
     private static string? DecodeBasicPassword(string base64)
     {

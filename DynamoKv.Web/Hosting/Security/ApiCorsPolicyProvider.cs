@@ -31,13 +31,17 @@ internal sealed partial class ApiCorsPolicyProvider(IReadOnlyList<string> origin
 
     /// <inheritdoc/>
     public Task<CorsPolicy?> GetPolicyAsync(HttpContext context, string? policyName) => Task.FromResult(
-        RouteRegex().Match(context.Request.Path.Value ?? "").Groups["route"].Value switch
+        GetRoute(context.Request.Path) switch
         {
             "data/" => _data,
             "data:batch" => _batch,
             "keys" or "status" or "ring" => _readOnly,
             _ => null,
         });
+
+    public static bool IsDataPath(PathString path) => GetRoute(path) is "data/" or "data:batch";
+
+    private static string GetRoute(PathString path) => RouteRegex().Match(path.Value ?? "").Groups["route"].Value;
 
     // An access token is an ordinary request header. "Credentials" are cookies, which browsers add automatically.
     private static CorsPolicy CreatePolicy(IReadOnlyList<string> origins, params string[] methods) =>

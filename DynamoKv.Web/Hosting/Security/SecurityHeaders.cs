@@ -52,7 +52,7 @@ public static class SecurityHeaders
         var time = app.ApplicationServices.GetRequiredService<TimeProvider>();
         return app.Use((context, next) => IsCrossOriginWebSocket(context.Request)
             ? ProblemResults.Create(StatusCodes.Status403Forbidden,
-                $"Cross-origin WebSocket connections are not allowed. {DescribeOriginMismatch(context.Request)}",
+                $"Cross-origin WebSocket connections are not allowed. {RequestOrigin.DescribeMismatch(context.Request)}",
                 time).ExecuteAsync(context)
             : next(context));
     }
@@ -61,17 +61,6 @@ public static class SecurityHeaders
     {
         var isUpgrade = string.Equals(request.Headers.Upgrade, "websocket", StringComparison.OrdinalIgnoreCase)
             || HttpMethods.IsConnect(request.Method);
-        return isUpgrade && IsCrossOrigin(request);
+        return isUpgrade && RequestOrigin.DiffersFromHost(request);
     }
-
-    /// <summary>Explains a cross-origin request, whose usual cause is a proxy that replaces the Host header.</summary>
-    public static string DescribeOriginMismatch(HttpRequest request) =>
-        $"The Origin header '{InputExcerpt.Truncate(request.Headers.Origin.ToString())}' does not match the Host "
-        + $"header '{InputExcerpt.Truncate(request.Host.ToString())}'. If this server is behind a reverse proxy, "
-        + "configure the proxy to pass the original Host header, including the port.";
-
-    /// <summary>Returns true if the Origin header names another site. Non-browser clients send no Origin.</summary>
-    public static bool IsCrossOrigin(HttpRequest request) => request.Headers.Origin.ToString() is { Length: > 0 } origin
-        && !(Uri.TryCreate(origin, UriKind.Absolute, out var site)
-            && string.Equals(site.Authority, request.Host.Value, StringComparison.OrdinalIgnoreCase));
 }

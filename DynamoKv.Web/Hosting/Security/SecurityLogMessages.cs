@@ -14,6 +14,10 @@ internal static partial class SecurityLogMessages
         "Access token '{Name}' does not have the scope '{Missing}' required for {Method} {Route}")]
     public static partial void ScopeMissing(ILogger log, string name, string missing, string method, string route);
 
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "Rejected a POST that a browser at {Address} sent for a web page from another origin")]
+    public static partial void CrossOriginPost(ILogger log, IPAddress? address);
+
     [LoggerMessage(Level = LogLevel.Warning, Message = "Sign-in from {Address} failed: {Reason}")]
     public static partial void SignInFailed(ILogger log, IPAddress? address, string reason);
 

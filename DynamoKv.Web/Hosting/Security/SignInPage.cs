@@ -91,7 +91,7 @@ internal static class SignInPage
 
     private static Task SignOutAsync(HttpContext context)
     {
-        if (FindOriginProblem(context.Request) is null)
+        if (!RequestOrigin.IsForeign(context.Request))
         {
             var cookieName = SignInSessions.GetCookieName(context.Request);
             context.RequestServices.GetRequiredService<SignInSessions>().SignOut(context.Request.Cookies[cookieName]);
@@ -118,19 +118,11 @@ internal static class SignInPage
         }
     }
 
-    /// <summary>
-    /// Prevents login CSRF, in which another site's form signs the user in as someone else. Sec-Fetch-Site takes
-    /// precedence, because scripts cannot set it and it stays correct when a proxy replaces the Host header. Browsers
-    /// send it only over HTTPS and to localhost.
-    /// </summary>
-    private static string? FindOriginProblem(HttpRequest request) => request.Headers["Sec-Fetch-Site"].ToString() switch
-    {
-        "same-origin" => null,
-        "" or "none" => SecurityHeaders.IsCrossOrigin(request)
-            ? $"The access token was not checked. {SecurityHeaders.DescribeOriginMismatch(request)}"
-            : null,
-        _ => "The access token was not checked because another site submitted the form. Sign in on this page.",
-    };
+    /// <summary>Prevents login CSRF, in which another site's form signs the user in as someone else.</summary>
+    private static string? FindOriginProblem(HttpRequest request) => !RequestOrigin.IsForeign(request) ? null
+        : RequestOrigin.HasFetchSite(request)
+            ? "The access token was not checked because another site submitted the form. Sign in on this page."
+            : $"The access token was not checked. {RequestOrigin.DescribeMismatch(request)}";
 
     private static CookieOptions CreateCookieOptions(HttpContext context) => new()
     {
