@@ -105,4 +105,21 @@ public sealed class ReleasedArchiveTests
             Assert.Equal(["C"], impact.RestartedNodes);
         });
     }
+
+    [Fact]
+    public void Reads_the_measured_joins_written_by_a_released_version()
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack("9576bd0d8", "archive.db", folder.Path);
+        using var archive = ArchiveDatabase.Open(folder.Path);
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
+
+        var cell = Assert.Single(scheduler.GetResults(scheduler.Find(2)!)!.Cells);
+
+        var join = new ChangeSpan(
+            "j", "X", IsJoin: true, From: 200_000, BeganAt: 200_000, Until: 9_337_039, IsFinished: true, WaitedFor: null);
+        Assert.Equal(
+            [join, join with { Until = 2_601_358 }],
+            cell.Runs.Select(one => Assert.Single(one.Run.Impact!.Changes!)));
+    }
 }

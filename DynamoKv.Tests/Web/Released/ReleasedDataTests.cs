@@ -91,6 +91,25 @@ public sealed class ReleasedDataTests : IDisposable
     }
 
     [Fact]
+    public async Task Resumes_the_new_disk_exemption_written_by_a_released_version()
+    {
+        const long FirstStart = 1_798_980_485_873_411; // In microseconds. The stored boundary is 1,024 times as large.
+        var folder = Path.Combine(_folder.Path, "node-1");
+        File.Move(ReleasedFiles.Unpack("9576bd0d8", "new-disk.db", folder), Path.Combine(folder, "replica.db"));
+
+        using var disks = new SqliteStoreFactory(_folder.Path);
+        using var host = CreateHost(disks, FastOptions with { Quorum = new Quorum(3, 2, 2) }, NodeHostOptions.Default);
+        await WithTimeout(host.StartAsync(new InProcessNetwork().Connect(host)));
+        Task<bool> IsDiskNewerThanAsync(long time) => WithTimeout(
+            host.LookAsync(node => node.DiskRegistry.IsDiskNewerThan(new Instant(time)), CancellationToken.None));
+
+        // A node that missed the stored exemption would begin a new one at the current time.
+        Assert.True(await IsDiskNewerThanAsync(FirstStart - 1));
+        Assert.False(await IsDiskNewerThanAsync(FirstStart));
+        await WithTimeout(host.StopAsync());
+    }
+
+    [Fact]
     public void Accepts_a_context_from_a_released_version_only_for_its_key()
     {
         const string CartContext = "AQZub2RlLTECBm5vZGUtMarTqOWsNA9rVjOHEw";

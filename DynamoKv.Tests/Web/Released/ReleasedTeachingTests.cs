@@ -1,15 +1,20 @@
 using Dapper;
+using DynamoKv.Engine.Assignments;
+using DynamoKv.Engine.Lessons;
 using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.Storage.Released;
+using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
+using DynamoKv.Web.UI.Course.Devices;
+using DynamoKv.Web.UI.Course.Lessons;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.Released;
 
-/// <summary>Checks that classes and homework from released versions give the results that they gave then.</summary>
+/// <summary>Checks that classes, homework and progress links from released versions keep their results.</summary>
 public sealed class ReleasedTeachingTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -59,6 +64,31 @@ public sealed class ReleasedTeachingTests : IDisposable
 
         Assert.Equal(0, exitCode);
         Assert.Equal(ReadReleased(commit, "grades.csv"), File.ReadAllText(Path.Combine(results, "grades.csv")));
+    }
+
+    [Fact]
+    public void Reads_a_progress_link_written_by_a_released_version()
+    {
+        var link = ReadReleased("9576bd0d8", "progress-link");
+
+        var (progress, _) = ProgressLink.Read(link);
+
+        Assert.Equal("/" + ProgressLink.PagePath, new Uri(link).AbsolutePath);
+        Assert.NotNull(progress);
+        Assert.Equal(new ClassMembership("BCDFGH", "example-secret"), progress.Student);
+
+        var lesson = progress.Lessons["n-r-w"];
+        Assert.Equal(("stale", "price"), (lesson.StepIds![lesson.Progress.Step], lesson.StepIds[lesson.Progress.Reached]));
+        Assert.Equal(7, lesson.Seed);
+        Assert.Equal(new StepMark(Tries: 2, Choice: 0, FirstChoice: 1, IsPassed: true), lesson.Progress.Marks["still-misses"]);
+        Assert.Equal(new StepMark(Tries: 3, IsShown: true), lesson.Progress.Marks["price"]);
+        var moves = Assert.IsType<LessonStepAnswer.Moves>(TaskAttempts.Parse(lesson.Moves).Solved.Steps["stale"]);
+        Assert.Equal((1, 16_860_000L, 6564L), (moves.Actions.Length, moves.Until.Microseconds, moves.Event));
+
+        var challenge = progress.Challenges["stale-read"];
+        Assert.Equal(4, challenge.Best);
+        Assert.Equal(2, challenge.ReadAnswer()?.Moves.Length);
+        Assert.Contains("thé", challenge.Answer, StringComparison.Ordinal);
     }
 
     private static string HideUnrevealedVote(string row) => !row.Contains(",answered,", StringComparison.Ordinal)

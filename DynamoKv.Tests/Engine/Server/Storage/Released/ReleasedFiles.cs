@@ -15,19 +15,23 @@ namespace DynamoKv.Tests.Storage.Released;
 /// <item><c>given-up.db</c>, the database of <c>node-1</c> in a four-node cluster whose other members are stopped. The
 /// operator has committed the leave of <c>node-4</c>, and then run <c>admin forget</c> for <c>node-3</c>. The change
 /// must still be pending, because its completion deletes these decisions.</item>
+/// <item><c>new-disk.db</c>, the database of <c>node-1</c> after its first start on a new disk. The other two members
+/// must be stopped, because the new-disk exemption ends when every member has gossiped.</item>
 /// <item><c>archive.db</c> from a simulator with a <c>cart</c>, a fault <c>x</c>, a finished run of
 /// <c>figure-three</c>, the experiment <c>figure-3</c>, a second experiment that loses puts and deletes under two
 /// overlapping faults, and a class whose downloaded results are <c>class.csv</c>. The second experiment also needs a
-/// rate change, a crash without a duration, a refused command and a fault that never starts.</item>
+/// rate change, a crash without a duration, a refused command, a fault that never starts and a join.</item>
 /// <item><c>recording.jsonl</c> from a real run with one passing assertion, in which the clock of node B is 250 ms
 /// behind.</item>
 /// <item>An <c>assignment.yaml</c> with every kind of item, a <c>submission.yaml</c>, and their
 /// <c>grades.csv</c>.</item>
+/// <item>A <c>progress-link</c> with a lesson, the moves of a solved task, a challenge and a class membership.
+/// <c>ReleasedTeachingTests</c> lists the values.</item>
 /// </list>
 /// </remarks>
 internal static class ReleasedFiles
 {
-    private const string QuickTierCommit = "2e7332cee";
+    private const string QuickTierCommit = "9576bd0d8";
 
     private static readonly string Folder = Repository.GetPath("DynamoKv.Tests/Engine/Server/Storage/Released");
 
