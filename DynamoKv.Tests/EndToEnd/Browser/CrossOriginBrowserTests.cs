@@ -54,6 +54,26 @@ public sealed class CrossOriginBrowserTests(BrowserFixture fixture) : BrowserTes
             Assert.Equal(404, (await server.GetAsync("/api/v1/data/a")).Status);
         });
 
+    [Fact]
+    public Task A_POST_without_a_preflight_is_stored_only_for_a_listed_origin_or_the_API_reference() =>
+        OpenPageAsync(async (server, page) =>
+        {
+            const string PlainPost = """{"method": "POST", "mode": "no-cors", "body": "theirs"}""";
+            async Task<int> PostAndReadAsync(string key)
+            {
+                await page.EvaluateAsync(GetStatus, new[] { $"{server.Address}/buckets/b/keys/{key}", PlainPost });
+                return (await server.GetAsync($"/buckets/b/keys/{key}")).Status;
+            }
+
+            Assert.Equal(200, await PostAndReadAsync("listed"));
+
+            await page.GotoAsync(page.Url.Replace("127.0.0.1", "localhost", StringComparison.Ordinal));
+            Assert.Equal(404, await PostAndReadAsync("foreign"));
+
+            await page.GotoAsync($"{server.Address}/scalar/");
+            Assert.Equal(200, await PostAndReadAsync("reference"));
+        });
+
     private Task RunExampleAsync(Func<TagExample, Task> check) => OpenPageAsync((server, page) => check(new(
         server, (key, tag) => page.EvaluateAsync<string>(CallExample, new[] { server.Address, key, tag }))));
 

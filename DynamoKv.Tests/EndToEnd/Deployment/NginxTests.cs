@@ -60,6 +60,28 @@ public sealed partial class NginxTests
     }
 
     [Fact]
+    public async Task The_example_admits_a_POST_from_its_own_origin_only()
+    {
+        await using var server = await RealServer.StartAsync(NginxProxy.ExampleSettings);
+        await using var proxy = await NginxProxy.StartExampleAsync(server.Address);
+        using var client = proxy.CreateClient();
+
+        Assert.Equal(HttpStatusCode.Created, await PostAsync());
+        Assert.Equal(HttpStatusCode.Created, await PostAsync(("Origin", proxy.Origin)));
+        Assert.Equal(HttpStatusCode.Created, await PostAsync(("Origin", proxy.Origin), ("Sec-Fetch-Site", "same-origin")));
+        Assert.Equal(HttpStatusCode.Forbidden, await PostAsync(("Origin", "https://example.com")));
+        Assert.Equal(HttpStatusCode.Forbidden, await PostAsync(("Sec-Fetch-Site", "cross-site")));
+
+        async Task<HttpStatusCode> PostAsync(params (string Name, string Value)[] headers)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, "/kv/api/v1/runs");
+            Array.ForEach(headers, header => request.Headers.Add(header.Name, header.Value));
+            using var response = await client.SendAsync(request, Cancellation);
+            return response.StatusCode;
+        }
+    }
+
+    [Fact]
     public async Task The_example_sets_a_secure_cookie_and_serves_every_asset_under_the_prefix()
     {
         await using var server = await RealServer.StartAsync([.. NginxProxy.ExampleSettings, .. TokenSettings]);

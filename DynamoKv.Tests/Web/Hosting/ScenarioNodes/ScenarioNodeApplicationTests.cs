@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Hosting.Security;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.ScenarioNodes;
@@ -85,6 +86,19 @@ public sealed class ScenarioNodeApplicationTests : IAsyncDisposable
         await WaitUntilAsync(
             () => GetHost(A).LookAsync(node => node.Snapshot().Store.Keys == 1, CancellationToken.None),
             "A has rebuilt its replica");
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Every_route_refuses_a_foreign_page()
+    {
+        await StartAsync(DescribeFounder(A));
+        using var http = new HttpClient { BaseAddress = new Uri(GetAddress(A)) };
+
+        var (all, admitted) = await CrossOriginPosts.SendToEveryRouteAsync(_nodes[A].Services, http, "https://example.com");
+
+        Assert.Contains("/api/v1/cluster/commit", all);
+        Assert.Empty(admitted);
     }
 
     private async Task StartFoundersAsync()
