@@ -218,6 +218,7 @@ public static class DynamoKvServer
 
         services.AddTelemetry(options);
         services.AddCertificateRenewal(options.Node);
+        services.AddSingleton<AccessTokenReloader>().AddHostedService<SecretsPoller>();
         if (options.Node is not { StopsWithParent: true })
         {
             services.AddHostedService<StartupMessageService>(); // In a local cluster, the parent process prints this message.

@@ -14,7 +14,8 @@ namespace DynamoKv.Web.Api.Batch;
 /// </summary>
 /// <param name="maxInFlight">The maximum number of operations in flight.</param>
 /// <param name="limiter">The limiter shared by all requests to the node, or null for no limit.</param>
-internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLimiter? limiter)
+/// <param name="authorizer">Checks each line again when it starts.</param>
+internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLimiter? limiter, BatchAuthorizer authorizer)
 {
     private readonly LocalDataClient? _localClient = client as LocalDataClient;
     private readonly List<DirectRequest> _pendingDirectRequests = [];
@@ -135,11 +136,18 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLim
     }
 
     private bool CanSubmitDirectly(BatchLine line) =>
-        !line.MayNeedSecondRequest && _localClient is not null && !OperationTracing.IsEnabled;
+        !line.MayNeedSecondRequest && _localClient is not null && !OperationTracing.IsEnabled
+        && authorizer.Allows(line);
 
     // A started operation runs to completion even if the client disconnects, so no cancellation token is needed.
     private async Task SubmitAsync(PendingBatchOperation pending, BatchLine line)
     {
+        if (authorizer.FindDenial(line) is { } denial)
+        {
+            pending.Answer(denial);
+            return;
+        }
+
         try
         {
             var request = line.ToClientRequest(default);

@@ -1,5 +1,3 @@
-using DynamoKv.Web.Sessions.Access;
-
 namespace DynamoKv.Web.Api.Batch;
 
 /// <summary>
@@ -7,13 +5,9 @@ namespace DynamoKv.Web.Api.Batch;
 /// </summary>
 /// <param name="session">The run or cluster that executes the batch.</param>
 /// <param name="options">The options that apply to every line.</param>
-/// <param name="scopes">The scopes granted to the client's access token.</param>
-/// <param name="onMissingScope">Called once for each required scope that the token lacks.</param>
-internal sealed class BatchLineReader(
-    IClusterSession session, BatchRequestOptions options, AccessScope scopes, Action<AccessScope> onMissingScope)
+/// <param name="authorizer">Checks the scope of each line.</param>
+internal sealed class BatchLineReader(IClusterSession session, BatchRequestOptions options, BatchAuthorizer authorizer)
 {
-    private AccessScope _reportedMissingScopes;
-
     /// <summary>Parses one batch line. Invalid input produces an error response instead of an exception.</summary>
     /// <param name="bytes">The line, or null if the line was too long. The buffer is not retained.</param>
     public PendingBatchOperation Read(ReadOnlyMemory<byte>? bytes)
@@ -34,20 +28,13 @@ internal sealed class BatchLineReader(
 
     private PendingBatchOperation Authorize(BatchLine line, int size)
     {
-        var needed = line.Kind == OperationKind.Get ? AccessScope.Read : AccessScope.Write;
-        if (scopes.HasFlag(needed))
+        if (authorizer.FindDenial(line) is not { } denial)
         {
             return new PendingBatchOperation(size, line);
         }
 
-        if (!_reportedMissingScopes.HasFlag(needed))
-        {
-            _reportedMissingScopes |= needed;
-            onMissingScope(needed);
-        }
-
-        return new PendingBatchOperation(size, BatchResponseFactory.CreateError(line.OperationName, line.Key.Text, StatusCodes.Status403Forbidden,
-            $"The access token does not have the '{needed.ToScopeString()}' scope."));
+        authorizer.LogDenial(line);
+        return new PendingBatchOperation(size, denial);
     }
 
     private static ApiException CreateLineTooLongError() => new(StatusCodes.Status413PayloadTooLarge, "The line exceeds the 4 MiB limit.");

@@ -1,5 +1,4 @@
 using System.IO.Pipelines;
-using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Live.Overload;
@@ -12,7 +11,7 @@ namespace DynamoKv.Web.Api.Batch;
 /// <see cref="MaxOperations"/> lines and <see cref="MaxBytes"/> bytes are in flight, so a batch can have any length.
 /// If the request has a Content-Length, <see cref="ResponseHoldStream"/> delays the first response line.
 /// </summary>
-internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
+internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer authorizer) : IResult
 {
     /// <summary>The maximum number of operations in flight per batch.</summary>
     public const int MaxOperations = 1_024;
@@ -31,10 +30,8 @@ internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
 
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
     private readonly ReadSizeEstimator _sizeEstimator = new();
-    private readonly BatchExecutor _executor = new(call.StreamClient, MaxOperations, call.StreamLimiter);
-    private readonly BatchLineReader _reader = new(
-        call.Session, BatchRequestOptions.Parse(call), RequiredScope.GetGrantedScopes(call.Http.User), missing =>
-        call.Http.RequestServices.GetRequiredService<IMissingScopeLog>().LogMissingScope(call.Http, missing));
+    private readonly BatchExecutor _executor = new(call.StreamClient, MaxOperations, call.StreamLimiter, authorizer);
+    private readonly BatchLineReader _reader = new(call.Session, BatchRequestOptions.Parse(call), authorizer);
     private volatile bool _isFlushing;
 
     public async Task ExecuteAsync(HttpContext httpContext)
@@ -76,6 +73,7 @@ internal sealed class BatchStreamResult(ApiRequestContext call) : IResult
             var lines = new NdjsonLineReader(body, RequestBody.MaxBodyBytes);
             while (await lines.FillBufferAsync(stop))
             {
+                authorizer.RequireAnyOperation();
                 var chunk = CreateChunk();
                 while (lines.TryTake(out var line))
                 {

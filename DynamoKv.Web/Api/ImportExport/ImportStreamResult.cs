@@ -1,7 +1,9 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Live.Overload;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
@@ -17,6 +19,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
     // Overwrites can be counted only with dotted version vectors, which distinguish a write from the versions that it
     // replaced.
     private readonly ImportOverwriteCounter? _overwriteCounter = call.Session.Options.VersionMode == VersionMode.Dotted ? new ImportOverwriteCounter() : null;
+    private readonly CurrentAccess _access = new(call.Http);
     private readonly List<ImportProblem> _errors = [];
     private long _lineCount;
     private long _pendingLineNumber; // The number of the first line whose outcome has not been counted.
@@ -35,6 +38,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             await foreach (var line in body.ReadAsync(httpContext.RequestAborted))
             {
                 _lineCount++;
+                _access.Require(AccessScope.Write);
                 await StartLineAsync(window, body.LineNumber, line, stop.Token);
             }
 
@@ -84,6 +88,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         await (limiter?.AcquireForStreamAsync(weight, stop) ?? Task.CompletedTask);
         try
         {
+            _access.Require(AccessScope.Write); // The token may have been revoked while the line waited.
             return await (_conditionalImport?.ImportLineAsync(line) ?? PutAsync(line));
         }
         finally

@@ -1,15 +1,10 @@
 namespace DynamoKv.Web.Hosting.Certificates;
 
-/// <summary>
-/// Reloads renewed certificates, and logs each problem once. It polls the content of the files, because a file watcher
-/// misses the symbolic link that Kubernetes swaps, and changes on some mounted volumes.
-/// </summary>
+/// <summary>Reloads renewed certificates, and logs each problem once.</summary>
 internal sealed partial class CertificateRenewalService(
-    IReadOnlyList<IRenewableCertificate> certificates, CertificateExpiryMonitor expiry, TimeProvider time,
-    ILogger<CertificateRenewalService> log) : BackgroundService
+    IReadOnlyList<IRenewableCertificate> certificates, CertificateExpiryMonitor expiry,
+    ILogger<CertificateRenewalService> log)
 {
-    public static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
-
     private readonly Lock _lock = new();
     private readonly Dictionary<IRenewableCertificate, string> _problems = [];
     private string[] _warnings = [];
@@ -31,16 +26,6 @@ internal sealed partial class CertificateRenewalService(
 
             _warnings = warnings;
         }
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(CheckInterval, time);
-        do
-        {
-            Check();
-        }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
     private void Reload(IRenewableCertificate certificate)

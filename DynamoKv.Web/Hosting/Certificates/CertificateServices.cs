@@ -21,7 +21,6 @@ internal static class CertificateServices
         services.AddSingleton<IResourceMonitor>(provider => provider.GetRequiredService<CertificateExpiryMonitor>());
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<CertificateRenewalService>(
             provider, FindRenewable(provider, node)));
-        services.AddHostedService(provider => provider.GetRequiredService<CertificateRenewalService>());
     }
 
     private static HttpsCertificates CreateHttpsCertificates(IServiceProvider provider)

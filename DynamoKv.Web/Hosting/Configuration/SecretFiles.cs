@@ -1,5 +1,4 @@
 using DynamoKv.Web.Cli;
-using Microsoft.Extensions.FileProviders;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
@@ -11,8 +10,6 @@ internal static class SecretFiles
 {
     public const string FolderVariable = "DYNAMOKV_SECRETS";
 
-    private const string IgnorePrefix = "ignore.";
-
     /// <exception cref="SettingException">The folder is missing, or a file is misnamed or unreadable.</exception>
     public static void AddTo(IConfigurationManager configuration)
     {
@@ -23,20 +20,18 @@ internal static class SecretFiles
 
         try
         {
-            // Skips dotfiles, which Kubernetes creates.
-            using var provider = new PhysicalFileProvider(Path.GetFullPath(HomePath.Expand(folder)));
-            var files = provider.GetDirectoryContents("").Where(file => !file.IsDirectory && !file.Name.StartsWith(IgnorePrefix, StringComparison.Ordinal)).ToList();
+            var secrets = new SecretFolder(Path.GetFullPath(HomePath.Expand(folder)));
+            var files = secrets.List();
             if (files.Find(file => !IsSetting(file.Name)) is { } unknownFile)
             {
                 throw new SettingException(
-                    $"The file name {unknownFile.PhysicalPath} does not match a setting. Each file in the {FolderVariable} "
+                    $"The file name {unknownFile.FullName} does not match a setting. Each file in the {FolderVariable} "
                     + "folder must be named after a setting, such as DynamoKv__Security__ClusterSecret. "
-                    + $"Rename the file, or add the prefix '{IgnorePrefix}' to skip it.");
+                    + $"Rename the file, or add the prefix '{SecretFolder.IgnorePrefix}' to skip it.");
             }
 
-            configuration.Add(new SecretSource(files.ToDictionary(
-                file => file.Name.Replace("__", ":", StringComparison.Ordinal), file => file.PhysicalPath!,
-                StringComparer.OrdinalIgnoreCase)));
+            configuration.Add(
+                new Source(secrets, files.ToDictionary(SecretFolder.GetSetting, StringComparer.OrdinalIgnoreCase)));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -46,7 +41,7 @@ internal static class SecretFiles
 
     /// <summary>Returns a setting's value, and reads its file again if the value came from a secret file.</summary>
     public static string? ReadCurrent(IConfigurationRoot configuration, string setting) =>
-        configuration.Providers.LastOrDefault(provider => provider.TryGet(setting, out _)) is SecretSource secrets
+        configuration.Providers.LastOrDefault(provider => provider.TryGet(setting, out _)) is Source secrets
             ? secrets.Read(setting)
             : configuration[setting];
 
@@ -55,11 +50,15 @@ internal static class SecretFiles
         file.StartsWith(ServerOptions.SectionName + "__", StringComparison.OrdinalIgnoreCase)
         || FrameworkSettings.Contains(file.Replace("__", ":", StringComparison.Ordinal)) || file is CommandLine.NodeIdVariable or "PORT";
 
-    private sealed class SecretSource(Dictionary<string, string> paths) : ConfigurationProvider, IConfigurationSource
+    /// <summary>Provides the settings of the files that the folder had at startup.</summary>
+    internal sealed class Source(SecretFolder folder, Dictionary<string, FileInfo> files)
+        : ConfigurationProvider, IConfigurationSource
     {
+        public SecretFolder Folder => folder;
+
         public IConfigurationProvider Build(IConfigurationBuilder builder)
         {
-            foreach (var setting in paths.Keys)
+            foreach (var setting in files.Keys)
             {
                 Set(setting, Read(setting));
             }
@@ -67,6 +66,6 @@ internal static class SecretFiles
             return this;
         }
 
-        public string Read(string setting) => SettingsFileReader.Read(paths[setting]).TrimEnd('\n');
+        public string Read(string setting) => SecretFolder.Read(files[setting]);
     }
 }

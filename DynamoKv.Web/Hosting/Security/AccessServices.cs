@@ -58,19 +58,41 @@ internal static class AccessServices
     {
         app.UseAuthentication();
         app.UseAuthorization();
-        app.Use((context, next) =>
-            context.GetEndpoint()?.Metadata.GetMetadata<AuthorizationPolicy>() == AccessPolicies.BrowserRead
-            && context.User.FindFirstValue(ClaimTypes.Sid) is { } sessionId
-                ? AbortOnSignOutAsync(context, next, sessionId)
-                : next(context));
+        app.Use((context, next) => WatchForLostAccess(context) is { } lost
+            ? AbortOnLossAsync(context, next, lost)
+            : next(context));
         app.Use(app.ApplicationServices.GetRequiredService<CircuitLimit>().EnforceAsync);
     }
 
-    /// <summary>Aborts a long-running request, such as a WebSocket, when its sign-in session ends.</summary>
-    private static async Task AbortOnSignOutAsync(HttpContext context, RequestDelegate next, string sessionId)
+    /// <summary>
+    /// Returns the signal that ends a long-running read, such as a WebSocket or an export. Requests that write are not
+    /// aborted, because their outcome would be unknown. Batches and imports authorize each line instead.
+    /// </summary>
+    private static CancellationToken? WatchForLostAccess(HttpContext context)
     {
-        var session = context.RequestServices.GetRequiredService<SignInSessions>().FindById(sessionId);
-        using var registration = (session?.Ended ?? new CancellationToken(canceled: true)).Register(context.Abort);
+        if (context.GetEndpoint()?.Metadata is not { } metadata)
+        {
+            return null;
+        }
+
+        if (metadata.GetMetadata<AuthorizationPolicy>() == AccessPolicies.BrowserRead
+            && context.User.FindFirstValue(ClaimTypes.Sid) is { } sessionId)
+        {
+            return context.RequestServices.GetRequiredService<SignInSessions>().FindById(sessionId)?.Ended
+                ?? new CancellationToken(canceled: true);
+        }
+
+        var method = context.Request.Method;
+        return (HttpMethods.IsGet(method) || HttpMethods.IsConnect(method))
+            && context.Features.Get<IScopeGrant>() is TokenGrant grant
+            && RequiredScope.GetDeclaredScopes(metadata) is { } anyOf
+                ? grant.WatchForLoss(anyOf)
+                : null;
+    }
+
+    private static async Task AbortOnLossAsync(HttpContext context, RequestDelegate next, CancellationToken lost)
+    {
+        await using var registration = lost.Register(context.Abort);
         await next(context);
     }
 }

@@ -19,11 +19,22 @@ internal sealed class AccessTokenHandler(
     // An endpoint without a policy is subject to the fallback policy, which requires the read scope.
     private AccessScope RequiredEndpointScope => RequiredScope.GetDeclaredScopes(Context.GetEndpoint()!.Metadata) ?? AccessScope.Read;
 
-    protected override ClaimsPrincipal? FindUser() =>
-        tokens.IsAuthenticationDisabled ? new(new ClaimsIdentity([RequiredScope.CreateClaim(AccessScopes.All)]))
-        : tokens.Authenticate(Request) is { } token ? new(new ClaimsIdentity(
-            [new Claim(ClaimTypes.Name, token.Name), RequiredScope.CreateClaim(token.Scopes)], Scheme.Name))
-        : null;
+    protected override ClaimsPrincipal? FindUser()
+    {
+        if (tokens.IsAuthenticationDisabled)
+        {
+            return new(new ClaimsIdentity([RequiredScope.CreateClaim(AccessScopes.All)]));
+        }
+
+        if (tokens.Authenticate(Request) is not { } grant)
+        {
+            return null;
+        }
+
+        Context.Features.Set<IScopeGrant>(grant);
+        return new(new ClaimsIdentity(
+            [new Claim(ClaimTypes.Name, grant.Name), RequiredScope.CreateClaim(grant.Scopes)], Scheme.Name));
+    }
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
     {

@@ -20,7 +20,8 @@ internal static class AccessTokenReader
             : new AccessTokens([.. active.Select(token => Read(token.Entry, token.Index))]);
     }
 
-    private static AccessToken Read(TokenSection entry, int index)
+    /// <exception cref="SettingException">The hash or the scopes are invalid.</exception>
+    public static AccessToken Read(TokenSection entry, int index)
     {
         var scopes = (entry.Scopes ?? "")
             .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)

@@ -25,6 +25,13 @@ internal static partial class SecurityLogMessages
         "Suppressed {Count} log messages about rejected requests (the limit is 60 per minute)")]
     public static partial void LeftOut(ILogger log, long count);
 
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "Reloaded the access tokens. Revoked: {Revoked}. Valid: {Valid}.")]
+    public static partial void TokensReloaded(ILogger log, string revoked, string valid);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
+    public static partial void TokenProblem(ILogger log, string warning);
+
     [LoggerMessage(Level = LogLevel.Warning, Message = "Fault injection is enabled on node {Node} (--enable-chaos)")]
     public static partial void ChaosEnabled(ILogger log, string node);
 

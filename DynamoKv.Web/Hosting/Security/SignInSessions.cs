@@ -1,13 +1,14 @@
 // The sessions of browsers that have signed in with an access token.
 using System.Buffers.Text;
 using System.Security.Cryptography;
+using DynamoKv.Web.Sessions.Access;
 
 namespace DynamoKv.Web.Hosting.Security;
 
 /// <summary>A signed-in browser session.</summary>
 /// <param name="Id">The hash of the session cookie.</param>
-/// <param name="Ended">Canceled when the user signs out or the session expires.</param>
-internal sealed record SignIn(string Id, AccessToken Token, CancellationToken Ended);
+/// <param name="Ended">Canceled when the user signs out, the session expires, or the token loses the read scope.</param>
+internal sealed record SignIn(string Id, TokenGrant Token, CancellationToken Ended);
 
 /// <summary>
 /// Tracks signed-in browsers. Each cookie holds a random value, never the access token. The server keeps only a hash of
@@ -35,7 +36,7 @@ internal sealed class SignInSessions(TimeProvider time)
         : CookieName;
 
     /// <summary>Creates a session and returns its cookie value.</summary>
-    public string CreateSession(AccessToken token)
+    public string CreateSession(TokenGrant token)
     {
         var cookie = Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(CookieRandomBytes));
         var (id, end) = (ComputeSessionId(cookie), new CancellationTokenSource(SessionLifetime, time));
@@ -54,6 +55,8 @@ internal sealed class SignInSessions(TimeProvider time)
         }
 
         CancelAndDispose(oldest);
+        var revocation = token.WatchForLoss(AccessScope.Read).UnsafeRegister(_ => End(id), null);
+        signIn.Ended.UnsafeRegister(_ => revocation.Unregister(), null);
         return cookie;
     }
 
@@ -71,12 +74,14 @@ internal sealed class SignInSessions(TimeProvider time)
     }
 
     /// <summary>Ends a session. The session's cancellation callbacks run before this method returns.</summary>
-    public void SignOut(string? cookie)
+    public void SignOut(string? cookie) => End(ComputeSessionId(cookie ?? ""));
+
+    private void End(string id)
     {
         CancellationTokenSource? end;
         lock (_gate)
         {
-            end = _sessions.Remove(ComputeSessionId(cookie ?? ""), out var session) ? session.End : null;
+            end = _sessions.Remove(id, out var session) ? session.End : null;
         }
 
         CancelAndDispose(end);

@@ -7,22 +7,27 @@ using Microsoft.AspNetCore.Components.Authorization;
 namespace DynamoKv.Web.Hosting.Security;
 
 /// <summary>
-/// Provides the signed-in user for a Blazor circuit. The user is fixed when the circuit opens, and loses all
-/// permissions on sign-out.
+/// Provides the signed-in user for a Blazor circuit. The user is fixed when the circuit opens, has the token's current
+/// scopes, and loses all permissions when the session ends.
 /// </summary>
 internal sealed class SignedInVisitor(AccessTokens tokens, SignInSessions sessions, AuthenticationStateProvider circuit) : IVisitorAccessor
 {
-    private (Visitor Visitor, CancellationToken SignedOut)? _cachedUser;
+    private (string Name, SignIn? SignIn)? _cachedUser;
 
     /// <inheritdoc/>
-    public Visitor Current =>
-        SignOutToken.IsCancellationRequested ? CurrentUser.Visitor with { Scopes = AccessScope.None } : CurrentUser.Visitor;
+    public Visitor Current => tokens.IsAuthenticationDisabled
+        ? Visitor.Anonymous
+        : new(User.Name, SignOutToken.IsCancellationRequested ? AccessScope.None : User.SignIn!.Token.Scopes)
+        {
+            HasSignedIn = true,
+        };
 
     /// <inheritdoc/>
-    public CancellationToken SignOutToken => CurrentUser.SignedOut;
+    public CancellationToken SignOutToken => tokens.IsAuthenticationDisabled
+        ? CancellationToken.None
+        : User.SignIn?.Ended ?? new CancellationToken(canceled: true);
 
-    private (Visitor Visitor, CancellationToken SignedOut) CurrentUser =>
-        _cachedUser ??= tokens.IsAuthenticationDisabled ? (Visitor.Anonymous, CancellationToken.None) : ResolveUser();
+    private (string Name, SignIn? SignIn) User => _cachedUser ??= ResolveUser();
 
     public static ClaimsPrincipal CreatePrincipal(SignIn signIn, IPAddress? address) => new(new ClaimsIdentity(
         [
@@ -31,15 +36,11 @@ internal sealed class SignedInVisitor(AccessTokens tokens, SignInSessions sessio
             RequiredScope.CreateClaim(signIn.Token.Scopes),
         ], "sign-in"));
 
-    private (Visitor Visitor, CancellationToken SignedOut) ResolveUser()
+    private (string Name, SignIn? SignIn) ResolveUser()
     {
         // The authentication state is set when the circuit opens, so the task has already completed.
         var stateTask = circuit.GetAuthenticationStateAsync();
         var user = stateTask.IsCompletedSuccessfully ? stateTask.Result.User : new ClaimsPrincipal();
-        var signIn = sessions.FindById(user.FindFirst(ClaimTypes.Sid)?.Value ?? "");
-        var visitor = new Visitor(
-            user.Identity?.Name ?? "anonymous", signIn?.Token.Scopes ?? AccessScope.None)
-        { HasSignedIn = true };
-        return (visitor, signIn?.Ended ?? new CancellationToken(canceled: true));
+        return (user.Identity?.Name ?? "anonymous", sessions.FindById(user.FindFirst(ClaimTypes.Sid)?.Value ?? ""));
     }
 }

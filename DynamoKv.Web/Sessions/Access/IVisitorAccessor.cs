@@ -7,7 +7,7 @@ public interface IVisitorAccessor
     /// <summary>The current user. After sign-out, the user has no scopes.</summary>
     Visitor Current { get; }
 
-    /// <summary>Canceled when the user signs out in any tab, or when the sign-in expires.</summary>
+    /// <summary>Canceled when the user signs out in any tab, the sign-in expires, or its token is revoked.</summary>
     CancellationToken SignOutToken => CancellationToken.None;
 }
 

@@ -1,6 +1,10 @@
 // Tests the limit on lines in flight across all batches, and when capacity is released.
 using DynamoKv.Web.Api.Batch;
+using DynamoKv.Web.Api.Http.Authorization;
+using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Live.Overload;
+using DynamoKv.Web.Sessions.Access;
+using Microsoft.AspNetCore.Http;
 
 namespace DynamoKv.Tests.Api.Batch;
 
@@ -10,6 +14,7 @@ public sealed class BatchCapacityTests
     private static readonly ClientResponse SampleResponse = new ClientResponse.Overloaded(default, new NodeId("A"), Participation.None, 1);
 
     private readonly WorkLimiter _limiter = new(new WorkBounds(MaxStreamWeight: 4), TimeProvider.System);
+    private readonly TokenGrant _token = new(new("writer", AccessScope.Write) { Hash = [] });
 
     private static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
@@ -67,7 +72,7 @@ public sealed class BatchCapacityTests
     [InlineData(2)]
     public async Task A_batch_releases_its_capacity_when_the_client_disconnects(int stage)
     {
-        var (pair, operations) = (CreateChunk("a"), new BatchExecutor(new UnresponsiveDataClient(), maxInFlight: 100, _limiter));
+        var (pair, operations) = (CreateChunk("a"), CreateExecutor());
         pair.Add(CreateChunk("a", bytes: 10_000).Operations[0]);
         DisconnectAtStage(0);
         await operations.StartAsync(pair, TestCancellation);
@@ -158,6 +163,24 @@ public sealed class BatchCapacityTests
         Assert.Equal((2, AdaptiveLimit.Initial / 4), (chunk.Operations.Count, chunk.Weight));
     }
 
+    [Fact]
+    public async Task Lines_that_wait_for_capacity_or_for_their_key_do_not_start_after_a_revocation()
+    {
+        var running = await StartChunkAsync(CreateChunk("aabc"), TestCancellation);
+        var waiting = StartChunkAsync(CreateChunk("de"), TestCancellation);
+        Assert.False(waiting.IsCompleted);
+
+        _token.Revoke();
+        running.Operations[0].Answer(SampleResponse);
+
+        var later = await waiting.WaitAsync(WaitTimeout, TestCancellation);
+        foreach (var operation in later.Operations.Append(running.Operations[1]))
+        {
+            await operation.WaitAsync(TestCancellation).WaitAsync(WaitTimeout, TestCancellation);
+            Assert.Equal(401, Assert.IsType<BatchAnswer>(operation.TakeResult().Outcome).Status);
+        }
+    }
+
     /// <summary>Creates a batch chunk with one put per character, using the character as the key.</summary>
     private static BatchChunk CreateChunk(string keys, int bytes = 1)
     {
@@ -172,8 +195,15 @@ public sealed class BatchCapacityTests
 
     private async Task<BatchChunk> StartChunkAsync(BatchChunk chunk, CancellationToken cancellation)
     {
-        await new BatchExecutor(new UnresponsiveDataClient(), maxInFlight: 100, _limiter).StartAsync(chunk, cancellation);
+        await CreateExecutor().StartAsync(chunk, cancellation);
         return chunk;
+    }
+
+    private BatchExecutor CreateExecutor()
+    {
+        var http = new DefaultHttpContext();
+        http.Features.Set<IScopeGrant>(_token);
+        return new(new UnresponsiveDataClient(), maxInFlight: 100, _limiter, new(http));
     }
 
     private sealed class UnresponsiveDataClient : IDataClient

@@ -157,10 +157,12 @@ public sealed class SignInTests(AuthenticatedServer server) : IClassFixture<Auth
         var client = server.Server.CreateWebSocketClient();
         client.ConfigureRequest = request => request.Headers.Cookie = cookie;
         using var socket = await client.ConnectAsync(new Uri("ws://localhost/ws"), TestContext.Current.CancellationToken);
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
+        // The in-memory server never closes a socket whose request is aborted while it is still being accepted.
+        await socket.ReceiveAsync(new byte[4096], timeout.Token);
 
         await server.SendAsync(HttpMethod.Post, "/sign-out", null, ("Cookie", cookie));
 
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         await Record.ExceptionAsync(async () =>
         {
             while ((await socket.ReceiveAsync(new byte[4096], timeout.Token)).MessageType != WebSocketMessageType.Close)
@@ -218,7 +220,7 @@ public sealed class SignInTests(AuthenticatedServer server) : IClassFixture<Auth
     {
         var time = new ManualTimeProvider();
         var sessions = new SignInSessions(time);
-        var token = new AccessToken("t", AccessScope.Read) { Hash = [] };
+        var token = new TokenGrant(new("t", AccessScope.Read) { Hash = [] });
         var first = sessions.CreateSession(token);
 
         Assert.Same(token, sessions.Find(first)?.Token);

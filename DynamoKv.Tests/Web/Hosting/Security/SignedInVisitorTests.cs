@@ -59,9 +59,33 @@ public sealed class SignedInVisitorTests
         });
     }
 
+    [Fact]
+    public void An_open_page_follows_the_scopes_of_its_token()
+    {
+        var (cookie, page) = SignIn(AccessScopes.All);
+        var grant = _sessions.Find(cookie)!.Token;
+        Assert.Equal(AccessScopes.All, page.Current.Scopes);
+
+        grant.Update(TestToken with { Scopes = AccessScope.Read });
+        Assert.Equal((AccessScope.Read, false), (page.Current.Scopes, page.SignOutToken.IsCancellationRequested));
+
+        grant.Revoke();
+        Assert.Equal((AccessScope.None, true), (page.Current.Scopes, page.SignOutToken.IsCancellationRequested));
+        Assert.Null(_sessions.Find(cookie));
+    }
+
+    [Fact]
+    public void A_token_that_is_revoked_during_sign_in_gets_no_session()
+    {
+        var grant = new TokenGrant(TestToken);
+        grant.Revoke();
+
+        Assert.Null(_sessions.Find(_sessions.CreateSession(grant)));
+    }
+
     private (string Cookie, SignedInVisitor Visitor) SignIn(AccessScope scopes)
     {
-        var cookie = _sessions.CreateSession(TestToken with { Scopes = scopes });
+        var cookie = _sessions.CreateSession(new(TestToken with { Scopes = scopes }));
         return (cookie, CreateVisitor(SignedInVisitor.CreatePrincipal(_sessions.Find(cookie)!, IPAddress.Loopback)));
     }
 

@@ -1,0 +1,215 @@
+using DynamoKv.Tests.Hosting.Telemetry;
+using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Hosting.Security;
+using DynamoKv.Web.Sessions.Access;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Logging;
+
+namespace DynamoKv.Tests.Hosting.Security;
+
+/// <summary>Tests which tokens are valid after a change to the secrets folder, and what the server logs.</summary>
+public sealed class AccessTokenReloadTests : IDisposable
+{
+    private const string Section = "--DynamoKv:Security:Tokens";
+
+    private readonly TokenFolder _folder = new TokenFolder().Add(0, "first", "read,write").Add(1, "second", "read");
+    private readonly RecordingLoggerProvider _log = new();
+    private readonly ConfigurationManager _configuration = new();
+    private readonly LoggerFactory _logs = new();
+    private AccessTokens _tokens = new([]);
+    private AccessTokenReloader? _reloader;
+
+    public void Dispose()
+    {
+        _logs.Dispose();
+        _log.Dispose();
+        _configuration.Dispose();
+        _folder.Dispose();
+    }
+
+    [Theory]
+    [InlineData("Sha256", null)]
+    [InlineData("Sha256", "")]
+    [InlineData("Sha256", " \t")]
+    [InlineData("Sha256", "a7937b64b8caa58f")]
+    [InlineData("Sha256", "0000000000000000000000000000000000000000000000000000000000000000")]
+    [InlineData("Scopes", null)]
+    [InlineData("Scopes", "")]
+    [InlineData("Scopes", "read,rite")]
+    public void A_removed_or_invalid_file_revokes_only_its_own_token(string field, string? content)
+    {
+        Start();
+        var (first, second) = (_tokens.Find("first")!, _tokens.Find("second"));
+        _folder.Remove(0, field);
+        if (content is not null)
+        {
+            _folder.Write(0, field, content);
+        }
+
+        Reload();
+
+        Assert.Null(_tokens.Find("first"));
+        Assert.Equal(AccessScope.None, first.Scopes);
+        Assert.Same(second, _tokens.Find("second"));
+    }
+
+    [Fact]
+    public void An_invalid_token_does_not_delay_other_changes()
+    {
+        Start();
+        _folder.Add(2, "third", "everything").Add(3, "fourth", "metrics").Remove(0);
+
+        Reload();
+
+        Assert.Equal(["token 1", "token 3"], _tokens.Current.Select(token => token.Name));
+        Assert.Single(FindLogs("Tokens:2:Scopes"));
+    }
+
+    [Fact]
+    public void An_unreadable_file_revokes_its_token()
+    {
+        Start();
+        File.WriteAllBytes(_folder.GetFile(0, "Sha256"), [0xE4]);
+
+        Reload();
+
+        Assert.Equal(["token 1"], _tokens.Current.Select(token => token.Name));
+        Assert.Single(FindLogs("Cannot read a token file"));
+    }
+
+    [Fact]
+    public void Revoking_the_last_token_refuses_every_token_and_warns_once()
+    {
+        Start();
+        Array.ForEach(Directory.GetFiles(_folder.Path), File.Delete);
+
+        Reload();
+        Reload();
+
+        Assert.False(_tokens.IsAuthenticationDisabled);
+        Assert.Empty(_tokens.Current);
+        Assert.Single(FindLogs("refuses every token"));
+
+        _folder.Add(5, "new", "admin");
+        Reload();
+        Assert.Equal(AccessScope.Admin, _tokens.Find("new")?.Scopes);
+    }
+
+    [Fact]
+    public void The_tokens_stay_valid_while_the_folder_cannot_be_read()
+    {
+        Start();
+        Directory.Move(_folder.Path, _folder.Path + "-moved");
+
+        Reload();
+        Reload();
+
+        Assert.Equal(2, _tokens.Current.Count());
+        Assert.Single(FindLogs("The current access tokens stay valid"));
+    }
+
+    [Fact]
+    public void The_command_line_overrides_a_changed_file()
+    {
+        Start(above: [$"{Section}:0:Sha256={TokenFolder.Hash("pinned")}", $"{Section}:1:Scopes=metrics"]);
+        _folder.Remove(0);
+        _folder.Write(1, "Scopes", "admin");
+
+        Reload();
+
+        Assert.Equal(AccessScope.Read | AccessScope.Write, _tokens.Find("pinned")?.Scopes);
+        Assert.Equal(AccessScope.Metrics, _tokens.Find("second")?.Scopes);
+    }
+
+    [Fact]
+    public void A_removed_file_does_not_uncover_a_lower_setting()
+    {
+        Start(below:
+        [
+            $"{Section}:0:Sha256={TokenFolder.Hash("old")}", $"{Section}:1:Scopes=admin",
+            $"{Section}:2:Sha256={TokenFolder.Hash("lower")}", $"{Section}:2:Scopes=read",
+            $"{Section}:3:Sha256={TokenFolder.Hash("untouched")}", $"{Section}:3:Scopes=read",
+        ]);
+        _folder.Write(2, "Sha256", TokenFolder.Hash("added later"));
+        Reload();
+        Assert.NotNull(_tokens.Find("added later"));
+        _folder.Remove(0);
+        _folder.Remove(1, "Scopes");
+        _folder.Remove(2);
+
+        Reload();
+
+        Assert.Equal(["token 3"], _tokens.Current.Select(token => token.Name));
+        Assert.Equal(2, FindLogs("the next restart will activate").Length);
+    }
+
+    [Fact]
+    public void A_server_that_started_without_tokens_asks_for_a_restart()
+    {
+        Array.ForEach(Directory.GetFiles(_folder.Path), File.Delete);
+        Start();
+        _folder.Add(0, "first", "read");
+
+        Reload();
+
+        Assert.True(_tokens.IsAuthenticationDisabled);
+        Assert.Single(FindLogs("Restart the server to require tokens"));
+    }
+
+    [Fact]
+    public void A_token_that_moves_to_another_index_keeps_its_sessions()
+    {
+        Start();
+        var ended = _tokens.Find("first")!.WatchForLoss(AccessScope.Read);
+        _folder.Add(7, "first", "read").Remove(0);
+
+        Reload();
+
+        Assert.False(ended.IsCancellationRequested);
+        Assert.Equal("token 7", _tokens.Find("first")?.Name);
+    }
+
+    [Fact]
+    public void Each_change_is_logged_once_and_without_secrets()
+    {
+        Start();
+        Reload();
+        Assert.Empty(_log.Messages);
+        _folder.Write(0, "Sha256", "the token itself");
+
+        Reload();
+        Reload();
+
+        Assert.Single(FindLogs("Reloaded the access tokens. Revoked: 'token 0' (read write). Valid: 'token 1' (read)."));
+        Assert.All(
+            ["the token itself", TokenFolder.Hash("first"), TokenFolder.Hash("second")],
+            secret => Assert.Empty(FindLogs(secret)));
+    }
+
+    [Fact]
+    public void A_renamed_hash_is_revoked_and_its_new_name_is_reported()
+    {
+        Start();
+        File.Move(_folder.GetFile(0, "Sha256"), _folder.GetFile(0, "Sha256.bak"));
+
+        Reload();
+
+        Assert.Null(_tokens.Find("first"));
+        Assert.Single(FindLogs("Sha256.bak does not match a setting"));
+    }
+
+    private void Start(string[]? below = null, string[]? above = null)
+    {
+        _configuration.AddCommandLine([_folder.Option, .. below ?? []]);
+        SecretFiles.AddTo(_configuration);
+        _configuration.AddCommandLine(above ?? []);
+        _logs.AddProvider(_log);
+        _tokens = OptionsReader.Read(_configuration).Tokens;
+        _reloader = new(_tokens, _configuration, _logs);
+    }
+
+    private void Reload() => _reloader!.Reload();
+
+    private string[] FindLogs(string text) =>
+        [.. _log.Messages.Where(message => message.Contains(text, StringComparison.OrdinalIgnoreCase))];
+}
