@@ -40,7 +40,8 @@ public sealed class IdleLiveSessionTests
     public async Task A_member_that_froze_during_an_idle_period_is_shown_as_down()
     {
         var fastDetection = DefaultNodeOptions with { Gossip = DefaultNodeOptions.Gossip! with { DownAfter = TimeSpan.FromMilliseconds(300) } };
-        await using var cluster = new LiveClusterHarness(fastDetection, NoWaitOptions with { RequestTimeout = TimeSpan.FromMinutes(1) });
+        var options = NoWaitOptions with { RequestTimeout = 2 * Eventually.Timeout }; // A refresh must not wait for the poll.
+        await using var cluster = new LiveClusterHarness(fastDetection, options);
         await WaitForHeartbeatAsync(cluster);
         await cluster.WaitUntilAsync(N1, _ => cluster[N1].GetNodeStatus(N3) is not null);
         cluster.Network.DelayRpcs(N3, () => new TaskCompletionSource().Task);

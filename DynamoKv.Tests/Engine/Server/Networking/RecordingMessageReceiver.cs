@@ -48,7 +48,9 @@ internal sealed class RecordingMessageReceiver(int capacity = int.MaxValue) : IM
     public bool TryReceive(NodeId sender, Message message)
     {
         Interlocked.Increment(ref _deliveryAttempts);
-        DeliveryGate.Wait(TimeSpan.FromSeconds(30), Xunit.TestContext.Current.CancellationToken);
+
+        // The gate outlasts every wait of a test, so a delivery that it blocks by mistake fails the test.
+        DeliveryGate.Wait(2 * Eventually.Timeout, Xunit.TestContext.Current.CancellationToken);
         return Interlocked.Increment(ref _count) <= capacity && _received.Writer.TryWrite((sender, message));
     }
 

@@ -62,7 +62,7 @@ public sealed class NodeSnapshotCacheTests : IAsyncLifetime
     private async Task BlockEventLoopAsync()
     {
         var blocked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _ = Task.Run(() => _host.LookAsync(_ => blocked.TrySetResult() && _resumeSignal.Wait(TimeSpan.FromMinutes(1)), CancellationToken.None));
+        _ = Task.Run(() => _host.LookAsync(_ => blocked.TrySetResult() && _resumeSignal.Wait(2 * Eventually.Timeout), CancellationToken.None));
         await WithTimeout(blocked.Task);
     }
 
