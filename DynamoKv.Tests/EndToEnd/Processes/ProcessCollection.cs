@@ -29,7 +29,7 @@ public sealed class TimedProcessCollection : ICollectionFixture<SharedClusterFix
 public sealed class SharedClusterFixture : IAsyncLifetime
 {
     private readonly TemporaryFolder _folder = new();
-    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(15) };
+    private readonly HttpClient _http = new() { Timeout = Eventually.Timeout };
     private RealCluster? _cluster;
 
     public RealCluster Cluster => _cluster!;

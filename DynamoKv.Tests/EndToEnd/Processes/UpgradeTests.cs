@@ -19,7 +19,7 @@ public sealed class UpgradeTests : IDisposable
 {
     private readonly string _oldProgramPath = Environment.GetEnvironmentVariable("DYNAMOKV_OLD_PROGRAM") ?? "";
     private readonly TemporaryFolder _folder = new();
-    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(15) };
+    private readonly HttpClient _http = new() { Timeout = Eventually.Timeout };
     private readonly ConcurrentBag<string> _acknowledgedKeys = [];
     private readonly List<RealNode> _nodes = [];
 

@@ -76,7 +76,7 @@ internal sealed class ManualTimeProvider : TimeProvider
             await pollTimer.WaitForNextTickAsync();
         }
 
-        return await task.WaitAsync(TimeSpan.FromSeconds(10));
+        return await task.WaitAsync(Eventually.Timeout);
     }
 
     private TimeSpan Elapsed

@@ -182,7 +182,7 @@ public sealed class LiveEndpointTests(LiveServerFixture server) : IClassFixture<
 
     private static async Task<JsonElement> ReceiveAsync(WebSocket socket, string type)
     {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(15));
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         var buffer = new byte[256 * 1024];
         while (true)
         {

@@ -7,7 +7,7 @@ namespace DynamoKv.Tests.Api;
 /// </summary>
 internal sealed class RawHttpClient(Uri server) : IDisposable
 {
-    private readonly CancellationTokenSource _timeout = new(TimeSpan.FromSeconds(60));
+    private readonly CancellationTokenSource _timeout = new(Eventually.Timeout);
 
     public async Task<BufferedResponse> SendAsync(string method, string target, string? text = null)
     {

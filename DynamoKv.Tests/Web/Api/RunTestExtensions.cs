@@ -4,11 +4,11 @@ namespace DynamoKv.Tests.Api;
 
 internal static class RunTestExtensions
 {
-    /// <summary>Lets the run advance until the predicate is true, for up to 20 seconds.</summary>
+    /// <summary>Lets the run advance until the predicate is true, for up to <see cref="Eventually.Timeout"/>.</summary>
     public static async Task WaitUntilAsync(this IClusterSession session, Func<SessionTick, bool> predicate)
     {
         using var awake = session.Controls!.KeepAwake();
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         await foreach (var tick in session.WatchAsync(timeout.Token))
         {
             if (predicate(tick))

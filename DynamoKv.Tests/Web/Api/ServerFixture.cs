@@ -55,7 +55,7 @@ public class ServerFixture : WebApplicationFactory<Program>
             request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        using var response = await Client.SendAsync(request).WaitAsync(TimeSpan.FromSeconds(20));
+        using var response = await Client.SendAsync(request).WaitAsync(Eventually.Timeout);
         var reply = await BufferedResponse.ReadAsync(response);
         var violation = (await GetValidatorAsync()).FindViolation(method, path, reply);
         Assert.True(violation is null, violation);

@@ -126,14 +126,14 @@ internal sealed class LiveClusterHarness : IAsyncDisposable
         return (list[0], list[1], list[2]);
     }
 
-    public static Task<T> WithTimeout<T>(Task<T> task) => task.WaitAsync(TimeSpan.FromSeconds(15));
+    public static Task<T> WithTimeout<T>(Task<T> task) => task.WaitAsync(Eventually.Timeout);
 
-    public static Task WithTimeout(Task task) => task.WaitAsync(TimeSpan.FromSeconds(15));
+    public static Task WithTimeout(Task task) => task.WaitAsync(Eventually.Timeout);
 
-    /// <summary>Polls a member's session until the condition holds, for at most 15 seconds.</summary>
+    /// <summary>Polls a member's session until the condition holds, for at most <see cref="Eventually.Timeout"/>.</summary>
     public async Task<SessionTick> WaitUntilAsync(NodeId member, Func<SessionTick, bool> condition)
     {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(15));
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         using var pollTimer = new PeriodicTimer(TimeSpan.FromMilliseconds(10));
         while (true)
         {

@@ -46,9 +46,9 @@ internal sealed class SessionTestHarness : IDisposable
         Main.SubmitAsync(via, request, CancellationToken.None);
 
     /// <summary>Waits for work on another thread, with a timeout that is long enough for a busy machine.</summary>
-    public static Task<T> WithTimeout<T>(Task<T> task) => task.WaitAsync(TimeSpan.FromSeconds(60));
+    public static Task<T> WithTimeout<T>(Task<T> task) => task.WaitAsync(Eventually.Timeout);
 
-    public static Task WithTimeout(Task task) => task.WaitAsync(TimeSpan.FromSeconds(60));
+    public static Task WithTimeout(Task task) => task.WaitAsync(Eventually.Timeout);
 
     public void Dispose()
     {

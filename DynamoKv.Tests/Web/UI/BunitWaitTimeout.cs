@@ -11,5 +11,5 @@ internal static class BunitWaitTimeout
     /// return immediately.
     /// </summary>
     [ModuleInitializer]
-    internal static void Configure() => BunitContext.DefaultWaitTimeout = TimeSpan.FromMinutes(1);
+    internal static void Configure() => BunitContext.DefaultWaitTimeout = Eventually.Timeout;
 }

@@ -21,7 +21,7 @@ public sealed class NodeProcessTests : IDisposable
             if (!process.HasExited)
             {
                 process.Kill(entireProcessTree: true);
-                process.WaitForExit(5_000);
+                process.WaitForExit(Eventually.Timeout);
             }
 
             process.Dispose();
@@ -151,7 +151,7 @@ public sealed class NodeProcessTests : IDisposable
     private static async Task<int> TerminateAsync(Process process)
     {
         using var kill = Process.Start("kill", ["-TERM", $"{process.Id}"]);
-        await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(10));
+        await process.WaitForExitAsync().WaitAsync(Eventually.Timeout);
         return process.ExitCode;
     }
 

@@ -23,7 +23,7 @@ public sealed class ProcessOutputTests : IDisposable
         foreach (var process in _processes)
         {
             process.Kill();
-            process.WaitForExit(5_000);
+            process.WaitForExit(Eventually.Timeout);
             process.Dispose();
         }
 
@@ -114,6 +114,6 @@ public sealed class ProcessOutputTests : IDisposable
             }
         };
         process.BeginOutputReadLine();
-        return await seen.Task.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
+        return await seen.Task.WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
     }
 }

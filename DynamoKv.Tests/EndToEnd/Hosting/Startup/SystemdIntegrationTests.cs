@@ -28,7 +28,7 @@ public sealed class SystemdIntegrationTests
             Assert.Equal("READY=1", await ReceiveNotificationAsync(socket));
             using var stop = Process.Start("kill", ["-TERM", $"{server.Id}"]);
             Assert.Equal("STOPPING=1", await ReceiveNotificationAsync(socket));
-            await server.WaitForExitAsync(TestContext.Current.CancellationToken).WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
+            await server.WaitForExitAsync(TestContext.Current.CancellationToken).WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
             Assert.Equal(0, server.ExitCode);
         }
         finally
@@ -43,7 +43,7 @@ public sealed class SystemdIntegrationTests
     private static async Task<string> ReceiveNotificationAsync(Socket socket)
     {
         var buffer = new byte[256];
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         return Encoding.UTF8.GetString(buffer, 0, await socket.ReceiveAsync(buffer, SocketFlags.None, timeout.Token));
     }
 }

@@ -18,7 +18,7 @@ internal sealed class StoreFaultInjector : IDisposable
     public void UnblockCommits() => _commitGate?.TrySetResult();
 
     /// <summary>Waits until a commit that contains rows is blocked.</summary>
-    public async Task WaitForBlockedCommitAsync() => Assert.True(await _commitBlocked.WaitAsync(TimeSpan.FromSeconds(10)), "Timed out waiting for a commit.");
+    public async Task WaitForBlockedCommitAsync() => Assert.True(await _commitBlocked.WaitAsync(Eventually.Timeout), "Timed out waiting for a commit.");
 
     /// <summary>Makes commits throw the exception that the callback returns, or succeed if it returns null.</summary>
     public void FailCommits(Func<Exception?> error) => _getCommitError = _ => error();
@@ -60,7 +60,7 @@ internal sealed class StoreFaultInjector : IDisposable
         if (hasRows && _commitGate?.Task is { IsCompleted: false } opened)
         {
             _commitBlocked.Release();
-            opened.Wait(TimeSpan.FromSeconds(10));
+            opened.Wait(Eventually.Timeout);
         }
 
         if (_getCommitError(hasRows) is { } error)

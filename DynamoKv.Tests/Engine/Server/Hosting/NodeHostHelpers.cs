@@ -44,15 +44,15 @@ internal static class NodeHostHelpers
     public static async Task<string[]> GetValuesAsync(this INodeHost host, string key) =>
         [.. Assert.IsType<ClientResponse.Read>(await WithTimeout(host.GetAsync(key))).Versions.Siblings.Where(one => !one.IsTombstone).Select(one => one.ValueAsText())];
 
-    /// <summary>Fails the test if the task does not complete within 15 seconds.</summary>
-    public static Task<T> WithTimeout<T>(Task<T> task) => task.WaitAsync(TimeSpan.FromSeconds(15));
+    /// <summary>Fails the test if the task does not complete within <see cref="Eventually.Timeout"/>.</summary>
+    public static Task<T> WithTimeout<T>(Task<T> task) => task.WaitAsync(Eventually.Timeout);
 
-    public static Task WithTimeout(Task task) => task.WaitAsync(TimeSpan.FromSeconds(15));
+    public static Task WithTimeout(Task task) => task.WaitAsync(Eventually.Timeout);
 
-    /// <summary>Polls the condition every 5 ms and fails the test if it is still false after 15 seconds.</summary>
+    /// <summary>Polls the condition every 5 ms and fails the test after <see cref="Eventually.Timeout"/>.</summary>
     public static async Task WaitUntilAsync(Func<Task<bool>> condition, string description)
     {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(15));
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         using var pollTimer = new PeriodicTimer(TimeSpan.FromMilliseconds(5));
         while (!await condition())
         {

@@ -41,7 +41,7 @@ internal sealed class RecordingMessageReceiver(int capacity = int.MaxValue) : IM
     /// <summary>Decodes the oldest batch that was queued while the receiver was busy.</summary>
     public async Task DecodeNextBatchAsync()
     {
-        var (sender, messages) = await _undecodedBatches.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(15));
+        var (sender, messages) = await _undecodedBatches.Reader.ReadAsync().AsTask().WaitAsync(Eventually.Timeout);
         messages.Read(message => TryReceive(sender, message));
     }
 
@@ -54,7 +54,7 @@ internal sealed class RecordingMessageReceiver(int capacity = int.MaxValue) : IM
         return Interlocked.Increment(ref _count) <= capacity && _received.Writer.TryWrite((sender, message));
     }
 
-    /// <summary>Returns the next message, or throws after 15 seconds.</summary>
+    /// <summary>Returns the next message, or throws after <see cref="Eventually.Timeout"/>.</summary>
     public Task<(NodeId Sender, Message Message)> NextAsync() =>
-        _received.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(15));
+        _received.Reader.ReadAsync().AsTask().WaitAsync(Eventually.Timeout);
 }

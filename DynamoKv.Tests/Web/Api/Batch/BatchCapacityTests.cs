@@ -10,7 +10,6 @@ namespace DynamoKv.Tests.Api.Batch;
 
 public sealed class BatchCapacityTests
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(20);
     private static readonly ClientResponse SampleResponse = new ClientResponse.Overloaded(default, new NodeId("A"), Participation.None, 1);
 
     private readonly WorkLimiter _limiter = new(new WorkBounds(MaxStreamWeight: 4), TimeProvider.System);
@@ -29,14 +28,14 @@ public sealed class BatchCapacityTests
         Assert.Equal(1, _limiter.Status.WaitingStreams);
         first.Operations[0].Fail(new TimeoutException());
 
-        await Task.WhenAll(second, third).WaitAsync(WaitTimeout, TestCancellation);
+        await Task.WhenAll(second, third).WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]
     public async Task Batch_lines_for_the_same_key_share_one_slot()
     {
         var run = await StartChunkAsync(CreateChunk("aaa"), TestCancellation);
-        await StartChunkAsync(CreateChunk("bcd"), TestCancellation).WaitAsync(WaitTimeout, TestCancellation);
+        await StartChunkAsync(CreateChunk("bcd"), TestCancellation).WaitAsync(Eventually.Timeout, TestCancellation);
         var last = StartChunkAsync(CreateChunk("e"), TestCancellation);
 
         foreach (var step in run.Operations)
@@ -45,7 +44,7 @@ public sealed class BatchCapacityTests
             step.Answer(SampleResponse);
         }
 
-        await last.WaitAsync(WaitTimeout, TestCancellation);
+        await last.WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]
@@ -61,8 +60,8 @@ public sealed class BatchCapacityTests
         Assert.Equal(2, _limiter.Status.WaitingStreams);
         pair.Operations[1].Answer(SampleResponse);
 
-        await Task.WhenAll(two, one).WaitAsync(WaitTimeout, TestCancellation);
-        await StartChunkAsync(CreateChunk("e"), TestCancellation).WaitAsync(WaitTimeout, TestCancellation);
+        await Task.WhenAll(two, one).WaitAsync(Eventually.Timeout, TestCancellation);
+        await StartChunkAsync(CreateChunk("e"), TestCancellation).WaitAsync(Eventually.Timeout, TestCancellation);
         Assert.False(StartChunkAsync(CreateChunk("f"), TestCancellation).IsCompleted);
     }
 
@@ -83,7 +82,7 @@ public sealed class BatchCapacityTests
             pair.Operations[1].Answer(SampleResponse); // The second line had already started.
         }
 
-        await StartChunkAsync(CreateChunk("bcde"), TestCancellation).WaitAsync(WaitTimeout, TestCancellation);
+        await StartChunkAsync(CreateChunk("bcde"), TestCancellation).WaitAsync(Eventually.Timeout, TestCancellation);
         Assert.False(StartChunkAsync(CreateChunk("f"), TestCancellation).IsCompleted);
 
         bool DisconnectAtStage(int now)
@@ -122,13 +121,13 @@ public sealed class BatchCapacityTests
                 Interlocked.Add(ref capacityInUse, -weight);
                 _limiter.Release(WorkLane.Stream, weight);
             }
-        }))).WaitAsync(WaitTimeout * 3, TestCancellation);
+        }))).WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]
     public async Task A_batch_line_larger_than_the_capacity_runs_alone()
     {
-        await StartChunkAsync(CreateChunk("a", bytes: 1 << 20), TestCancellation).WaitAsync(WaitTimeout, TestCancellation);
+        await StartChunkAsync(CreateChunk("a", bytes: 1 << 20), TestCancellation).WaitAsync(Eventually.Timeout, TestCancellation);
 
         Assert.False(StartChunkAsync(CreateChunk("b"), TestCancellation).IsCompleted);
     }
@@ -144,7 +143,7 @@ public sealed class BatchCapacityTests
         first.Operations[0].Answer(SampleResponse);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => second);
-        await third.WaitAsync(WaitTimeout, TestCancellation);
+        await third.WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]

@@ -7,8 +7,6 @@ namespace DynamoKv.Tests.Api.Batch;
 
 public sealed class BatchEndpointTests(SharedServer server)
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(20);
-
     [Fact]
     public async Task Returns_one_result_per_line_in_request_order()
     {
@@ -172,7 +170,7 @@ public sealed class BatchEndpointTests(SharedServer server)
     public async Task Streams_each_result_before_the_client_sends_the_next_line()
     {
         var pipe = new Pipe();
-        using var timeout = new CancellationTokenSource(WaitTimeout);
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         using var request = new HttpRequestMessage(HttpMethod.Post, server.CreateIsolatedRun() + "/data:batch") { Content = new StreamContent(pipe.Reader.AsStream()) };
         request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/x-ndjson");
         await WriteTextAsync(pipe, FormatPutLine("talk", "1"));

@@ -6,8 +6,6 @@ namespace DynamoKv.Tests.Api.Batch;
 
 public sealed class BatchWindowTests
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(20);
-
     private static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -21,7 +19,7 @@ public sealed class BatchWindowTests
         Assert.False(third.IsCompleted);
 
         window.RemoveOldest();
-        await third.AsTask().WaitAsync(WaitTimeout, TestCancellation);
+        await third.AsTask().WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]
@@ -38,7 +36,7 @@ public sealed class BatchWindowTests
         Assert.False(fifth.IsCompleted);
 
         window.RemoveOldest();
-        await fifth.WaitAsync(WaitTimeout, TestCancellation);
+        await fifth.WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]
@@ -51,7 +49,7 @@ public sealed class BatchWindowTests
         Assert.False(second.IsCompleted);
 
         window.RemoveOldest();
-        await second.AsTask().WaitAsync(WaitTimeout, TestCancellation);
+        await second.AsTask().WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]
@@ -59,7 +57,7 @@ public sealed class BatchWindowTests
     {
         var window = new BatchWindow(100, 10);
 
-        await window.AddAsync(CreateChunk(1, size: 5_000), TestCancellation).AsTask().WaitAsync(WaitTimeout, TestCancellation);
+        await window.AddAsync(CreateChunk(1, size: 5_000), TestCancellation).AsTask().WaitAsync(Eventually.Timeout, TestCancellation);
     }
 
     [Fact]

@@ -10,7 +10,7 @@ namespace DynamoKv.Tests.Api.Events;
 public sealed class LiveFeedTests : IAsyncDisposable
 {
     private readonly LiveServerFixture _server = new();
-    private readonly CancellationTokenSource _timeout = new(TimeSpan.FromSeconds(30));
+    private readonly CancellationTokenSource _timeout = new(Eventually.Timeout);
 
     [Slow]
     [Fact]

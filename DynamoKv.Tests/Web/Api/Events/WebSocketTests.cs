@@ -7,7 +7,7 @@ namespace DynamoKv.Tests.Api.Events;
 public sealed class WebSocketTests : IDisposable
 {
     private readonly ServerFixture _server = new();
-    private readonly CancellationTokenSource _timeout = new(TimeSpan.FromSeconds(20));
+    private readonly CancellationTokenSource _timeout = new(Eventually.Timeout);
 
     [Fact]
     public async Task The_first_frame_contains_the_ring_state()

@@ -39,7 +39,7 @@ public sealed class NdjsonLineReaderTests
     private static async Task<List<string?>> ReadAsync(string text, int chunkSize, int maxBytes)
     {
         using var stream = new ChunkedReadStream(Encoding.UTF8.GetBytes(text), chunkSize);
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         var read = new List<string?>();
         await foreach (var line in new NdjsonLineReader(stream, maxBytes).ReadAsync(timeout.Token))
         {

@@ -27,7 +27,7 @@ internal sealed class RawFrameClient : IDisposable
 
     public async Task<byte[]> ReceiveAsync(int field)
     {
-        Assert.True(await _call.ResponseStream.MoveNext(default).WaitAsync(TimeSpan.FromSeconds(15)));
+        Assert.True(await _call.ResponseStream.MoveNext(default).WaitAsync(Eventually.Timeout));
         using var frame = _call.ResponseStream.Current;
         return new WireReader(frame.Bytes, new WireSkipCounters()).ReadByteArray(field);
     }
@@ -51,7 +51,7 @@ internal sealed class RawFrameClient : IDisposable
     {
         var refusal = await Assert.ThrowsAsync<RpcException>(async () =>
         {
-            while (await _call.ResponseStream.MoveNext(default).WaitAsync(TimeSpan.FromSeconds(15)))
+            while (await _call.ResponseStream.MoveNext(default).WaitAsync(Eventually.Timeout))
             {
                 _call.ResponseStream.Current.Dispose();
             }

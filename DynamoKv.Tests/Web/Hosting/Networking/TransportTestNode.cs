@@ -75,10 +75,10 @@ internal sealed class TransportTestNode : IAsyncDisposable
 
     public PeerFigures GetPeerMetrics(NodeId peer) => Transport.Snapshot().Peers.Single(metrics => metrics.Peer == peer);
 
-    /// <summary>Polls every 5 ms until the condition holds, and fails the test after 15 seconds.</summary>
+    /// <summary>Polls every 5 ms until the condition holds, and fails the test after <see cref="Eventually.Timeout"/>.</summary>
     public static async Task WaitUntilAsync(Func<bool> condition, string description)
     {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(15));
+        using var timeout = new CancellationTokenSource(Eventually.Timeout);
         using var pollTimer = new PeriodicTimer(TimeSpan.FromMilliseconds(5));
         while (!condition())
         {

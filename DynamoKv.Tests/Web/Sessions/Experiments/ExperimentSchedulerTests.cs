@@ -203,7 +203,7 @@ public sealed class ExperimentSchedulerTests : IDisposable
 
         public async Task WaitUntilAsync(Func<ExperimentScheduler, bool> condition)
         {
-            using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+            using var limit = new CancellationTokenSource(Eventually.Timeout);
             while (!condition(Scheduler))
             {
                 limit.Token.ThrowIfCancellationRequested();

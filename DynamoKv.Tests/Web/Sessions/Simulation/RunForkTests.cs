@@ -45,7 +45,7 @@ public sealed class RunForkTests : IDisposable
     }
 
     // Reading the log takes the run's lock, so read on a thread other than the forking thread.
-    private bool CanReadLogConcurrently() => Task.Run(() => _harness.Main.ReadLog(1, 1).Count).Wait(TimeSpan.FromSeconds(10));
+    private bool CanReadLogConcurrently() => Task.Run(() => _harness.Main.ReadLog(1, 1).Count).Wait(Eventually.Timeout);
 
     [Slow]
     [Fact]

@@ -88,7 +88,7 @@ public sealed class SessionHistoryTests
     {
         using var bench = new SessionTestHarness();
         using var hold = bench.Controls.KeepAwake();
-        using var end = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var end = new CancellationTokenSource(Eventually.Timeout);
 
         var both = Task.WhenAll(CollectEventNumbersAsync(bench.Main, 50, end.Token), CollectEventNumbersAsync(bench.Main, 50, end.Token));
         while (bench.Main.LastEvent < TickBroadcaster.MaxNewEntries / 2)

@@ -19,7 +19,7 @@ public sealed class GalleryWarmUpTests : ComponentTestBase
 
         BunitContext.Render<GalleryPage>();
 
-        await firstStep.Task.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
+        await firstStep.Task.WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
         Assert.Equal(0, await warmUp.StartAsync(GalleryCard.All[0].Name));
     }
 }

@@ -37,14 +37,14 @@ public sealed class QuorumPanelTests : ComponentTestBase
     public async Task Moving_a_slider_updates_the_results()
     {
         var panel = BunitContext.Render<QuorumPanel>();
-        panel.WaitForAssertion(() => Assert.StartsWith("0 of ", panel.Find(".quorum-figures b").TextContent, StringComparison.Ordinal), TimeSpan.FromSeconds(60));
+        panel.WaitForAssertion(() => Assert.StartsWith("0 of ", panel.Find(".quorum-figures b").TextContent, StringComparison.Ordinal));
         Assert.Contains(TextTemplate.Format(QuorumText.Overlap, 2, 2, 3), panel.Markup, StringComparison.Ordinal);
 
         // The task completes once the results are ready.
         var read = panel.FindAll("input[type=range]")[2].InputAsync("1");
         panel.WaitForAssertion(() => Assert.Contains(TextTemplate.Format(QuorumText.NoOverlap, 1, 2, 3), panel.Markup, StringComparison.Ordinal));
         await read;
-        panel.WaitForAssertion(() => Assert.Matches("^[1-9][0-9,]* of ", panel.Find(".quorum-figures b").TextContent), TimeSpan.FromSeconds(60));
+        panel.WaitForAssertion(() => Assert.Matches("^[1-9][0-9,]* of ", panel.Find(".quorum-figures b").TextContent));
 
         await panel.FindAll("input[type=range]")[0].InputAsync("1");
         Assert.Equal(["1", "1", "1"], panel.FindAll("input[type=range]").Select(slider => slider.GetAttribute("value")));

@@ -194,7 +194,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         Assert.Equal(NodeCondition.Down, Assert.Single(OpenRuns).Current.Head.Nodes[new NodeId("A")].Condition);
         Page.Interact(_ => BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/challenges"));
 
-        Assert.True(SpinWait.SpinUntil(() => !OpenRuns.Any(), TimeSpan.FromMinutes(1)));
+        Assert.True(SpinWait.SpinUntil(() => !OpenRuns.Any(), Eventually.Timeout));
     }
 
     [Slow]

@@ -206,7 +206,7 @@ public sealed class RunComparisonPageTests : ComponentTestBase
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);
         var page = BunitContext.Render<Routes>();
         // Both logs are read in the background.
-        page.WaitForElement("section[aria-labelledby=figures-title]", TimeSpan.FromMinutes(1));
+        page.WaitForElement("section[aria-labelledby=figures-title]");
         return page;
     }
 

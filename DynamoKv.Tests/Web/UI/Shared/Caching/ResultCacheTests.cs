@@ -68,7 +68,7 @@ public sealed class ResultCacheTests
             sameKey.Start();
             SpinWait.SpinUntil(() => sameKey.ThreadState is ThreadState.WaitSleepJoin or ThreadState.Stopped);
             otherKey.Start();
-            Assert.True(otherKey.Join(TimeSpan.FromMinutes(1)));
+            Assert.True(otherKey.Join(Eventually.Timeout));
             return "first";
         }
 
