@@ -9,6 +9,7 @@ namespace DynamoKv.Tests.Live;
 public sealed class RemoteMemberClientTests
 {
     private readonly BlockingPeerStub _peer = new();
+    private readonly ManualTimeProvider _time = new();
 
     [Fact]
     public async Task Forwards_at_most_16_requests_at_a_time()
@@ -22,13 +23,14 @@ public sealed class RemoteMemberClientTests
         Assert.Equal(100, _peer.CallCount);
     }
 
-    [Slow]
     [Fact]
     [Limit("Requests forwarded with via, per member")]
     public async Task Request_that_times_out_in_the_queue_is_rejected_as_busy()
     {
-        var puts = SubmitPuts(17, wait: TimeSpan.FromMilliseconds(250));
+        var wait = TimeSpan.FromMilliseconds(250);
+        var puts = SubmitPuts(17, wait);
 
+        _time.Advance(wait);
         var exception = await Assert.ThrowsAsync<NodeBusyException>(() => WithTimeout(puts[^1]));
 
         Assert.Matches("rejected.*too many requests.*directly to n2", exception.Message);
@@ -37,7 +39,7 @@ public sealed class RemoteMemberClientTests
 
     private Task<ClientResponse>[] SubmitPuts(int count, TimeSpan wait)
     {
-        var client = new RemoteMemberClient(N2, _peer, FastLiveOptions with { CommandTimeout = wait }, TimeProvider.System);
+        var client = new RemoteMemberClient(N2, _peer, FastLiveOptions with { CommandTimeout = wait }, _time);
         return [.. Enumerable.Range(0, count).Select(number => client.SubmitAsync(Put($"k{number}", "milk"), CancellationToken.None))];
     }
 

@@ -7,6 +7,8 @@ namespace DynamoKv.Tests.Hosting;
 
 public sealed class NodeHostTests : IAsyncLifetime
 {
+    private static readonly NodeOptions TwoReplicaOptions = ShortTimeoutOptions with { Quorum = new(2, 2, 2), Handoff = null };
+
     private readonly MemoryStoreFactory _stores = new();
     private readonly StoreFaultInjector _faults = new();
     private readonly InProcessNetwork _network = new();
@@ -138,27 +140,30 @@ public sealed class NodeHostTests : IAsyncLifetime
         Assert.Equal([true, false, true], new[] { three, tooMany, two }.Select(messages => messages.IsRead));
     }
 
-    [Slow]
     [Fact]
     [Limit("Outstanding requests")]
     public async Task Rejects_requests_above_the_in_flight_limit()
     {
-        await StartAsync(WithFounders(Node1, Node2) with { MaxOpenRequests = 2 }, nodeOptions: ShortTimeoutOptions with { Quorum = new(2, 2, 2), Handoff = null });
+        var time = new ManualTimeProvider();
+        await StartAsync(WithFounders(Node1, Node2) with { MaxOpenRequests = 2 }, TwoReplicaOptions, time);
         // The other node never responds.
         Task<ClientResponse>[] open = [_host.PutAsync("a", "1"), _host.PutAsync("b", "1")];
         await Assert.ThrowsAsync<NodeBusyException>(() => _host.PutAsync("c", "1"));
 
-        Assert.All(await WithTimeout(Task.WhenAll(open)), response => Assert.IsNotType<ClientResponse.Written>(response));
+        var responses = await time.AdvanceUntilCompletedAsync(Task.WhenAll(open));
+        Assert.All(responses, response => Assert.IsNotType<ClientResponse.Written>(response));
         Assert.Equal(0, _host.Figures.OpenRequests);
     }
 
-    [Slow]
     [Fact]
     public async Task Timers_fire_when_the_maximum_batch_size_is_one()
     {
-        await StartAsync(WithFounders(Node1, Node2) with { MaxBatch = 1 }, nodeOptions: ShortTimeoutOptions with { Quorum = new(2, 2, 2), Handoff = null });
+        var time = new ManualTimeProvider();
+        await StartAsync(WithFounders(Node1, Node2) with { MaxBatch = 1 }, TwoReplicaOptions, time);
+        var put = _host.PutAsync("a", "1"); // The other node never responds.
+        await WithTimeout(_host.LookAsync(node => node.Snapshot().Self, CancellationToken.None)); // The put has started.
 
-        Assert.IsType<ClientResponse.TimedOut>(await WithTimeout(_host.PutAsync("a", "1"))); // The other node never responds.
+        Assert.IsType<ClientResponse.TimedOut>(await time.AdvanceUntilCompletedAsync(put));
     }
 
     [Fact]
@@ -236,7 +241,7 @@ public sealed class NodeHostTests : IAsyncLifetime
     }
 
     // Replaces the current host with a new host that has an empty store.
-    private async Task StartAsync(NodeHostOptions options, NodeOptions? nodeOptions = null)
+    private async Task StartAsync(NodeHostOptions options, NodeOptions? nodeOptions = null, TimeProvider? time = null)
     {
         if (_host is not null)
         {
@@ -245,7 +250,7 @@ public sealed class NodeHostTests : IAsyncLifetime
             _stores.Erase(Node1);
         }
 
-        _host = CreateHost(new FaultInjectingStoreFactory(_stores, _faults), nodeOptions ?? SingleNodeOptions, options);
+        _host = CreateHost(new FaultInjectingStoreFactory(_stores, _faults), nodeOptions ?? SingleNodeOptions, options, time: time);
         await WithTimeout(_host.StartAsync(_network.Connect(_host)));
     }
 }
