@@ -27,12 +27,13 @@ public sealed class NodeFaultTests
     public async Task Injecting_and_healing_a_fault_are_both_logged()
     {
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
+        var earliest = DateTimeOffset.UtcNow.AddMinutes(5).ToUnixTimeSeconds();
         var created = await node.InjectFaultAsync("""{"id": "slow", "for": "5m", "disk": {"node": "node-1", "slow": {"dist": "constant", "value": "1ms"}}}""");
-        var expected = DateTimeOffset.UtcNow.AddMinutes(5).ToUnixTimeSeconds();
+        var latest = DateTimeOffset.UtcNow.AddMinutes(5).ToUnixTimeSeconds();
 
         Assert.Equal(201, created.Status);
         Assert.Equal("slow", created["id"].GetString());
-        Assert.InRange(created["expires_at"].GetDouble(), expected - 30, expected + 1);
+        Assert.InRange(created["expires_at"].GetDouble(), earliest - 10, latest + 1);
         Assert.Equal("/api/v1/faults/slow", created.Headers["Location"]);
         Assert.Equal("slow", Assert.Single((await node.SendAsync(HttpMethod.Get, "/api/v1/faults"))["faults"].EnumerateArray()).GetProperty("id").GetString());
         (await node.InjectFaultAsync("""{"id": "slow", "disk": {"node": "node-1", "full": true}}""")).AssertProblem(409, "already active");
@@ -62,10 +63,11 @@ public sealed class NodeFaultTests
     public async Task Fault_duration_defaults_to_one_minute()
     {
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
+        var earliest = DateTimeOffset.UtcNow.AddMinutes(1).ToUnixTimeSeconds();
         var created = await node.InjectFaultAsync("""{"clock": {"node": "node-1", "offset": "-5s", "drift_ppm": 200}}""");
 
-        var expected = DateTimeOffset.UtcNow.AddMinutes(1).ToUnixTimeSeconds();
-        Assert.InRange(created["expires_at"].GetDouble(), expected - 30, expected + 1);
+        var latest = DateTimeOffset.UtcNow.AddMinutes(1).ToUnixTimeSeconds();
+        Assert.InRange(created["expires_at"].GetDouble(), earliest - 10, latest + 1);
     }
 
     [Slow]
