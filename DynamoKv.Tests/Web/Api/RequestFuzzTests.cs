@@ -51,9 +51,9 @@ public sealed class RequestFuzzTests(ListeningServer server) : IClassFixture<Lis
     [Slow]
     [Fact]
     public void Random_requests_never_return_500() =>
-        Gen.Select(AnyOf("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS", "PATCH"), TargetGenerator, HeadersGenerator, JsonGenerator).Sample(
+        Gen.Select(AnyOf("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS", "PATCH"), TargetGenerator, HeadersGenerator, JsonGenerator).ForAll(
             (method, target, headers, body) => Assert.NotEqual(500, _http.SendArbitraryRequestAsync(method, target, headers, body).GetAwaiter().GetResult()),
-            iter: 400, threads: 1);
+            iter: 400);
 
     public void Dispose() => _http.Dispose();
 

@@ -10,7 +10,7 @@ public sealed class WriteSetTests
 
     [Fact]
     public void A_write_set_behaves_like_a_set_of_integers() =>
-        Gen.Select(NumberArrays, NumberArrays).Sample((left, right) =>
+        Gen.Select(NumberArrays, NumberArrays).ForAll((left, right) =>
         {
             var (leftSet, rightSet) = (CreateSet(left), CreateSet(right));
             var missing = right.Except(left).Order().ToArray();

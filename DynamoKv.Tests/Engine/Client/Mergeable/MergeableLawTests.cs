@@ -14,21 +14,21 @@ public sealed class MergeableLawTests
     [Fact]
     public void Counter_merge_is_commutative_associative_and_idempotent() =>
         Reachable(PnCounter.Empty, (counter, actor, n) => counter.Add(actor, (n - 2) * ((1L << 53) + 1)))
-            .Sample(states => AssertLaws(states, PnCounter.FromJson), iter: Cases);
+            .ForAll(states => AssertLaws(states, PnCounter.FromJson), iter: Cases);
 
     [Fact]
     public void Set_merge_is_commutative_associative_and_idempotent() =>
         Reachable(
                 ObservedRemoveSet.Empty,
                 (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]))
-            .Sample(states => AssertLaws(states, ObservedRemoveSet.FromJson), iter: Cases);
+            .ForAll(states => AssertLaws(states, ObservedRemoveSet.FromJson), iter: Cases);
 
     [Fact]
     public void Register_merge_is_commutative_associative_and_idempotent() =>
         Reachable(
                 new LastWriteWinsRegister<int>(),
                 (register, actor, n) => register.Set(actor, n, DateTimeOffset.UnixEpoch.AddSeconds(n % 2)))
-            .Sample(states => AssertLaws(states, json => LastWriteWinsRegister<int>.FromJson(json)), iter: Cases);
+            .ForAll(states => AssertLaws(states, json => LastWriteWinsRegister<int>.FromJson(json)), iter: Cases);
 
     private static Gen<T[]> Reachable<T>(T empty, Func<T, string, int, T> change)
         where T : IMergeableState<T>

@@ -15,16 +15,16 @@ public sealed class MergeableModelTests
 
     [Fact]
     public void A_shared_counter_is_exact_under_faults() =>
-        Gen.ULong.Sample(seed => Run(CheckCounterAsync, seed), iter: Cases);
+        Gen.ULong.ForAll(seed => Run(CheckCounterAsync, seed), iter: Cases);
 
     [Slow]
     [Fact]
     public void A_shared_set_loses_no_add_and_restores_no_removed_element_under_faults() =>
-        Gen.ULong.Sample(seed => Run(CheckSetAsync, seed), iter: Cases);
+        Gen.ULong.ForAll(seed => Run(CheckSetAsync, seed), iter: Cases);
 
     [Fact]
     public void A_shared_register_keeps_the_last_write_that_did_not_fail() =>
-        Gen.ULong.Sample(seed => Run(CheckRegisterAsync, seed), iter: Cases);
+        Gen.ULong.ForAll(seed => Run(CheckRegisterAsync, seed), iter: Cases);
 
     private static void Run(Func<UnreliableKeyClient, DeterministicRandom, Task> check, ulong seed)
     {

@@ -8,7 +8,7 @@ public sealed class MerkleDescentTests
 {
     [Fact]
     public void Tree_comparison_finds_exactly_the_leaves_that_differ() =>
-        Gen.Select(UpdateGenerator, UpdateGenerator, Gen.Int[1, 20], Gen.Int[1, 7]).Sample(
+        Gen.Select(UpdateGenerator, UpdateGenerator, Gen.Int[1, 20], Gen.Int[1, 7]).ForAll(
             (left, right, partitions, batch) =>
             {
                 var (local, remote) = (CreateForest(partitions, 64, left), CreateForest(partitions, 64, right));
@@ -38,7 +38,7 @@ public sealed class MerkleDescentTests
     [Slow]
     [Fact]
     public void Comparison_skips_the_children_of_matching_tree_nodes() =>
-        Gen.Select(UpdateGenerator, UpdateGenerator).Sample(
+        Gen.Select(UpdateGenerator, UpdateGenerator).ForAll(
             (left, right) =>
             {
                 var (local, remote) = (CreateView(CreateForest(8, 64, left)), CreateView(CreateForest(8, 64, right)));

@@ -11,7 +11,7 @@ public sealed class MerkleForestTests
 
     [Fact]
     public void IndexOf_finds_the_range_that_contains_a_position() =>
-        Gen.Select(Gen.UInt, Gen.Int[1, 79]).Sample(
+        Gen.Select(Gen.UInt, Gen.Int[1, 79]).ForAll(
             (value, count) =>
             {
                 var position = new RingPosition(value);

@@ -9,7 +9,7 @@ public sealed class MerkleLeafTests
 
     [Fact]
     public void Leaves_keep_keys_of_any_length_across_inserts_and_removals() =>
-        Gen.Select(Gen.Int[0, 40], Gen.ULong[0, 2]).Array[1, 300].Sample(
+        Gen.Select(Gen.Int[0, 40], Gen.ULong[0, 2]).Array[1, 300].ForAll(
             steps =>
             {
                 var chains = new ByteChainPool();

@@ -9,7 +9,7 @@ public sealed class MerkleTreeTests
     [Slow]
     [Fact]
     public void Every_hash_matches_a_full_recomputation_after_random_updates() =>
-        Gen.Select(Gen.Int[0, 6], UpdateGenerator).Sample(
+        Gen.Select(Gen.Int[0, 6], UpdateGenerator).ForAll(
             (depth, updates) =>
             {
                 var tree = CreateTree(depth, updates);
@@ -21,7 +21,7 @@ public sealed class MerkleTreeTests
     [Slow]
     [Fact]
     public void Root_hashes_are_equal_if_and_only_if_the_contents_are_equal() =>
-        Gen.Select(UpdateGenerator, UpdateGenerator, Gen.Bool).Sample(
+        Gen.Select(UpdateGenerator, UpdateGenerator, Gen.Bool).ForAll(
             (left, right, isShuffled) =>
             {
                 right = isShuffled ? [.. ComputeFinalContent(left).Reverse().Select(pair => (pair.Key, pair.Value))] : right;
@@ -58,7 +58,7 @@ public sealed class MerkleTreeTests
 
     [Fact]
     public void Leaves_divide_the_range_evenly_without_gaps() =>
-        Gen.Select(Gen.UInt, Gen.UInt, Gen.Int[0, 7]).Where((start, end, depth) => new RingRange(new(start), new(end)).Length >= 1 << depth).Sample(
+        Gen.Select(Gen.UInt, Gen.UInt, Gen.Int[0, 7]).Where((start, end, depth) => new RingRange(new(start), new(end)).Length >= 1 << depth).ForAll(
             (start, end, depth) =>
             {
                 var tree = new MerkleTree(new RingRange(new RingPosition(start), new RingPosition(end)), depth);
@@ -71,7 +71,7 @@ public sealed class MerkleTreeTests
 
     [Fact]
     public void Each_ring_position_maps_to_the_leaf_that_covers_it() =>
-        Gen.Select(Gen.UInt, Gen.UInt, Gen.Int[0, 7], Gen.UInt).Where((start, end, depth, _) => new RingRange(new(start), new(end)).Length >= 1 << depth).Sample(
+        Gen.Select(Gen.UInt, Gen.UInt, Gen.Int[0, 7], Gen.UInt).Where((start, end, depth, _) => new RingRange(new(start), new(end)).Length >= 1 << depth).ForAll(
             (start, end, depth, offset) =>
             {
                 var tree = new MerkleTree(new RingRange(new RingPosition(start), new RingPosition(end)), depth);

@@ -18,7 +18,7 @@ public sealed class MembershipViewTests
 
     [Fact]
     public void Merging_is_commutative_associative_and_idempotent() =>
-        Gen.Select(ViewGenerator, ViewGenerator, ViewGenerator).Sample((a, b, c) =>
+        Gen.Select(ViewGenerator, ViewGenerator, ViewGenerator).ForAll((a, b, c) =>
         {
             AssertSameMembers(a.Merge(b), b.Merge(a));
             AssertSameMembers(a.Merge(b).Merge(c), a.Merge(b.Merge(c)));
@@ -29,7 +29,7 @@ public sealed class MembershipViewTests
 
     [Fact]
     public void Merging_never_reverts_to_older_state() =>
-        Gen.Select(ViewGenerator, ViewGenerator).Sample((a, b) =>
+        Gen.Select(ViewGenerator, ViewGenerator).ForAll((a, b) =>
         {
             var merged = a.Merge(b);
             Assert.True(merged.Epoch >= Math.Max(a.Epoch, b.Epoch));
@@ -43,12 +43,12 @@ public sealed class MembershipViewTests
 
     [Fact]
     public void Digests_are_equal_exactly_when_the_member_records_are_equal() =>
-        Gen.Select(ViewGenerator, ViewGenerator).Sample((a, b) => Assert.Equal(
+        Gen.Select(ViewGenerator, ViewGenerator).ForAll((a, b) => Assert.Equal(
             a.Members.Select(member => member.Record).SequenceEqual(b.Members.Select(member => member.Record)), a.Digest == b.Digest));
 
     [Fact]
     public void Member_records_round_trip_through_the_storage_format() =>
-        ViewGenerator.Sample(view => Assert.Equal(view.Members.Select(member => member.Record), MembershipFormat.Decode(MembershipFormat.Encode(view))));
+        ViewGenerator.ForAll(view => Assert.Equal(view.Members.Select(member => member.Record), MembershipFormat.Decode(MembershipFormat.Encode(view))));
 
     [Fact]
     public void Decoding_rejects_corrupt_data_and_reports_the_line()

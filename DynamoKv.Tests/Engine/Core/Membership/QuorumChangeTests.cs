@@ -35,7 +35,7 @@ public sealed class QuorumChangeTests
 
     [Fact]
     public void Every_read_quorum_sees_earlier_writes_once_transfers_complete() =>
-        Gen.Select(PlacementChanges, NaiveRing.PositionGenerator).Sample((change, position) =>
+        Gen.Select(PlacementChanges, NaiveRing.PositionGenerator).ForAll((change, position) =>
         {
             var (before, after) = (change.GroupOf(position).Primaries, change.GroupOf(position).Next);
             var (now, read) = (change.Quorum.LimitTo(change.Current.Members.Length), change.NextQuorum.LimitTo(change.Next!.Members.Length).R);
@@ -51,7 +51,7 @@ public sealed class QuorumChangeTests
 
     [Fact]
     public void Every_transfer_goes_from_a_current_replica_to_a_different_future_replica() =>
-        Gen.Select(PlacementChanges, NaiveRing.PositionGenerator).Sample((change, position) =>
+        Gen.Select(PlacementChanges, NaiveRing.PositionGenerator).ForAll((change, position) =>
             Assert.All(RangeMoves.Of(change).Where(move => move.Contains(position)), move =>
             {
                 Assert.NotEqual(move.Source, move.Target);
@@ -62,7 +62,7 @@ public sealed class QuorumChangeTests
 
     [Fact]
     public void Write_during_a_change_overlaps_both_the_old_and_the_new_read_quorums() =>
-        Gen.Select(PlacementChanges, NaiveRing.PositionGenerator, Gen.UInt).Sample((change, position, succeeding) =>
+        Gen.Select(PlacementChanges, NaiveRing.PositionGenerator, Gen.UInt).ForAll((change, position, succeeding) =>
         {
             var group = change.GroupOf(position);
             ImmutableArray<NodeId> contacted = [.. group.Primaries.Union(group.Next)];

@@ -19,7 +19,7 @@ public sealed class QuorumRecordTests
 
     [Fact]
     public void Merging_quorum_records_is_commutative_associative_and_idempotent() =>
-        Gen.Select(ViewGenerator, ViewGenerator, ViewGenerator).Sample((a, b, c) =>
+        Gen.Select(ViewGenerator, ViewGenerator, ViewGenerator).ForAll((a, b, c) =>
         {
             AssertSameView(a.Merge(b), b.Merge(a));
             AssertSameView(a.Merge(b).Merge(c), a.Merge(b.Merge(c)));
@@ -30,7 +30,7 @@ public sealed class QuorumRecordTests
         });
 
     [Fact]
-    public void Quorum_record_round_trips_through_the_storage_format() => RecordGenerator.Sample(record =>
+    public void Quorum_record_round_trips_through_the_storage_format() => RecordGenerator.ForAll(record =>
         Assert.Equal(record, record is null ? null : QuorumFormat.Decode(QuorumFormat.Encode(record))));
 
     [Theory]

@@ -24,7 +24,7 @@ public sealed class RangeMovesTests
 
     [Fact]
     public void Moves_match_a_naive_comparison_of_the_two_rings() =>
-        Gen.Select(RingChanges, NaiveRing.PositionGenerator.Array[1, 20]).Sample((change, positions) =>
+        Gen.Select(RingChanges, NaiveRing.PositionGenerator.Array[1, 20]).ForAll((change, positions) =>
         {
             var moves = RangeMoves.Of(change.Current, change.Next, change.N);
             var edges = moves.SelectMany(move => move.Ranges).SelectMany(range => new[]
@@ -40,13 +40,13 @@ public sealed class RangeMovesTests
 
     [Fact]
     public void A_move_contains_exactly_the_positions_in_its_ranges() =>
-        Gen.Select(RingChanges, NaiveRing.PositionGenerator).Sample((change, position) =>
+        Gen.Select(RingChanges, NaiveRing.PositionGenerator).ForAll((change, position) =>
             Assert.All(RangeMoves.Of(change.Current, change.Next, change.N), move =>
                 Assert.Equal(move.Ranges.Count(range => range.Contains(position)), move.Contains(position) ? 1 : 0)));
 
     [Fact]
     public void Moves_are_sorted_and_adjacent_ranges_are_merged() =>
-        RingChanges.Sample(change =>
+        RingChanges.ForAll(change =>
         {
             var moves = RangeMoves.Of(change.Current, change.Next, change.N);
             Assert.Equal(moves.OrderBy(move => move.Source).ThenBy(move => move.Target), moves);
@@ -62,7 +62,7 @@ public sealed class RangeMovesTests
     public void A_join_moves_ranges_only_to_the_new_node() =>
         Gen.Select(NaiveRing.MemberGenerator, NaiveRing.OptionsGenerator, Gen.Int[1, 5])
             .Where((_, options, _) => options.Strategy != PartitionStrategy.EqualPartitionsEqualTokens)
-            .Sample((members, options, n) =>
+            .ForAll((members, options, n) =>
             {
                 var current = HashRing.Build(members, options);
                 var next = current.Join(new RingMember(JoiningNode, 5));
@@ -77,11 +77,11 @@ public sealed class RangeMovesTests
 
     [Fact]
     public void Nothing_moves_between_equal_rings() =>
-        RingChanges.Sample(change => Assert.Empty(RangeMoves.Of(change.Current, change.Current, change.N)));
+        RingChanges.ForAll(change => Assert.Empty(RangeMoves.Of(change.Current, change.Current, change.N)));
 
     [Fact]
     public void A_move_lists_the_other_replicas_as_alternative_sources() =>
-        RingChanges.Sample(change =>
+        RingChanges.ForAll(change =>
             Assert.All(RangeMoves.Of(change.Current, change.Next, change.N), move =>
             {
                 var held = GetRangeEnds(change.Current, change.Next).Where(move.Contains).SelectMany(end => change.Current.PreferenceList(end, change.N));

@@ -61,7 +61,7 @@ public sealed class ReachabilityTests
 
     [Fact]
     public void Peer_state_depends_only_on_the_latest_observation() =>
-        Gen.Select(Gen.Bool, Gen.Int[0, 2], Gen.Int[0, 3]).Array[0, 30].Sample(steps =>
+        Gen.Select(Gen.Bool, Gen.Int[0, 2], Gen.Int[0, 3]).Array[0, 30].ForAll(steps =>
         {
             var peers = new Reachability(TimeSpan.FromSeconds(2));
             var now = 0;

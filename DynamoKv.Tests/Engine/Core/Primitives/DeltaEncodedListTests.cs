@@ -7,7 +7,7 @@ public sealed class DeltaEncodedListTests
 {
     [Fact]
     public void Delta_encoded_list_returns_each_number_as_it_was_added() =>
-        Gen.OneOf(Gen.Long[0, 3], Gen.Long[120, 20_000], Gen.Long[0, 1L << 50]).Array[0, 100].Sample(deltas =>
+        Gen.OneOf(Gen.Long[0, 3], Gen.Long[120, 20_000], Gen.Long[0, 1L << 50]).Array[0, 100].ForAll(deltas =>
         {
             var (numbers, all) = BuildFromDeltas(deltas);
 
@@ -17,7 +17,7 @@ public sealed class DeltaEncodedListTests
 
     [Fact]
     public void Appending_to_a_copy_does_not_affect_the_original_list() =>
-        Gen.Select(Gen.Long[0, 300].Array[1, 100], Gen.Int[0, 100]).Sample((deltas, part) =>
+        Gen.Select(Gen.Long[0, 300].Array[1, 100], Gen.Int[0, 100]).ForAll((deltas, part) =>
         {
             var (numbers, all) = BuildFromDeltas(deltas);
             var count = Math.Min(part, all.Length);

@@ -54,7 +54,7 @@ public sealed class DeterministicRandomTests
 
     [Fact]
     public void NextInt32_stays_below_its_bound() =>
-        Gen.Select(Gen.ULong, Gen.Int[1, int.MaxValue]).Sample((seed, bound) =>
+        Gen.Select(Gen.ULong, Gen.Int[1, int.MaxValue]).ForAll((seed, bound) =>
             Assert.InRange(new DeterministicRandom(seed).NextInt32(bound), 0, bound - 1));
 
     [Theory]

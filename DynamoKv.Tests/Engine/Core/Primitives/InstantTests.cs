@@ -29,7 +29,7 @@ public sealed class InstantTests
 
     [Fact]
     public void Subtracting_instants_returns_the_added_duration() =>
-        Gen.Select(Gen.Long[-1L << 50, 1L << 50], Gen.Long[-1L << 50, 1L << 50]).Sample((start, distance) =>
+        Gen.Select(Gen.Long[-1L << 50, 1L << 50], Gen.Long[-1L << 50, 1L << 50]).ForAll((start, distance) =>
         {
             var duration = TimeSpan.FromMicroseconds(distance);
             Assert.Equal(duration, new Instant(start) + duration - new Instant(start));
@@ -38,7 +38,7 @@ public sealed class InstantTests
 
     [Fact]
     public void Instants_are_ordered_by_microseconds() =>
-        Gen.Select(Gen.Long, Gen.Long).Sample((left, right) =>
+        Gen.Select(Gen.Long, Gen.Long).ForAll((left, right) =>
         {
             Assert.Equal(left < right, new Instant(left) < new Instant(right));
             Assert.Equal(left > right, new Instant(left) > new Instant(right));

@@ -10,7 +10,7 @@ public sealed class VarintTests
 
     [Fact]
     public void Varint_encoding_is_the_same_in_a_large_or_an_exact_size_buffer() =>
-        NumberGenerator.Sample(
+        NumberGenerator.ForAll(
             number =>
             {
                 var expected = EncodeByteByByte(number);
@@ -22,7 +22,7 @@ public sealed class VarintTests
 
     [Fact]
     public void TryRead_decodes_up_to_eight_bytes_regardless_of_trailing_data() =>
-        Gen.Select(NumberGenerator, Gen.Byte.Array[8]).Sample(
+        Gen.Select(NumberGenerator, Gen.Byte.Array[8]).ForAll(
             (number, rest) =>
             {
                 var written = EncodeByteByByte(number);

@@ -38,7 +38,7 @@ public sealed class QuorumTests
 
     [Fact]
     public void Overlapping_quorums_still_overlap_when_capped_to_fewer_members() =>
-        Gen.Select(Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 8]).Where((n, r, w, _) => r <= n && w <= n).Sample((n, r, w, members) =>
+        Gen.Select(Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 8]).Where((n, r, w, _) => r <= n && w <= n).ForAll((n, r, w, members) =>
         {
             var all = new Quorum(n, r, w, r, w);
             var few = all.LimitTo(members);
@@ -56,7 +56,7 @@ public sealed class QuorumTests
 
     [Fact]
     public void Quorums_overlap_exactly_when_every_read_set_intersects_every_write_set() =>
-        Gen.Select(Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 6]).Where((n, r, w) => r <= n && w <= n).Sample((n, r, w) =>
+        Gen.Select(Gen.Int[1, 6], Gen.Int[1, 6], Gen.Int[1, 6]).Where((n, r, w) => r <= n && w <= n).ForAll((n, r, w) =>
         {
             var written = Enumerable.Range(0, w).ToHashSet();
             var farthestRead = Enumerable.Range(n - r, r);

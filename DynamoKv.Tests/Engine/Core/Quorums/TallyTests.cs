@@ -186,7 +186,7 @@ public sealed class TallyTests
         Gen.Select(
             Gen.Int[0, 6], Gen.Int[0, 5], Gen.Int[0, 6], Gen.Int[0, 4],
             Gen.Select(Gen.Int[0, 7], Gen.Bool).Array[0, 12])
-        .Sample(
+        .ForAll(
             (contacted, needed, primaries, primariesNeeded, responses) =>
             {
                 var tally = new Tally(CreateNodeIds(contacted), needed, CreateNodeIds(primaries), primariesNeeded);

@@ -9,12 +9,12 @@ public sealed class HashRingTests
 
     [Fact]
     public void Tokens_are_the_sorted_hashes_of_the_virtual_nodes() =>
-        NaiveRing.MemberGenerator.Sample(members =>
+        NaiveRing.MemberGenerator.ForAll(members =>
             Assert.Equal(NaiveRing.ComputeTokens(members), HashRing.Build(members, DefaultOptions).Tokens));
 
     [Fact]
     public void Preference_list_matches_a_naive_clockwise_walk() =>
-        Gen.Select(NaiveRing.RingAndPositionGenerator, Gen.Int[0, 14]).Sample(
+        Gen.Select(NaiveRing.RingAndPositionGenerator, Gen.Int[0, 14]).ForAll(
             (place, count) =>
             {
                 var ring = HashRing.Build(place.Members, place.Options);
@@ -25,7 +25,7 @@ public sealed class HashRingTests
 
     [Fact]
     public void Preference_list_matches_a_naive_walk_after_a_join_and_a_leave() =>
-        NaiveRing.RingAndPositionGenerator.Sample(place =>
+        NaiveRing.RingAndPositionGenerator.ForAll(place =>
         {
             var ring = HashRing.Build(place.Members, place.Options).Join(new RingMember(new NodeId("x"), 3, "r1"));
             ring = ring.Leave(place.Members[0].Id);
@@ -34,7 +34,7 @@ public sealed class HashRingTests
 
     [Fact]
     public void Ring_does_not_depend_on_the_order_of_its_members() =>
-        NaiveRing.RingAndPositionGenerator.Sample(place =>
+        NaiveRing.RingAndPositionGenerator.ForAll(place =>
         {
             var ring = HashRing.Build(place.Members, place.Options);
             var reversed = HashRing.Build(place.Members.Reverse(), place.Options);
@@ -44,7 +44,7 @@ public sealed class HashRingTests
 
     [Fact]
     public void Range_of_a_token_ends_at_its_own_position() =>
-        NaiveRing.MemberGenerator.Sample(members =>
+        NaiveRing.MemberGenerator.ForAll(members =>
         {
             var ring = HashRing.Build(members, DefaultOptions);
             for (var i = 0; i < ring.Tokens.Length; i++)
@@ -67,7 +67,7 @@ public sealed class HashRingTests
 
     [Fact]
     public void Partitions_are_contiguous_and_cover_the_ring() =>
-        NaiveRing.RingAndPositionGenerator.Sample(place =>
+        NaiveRing.RingAndPositionGenerator.ForAll(place =>
         {
             var partitions = HashRing.Build(place.Members, place.Options).Partitions();
             Assert.Equal(RingPosition.Count, partitions.Sum(partition => partition.Length));
@@ -79,7 +79,7 @@ public sealed class HashRingTests
 
     [Fact]
     public void Each_position_is_in_exactly_one_partition() =>
-        NaiveRing.RingAndPositionGenerator.Sample(place =>
+        NaiveRing.RingAndPositionGenerator.ForAll(place =>
         {
             var ring = HashRing.Build(place.Members, place.Options);
             var holders = ring.Partitions().Where(partition => partition.Contains(place.Position));
@@ -88,7 +88,7 @@ public sealed class HashRingTests
 
     [Fact]
     public void All_positions_in_a_partition_share_a_preference_list() =>
-        NaiveRing.RingAndPositionGenerator.Sample(place =>
+        NaiveRing.RingAndPositionGenerator.ForAll(place =>
         {
             var ring = HashRing.Build(place.Members, place.Options);
             var partition = ring.PartitionOf(place.Position);

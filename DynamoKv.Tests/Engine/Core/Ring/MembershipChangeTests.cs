@@ -11,7 +11,7 @@ public sealed class MembershipChangeTests
 
     [Fact]
     public void Join_moves_key_ownership_only_to_the_new_node() =>
-        Gen.Select(NaiveRing.RingAndPositionGenerator, JoiningMemberGenerator).Sample((place, joiner) =>
+        Gen.Select(NaiveRing.RingAndPositionGenerator, JoiningMemberGenerator).ForAll((place, joiner) =>
         {
             var before = HashRing.Build(place.Members, place.Options);
             var old = before.PreferenceList(place.Position, 1)[0];
@@ -24,7 +24,7 @@ public sealed class MembershipChangeTests
     public void Join_moves_no_replicas_between_existing_nodes_in_strategies_1_and_2() =>
         Gen.Select(NaiveRing.RingAndPositionGenerator, JoiningMemberGenerator, Gen.Int[1, 5])
             .Where((place, _, _) => place.Options.Strategy != PartitionStrategy.EqualPartitionsEqualTokens)
-            .Sample((place, joiner, n) =>
+            .ForAll((place, joiner, n) =>
             {
                 var before = HashRing.Build(place.Members, place.Options);
                 var replicas = before.PreferenceList(place.Position, n).Add(JoiningNode);
@@ -33,7 +33,7 @@ public sealed class MembershipChangeTests
 
     [Fact]
     public void Leave_moves_ownership_only_for_the_keys_of_the_leaving_node() =>
-        NaiveRing.RingAndPositionGenerator.Where(place => place.Members.Length > 1).Sample(place =>
+        NaiveRing.RingAndPositionGenerator.Where(place => place.Members.Length > 1).ForAll(place =>
         {
             var before = HashRing.Build(place.Members, place.Options);
             var old = before.PreferenceList(place.Position, 1)[0];
@@ -45,7 +45,7 @@ public sealed class MembershipChangeTests
     public void Join_and_leave_give_the_same_ring_as_a_rebuild_in_strategies_1_and_2() =>
         Gen.Select(NaiveRing.RingAndPositionGenerator, JoiningMemberGenerator)
             .Where((place, _) => place.Options.Strategy != PartitionStrategy.EqualPartitionsEqualTokens)
-            .Sample((place, joiner) =>
+            .ForAll((place, joiner) =>
             {
                 var before = HashRing.Build(place.Members, place.Options);
                 var after = before.Join(joiner);
@@ -55,7 +55,7 @@ public sealed class MembershipChangeTests
 
     [Fact]
     public void Join_in_strategy_3_moves_only_a_fair_share_of_partitions_to_the_new_node() =>
-        Strategy3SizeGenerator.Sample((members, partitions) =>
+        Strategy3SizeGenerator.ForAll((members, partitions) =>
         {
             var before = BuildStrategy3Ring(members, partitions);
             var after = before.Join(new RingMember(JoiningNode));
@@ -66,7 +66,7 @@ public sealed class MembershipChangeTests
 
     [Fact]
     public void Leave_in_strategy_3_moves_only_the_partitions_of_the_leaving_node() =>
-        Strategy3SizeGenerator.Where((members, _) => members > 1).Sample((members, partitions) =>
+        Strategy3SizeGenerator.Where((members, _) => members > 1).ForAll((members, partitions) =>
         {
             var before = BuildStrategy3Ring(members, partitions);
             var after = before.Leave(new NodeId("n0"));
@@ -76,7 +76,7 @@ public sealed class MembershipChangeTests
 
     [Fact]
     public void Strategy_3_keeps_partition_counts_balanced_after_joins_and_leaves() =>
-        Gen.Select(Strategy3SizeGenerator, Gen.Int[0, 99].Array[0, 20]).Sample((start, steps) =>
+        Gen.Select(Strategy3SizeGenerator, Gen.Int[0, 99].Array[0, 20]).ForAll((start, steps) =>
         {
             var ring = BuildStrategy3Ring(start.Item1, start.Item2);
             for (var i = 0; i < steps.Length; i++)

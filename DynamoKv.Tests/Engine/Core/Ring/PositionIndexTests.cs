@@ -11,7 +11,7 @@ public sealed class PositionIndexTests
 
     [Fact]
     public void Finds_the_nearest_position_clockwise_from_the_target() =>
-        Gen.Select(PositionGenerator.Array[0, 40], PositionGenerator).Sample(
+        Gen.Select(PositionGenerator.Array[0, 40], PositionGenerator).ForAll(
             (positions, other) =>
             {
                 Array.Sort(positions);

@@ -7,7 +7,7 @@ public sealed class RingShareDistributionTests
 {
     [Fact]
     public void Member_share_equals_the_total_size_of_the_partitions_it_owns() =>
-        NaiveRing.RingAndPositionGenerator.Sample(place =>
+        NaiveRing.RingAndPositionGenerator.ForAll(place =>
         {
             var ring = HashRing.Build(place.Members, place.Options);
             var expected = ring.Members.Select(member => (member.Id, ring.Partitions()
@@ -18,7 +18,7 @@ public sealed class RingShareDistributionTests
 
     [Fact]
     public void Ring_shares_sum_to_one() =>
-        NaiveRing.RingAndPositionGenerator.Sample(place =>
+        NaiveRing.RingAndPositionGenerator.ForAll(place =>
             Assert.Equal(1, HashRing.Build(place.Members, place.Options).Shares().Sum(share => share.Share), 1e-12));
 
     // With S members and V tokens each, a share follows Beta(V, S*V - V). A sample of 2,000 shares estimates the
@@ -58,7 +58,7 @@ public sealed class RingShareDistributionTests
 
     [Fact]
     public void Strategy_3_divides_the_ring_evenly() =>
-        Gen.Select(Gen.Int[1, 12], Gen.Int[12, 99]).Sample((members, partitions) =>
+        Gen.Select(Gen.Int[1, 12], Gen.Int[12, 99]).ForAll((members, partitions) =>
         {
             var options = new RingOptions(PartitionStrategy.EqualPartitionsEqualTokens, partitions);
             var shares = HashRing.Build(CreateMembers(1, members, 1), options).Shares().Select(share => share.Share);

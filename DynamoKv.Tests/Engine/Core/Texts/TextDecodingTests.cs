@@ -7,7 +7,7 @@ public sealed class TextDecodingTests
 {
     [Fact]
     public void Decodes_the_same_text_from_every_encoding_and_line_ending() =>
-        Gen.Select(TextFileVariant.StringGenerator.List[1, 8], TextFileVariant.Generator).Sample(
+        Gen.Select(TextFileVariant.StringGenerator.List[1, 8], TextFileVariant.Generator).ForAll(
             (lines, form) =>
                 TextDecoding.Decode(form.Encode(lines)) == TextDecoding.Decode(
                     (form with { Encoding = new UTF8Encoding(false), LineEnding = "\n" }).Encode(lines)),
@@ -49,7 +49,7 @@ public sealed class TextDecodingTests
         Gen.Select(Gen.Byte.Array[0, 20], Gen.Byte.Array[0, 20])
             .Where(
                 (one, other) => !one.SequenceEqual(other) && !one.Contains((byte)'\r') && !other.Contains((byte)'\r'))
-            .Sample(
+            .ForAll(
             (one, other) => TextDecoding.Show([0xFF, .. one]) != TextDecoding.Show([0xFF, .. other]) || one is [0xFE, ..] || other is [0xFE, ..], iter: 1_000);
 
     [Fact]

@@ -27,13 +27,13 @@ public sealed class VisibleTextTests
         const string Alphabet = "a  2\n\r\t‹›\u200B\u00A0";
         var shortStrings = Gen.Int[0, Alphabet.Length - 1].Select(place => Alphabet[place]).Array[0, 5].Select(letters => new string(letters));
         var known = new Dictionary<string, string>();
-        shortStrings.Sample(
+        shortStrings.ForAll(
             text =>
             {
                 var shown = VisibleText.Of(text);
                 Assert.True(known.TryAdd(shown, text) || known[shown] == text, $"{shown} represents two different inputs");
                 Assert.Equal(shown, Regex.Replace(shown, @"\s+", " ").Trim());
             },
-            iter: 20_000, threads: 1);
+            iter: 20_000);
     }
 }

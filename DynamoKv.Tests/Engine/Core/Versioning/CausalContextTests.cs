@@ -14,7 +14,7 @@ public sealed class CausalContextTests
 
     [Fact]
     public void Context_round_trips_through_its_text_encoding() =>
-        ContextGenerator.Sample(
+        ContextGenerator.ForAll(
             context =>
             {
                 Assert.True(CausalContext.TryDecode(context.Encode(), out var decoded, out var error), error);
@@ -24,18 +24,18 @@ public sealed class CausalContextTests
 
     [Fact]
     public void Encoded_context_is_safe_for_headers_and_urls() =>
-        ContextGenerator.Sample(
+        ContextGenerator.ForAll(
             context => Assert.Matches("^[A-Za-z0-9_-]+$", context.Encode()),
             iter: PropertyIterations.Expensive);
 
     [Fact]
     public void Mutated_context_is_accepted_only_if_it_is_canonical() =>
-        ByteMutationGenerator.Create(ContextGenerator.Select(context => Base64Url.DecodeFromChars(context.Encode()))).Sample(
+        ByteMutationGenerator.Create(ContextGenerator.Select(context => Base64Url.DecodeFromChars(context.Encode()))).ForAll(
             bytes => AssertCanonicalOrRejected(Base64Url.EncodeToString(bytes)),
             iter: PropertyIterations.Fuzz);
 
     [Fact]
-    public void TryDecode_does_not_throw_for_random_text() => Gen.String[0, 60].Sample(AssertCanonicalOrRejected, iter: PropertyIterations.Fuzz);
+    public void TryDecode_does_not_throw_for_random_text() => Gen.String[0, 60].ForAll(AssertCanonicalOrRejected, iter: PropertyIterations.Fuzz);
 
     [Fact]
     public void Largest_valid_context_fits_within_the_length_limit()

@@ -8,7 +8,7 @@ public sealed class DotTests
     [Fact]
     public void Dot_round_trips_through_its_string_form() =>
         Gen.Select(TestVersions.ActorGenerator, Gen.Long[1, long.MaxValue], (actor, counter) => new Dot(actor, counter))
-            .Sample(dot => Dot.TryParse(dot.ToString(), out var read) && read == dot);
+            .ForAll(dot => Dot.TryParse(dot.ToString(), out var read) && read == dot);
 
     [Theory]
     [InlineData("")]

@@ -1,13 +1,11 @@
 // Checks the versioning rules against an exact record of the happens-before relation.
-using CsCheck;
-
 namespace DynamoKv.Tests.Versioning;
 
 public sealed class HappensBeforeTests
 {
     [Fact]
     public void Dotted_versions_keep_exactly_the_concurrent_writes() =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var history = CausalHistoryModel.FromSteps(VersionMode.Dotted, steps);
@@ -22,7 +20,7 @@ public sealed class HappensBeforeTests
 
     [Fact]
     public void Context_includes_exactly_the_writes_that_the_replica_has_seen() =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var history = CausalHistoryModel.FromSteps(VersionMode.Dotted, steps);
@@ -36,7 +34,7 @@ public sealed class HappensBeforeTests
 
     [Fact]
     public void Dotted_version_vectors_have_no_timestamps() =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps => Assert.All(
                 CausalHistoryModel.FromSteps(VersionMode.Dotted, steps).ReplicaVersions,
                 set => Assert.All(set.Context.Entries, entry => Assert.Equal(default, entry.UpdatedAt))),
@@ -51,7 +49,7 @@ public sealed class HappensBeforeTests
 
     [Fact]
     public void Last_write_wins_converges_to_the_most_recent_write() =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var history = CausalHistoryModel.FromSteps(VersionMode.LastWriteWins, steps);
@@ -61,7 +59,7 @@ public sealed class HappensBeforeTests
             iter: PropertyIterations.Histories);
 
     private static void AssertNoConcurrentWriteIsLost(VersionRules rules) =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var history = CausalHistoryModel.FromSteps(rules, steps);

@@ -11,7 +11,7 @@ public sealed class LazySiblingSetTests
     [Theory]
     [MemberData(nameof(Modes))]
     public void Merge_and_put_give_the_same_results_for_lazy_and_decoded_sets(VersionMode mode) =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var rules = VersionRules.For(mode);
@@ -26,12 +26,12 @@ public sealed class LazySiblingSetTests
     [Theory]
     [MemberData(nameof(Modes))]
     public void Arbitrary_versions_merge_identically_whether_lazy_or_decoded(VersionMode mode) =>
-        Gen.Select(TestVersions.SiblingGenerator, TestVersions.SiblingGenerator).Sample(
+        Gen.Select(TestVersions.SiblingGenerator, TestVersions.SiblingGenerator).ForAll(
             (left, right) => AssertLazyMergeMatches(VersionRules.For(mode), SiblingSet.Of([left]), SiblingSet.Of([right])), iter: PropertyIterations.Default);
 
     [Fact]
     public void Lazy_set_has_the_same_context_digest_and_siblings_as_a_decoded_set() =>
-        TestVersions.SiblingSetGenerator.Sample(
+        TestVersions.SiblingSetGenerator.ForAll(
             set =>
             {
                 Assert.Equal(set.Context, ToLazySet(set).Context);
@@ -44,7 +44,7 @@ public sealed class LazySiblingSetTests
 
     [Fact]
     public void Lazy_decoding_rejects_the_same_corrupted_bytes_as_full_decoding() =>
-        Gen.Select(TestVersions.SiblingGenerator, ContentGenerator, Gen.Int[0, 999], Gen.Byte).Sample(
+        Gen.Select(TestVersions.SiblingGenerator, ContentGenerator, Gen.Int[0, 999], Gen.Byte).ForAll(
             (any, content, at, changed) =>
             {
                 var bytes = SiblingSet.Of([Sibling.Create(any.Dot, any.Past, content, isTombstone: false, TestVersions.AtSecond(1))]).Encode();
@@ -57,13 +57,13 @@ public sealed class LazySiblingSetTests
 
     [Fact]
     public void Blind_put_supersedes_a_lazily_decoded_version() =>
-        SingleVersionSetGenerator.Sample(
+        SingleVersionSetGenerator.ForAll(
             held => Assert.Equal(held.Context, VersionRules.For(VersionMode.Dotted).Put(ToLazySet(held), null, TestVersions.CreateDot("Z", 1)).Siblings.Single().Past),
             iter: PropertyIterations.Default);
 
     [Fact]
     public void Write_response_encodes_the_same_context_for_lazy_and_decoded_sets() =>
-        Gen.OneOf(SingleVersionSetGenerator, TestVersions.SiblingSetGenerator.Where(set => !set.IsEmpty)).Sample(
+        Gen.OneOf(SingleVersionSetGenerator, TestVersions.SiblingSetGenerator.Where(set => !set.IsEmpty)).ForAll(
             set =>
             {
                 var written = new ClientResponse.Written(default, new NodeId("B"), Participation.None, set, set.Siblings[0].Dot);
@@ -75,7 +75,7 @@ public sealed class LazySiblingSetTests
 
     [Fact]
     public void Put_produces_the_same_bytes_for_lazy_and_decoded_sets() =>
-        Gen.Select(SingleVersionSetGenerator, ContentGenerator).Sample(
+        Gen.Select(SingleVersionSetGenerator, ContentGenerator).ForAll(
             (held, content) =>
             {
                 SiblingSet PutOver(SiblingSet set) =>

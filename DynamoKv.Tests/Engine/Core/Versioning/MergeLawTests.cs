@@ -15,7 +15,7 @@ public sealed class MergeLawTests
     [Theory]
     [MemberData(nameof(Modes))]
     public void Merge_is_commutative_associative_and_idempotent_for_generated_histories(VersionMode mode) =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var held = CausalHistoryModel.FromSteps(mode, steps).ReplicaVersions;
@@ -30,12 +30,12 @@ public sealed class MergeLawTests
         var rules = VersionRules.For(mode);
         var sets = TestVersions.SiblingGenerator.Array[0, 4].Select(siblings =>
             siblings.Aggregate(SiblingSet.Empty, (set, sibling) => rules.Merge(set, SiblingSet.Of([sibling]))));
-        Gen.Select(sets, sets, sets).Sample((a, b, c) => AssertMergeLaws(rules, a, b, c), iter: PropertyIterations.Default);
+        Gen.Select(sets, sets, sets).ForAll((a, b, c) => AssertMergeLaws(rules, a, b, c), iter: PropertyIterations.Default);
     }
 
     [Fact]
     public void Dotted_merge_is_commutative_and_idempotent_for_arbitrary_versions() =>
-        Gen.Select(TestVersions.SiblingGenerator, TestVersions.SiblingGenerator).Sample(
+        Gen.Select(TestVersions.SiblingGenerator, TestVersions.SiblingGenerator).ForAll(
             (left, right) =>
             {
                 var rules = VersionRules.For(VersionMode.Dotted);
@@ -49,7 +49,7 @@ public sealed class MergeLawTests
     [Theory]
     [MemberData(nameof(Modes))]
     public void Merging_a_new_write_gives_the_replica_the_same_versions_as_the_coordinator(VersionMode mode) =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var rules = mode == VersionMode.VectorClock
@@ -68,7 +68,7 @@ public sealed class MergeLawTests
     [Theory]
     [MemberData(nameof(Modes))]
     public void Merge_returns_the_same_instance_when_one_input_already_equals_the_result(VersionMode mode) =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var rules = VersionRules.For(mode);
@@ -83,7 +83,7 @@ public sealed class MergeLawTests
     [Theory]
     [MemberData(nameof(Modes))]
     public void No_sibling_supersedes_another_sibling_in_the_same_set(VersionMode mode) =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps =>
             {
                 var rules = VersionRules.For(mode);
@@ -98,7 +98,7 @@ public sealed class MergeLawTests
     [Theory]
     [MemberData(nameof(Modes))]
     public void Sibling_sets_from_generated_histories_round_trip_through_encoding(VersionMode mode) =>
-        CausalHistoryModel.StepsGenerator.Sample(
+        CausalHistoryModel.StepsGenerator.ForAll(
             steps => Assert.All(
                 CausalHistoryModel.FromSteps(mode, steps).ReplicaVersions, set => Assert.Equal(set, SiblingSet.Decode(set.Encode()))),
             iter: PropertyIterations.Histories);

@@ -1,9 +1,6 @@
 namespace DynamoKv.Tests.Versioning;
 
-/// <summary>
-/// Iteration counts for property-based tests. Costlier tests run fewer iterations. CsCheck prints the seed of a
-/// failure.
-/// </summary>
+/// <summary>Iteration counts for property-based tests. Costlier tests run fewer iterations.</summary>
 internal static class PropertyIterations
 {
     /// <summary>The iteration count for fuzz tests on random and mutated bytes.</summary>

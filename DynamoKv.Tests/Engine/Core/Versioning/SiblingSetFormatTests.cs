@@ -7,33 +7,33 @@ public sealed class SiblingSetFormatTests
 {
     [Fact]
     public void Sibling_set_round_trips_through_its_binary_encoding() =>
-        TestVersions.SiblingSetGenerator.Sample(set => Assert.Equal(set, SiblingSet.Decode(set.Encode())), iter: PropertyIterations.Default);
+        TestVersions.SiblingSetGenerator.ForAll(set => Assert.Equal(set, SiblingSet.Decode(set.Encode())), iter: PropertyIterations.Default);
 
     [Fact]
     public void Sibling_sets_are_equal_if_and_only_if_their_encodings_are_equal() =>
-        Gen.Select(TestVersions.SiblingSetGenerator, TestVersions.SiblingSetGenerator).Sample(
+        Gen.Select(TestVersions.SiblingSetGenerator, TestVersions.SiblingSetGenerator).ForAll(
             (left, right) => Assert.Equal(left.Equals(right), left.Encode().SequenceEqual(right.Encode())),
             iter: PropertyIterations.Default);
 
     [Fact]
     public void Encoding_is_independent_of_the_input_order_of_siblings() =>
-        TestVersions.SiblingGenerator.Array[0, 6].Sample(
+        TestVersions.SiblingGenerator.Array[0, 6].ForAll(
             siblings => Assert.Equal(SiblingSet.Of(siblings).Encode(), SiblingSet.Of(siblings.Reverse()).Encode()),
             iter: PropertyIterations.Default);
 
     [Fact]
     public void Mutated_bytes_are_accepted_only_when_canonical() =>
         ByteMutationGenerator.Create(TestVersions.SiblingSetGenerator.Select(set => set.Encode()))
-            .Sample(AssertCanonicalOrRejected, iter: PropertyIterations.Fuzz);
+            .ForAll(AssertCanonicalOrRejected, iter: PropertyIterations.Fuzz);
 
     [Fact]
     public void Random_bytes_are_accepted_only_when_canonical() =>
-        Gen.Byte.Array[0, 60].Sample(AssertCanonicalOrRejected, iter: PropertyIterations.Fuzz);
+        Gen.Byte.Array[0, 60].ForAll(AssertCanonicalOrRejected, iter: PropertyIterations.Fuzz);
 
     [Slow]
     [Fact]
     public void Decode_rejects_every_truncated_encoding() =>
-        TestVersions.SiblingSetGenerator.Sample(
+        TestVersions.SiblingSetGenerator.ForAll(
             set =>
             {
                 var bytes = set.Encode();

@@ -7,19 +7,19 @@ public sealed class SiblingSetTests
 {
     [Fact]
     public void Duplicate_siblings_are_stored_once() =>
-        TestVersions.SiblingGenerator.Sample(
+        TestVersions.SiblingGenerator.ForAll(
             version => Assert.Equal(1, SiblingSet.Of([version, version.WithPast(version.Past)]).Count),
             iter: PropertyIterations.Expensive);
 
     [Fact]
     public void Equal_sibling_sets_have_equal_hash_codes() =>
-        TestVersions.SiblingSetGenerator.Sample(
+        TestVersions.SiblingSetGenerator.ForAll(
             set => Assert.Equal(set.GetHashCode(), SiblingSet.Decode(set.Encode()).GetHashCode()),
             iter: PropertyIterations.Expensive);
 
     [Fact]
     public void Context_includes_every_sibling_and_its_causal_past() =>
-        TestVersions.SiblingSetGenerator.Sample(
+        TestVersions.SiblingSetGenerator.ForAll(
             set => Assert.All(set.Siblings, version =>
                 Assert.True(set.Context.Covers(version.Dot) && set.Context.Covers(version.Past))),
             iter: PropertyIterations.Default);
@@ -45,7 +45,7 @@ public sealed class SiblingSetTests
 
     [Fact]
     public void Text_value_round_trips_through_put_and_serialization() =>
-        Gen.String.Where(text => !text.Any(char.IsSurrogate)).Sample(
+        Gen.String.Where(text => !text.Any(char.IsSurrogate)).ForAll(
             text =>
             {
                 var dot = TestVersions.CreateDot("A", 1);

@@ -9,21 +9,21 @@ public sealed class VectorClockTests
 
     [Fact]
     public void CompareTo_matches_the_reference_implementation() =>
-        ClockPairGenerator.Sample(
+        ClockPairGenerator.ForAll(
             pair => Assert.Equal(
                 ReferenceVectorClock.FromClock(pair.Left).CompareTo(ReferenceVectorClock.FromClock(pair.Right)), pair.Left.CompareTo(pair.Right)),
             iter: PropertyIterations.Default);
 
     [Fact]
     public void Merge_matches_the_reference_implementation() =>
-        ClockPairGenerator.Sample(
+        ClockPairGenerator.ForAll(
             pair => Assert.Equal(
                 ReferenceVectorClock.FromClock(pair.Left).Merge(ReferenceVectorClock.FromClock(pair.Right)).ToVectorClock(), pair.Left.Merge(pair.Right)),
             iter: PropertyIterations.Default);
 
     [Fact]
     public void Counter_operations_match_the_reference_implementation() =>
-        Gen.Select(TestVersions.SmallClockGenerator, TestVersions.ActorGenerator, Gen.Long[1, 4]).Sample(
+        Gen.Select(TestVersions.SmallClockGenerator, TestVersions.ActorGenerator, Gen.Long[1, 4]).ForAll(
             (clock, actor, counter) =>
             {
                 var reference = ReferenceVectorClock.FromClock(clock);
@@ -37,7 +37,7 @@ public sealed class VectorClockTests
 
     [Fact]
     public void Merge_is_commutative_associative_and_idempotent_for_timestamped_clocks() =>
-        Gen.Select(TestVersions.ClockGenerator, TestVersions.ClockGenerator, TestVersions.ClockGenerator).Sample(
+        Gen.Select(TestVersions.ClockGenerator, TestVersions.ClockGenerator, TestVersions.ClockGenerator).ForAll(
             (a, b, c) =>
             {
                 Assert.Equal(a.Merge(b), b.Merge(a));
@@ -48,7 +48,7 @@ public sealed class VectorClockTests
 
     [Fact]
     public void Merge_returns_the_least_upper_bound_of_both_clocks() =>
-        ClockPairGenerator.Sample(
+        ClockPairGenerator.ForAll(
             pair =>
             {
                 var merged = pair.Left.Merge(pair.Right);
@@ -60,7 +60,7 @@ public sealed class VectorClockTests
 
     [Fact]
     public void Merge_returns_the_existing_instance_when_one_clock_dominates() =>
-        ClockPairGenerator.Sample(
+        ClockPairGenerator.ForAll(
             pair =>
             {
                 var greater = pair.Left.Merge(pair.Right);
@@ -71,7 +71,7 @@ public sealed class VectorClockTests
 
     [Fact]
     public void CompareTo_ignores_timestamps() =>
-        TestVersions.ClockGenerator.Sample(
+        TestVersions.ClockGenerator.ForAll(
             clock =>
             {
                 var withoutTimestamps = VectorClock.Of(clock.Entries.Select(entry => entry with { UpdatedAt = default }));
@@ -81,7 +81,7 @@ public sealed class VectorClockTests
 
     [Fact]
     public void Canonical_order_is_total_and_consistent_with_equality() =>
-        Gen.Select(TestVersions.ClockGenerator, TestVersions.ClockGenerator, TestVersions.ClockGenerator).Sample(
+        Gen.Select(TestVersions.ClockGenerator, TestVersions.ClockGenerator, TestVersions.ClockGenerator).ForAll(
             (a, b, c) =>
             {
                 VectorClock[] sorted = [a, b, c];
@@ -96,7 +96,7 @@ public sealed class VectorClockTests
 
     [Fact]
     public void Equal_clocks_have_equal_hash_codes() =>
-        TestVersions.ClockGenerator.Sample(
+        TestVersions.ClockGenerator.ForAll(
             clock => Assert.Equal(clock.GetHashCode(), VectorClock.Of(clock.Entries.Reverse()).GetHashCode()),
             iter: PropertyIterations.Expensive);
 

@@ -74,7 +74,7 @@ public sealed class EnvelopeCodecTests
 
     [Fact]
     public void Any_sibling_set_round_trips_in_a_replica_put() =>
-        Gen.Select(TestVersions.SiblingSetGenerator, Gen.String[Gen.Char['a', 'ÿ'], 1, 100], Gen.Long, Gen.Bool).Sample(
+        Gen.Select(TestVersions.SiblingSetGenerator, Gen.String[Gen.Char['a', 'ÿ'], 1, 100], Gen.Long, Gen.Bool).ForAll(
             (versions, key, number, isDurable) =>
             {
                 var message = new Message.ReplicaPut(new OperationId(new NodeId("n"), number), Key.Of(key), versions, number, null, isDurable);

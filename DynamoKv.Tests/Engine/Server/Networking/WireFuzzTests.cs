@@ -16,23 +16,23 @@ public sealed class WireFuzzTests
 
     [Fact]
     public void Random_bytes_either_parse_or_throw_FormatException() =>
-        Gen.Byte.Array[0, 300].Sample(bytes => ParsesOrRejects(bytes, ReadFrame), iter: PropertyIterations.Fuzz);
+        Gen.Byte.Array[0, 300].ForAll(bytes => ParsesOrRejects(bytes, ReadFrame), iter: PropertyIterations.Fuzz);
 
     [Fact]
     public void Corrupted_messages_either_parse_or_throw_FormatException() =>
         ByteMutationGenerator.Create(Gen.Int[0, ValidFrames.Length - 1].Select(index => ValidFrames[index]))
-            .Sample(bytes => ParsesOrRejects(bytes, ReadFrame), iter: PropertyIterations.Fuzz);
+            .ForAll(bytes => ParsesOrRejects(bytes, ReadFrame), iter: PropertyIterations.Fuzz);
 
     [Fact]
     public void Corrupted_hello_frames_either_parse_or_throw_FormatException() =>
-        ByteMutationGenerator.Create(Gen.Const(0).Select(_ => SampleIdentity.CreateHello(ConnectionPurpose.Messages, new NodeId("B")).Encode())).Sample(
+        ByteMutationGenerator.Create(Gen.Const(0).Select(_ => SampleIdentity.CreateHello(ConnectionPurpose.Messages, new NodeId("B")).Encode())).ForAll(
             bytes => ParsesOrRejects(bytes, corrupted => Hello.Decode(corrupted))
                 && ParsesOrRejects(bytes, corrupted => HandshakeChallenge.Decode(corrupted)),
             iter: PropertyIterations.Default);
 
     [Fact]
     public void Corrupted_credentials_either_parse_or_throw_FormatException() =>
-        ByteMutationGenerator.Create(Gen.Const(new HandshakeCredentials([new byte[32]], [new KnownAddress(new NodeId("B"), "http://b:1", 5)]).Encode())).Sample(
+        ByteMutationGenerator.Create(Gen.Const(new HandshakeCredentials([new byte[32]], [new KnownAddress(new NodeId("B"), "http://b:1", 5)]).Encode())).ForAll(
             bytes => ParsesOrRejects(bytes, corrupted => HandshakeCredentials.Decode(corrupted))
                 && ParsesOrRejects(bytes, corrupted => PeerRequestFrame.Decode(corrupted)),
             iter: PropertyIterations.Default);

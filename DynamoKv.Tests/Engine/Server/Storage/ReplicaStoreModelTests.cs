@@ -44,7 +44,7 @@ public sealed class ReplicaStoreModelTests
     [Slow]
     [Fact]
     public void Memory_store_matches_the_dictionary_model() =>
-        OperationGenerator.Array[1, 60].Sample(
+        OperationGenerator.Array[1, 60].ForAll(
             operations =>
             {
                 using var factory = new MemoryStoreFactory();
@@ -55,7 +55,7 @@ public sealed class ReplicaStoreModelTests
     [Slow]
     [Fact]
     public void Memory_store_with_serialized_rows_matches_the_dictionary_model() =>
-        OperationGenerator.Array[1, 60].Sample(
+        OperationGenerator.Array[1, 60].ForAll(
             operations =>
             {
                 using var factory = new MemoryStoreFactory { KeepsBytes = true };
@@ -66,7 +66,7 @@ public sealed class ReplicaStoreModelTests
     [Slow]
     [Fact]
     public void Sqlite_store_matches_the_dictionary_model() =>
-        OperationGenerator.Array[1, 60].Sample(
+        OperationGenerator.Array[1, 60].ForAll(
             operations =>
             {
                 using var folder = new TemporaryFolder();
@@ -79,7 +79,7 @@ public sealed class ReplicaStoreModelTests
     [Slow]
     [Fact]
     public void Sqlite_store_matches_the_dictionary_model_during_memtable_flushes() =>
-        OperationGenerator.Array[1, 60].Sample(
+        OperationGenerator.Array[1, 60].ForAll(
             operations =>
             {
                 using var folder = new TemporaryFolder();

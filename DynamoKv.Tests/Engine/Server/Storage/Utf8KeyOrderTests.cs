@@ -13,7 +13,7 @@ public sealed class Utf8KeyOrderTests
 
     [Fact]
     public void Keys_sort_in_utf8_byte_order() =>
-        Gen.Select(KeyGenerator, KeyGenerator).Sample(
+        Gen.Select(KeyGenerator, KeyGenerator).ForAll(
             (left, right) =>
                 Math.Sign(Utf8KeyOrder.Instance.Compare(left, right)) == Math.Sign(CompareBytes(left, right)),
             iter: 10_000);

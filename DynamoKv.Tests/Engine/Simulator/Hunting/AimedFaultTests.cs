@@ -28,7 +28,7 @@ public sealed class AimedFaultTests
         });
 
     [Fact]
-    public void Repeated_extensions_respect_the_limits() => Gen.Select(Limits, Gen.Int[3, 5], Gen.ULong).Sample(
+    public void Repeated_extensions_respect_the_limits() => Gen.Select(Limits, Gen.Int[3, 5], Gen.ULong).ForAll(
         (limits, nodes, seed) =>
         {
             var file = Parse($"cluster: {{ nodes: {nodes}, ring: {{ tokens: 4 }} }}") with { Hunt = limits };

@@ -42,7 +42,7 @@ public sealed class FaultScheduleGeneratorTests
 
     [Fact]
     public void Generated_faults_are_valid_and_round_trip_through_YAML() =>
-        Cases.Sample(
+        Cases.ForAll(
             one =>
             {
                 var text = ScenarioWriter.Write(one.File);
@@ -55,7 +55,7 @@ public sealed class FaultScheduleGeneratorTests
     [Fact]
     [Limit("Faults per run of a hunt")]
     public void Generated_faults_respect_the_limits() =>
-        Cases.Sample(
+        Cases.ForAll(
             one =>
             {
                 var faults = one.File.Faults;

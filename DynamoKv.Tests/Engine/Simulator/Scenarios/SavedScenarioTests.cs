@@ -24,7 +24,7 @@ public sealed class SavedScenarioTests
     [Slow]
     [Fact]
     public void Saved_run_with_manual_actions_replays_with_the_same_log_hash() =>
-        Gen.ULong.Sample(
+        Gen.ULong.ForAll(
             seed =>
             {
                 using var run = new SimulationRun(SmallScenario.ToScenario(seed), new MemoryStoreFactory());

@@ -55,7 +55,7 @@ public sealed class YamlSyntaxErrorTests
     [Slow]
     [Fact]
     public void Reader_does_not_throw_after_any_single_character_edit() =>
-        Gen.Select(Gen.Int[0, ValidScenario.Length - 1], Gen.OneOf(Gen.Const(""), Gen.Char["{}[]\"':,-# \t&*!|>%@`\n"].Select(character => character.ToString())), Gen.Bool).Sample(
+        Gen.Select(Gen.Int[0, ValidScenario.Length - 1], Gen.OneOf(Gen.Const(""), Gen.Char["{}[]\"':,-# \t&*!|>%@`\n"].Select(character => character.ToString())), Gen.Bool).ForAll(
             (at, character, isInserted) =>
             {
                 var (file, problems) = ScenarioReader.Read(isInserted ? ValidScenario.Insert(at, character) : ValidScenario.Remove(at, 1).Insert(at, character));

@@ -32,7 +32,7 @@ public sealed class EventQueueTests
 
     [Fact]
     public void Dequeue_order_matches_a_stable_sort_by_time_and_class() =>
-        Gen.Select(Gen.Long[0, 20], Gen.Int[0, 6]).Array[0, 600].Sample(events =>
+        Gen.Select(Gen.Long[0, 20], Gen.Int[0, 6]).Array[0, 600].ForAll(events =>
         {
             var queue = new EventQueue();
             var all = events.Select((one, index) => new ScheduledEvent(one.Item1, (EventClass)one.Item2, Number: index)).ToArray();
@@ -46,7 +46,7 @@ public sealed class EventQueueTests
 
     [Fact]
     public void Interleaving_enqueues_and_dequeues_preserves_time_order() =>
-        Gen.Long[0, 50].Array[1, 200].Sample(delays =>
+        Gen.Long[0, 50].Array[1, 200].ForAll(delays =>
         {
             var queue = new EventQueue();
             var last = 0L;
@@ -63,7 +63,7 @@ public sealed class EventQueueTests
     /// <summary>The queue stores events in FIFO buffers or in a heap. Lookup and removal must work for both.</summary>
     [Fact]
     public void Removing_queued_events_preserves_the_order_of_the_remaining_events() =>
-        Gen.Select(Gen.Long[0, 40], Gen.Bool).Array[1, 300].Sample(events =>
+        Gen.Select(Gen.Long[0, 40], Gen.Bool).Array[1, 300].ForAll(events =>
         {
             var queue = new EventQueue();
             var all = events.Select((one, index) => new ScheduledEvent(one.Item1, EventClass.Delivery, Number: index)).ToArray();

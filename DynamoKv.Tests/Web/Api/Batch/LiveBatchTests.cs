@@ -53,7 +53,7 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
     public void The_fast_path_serializes_a_result_exactly_like_the_slow_path()
     {
         var written = new ClientResponse.Written(default, new NodeId("n1"), Participation.None, SiblingSet.Empty, default);
-        Gen.OneOf(Gen.String[1, 40], Gen.Char.AlphaNumeric.Array[1, 40].Select(letters => new string(letters))).Where(text => Key.TryCreate(text, out _, out _)).Sample(text =>
+        Gen.OneOf(Gen.String[1, 40], Gen.Char.AlphaNumeric.Array[1, 40].Select(letters => new string(letters))).Where(text => Key.TryCreate(text, out _, out _)).ForAll(text =>
         {
             var step = new PendingBatchOperation(1, new BatchLine(OperationKind.Put, Key.Of(text), WriteContent.None, null));
             step.Answer(written);

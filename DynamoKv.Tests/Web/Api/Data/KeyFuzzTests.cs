@@ -29,7 +29,7 @@ public sealed class KeyFuzzTests(ListeningServer server) : IClassFixture<Listeni
     [Fact]
     public void Any_valid_key_round_trips() =>
         Gen.String[Gen.Char['\u0001', '\uffff'], 1, 40].Where(text => Key.TryCreate(text, out _, out _))
-            .Sample(key => AssertRoundTripsAsync(key).GetAwaiter().GetResult(), iter: 60, threads: 1);
+            .ForAll(key => AssertRoundTripsAsync(key).GetAwaiter().GetResult(), iter: 60);
 
     [Fact]
     public async Task The_web_server_rejects_a_nul_character_in_the_path() =>

@@ -19,7 +19,7 @@ public sealed class InputEncodingTests
     [Slow]
     [Fact]
     public void Yaml_scenario_parses_identically_in_every_encoding_and_line_ending() =>
-        Gen.Select(TextFileVariant.StringGenerator.Where(word => word.Length > 0), TextFileVariant.StringGenerator, TextFileVariant.Generator).Sample((key, value, form) =>
+        Gen.Select(TextFileVariant.StringGenerator.Where(word => word.Length > 0), TextFileVariant.StringGenerator, TextFileVariant.Generator).ForAll((key, value, form) =>
         {
             string[] lines =
             [
@@ -31,7 +31,7 @@ public sealed class InputEncodingTests
 
     [Fact]
     public void Json_scenario_parses_identically_in_every_encoding_and_line_ending() =>
-        Gen.Select(TextFileVariant.StringGenerator, TextFileVariant.Generator).Sample((summary, form) =>
+        Gen.Select(TextFileVariant.StringGenerator, TextFileVariant.Generator).ForAll((summary, form) =>
         {
             string[] lines = ["{", "\"dynamokv\": 1,", "\"name\": \"forms\",", $"\"summary\": {JsonSerializer.Serialize(summary)}", "}"];
             return NormalizeScenario(form.Encode(lines)) == NormalizeScenario(PlainUtf8.Encode(lines));
@@ -48,18 +48,18 @@ public sealed class InputEncodingTests
     }
 
     [Fact]
-    public Task Import_file_parses_identically_in_every_encoding_and_line_ending() =>
+    public void Import_file_parses_identically_in_every_encoding_and_line_ending() =>
         Gen.Select(
                 Gen.Select(
                     TextFileVariant.StringGenerator.Where(word => word.Length > 0),
                     TextFileVariant.StringGenerator).List[0, 6],
                 TextFileVariant.Generator, Gen.Int[1, 40])
-            .SampleAsync(async (lines, form, chunkSize) =>
+            .ForAll((lines, form, chunkSize) =>
         {
             var texts = lines.Select(line => $"{{\"key\":{JsonSerializer.Serialize(line.Item1)},\"value\":{JsonSerializer.Serialize(line.Item2)}}}").ToArray();
             using var stream = new ChunkedReadStream(form.Encode(texts), chunkSize);
             var read = new List<string>();
-            await foreach (var line in new NdjsonLineReader(stream, 1_000).ReadAsync(CancellationToken.None))
+            foreach (var line in new NdjsonLineReader(stream, 1_000).ReadAsync(CancellationToken.None).ToBlockingEnumerable())
             {
                 var parsed = ImportLine.Parse(line!.Value);
                 read.Add(parsed.Key.Text + "\n" + Encoding.UTF8.GetString(parsed.Versions[0].Content.Value.Span));
@@ -70,7 +70,7 @@ public sealed class InputEncodingTests
 
     [Fact]
     public void Json_request_body_parses_identically_in_every_encoding_and_line_ending() =>
-        Gen.Select(TextFileVariant.StringGenerator, TextFileVariant.Generator).Sample(
+        Gen.Select(TextFileVariant.StringGenerator, TextFileVariant.Generator).ForAll(
             (value, form) => RequestBody.Parse(form.Encode("{", $"\"value\": {JsonSerializer.Serialize(value)}", "}")).GetProperty("value").GetString() == value, iter: Iterations);
 
     /// <summary>Text in an unsupported encoding must never be accepted with silently altered characters.</summary>

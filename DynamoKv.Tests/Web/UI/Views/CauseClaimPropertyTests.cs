@@ -41,7 +41,7 @@ public sealed class CauseClaimPropertyTests : ViewTestBase
     public void Labels_match_the_faults_and_what_a_client_reads()
     {
         var seed = 0UL;
-        Gen.Const(() => ++seed).Sample(CheckRun, iter: 12, threads: 1);
+        Gen.Const(() => ++seed).ForAll(CheckRun, iter: 12);
 
         Assert.Equal(["clock", "discarded", "expired", "rack", "slow"], _situations.Order(StringComparer.Ordinal));
     }

@@ -1,5 +1,4 @@
 // Tests that a failing history stops failing once its counterexample is removed.
-using CsCheck;
 using DynamoKv.Engine.Checking.Histories;
 
 namespace DynamoKv.Tests.Checking.Histories;
@@ -11,7 +10,7 @@ public sealed class CounterexampleTests
     [Slow]
     [Fact]
     public void Random_histories_stop_failing_once_the_counterexample_is_removed() =>
-        RandomHistories.OperationLists.Sample(
+        RandomHistories.OperationLists.ForAll(
             drafts =>
             {
                 foreach (var history in new[] { RandomHistories.BuildMixedHistory(drafts),
@@ -32,7 +31,7 @@ public sealed class CounterexampleTests
     public void Every_checker_rejects_at_least_one_random_history()
     {
         var failed = new int[TestHistoryCheckers.All.Length];
-        RandomHistories.OperationLists.Sample(
+        RandomHistories.OperationLists.ForAll(
             drafts =>
             {
                 foreach (var history in new[] { RandomHistories.BuildMixedHistory(drafts), RandomHistories.BuildSetHistory(drafts) })

@@ -1,5 +1,4 @@
 // Tests the metrics computed from histories: staleness, set accounting, availability and latency.
-using CsCheck;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Accounting;
 using DynamoKv.Engine.Checking.Histories.Registers;
@@ -45,7 +44,7 @@ public sealed class HistoryMetricsTests
 
     [Fact]
     public void Staleness_matches_a_brute_force_count_of_missed_writes() =>
-        RandomHistories.OperationLists.Sample(drafts =>
+        RandomHistories.OperationLists.ForAll(drafts =>
         {
             var history = RandomHistories.BuildRegisterHistory(drafts);
             var key = history.Keys[0];

@@ -1,5 +1,4 @@
 // Compares the two linearizability checkers with each other and with brute force on random histories.
-using CsCheck;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Registers;
 
@@ -7,9 +6,6 @@ namespace DynamoKv.Tests.Checking.Histories;
 
 public sealed class LinearizabilityTests
 {
-    /// <summary>Multiplies the iteration counts. For example, DYNAMOKV_TIMES=50 tests 100,000 histories.</summary>
-    private static readonly int IterationMultiplier = int.Parse(Environment.GetEnvironmentVariable("DYNAMOKV_TIMES") ?? "1", CultureInfo.InvariantCulture);
-
     private const int LargeHistoryCount = 2_000;
     private const int SmallHistoryCount = 1_000;
 
@@ -19,33 +15,33 @@ public sealed class LinearizabilityTests
     [Slow]
     [Fact]
     public void The_search_based_and_zone_based_linearizability_checkers_agree() =>
-        RandomHistories.OperationLists.Sample(
+        RandomHistories.OperationLists.ForAll(
             drafts =>
             {
                 var history = RandomHistories.BuildRegisterHistory(drafts);
                 Assert.Equal(ZoneChecker.Check(history).Outcome, SearchChecker.Check(history).Outcome);
             },
-            iter: LargeHistoryCount * IterationMultiplier);
+            iter: LargeHistoryCount);
 
     [Fact]
     public void The_search_checker_agrees_with_brute_force() =>
-        RandomHistories.SmallOperationLists.Sample(
+        RandomHistories.SmallOperationLists.ForAll(
             drafts =>
             {
                 var history = RandomHistories.BuildRegisterHistory(drafts);
                 Assert.Equal(BruteForceLinearizability.IsLinearizable(history.Keys[0]), SearchChecker.Check(history).Outcome == VerdictOutcome.Pass);
             },
-            iter: SmallHistoryCount * IterationMultiplier);
+            iter: SmallHistoryCount);
 
     [Fact]
     public void The_search_checker_agrees_with_brute_force_on_compare_and_set_histories() =>
-        RandomHistories.SmallOperationLists.Sample(
+        RandomHistories.SmallOperationLists.ForAll(
             drafts =>
             {
                 var history = RandomHistories.BuildCompareAndSetHistory(drafts);
                 Assert.Equal(BruteForceLinearizability.IsLinearizable(history.Keys[0]), SearchChecker.Check(history).Outcome == VerdictOutcome.Pass);
             },
-            iter: SmallHistoryCount * IterationMultiplier);
+            iter: SmallHistoryCount);
 
     [Fact]
     public void The_verdict_for_a_nonlinearizable_read_includes_the_expected_value()
@@ -76,7 +72,7 @@ public sealed class LinearizabilityTests
     public void Random_histories_include_both_passing_and_failing_cases()
     {
         var outcomes = new int[3];
-        RandomHistories.OperationLists.Sample(
+        RandomHistories.OperationLists.ForAll(
             drafts => { Interlocked.Increment(ref outcomes[(int)SearchChecker.Check(RandomHistories.BuildRegisterHistory(drafts)).Outcome]); }, iter: 500);
 
         Assert.True(outcomes[(int)VerdictOutcome.Pass] > 50, $"Only {outcomes[(int)VerdictOutcome.Pass]} of 500 pass.");

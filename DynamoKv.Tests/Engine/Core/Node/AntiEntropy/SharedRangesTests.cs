@@ -15,7 +15,7 @@ public sealed class SharedRangesTests
 
     [Fact]
     public void Node_has_a_Merkle_tree_for_exactly_the_positions_it_replicates() =>
-        Gen.Select(Gen.UInt, Gen.Bool, Gen.Int[0, 5]).Sample(
+        Gen.Select(Gen.UInt, Gen.Bool, Gen.Int[0, 5]).ForAll(
             (value, isJoining, node) =>
             {
                 var placement = isJoining ? JoiningPlacement : StablePlacement;
@@ -26,7 +26,7 @@ public sealed class SharedRangesTests
 
     [Fact]
     public void Node_shares_a_range_only_with_the_other_replicas_of_that_range() =>
-        Gen.Select(Gen.UInt, Gen.Bool, Gen.Int[0, 5]).Sample(
+        Gen.Select(Gen.UInt, Gen.Bool, Gen.Int[0, 5]).ForAll(
             (value, isJoining, node) =>
             {
                 var placement = isJoining ? JoiningPlacement : StablePlacement;

@@ -195,7 +195,7 @@ public sealed class BulkPutTests
     {
         var faults = Gen.Select(Gen.Int[0, 5], Gen.Int[0, 5], Gen.Int[0, 5]);
         var requests = Gen.Select(Gen.Int[0, 11], Gen.Int[0, 9]).Array[2, 30];
-        Gen.Select(Gen.Int[3, 5], Gen.Int[1, 3], Gen.Bool, faults, requests).Sample(
+        Gen.Select(Gen.Int[3, 5], Gen.Int[1, 3], Gen.Bool, faults, requests).ForAll(
             (nodes, write, isSloppy, chosenFaults, operations) =>
             {
                 var options = (isSloppy ? SloppyQuorumOptions : new()) with { Quorum = new Quorum(3, 2, write), MaxSiblings = 2 };

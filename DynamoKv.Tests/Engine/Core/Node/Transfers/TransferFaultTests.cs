@@ -13,7 +13,7 @@ public sealed class TransferFaultTests
     [Slow]
     [Fact]
     public void Transfers_lose_no_data_despite_crashes_and_network_faults() =>
-        Gen.Select(Gen.Int[0, 1_000_000], Gen.Int[0, 40], Gen.Bool).Sample(
+        Gen.Select(Gen.Int[0, 1_000_000], Gen.Int[0, 40], Gen.Bool).ForAll(
             (seed, lossPercent, isJoin) =>
             {
                 var random = new DeterministicRandom((ulong)seed);
@@ -99,7 +99,7 @@ public sealed class TransferFaultTests
 
     [Fact]
     public void Key_is_still_stored_on_a_quorum_after_the_transfer() =>
-        Gen.Select(Gen.Int[0, 1_000_000], Gen.Int[0, 3]).Sample(
+        Gen.Select(Gen.Int[0, 1_000_000], Gen.Int[0, 3]).ForAll(
             (seed, kind) =>
             {
                 var random = new DeterministicRandom((ulong)seed);

@@ -11,7 +11,7 @@ public sealed class TransferProgressTests
 
     [Fact]
     public void Transfer_progress_round_trips_through_its_encoding() =>
-        Gen.Select(Gen.Long, Gen.ULong, CursorGenerator, Gen.Long, Gen.Bool).Sample((epoch, move, cursor, keys, isDone) =>
+        Gen.Select(Gen.Long, Gen.ULong, CursorGenerator, Gen.Long, Gen.Bool).ForAll((epoch, move, cursor, keys, isDone) =>
         {
             var progress = new TransferProgress(epoch, move, cursor, keys, isDone);
             Assert.Equal(progress, TransferProgress.Decode(progress.Encode()));

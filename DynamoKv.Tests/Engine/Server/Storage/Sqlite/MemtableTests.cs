@@ -9,7 +9,7 @@ public sealed class MemtableTests
 {
     [Fact]
     public void Rollback_restores_the_memtable_to_the_last_commit() =>
-        Gen.Select(Gen.Int[0, 3], Gen.Int[0, 900]).Array[1, 3_000].Sample(
+        Gen.Select(Gen.Int[0, 3], Gen.Int[0, 900]).Array[1, 3_000].ForAll(
             steps =>
             {
                 var table = new Memtable();

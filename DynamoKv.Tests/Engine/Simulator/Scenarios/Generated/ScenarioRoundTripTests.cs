@@ -14,7 +14,7 @@ public sealed class ScenarioRoundTripTests
 
     [Slow]
     [Fact]
-    public void Random_scenario_is_unchanged_by_a_write_and_read_round_trip() => Gen.ULong.Sample(
+    public void Random_scenario_is_unchanged_by_a_write_and_read_round_trip() => Gen.ULong.ForAll(
         seed =>
         {
             var file = SampleScenarios.Parse(RandomScenarioGenerator.Generate(seed));
@@ -28,7 +28,7 @@ public sealed class ScenarioRoundTripTests
 
     [Slow]
     [Fact]
-    public void Random_scenario_parses_identically_from_json_and_yaml() => Gen.ULong.Sample(
+    public void Random_scenario_parses_identically_from_json_and_yaml() => Gen.ULong.ForAll(
         seed =>
         {
             var text = RandomScenarioGenerator.Generate(seed);
@@ -38,7 +38,7 @@ public sealed class ScenarioRoundTripTests
         iter: Iterations);
 
     [Fact]
-    public void Unknown_field_is_an_error_at_any_nesting_level() => Gen.ULong.Sample(
+    public void Unknown_field_is_an_error_at_any_nesting_level() => Gen.ULong.ForAll(
         seed =>
         {
             var root = YamlText.Parse(RandomScenarioGenerator.Generate(seed));

@@ -28,7 +28,7 @@ public sealed class RateCurveTests
     /// </summary>
     [Slow]
     [Fact]
-    public void Arrival_times_match_the_integral_of_the_rate() => PaceGenerator.Sample(
+    public void Arrival_times_match_the_integral_of_the_rate() => PaceGenerator.ForAll(
         pace =>
         {
             var curve = new RateCurve(pace);

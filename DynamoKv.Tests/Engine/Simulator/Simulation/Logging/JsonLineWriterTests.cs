@@ -26,7 +26,7 @@ public sealed class JsonLineWriterTests
             WriteWithLineWriter([text], [0, -1, long.MaxValue, long.MinValue]));
 
     [Fact]
-    public void Output_matches_Utf8JsonWriter_for_random_strings_and_numbers() => Gen.Select(StringGenerator.Array[0, 4], Gen.Long.Array[0, 4]).Sample(
+    public void Output_matches_Utf8JsonWriter_for_random_strings_and_numbers() => Gen.Select(StringGenerator.Array[0, 4], Gen.Long.Array[0, 4]).ForAll(
         (texts, numbers) => WriteWithLineWriter(texts, numbers) == WriteWithUtf8JsonWriter(texts, numbers), iter: PropertyIterations.Default);
 
     private static string WriteWithLineWriter(string?[] texts, long[] numbers)

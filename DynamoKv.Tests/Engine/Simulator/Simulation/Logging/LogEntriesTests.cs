@@ -129,7 +129,7 @@ public sealed class LogEntriesTests
     /// <summary>Entries from the same step share one stored time and node, even in a forked log.</summary>
     [Fact]
     public void Entry_time_node_and_cause_round_trip_through_the_log() =>
-        Gen.Select(Gen.Select(Gen.Int[0, 3], Gen.Int[0, 30], Gen.Int[1, 12]).Array[1, 60], Gen.Int[0, 60]).Sample((events, shared) =>
+        Gen.Select(Gen.Select(Gen.Int[0, 3], Gen.Int[0, 30], Gen.Int[1, 12]).Array[1, 60], Gen.Int[0, 60]).ForAll((events, shared) =>
         {
             var (nodes, entries) = (CreateNodeTable("n1", "n2"), new List<LogEntry>());
             var (past, next) = (new LogEntries(nodes), new LogEntries(nodes));

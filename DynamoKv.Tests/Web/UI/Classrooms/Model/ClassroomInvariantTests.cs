@@ -30,7 +30,7 @@ public sealed class ClassroomInvariantTests
 
     [Fact]
     public void The_histogram_counts_each_members_answer_once() =>
-        StateSequenceGenerator.Sample(
+        StateSequenceGenerator.ForAll(
             states => Assert.All(states.SelectMany(room => room.Predictions.Select(bet => (room, bet))), at =>
     {
         Assert.Equal(at.bet.Answers.Count, at.bet.CountAnswersByOption().Sum());
@@ -39,7 +39,7 @@ public sealed class ClassroomInvariantTests
     }));
 
     [Fact]
-    public void Membership_never_exceeds_the_limit_and_nicknames_are_unique() => StateSequenceGenerator.Sample(states => Assert.All(states, room =>
+    public void Membership_never_exceeds_the_limit_and_nicknames_are_unique() => StateSequenceGenerator.ForAll(states => Assert.All(states, room =>
     {
         Assert.True(room.Members.Count <= 4);
         Assert.Equal(room.Members.Count, room.Members.Select(member => member.Nickname.ToUpperInvariant()).Distinct().Count());
@@ -47,7 +47,7 @@ public sealed class ClassroomInvariantTests
 
     [Slow]
     [Fact]
-    public void Projector_data_contains_no_member_names_or_ids() => StateSequenceGenerator.Sample(states => Assert.All(states, room =>
+    public void Projector_data_contains_no_member_names_or_ids() => StateSequenceGenerator.ForAll(states => Assert.All(states, room =>
     {
         var json = JsonSerializer.Serialize(ProjectorViewModel.FromState(room));
         Assert.DoesNotContain(Nicknames, name => json.Contains(name, StringComparison.OrdinalIgnoreCase));
@@ -55,7 +55,7 @@ public sealed class ClassroomInvariantTests
     }));
 
     [Fact]
-    public void The_answers_to_a_closed_prediction_never_change() => StateSequenceGenerator.Sample(states =>
+    public void The_answers_to_a_closed_prediction_never_change() => StateSequenceGenerator.ForAll(states =>
     {
         foreach (var (before, after) in states.Zip(states.Skip(1)))
         {
@@ -64,7 +64,7 @@ public sealed class ClassroomInvariantTests
     });
 
     [Fact]
-    public void The_progress_grid_has_one_row_per_member_and_one_cell_per_column() => StateSequenceGenerator.Sample(states => Assert.All(states, room =>
+    public void The_progress_grid_has_one_row_per_member_and_one_cell_per_column() => StateSequenceGenerator.ForAll(states => Assert.All(states, room =>
     {
         var grid = ProgressGrid.FromState(room);
         Assert.Equal(room.Members, grid.Rows.Select(row => row.Member));

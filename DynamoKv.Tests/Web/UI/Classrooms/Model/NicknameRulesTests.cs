@@ -56,7 +56,7 @@ public sealed class NicknameRulesTests
     }
 
     [Fact]
-    public void Every_accepted_nickname_has_a_valid_length() => Gen.String.Sample(typed =>
+    public void Every_accepted_nickname_has_a_valid_length() => Gen.String.ForAll(typed =>
     {
         var (name, expectedError) = NicknameRules.Parse(typed);
         Assert.Equal(expectedError == ClassroomError.None, name.Length is > 0 and <= ClassLimits.MaxNicknameLength);

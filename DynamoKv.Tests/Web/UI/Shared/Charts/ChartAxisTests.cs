@@ -29,7 +29,7 @@ public sealed class ChartAxisTests
     [Fact]
     public void Three_or_four_ticks_cover_any_data() =>
         Gen.Select(
-            Gen.Double[-6, 9], Gen.Double[-6, 9], Gen.Bool.Select(isShare => isShare ? "%" : "ms"), Gen.Bool, Gen.Bool).Sample(
+            Gen.Double[-6, 9], Gen.Double[-6, 9], Gen.Bool.Select(isShare => isShare ? "%" : "ms"), Gen.Bool, Gen.Bool).ForAll(
             (first, second, unit, isLogarithmic, isNegative) =>
             {
                 var (one, other) =

@@ -14,11 +14,11 @@ public sealed class FlowLabelLayoutTests : FlowViewTestBase
 
     [Fact]
     public void Visible_labels_never_overlap() =>
-        Gen.Select(LabelGenerator.List[0, 40], MagnificationGenerator).Sample((labels, magnification) => Assert.Empty(FindOverlaps(labels, magnification)), iter: 2_000);
+        Gen.Select(LabelGenerator.List[0, 40], MagnificationGenerator).ForAll((labels, magnification) => Assert.Empty(FindOverlaps(labels, magnification)), iter: 2_000);
 
     [Fact]
     public void Zooming_in_never_hides_a_label() =>
-        Gen.Select(LabelGenerator.List[1, 40], MagnificationGenerator, MagnificationGenerator).Sample(
+        Gen.Select(LabelGenerator.List[1, 40], MagnificationGenerator, MagnificationGenerator).ForAll(
             (labels, one, other) =>
             {
                 var fits = FlowLabelLayout.ComputeMinZooms(labels, []);
@@ -29,7 +29,7 @@ public sealed class FlowLabelLayoutTests : FlowViewTestBase
 
     [Fact]
     public void A_label_is_hidden_only_if_another_label_would_overlap_it() =>
-        LabelGenerator.List[0, 30].Sample(
+        LabelGenerator.List[0, 30].ForAll(
             labels =>
             {
                 var fits = FlowLabelLayout.ComputeMinZooms(labels, []);

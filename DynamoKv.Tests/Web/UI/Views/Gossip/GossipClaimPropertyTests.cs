@@ -22,7 +22,7 @@ public sealed class GossipClaimPropertyTests : ViewTestBase
         HashSet<GossipState> seen = [];
 
         Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 10])
-            .Sample((seed, steps) => Play(seed, steps, seen), iter: 40, threads: 1);
+            .ForAll((seed, steps) => Play(seed, steps, seen), iter: 40);
 
         Assert.Equal(Enum.GetValues<GossipState>(), seen.Order());
     }

@@ -24,19 +24,14 @@ public sealed partial class ReplicaClaimPropertyTests
 
     [Slow]
     [Fact]
-    public void The_ring_describes_each_node_as_the_simulator_has_it()
-    {
-        for (var seed = 0UL; seed < 40; seed++)
-        {
-            Play(seed, Steps.Array[6, 14].Generate(new PCG(1, seed), null, out _));
-        }
-    }
+    public void The_ring_describes_each_node_as_the_simulator_has_it() =>
+        Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 14]).ForAll((seed, steps) => Play(seed, steps), iter: 40);
 
     [Slow]
     [Fact]
     public void A_node_whose_join_is_no_longer_in_the_placement_has_not_departed() =>
         Gen.Select(Gen.ULong[0, 9_999], Steps.Array[6, 14])
-            .Sample((seed, steps) => Play(seed, steps), seed: "bJhLS76dwKP9", iter: 1, threads: 1);
+            .ForAll((seed, steps) => Play(seed, steps), seed: "bJhLS76dwKP9", iter: 1);
 
     [Slow]
     [Theory]

@@ -26,7 +26,7 @@ public sealed partial class ClockClaimPropertyTests : ViewTestBase
     public void Drawn_clocks_and_sibling_marks_agree_with_the_engine()
     {
         var seed = 0UL;
-        Gen.Const(() => ++seed).Sample(CheckRun, iter: 12, threads: 1);
+        Gen.Const(() => ++seed).ForAll(CheckRun, iter: 12);
 
         Assert.Contains(ClockRelation.Concurrent, _relations);
         Assert.Contains(ClockRelation.Before, _relations);

@@ -120,7 +120,7 @@ public sealed class RecordedHistoryTests
     [Slow]
     [Fact]
     public void A_history_gets_the_same_verdicts_in_all_three_formats() =>
-        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 5], (client, choice) => (client, choice)).Array[1, 40].Sample(
+        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 5], (client, choice) => (client, choice)).Array[1, 40].ForAll(
             steps =>
             {
                 var written = new MultiFormatHistory(steps);

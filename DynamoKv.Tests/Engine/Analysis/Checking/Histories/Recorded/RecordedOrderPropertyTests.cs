@@ -7,10 +7,7 @@ namespace DynamoKv.Tests.Checking.Histories.Recorded;
 
 public sealed class RecordedOrderPropertyTests
 {
-    /// <summary>The seeds of the histories. For example, DYNAMOKV_TIMES=50 tests 50,000 histories.</summary>
-    private static readonly IEnumerable<int> Seeds = Enumerable.Range(
-        1,
-        1_000 * int.Parse(Environment.GetEnvironmentVariable("DYNAMOKV_TIMES") ?? "1", CultureInfo.InvariantCulture));
+    private static IEnumerable<int> Seeds => PropertyCheck.DrawSeeds(1_000).Select(seed => (int)(seed % int.MaxValue));
 
     [Slow]
     [Fact]
