@@ -24,7 +24,7 @@ public sealed class NdjsonLineReaderTests
         }
     }
 
-    // Rescanning the line from its start after each read would scan a terabyte.
+    // Rescanning the line from its start after each read would scan four terabytes, and exceed the timeout.
     [Slow]
     [Theory]
     [InlineData("\n")]
@@ -33,7 +33,7 @@ public sealed class NdjsonLineReaderTests
     {
         var line = new string('x', RequestBody.MaxBodyBytes);
 
-        Assert.Equal([line, "b"], await ReadAsync($"{line}{end}b{end}", chunkSize: 8, RequestBody.MaxBodyBytes));
+        Assert.Equal([line, "b"], await ReadAsync($"{line}{end}b{end}", chunkSize: 2, RequestBody.MaxBodyBytes));
     }
 
     private static async Task<List<string?>> ReadAsync(string text, int chunkSize, int maxBytes)
