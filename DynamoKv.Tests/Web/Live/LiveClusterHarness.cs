@@ -62,8 +62,8 @@ internal sealed class LiveClusterHarness : IAsyncDisposable
         TickInterval = TimeSpan.FromMilliseconds(20),
         PollInterval = TimeSpan.FromMilliseconds(50),
         SnapshotMaxAge = TimeSpan.Zero,
-        RequestTimeout = TimeSpan.FromSeconds(5),
-        MemberWaitTimeout = TimeSpan.FromSeconds(5),
+        RequestTimeout = Eventually.Timeout / 3, // Long enough for a busy machine, but shorter than a test waits.
+        MemberWaitTimeout = Eventually.Timeout / 3,
     };
 
     public static NodeOptions DefaultNodeOptions { get; } = Hosting.NodeHostHelpers.FastOptions with

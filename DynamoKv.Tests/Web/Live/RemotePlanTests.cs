@@ -54,6 +54,7 @@ public sealed class RemotePlanTests
         var holder = new PeerRequestHandler(
             new LocalMemberClient(cluster.GetHost(N2), limiter, FastLiveOptions, TimeProvider.System));
         cluster.Network.Register(N2, isOlder ? new OlderMember(holder) : holder);
+        cluster.Network.Isolate(N3); // Status requests fail at once, instead of timing out.
         await WithTimeout(cluster.GetHost(N3).DisposeAsync().AsTask());
         await cluster.WaitUntilAsync(
             N1, _ => cluster[N1].GetNodeStatus(N2)?.Membership.Wait!.Silent.Contains(N3) == true);

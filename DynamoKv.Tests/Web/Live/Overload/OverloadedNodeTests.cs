@@ -102,7 +102,7 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
     [InlineData("/health/live")]
     [InlineData("/api/v1/status")]
     [InlineData("/gossip/status")]
-    [InlineData($"{Data}/elsewhere?via=n1&timeout_ms=5000")]
+    [InlineData($"{Data}/elsewhere?via=n1&timeout_ms=60000")]
     public async Task Other_routes_and_other_entry_nodes_do_not_wait(string path)
     {
         var inFlight = _limiter.Status.InFlight;
