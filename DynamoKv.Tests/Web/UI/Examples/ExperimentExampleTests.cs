@@ -1,6 +1,8 @@
+using Bunit;
+
 namespace DynamoKv.Tests.UI.Examples;
 
-/// <summary>Tests the answer on the experiment page.</summary>
+/// <summary>Tests the answer and a cell of the table on the experiment page.</summary>
 public sealed class ExperimentExampleTests : ExperimentTestBase
 {
     [Fact]
@@ -18,5 +20,7 @@ public sealed class ExperimentExampleTests : ExperimentTestBase
             """);
 
         Assert.StartsWith("With W = 3, 100% of writes fail", page.Summary());
+        var cell = page.Find(".impact-table tr:nth-child(2) [data-metric=failed_writes] .impact-line");
+        Assert.Equal("100%", cell.TextContent.Trim());
     }
 }
