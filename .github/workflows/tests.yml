@@ -1,5 +1,5 @@
-# Runs the quick tests on each operating system. .ci/run also has the strict build and the slow tests.
-name: Quick tests
+# Runs the stages of .ci/run in parallel on Linux, and the quick tests on Windows and macOS.
+name: Tests
 
 on:
   push:
@@ -15,11 +15,34 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
+  linux:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
+        stage: [build, packages, engine, web, end-to-end]
+    # The version is fixed because the end-to-end stage depends on the image's browser and on Ubuntu's package names.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - run: .ci/run ${{ matrix.stage }}
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: results-${{ matrix.stage }}-${{ github.run_attempt }}
+          path: artifacts/ci
+          retention-days: 14
+
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
