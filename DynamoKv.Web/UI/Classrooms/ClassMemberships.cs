@@ -32,6 +32,7 @@ public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
     /// <summary>Loads the credentials from local storage. Changes made during the load take precedence.</summary>
     public async ValueTask LoadAsync()
     {
+        using var pending = PendingScripts.Of(browser).Begin();
         var before = _changeCount;
         _module ??= await browser.InvokeAsync<IJSObjectReference>("import", "./js/class.js");
         var teacher = ParseMembership(await _module.InvokeAsync<string?>("read", TeacherStorageKey));

@@ -56,6 +56,7 @@ internal sealed class BrowserScript(string path, string startFunction) : IAsyncD
 
     private async Task StartAsync(IJSRuntime browser, Func<object?[]> arguments)
     {
+        using var pending = PendingScripts.Of(browser).Begin();
         await SafeJsInterop.TryStartScriptAsync(
             async () =>
             {

@@ -41,6 +41,7 @@ internal sealed class BrowserDrafts(IJSRuntime browser) : IAsyncDisposable
     private async Task CallAsync(Func<IJSObjectReference, ValueTask> call) =>
         await SafeJsInterop.TryInvokeAsync(async () =>
         {
+            using var pending = PendingScripts.Of(browser).Begin();
             if (_module is null or { IsFaulted: true } or { IsCanceled: true })
             {
                 _module = browser.InvokeAsync<IJSObjectReference>("import", "./js/drafts.js").AsTask();

@@ -18,6 +18,7 @@ public sealed class BrowserSettings(IJSRuntime browser) : IAsyncDisposable
     {
         if (_module is null)
         {
+            using var pending = PendingScripts.Of(browser).Begin();
             _module = await browser.InvokeAsync<IJSObjectReference>("import", "./js/settings.js");
             Current = ViewSettings.FromJson(await _module.InvokeAsync<string?>("read"));
             await ApplyAsync(_module);

@@ -11,6 +11,7 @@ public sealed class BrowserStorage(IJSRuntime browser) : IAsyncDisposable
     /// <summary>Returns the stored value, or null if there is none or the browser has disconnected.</summary>
     public async Task<string?> ReadAsync(string name)
     {
+        using var pending = PendingScripts.Of(browser).Begin();
         string? stored = null;
         await SafeJsInterop.TryInvokeAsync(async () => stored = await (await GetModuleAsync()).InvokeAsync<string?>("readKept", name));
         return stored;
