@@ -49,6 +49,8 @@ public sealed class BrowserFixture : IAsyncLifetime
 
     internal ClassroomRegistry Classrooms => _server!.Services.GetRequiredService<ClassroomRegistry>();
 
+    internal IServiceProvider Services => _server!.Services;
+
     public IBrowser Browser => _browser!;
 
     /// <summary>Ends every class, because an open class locks the answer sheets and the editor for later tests.</summary>

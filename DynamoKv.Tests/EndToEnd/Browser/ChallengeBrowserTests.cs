@@ -23,7 +23,7 @@ public sealed class ChallengeBrowserTests(BrowserFixture fixture) : BrowserTest
         await page.Locator("svg.ring .node").First.ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = FaultText.Crash, Exact = true }).ClickAsync();
         await page.WaitForFunctionAsync("() => localStorage['dynamokv-challenge:stale-read']?.includes('crash')");
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
 
         await Expect(page.Locator(".moves li")).ToContainTextAsync(FaultText.Crash);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
@@ -40,9 +40,12 @@ public sealed class ChallengeBrowserTests(BrowserFixture fixture) : BrowserTest
         var page = watched.Page;
         await Expect(page.Locator(".picture-surface[data-size] svg.ring")).ToBeVisibleAsync();
 
-        var ring = (await page.Locator("svg.ring").BoundingBoxAsync())!;
+        await PageAssert.EventuallyAsync(async () =>
+        {
+            var ring = (await page.Locator("svg.ring").BoundingBoxAsync())!;
 
-        Assert.InRange(Math.Min(ring.Width, ring.Height), 345, 375);
+            Assert.InRange(Math.Min(ring.Width, ring.Height), 345, 375);
+        });
         await page.Locator(".score-foot").First.ScrollIntoViewIfNeededAsync();
         await Expect(page.Locator(".score-foot").First).ToBeInViewportAsync();
         watched.AssertNoErrors();

@@ -16,11 +16,14 @@ internal static class ChromiumLauncher
     /// <summary>The mode in which browser tests are skipped even if a browser is installed.</summary>
     public const string DisabledMode = "none";
 
+    /// <summary>The default timeout for every action, navigation and expectation.</summary>
+    public const float TimeoutMs = 45_000;
+
     /// <summary>
-    /// The timeout for every action, navigation and expectation. A passing test never waits this long, so the value
-    /// allows for the slowest case: the interpreted static site on a busy machine.
+    /// The timeout for work that takes long on a busy machine: the interpreted static site, experiments, lessons that
+    /// play, and real clusters. The longest is a hunt, whose three phases may each take a minute.
     /// </summary>
-    public const float TimeoutMs = 120_000;
+    public const float LongTimeoutMs = 200_000;
 
     private static readonly string[] ExecutableNames = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
 

@@ -20,11 +20,13 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await PresentDemoAsync(page);
         var question = page.GetByLabel(ClassroomText.Question, new PageGetByLabelOptions { Exact = true });
         await page.GetByText(ClassroomText.AskAnother).ClickAsync();
+        await Expect(question).ToBeVisibleAsync();
+        await page.WaitUntilReadyAsync();
         await page.EvaluateAsync("() => { WebSocket.prototype.send = () => {}; }");
 
         await question.FillAsync("Who answers first?");
         await page.GetByLabel(ClassroomText.Options).FillAsync("A\n* B");
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
 
         await Expect(question).ToHaveValueAsync("Who answers first?");
         await GetButton(page, ClassroomText.OpenVoting).ClickAsync();
@@ -121,11 +123,11 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await GetButton(teacher.Page, ClassroomText.Release).ClickAsync();
         await GetButton(ann.Page, "Explore from here").ClickAsync();
         await Expect(ann.Page.GetByText("is your own run")).ToBeVisibleAsync();
-        await bob.Page.GotoAsync(fixture.Address + elsewhere);
+        await bob.Page.GotoAndWaitAsync(fixture.Address + elsewhere);
         // The page links to the student's current class.
         await Expect(bob.Page.Locator($"a[href='class/{code}']").First).ToBeVisibleAsync();
         var second = await bob.Page.Context.NewPageAsync();
-        await second.GotoAsync(fixture.Address + "/scenarios");
+        await second.GotoAndWaitAsync(fixture.Address + "/scenarios");
         await Expect(second.Locator($"a[href='class/{code}']").First).ToBeVisibleAsync();
 
         await GetButton(teacher.Page, ClassroomText.Recall).ClickAsync();
@@ -147,7 +149,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await VoteAsync(ann.Page, "(a) yes");
         await Expect(ann.Page.GetByText(TextTemplate.Format(ClassroomText.Answered, "(a)"))).ToBeVisibleAsync();
 
-        await ann.Page.ReloadAsync();
+        await ann.Page.ReloadAndWaitAsync();
         await Expect(ann.Page.GetByText(TextTemplate.Format(ClassroomText.JoinedAs, "Ann"))).ToBeVisibleAsync();
         await Expect(GetVoteOption(ann.Page, "(a) yes")).ToHaveAttributeAsync("aria-pressed", "true");
         await ExpectEventAsync(ann.Page, at);
@@ -155,7 +157,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         var page = await teacher.Page.Context.NewPageAsync();
         await teacher.Page.CloseAsync();
         await VoteAsync(ann.Page, "(b) no");
-        await page.GotoAsync(fixture.Address + "/class");
+        await page.GotoAndWaitAsync(fixture.Address + "/class");
         await Expect(page.GetByText(TextTemplate.Format(ClassroomText.VotingOpen, 1, 1))).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = ClassroomText.ContinueInLab }).ClickAsync();
         await HomePageDriver.ExpectEventAsync(page, at);
@@ -186,7 +188,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
 
         await EndClassAsync(teacher.Page);
         await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassroomText.EndedTitle })).ToBeVisibleAsync();
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await Expect(page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = ClassroomText.EndedTitle })).ToBeVisibleAsync();
         Assert.All([watched, teacher], each => each.AssertNoErrors());
     }
@@ -251,7 +253,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
         await using var projector = await MonitoredBrowserPage.OpenAsync(fixture, $"/class/{code}/projector", narrow);
         await Expect(projector.Page.Locator(".bet-chart")).ToBeVisibleAsync();
         await AssertAccessibleAsync(projector.Page, isAlwaysLight: true);
-        await teacher.Page.GotoAsync(fixture.Address + "/class");
+        await teacher.Page.GotoAndWaitAsync(fixture.Address + "/class");
         await Expect(teacher.Page.GetByRole(AriaRole.Cell, new PageGetByRoleOptions { Name = "this" })).ToBeVisibleAsync();
         await AssertAccessibleAsync(teacher.Page);
         Assert.All([teacher, ann, projector], watched => watched.AssertNoErrors());
@@ -331,6 +333,7 @@ public sealed class ClassroomBrowserTests(BrowserFixture fixture) : BrowserTest,
             await MonitoredBrowserPage.SetColorSchemeAsync(page, ColorScheme.Light);
         }
 
-        Assert.Equal(375, await page.EvaluateAsync<int>("() => Math.max(document.documentElement.scrollWidth, 375)"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Equal(375, await page.EvaluateAsync<int>("() => Math.max(document.documentElement.scrollWidth, 375)")));
     }
 }

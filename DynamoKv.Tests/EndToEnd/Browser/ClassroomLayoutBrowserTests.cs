@@ -53,7 +53,8 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
             await GetButton(teacher.Page, step).ClickAsync();
         }
 
-        await Expect(projector.Page.Locator(".version")).ToHaveCountAsync(2);
+        await Expect(projector.Page.Locator(".version"))
+            .ToHaveCountAsync(2, new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await projector.Page.WaitForFunctionAsync("""
             () => {
               const frame = document.querySelector('.wall-picture').getBoundingClientRect();
@@ -75,14 +76,15 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
         foreach (var step in new[] { ClassroomText.AskNext, ClassroomText.CloseVoting, ClassroomText.Demonstrate, ClassroomText.RevealAnswer, ClassroomText.AskNext })
         {
             var button = GetButton(teacher.Page, step);
-            await Expect(button).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
-            Assert.True(await teacher.Page.EvaluateAsync<bool>("""
-                name => {
-                  const bottom = it => it.getBoundingClientRect().bottom;
-                  const button = [...document.querySelectorAll('.class-strip button')].find(it => it.textContent.trim() === name);
-                  return Math.max(bottom(document.querySelector('svg.ring')), bottom(button)) <= document.querySelector('.lab-now').getBoundingClientRect().top;
-                }
-                """, step), $"The ring or the button is not fully visible before \"{step}\".");
+            await Expect(button).ToBeInViewportAsync(new() { Ratio = 1, Timeout = ChromiumLauncher.LongTimeoutMs });
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.True(await teacher.Page.EvaluateAsync<bool>("""
+                    name => {
+                      const bottom = it => it.getBoundingClientRect().bottom;
+                      const button = [...document.querySelectorAll('.class-strip button')].find(it => it.textContent.trim() === name);
+                      return Math.max(bottom(document.querySelector('svg.ring')), bottom(button)) <= document.querySelector('.lab-now').getBoundingClientRect().top;
+                    }
+                    """, step), $"The ring or the button is not fully visible before \"{step}\"."));
             await button.ClickAsync();
         }
 
@@ -110,7 +112,7 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
         await GetButton(teacher.Page, ClassroomText.AskNext).ClickAsync();
         await AssertLargeTextAsync(projector.Page, ".has-bet .follow-views");
 
-        await teacher.Page.GotoAsync(new Uri(new Uri(teacher.Page.Url), "/experiments/new").AbsoluteUri);
+        await teacher.Page.GotoAndWaitAsync(new Uri(new Uri(teacher.Page.Url), "/experiments/new").AbsoluteUri);
         await GetButton(teacher.Page, ClassroomText.PresentToClass).ClickAsync();
         await AssertLargeTextAsync(projector.Page, ".chart-stack");
         projector.AssertNoErrors();
@@ -119,15 +121,19 @@ public sealed class ClassroomLayoutBrowserTests(BrowserFixture fixture) : Browse
     /// <summary>Measures the text on the screen, including the zoom of the page and the scale of each SVG.</summary>
     private static async Task AssertLargeTextAsync(IPage projector, string selector)
     {
-        await Expect(projector.Locator($"{selector} svg text").First).ToBeVisibleAsync();
+        await Expect(projector.Locator($"{selector} svg text").First)
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(projector.Locator(".picture-surface:not([data-size])")).ToHaveCountAsync(0);
-        var smallest = await projector.Locator(selector).EvaluateAsync<double>("""
-            picture => Math.min(...[...picture.querySelectorAll('*')]
-              .filter(it => it.checkVisibility() && [...it.childNodes].some(node => node.nodeType === Node.TEXT_NODE && node.data.trim()))
-              .map(it => [parseFloat(getComputedStyle(it).fontSize), it.getScreenCTM?.(), it.currentCSSZoom])
-              .map(([size, matrix, zoom]) => size * (matrix ? Math.hypot(matrix.a, matrix.b) : zoom)))
-            """);
-        Assert.InRange(Math.Round(smallest, 1), 18, 40);
+        await PageAssert.EventuallyAsync(async () =>
+        {
+            var smallest = await projector.Locator(selector).EvaluateAsync<double>("""
+                picture => Math.min(...[...picture.querySelectorAll('*')]
+                  .filter(it => it.checkVisibility() && [...it.childNodes].some(node => node.nodeType === Node.TEXT_NODE && node.data.trim()))
+                  .map(it => [parseFloat(getComputedStyle(it).fontSize), it.getScreenCTM?.(), it.currentCSSZoom])
+                  .map(([size, matrix, zoom]) => size * (matrix ? Math.hypot(matrix.a, matrix.b) : zoom)))
+                """);
+            Assert.InRange(Math.Round(smallest, 1), 18, 40);
+        });
     }
 
     private static async Task SelectLessonAsync(IPage page, int number)

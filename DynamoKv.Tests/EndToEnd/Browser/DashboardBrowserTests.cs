@@ -50,7 +50,8 @@ public sealed class DashboardBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await page.SetViewportSizeAsync(1280, 720);
         await Expect(page.Locator(".dashboard")).ToBeInViewportAsync(new() { Ratio = 1 });
-        Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollHeight"), 0, 720);
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollHeight"), 0, 720));
         await Expect(page.Locator("tr[data-node] button").Last).ToBeInViewportAsync(new() { Ratio = 1 });
         Assert.Empty(await PictureGeometry.FindProblemsAsync(page, "window"));
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
@@ -58,7 +59,8 @@ public sealed class DashboardBrowserTests(BrowserFixture fixture) : BrowserTest
         await page.SetViewportSizeAsync(375, 1600);
         await MonitoredBrowserPage.SetColorSchemeAsync(page, ColorScheme.Dark);
         Assert.Empty(await PictureGeometry.FindProblemsAsync(page, "phone"));
-        Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), 0, 375);
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.InRange(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), 0, 375));
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page, isRecheck: true);
     }
 }

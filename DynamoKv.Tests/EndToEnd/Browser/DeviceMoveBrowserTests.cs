@@ -35,7 +35,7 @@ public sealed class DeviceMoveBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(laptop.Page).ToHaveURLAsync(link.Split('#')[0]);
         await GetButton(laptop.Page, DeviceText.Accept).ClickAsync();
         await Expect(GetVoteOption(laptop.Page, "(a) A")).ToHaveAttributeAsync("aria-pressed", "true");
-        await laptop.Page.ReloadAsync();
+        await laptop.Page.ReloadAndWaitAsync();
         await VoteAsync(laptop.Page, "(b) B");
 
         await Expect(teacher.Page.GetByText(TextTemplate.Format(ClassroomText.VotingOpen, 1, 1))).ToBeVisibleAsync();

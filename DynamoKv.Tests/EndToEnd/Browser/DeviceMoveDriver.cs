@@ -13,7 +13,7 @@ internal static class DeviceMoveDriver
 {
     public static async Task<string> CreateLinkAsync(IPage page, string address)
     {
-        await page.GotoAsync(address + "/lessons");
+        await page.GotoAndWaitAsync(address + "/lessons");
         await page.GetByRole(AriaRole.Link, new() { Name = DeviceText.Title }).ClickAsync();
         await Expect(page.GetByRole(AriaRole.Img, new() { Name = DeviceText.QrCodeLabel })).ToBeVisibleAsync();
         return await page.GetByRole(AriaRole.Textbox, new() { Name = DeviceText.LinkLabel }).InputValueAsync();
@@ -31,12 +31,13 @@ internal static class DeviceMoveDriver
         await using var laptop = await MonitoredBrowserPage.OpenAsync(browser, address, "/lessons/progress/move");
         await Expect(laptop.Page.GetByText(DeviceText.NothingToMove)).ToBeVisibleAsync();
         await laptop.Page.GotoAsync(link);
-        await Expect(laptop.Page.GetByText(TextTemplate.Format(DeviceText.LessonCount, 1))).ToBeVisibleAsync();
+        await Expect(laptop.Page.GetByText(TextTemplate.Format(DeviceText.LessonCount, 1)))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await laptop.Page.WaitForFunctionAsync("() => location.hash === ''");
         await GetButton(laptop.Page, DeviceText.Accept).ClickAsync();
         await Expect(laptop.Page.GetByText(DeviceText.Imported)).ToBeVisibleAsync();
 
-        await laptop.Page.GotoAsync(address + "/lessons/two-calls");
+        await laptop.Page.GotoAndWaitAsync(address + "/lessons/two-calls");
         var resumed = new LessonPageDriver(laptop.Page);
         await resumed.WaitForStepAsync(prediction);
         await Expect(resumed.GetOption(1)).ToHaveAttributeAsync("aria-pressed", "true");

@@ -145,7 +145,7 @@ public sealed class DocumentationScreenshotTests(BrowserFixture fixture) : Brows
                 localStorage.setItem('dynamokv-lesson-{{lesson}}',
                     JSON.stringify({ format: 2, since: 0, progress: { step: {{index}}, reached: {{index}}, marks: {} } }))
                 """);
-            await watched.Page.GotoAsync($"{watched.Page.Url}/{lesson}");
+            await watched.Page.GotoAndWaitAsync($"{watched.Page.Url}/{lesson}");
             var figure = watched.Page.Locator(".idea-figure .figure-body");
             await Assertions.Expect(figure).ToBeVisibleAsync();
             await watched.Page.EvaluateAsync(WaitForStablePageScript);

@@ -26,12 +26,12 @@ public sealed class DoubleClickBrowserTests(BrowserFixture fixture) : BrowserTes
     public async Task A_random_user_never_sends_a_second_click_to_the_page()
     {
         await using var server = await RealServer.StartAsync(); // The buttons change the main run.
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture.Browser, server.Address, "/help");
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture.Browser, server.Address);
         var (page, random) = (watched.Page, new DeterministicRandom(1));
         var buttons = page.Locator("main button:visible:enabled:not([data-repeatable], [aria-disabled], .skip-link)");
         foreach (var path in Pages)
         {
-            await page.GotoAsync(server.Address + path);
+            await page.GotoAndWaitAsync(server.Address + path);
             await Expect(buttons.First).ToBeVisibleAsync();
             await page.EvaluateAsync(RecordClicks);
 

@@ -24,13 +24,14 @@ public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTes
         await page.EvaluateAsync("() => { WebSocket.prototype.send = () => {}; }");
 
         await editor.FillAsync(Unfinished);
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
 
         await Expect(editor).ToHaveValueAsync(Unfinished);
         var discard = path == "/lessons/edit" ? LessonText.EditReset : EditorText.Discard;
         await HomePageDriver.GetButton(page.Locator("main"), discard).ClickAsync();
         await Expect(editor).ToHaveValueAsync(original);
-        await page.ReloadAsync();
+        await page.WaitUntilReadyAsync(); // The page removes the draft after it has shown the original text.
+        await page.ReloadAndWaitAsync();
         await Expect(await OpenEditorAsync(page)).ToHaveValueAsync(original);
     }
 
@@ -71,7 +72,7 @@ public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTes
         await editor.FillAsync(text);
         await Expect(page).ToHaveURLAsync(new Regex("/experiments/file$"));
         await page.WaitForFunctionAsync("() => Object.keys(sessionStorage).some(key => key.includes('unlinked'))");
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
 
         await Expect(await OpenEditorAsync(page)).ToHaveValueAsync(text);
     }
@@ -85,6 +86,7 @@ public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTes
 
         var editor = page.Locator($"#{TextEditor.FieldId}");
         await Expect(editor).ToBeEditableAsync();
+        await page.WaitUntilReadyAsync();
         return editor;
     }
 }

@@ -47,10 +47,11 @@ public sealed class EditorInputBrowserTests(BrowserFixture fixture) : BrowserTes
             var original = await editor.InputValueAsync();
 
             await watched.Page.Keyboard.PressAsync(key);
-            Assert.Equal(after, await editor.EvaluateAsync<string>(GetMarkedText));
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.Equal(after, await editor.EvaluateAsync<string>(GetMarkedText)));
 
             await watched.Page.Keyboard.PressAsync("ControlOrMeta+z");
-            Assert.Equal(original, await editor.InputValueAsync());
+            await Expect(editor).ToHaveValueAsync(original);
         }
     }
 

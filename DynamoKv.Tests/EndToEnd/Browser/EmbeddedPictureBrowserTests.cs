@@ -31,10 +31,9 @@ public sealed class EmbeddedPictureBrowserTests(BrowserFixture fixture) : Browse
         await using var server = await RealServer.StartAsync($"--DynamoKv:Security:FrameAncestors={origin}");
         course.Upload(
             "week-1.html", "<!DOCTYPE html>" + code.Replace(fixture.Address, server.Address, StringComparison.Ordinal));
-        await using var context = await fixture.Browser.NewContextAsync(new() { ReducedMotion = ReducedMotion.Reduce });
-        context.SetDefaultTimeout(ChromiumLauncher.TimeoutMs);
+        await using var visitor = await MonitoredBrowserPage.CreateAsync(fixture.Browser, server.Address);
+        var (page, context) = (visitor.Page, visitor.Page.Context);
         await context.AddInitScriptAsync(BlockStorageScript);
-        var page = await context.NewPageAsync();
 
         await page.GotoAsync(listedSite + "/week-1.html");
 
@@ -69,6 +68,7 @@ public sealed class EmbeddedPictureBrowserTests(BrowserFixture fixture) : Browse
         await LabPageDriver.WaitUntilReadyAsync(page);
         await page.GetByRole(AriaRole.Button, new() { Name = LabControlText.ShareLabel }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = PictureText.Present, Exact = true }).ClickAsync();
+        await Expect(page.Locator(".picture-caption")).Not.ToBeEmptyAsync();
         var caption = await page.Locator(".picture-caption").InnerTextAsync();
         Assert.NotEmpty(caption);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);

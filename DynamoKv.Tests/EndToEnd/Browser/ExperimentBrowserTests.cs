@@ -19,7 +19,8 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
             await OpenSavedListAsync(first.Page);
             var row = GetNewestRow(first.Page);
             await Expect(row).ToContainTextAsync("▶ running");
-            await Expect(row).ToContainTextAsync(ProgressRateRegex());
+            await Expect(row)
+                .ToContainTextAsync(ProgressRateRegex(), new() { Timeout = ChromiumLauncher.LongTimeoutMs });
             await Expect(row.GetByRole(AriaRole.Progressbar)).ToBeVisibleAsync();
             before = await ReadCompletedPartsAsync(row);
             first.AssertNoErrors();
@@ -28,18 +29,23 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
         await using var watched = await OpenAsync("/experiments/saved");
         var found = GetNewestRow(watched.Page);
         await Expect(found).ToContainTextAsync("▶ running");
-        await Expect(found).ToContainTextAsync(ProgressRateRegex());
-        Assert.True(await ReadCompletedPartsAsync(found) >= before);
+        await Expect(found).ToContainTextAsync(ProgressRateRegex(), new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.True(await ReadCompletedPartsAsync(found) >= before));
         await GetActionButton(found, "Cancel").PressAsync("Enter");
-        await Expect(found).ToContainTextAsync($"■ {ExperimentText.Cancelled}");
+        await Expect(found)
+            .ToContainTextAsync($"■ {ExperimentText.Cancelled}", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         var kept = await ReadCompletedPartsFromResultsPageAsync(watched.Page);
         Assert.True(kept > 0, "The completed parts were lost.");
 
         await GetActionButton(GetNewestRow(watched.Page), ExperimentText.Resume).PressAsync("Enter");
-        await Expect(GetNewestRow(watched.Page)).ToContainTextAsync(ProgressRateRegex());
-        Assert.True(await ReadCompletedPartsAsync(GetNewestRow(watched.Page)) > kept);
+        await Expect(GetNewestRow(watched.Page))
+            .ToContainTextAsync(ProgressRateRegex(), new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.True(await ReadCompletedPartsAsync(GetNewestRow(watched.Page)) > kept));
         await GetActionButton(GetNewestRow(watched.Page), "Cancel").PressAsync("Enter");
-        await Expect(GetNewestRow(watched.Page)).ToContainTextAsync($"■ {ExperimentText.Cancelled}");
+        await Expect(GetNewestRow(watched.Page))
+            .ToContainTextAsync($"■ {ExperimentText.Cancelled}", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         watched.AssertNoErrors();
     }
 
@@ -53,7 +59,8 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
         await Expect(page.Locator(".standing")).ToBeVisibleAsync();
         await OpenSavedListAsync(page);
         var row = page.Locator("tbody tr", new() { HasText = "figure-3" });
-        await Expect(row).ToContainTextAsync($"✓ {ExperimentText.Done}");
+        await Expect(row)
+            .ToContainTextAsync($"✓ {ExperimentText.Done}", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await AssertAccessibleAsync(page);
 
         await FollowLinkAsync(page, row.GetByRole(AriaRole.Link));
@@ -75,7 +82,8 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
         await AssertAccessibleAsync(page);
 
         await OpenPublishedAsync(page, "exponential-closed-form");
-        await Expect(page.Locator(".standing")).ToContainTextAsync($"✓ {ExperimentText.Done}");
+        await Expect(page.Locator(".standing"))
+            .ToContainTextAsync($"✓ {ExperimentText.Done}", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(page.Locator("main section").First.GetByRole(AriaRole.Img).First).ToBeVisibleAsync();
         await AssertAccessibleAsync(page);
         watched.AssertNoErrors();

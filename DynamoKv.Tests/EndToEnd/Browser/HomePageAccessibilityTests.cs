@@ -15,10 +15,13 @@ public sealed class HomePageAccessibilityTests(BrowserFixture fixture) : Browser
     {
         await using var watched = await OpenAsync(scheme);
 
-        var brightness = await watched.Page.EvaluateAsync<double>(
-            "() => getComputedStyle(document.body).backgroundColor.match(/[0-9.]+/g).slice(0, 3).reduce((sum, part) => sum + Number(part), 0) / 3");
+        await PageAssert.EventuallyAsync(async () =>
+        {
+            var brightness = await watched.Page.EvaluateAsync<double>(
+                "() => getComputedStyle(document.body).backgroundColor.match(/[0-9.]+/g).slice(0, 3).reduce((sum, part) => sum + Number(part), 0) / 3");
 
-        Assert.True(scheme == ColorScheme.Dark ? brightness < 100 : brightness > 180, $"The background's brightness is {brightness:0} of 255.");
+            Assert.True(scheme == ColorScheme.Dark ? brightness < 100 : brightness > 180, $"The background's brightness is {brightness:0} of 255.");
+        });
         await Expect(watched.Page.Locator("html")).ToHaveCSSAsync("color-scheme", scheme == ColorScheme.Dark ? "dark" : "light");
         watched.AssertNoErrors();
     }

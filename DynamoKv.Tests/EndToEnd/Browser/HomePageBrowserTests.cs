@@ -37,7 +37,7 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
             ["Write", "crash", "read", "change", "restart", "split the", "“eggs”", "“tea”", "heal", "read", StartText.DoLearn];
         foreach (var label in labels)
         {
-            await Expect(button).ToContainTextAsync(label, new() { Timeout = 90_000 });
+            await Expect(button).ToContainTextAsync(label, new() { Timeout = ChromiumLauncher.LongTimeoutMs });
             ProblemAssert.None(await PictureGeometry.FindProblemsAsync(page, label));
             await LabPageDriver.AssertNoHorizontalOverflowAsync(page, label);
             await Expect(width > 375 ? page.Locator(".start-links") : button).ToBeInViewportAsync(new() { Ratio = 1 });
@@ -47,8 +47,8 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
             }
         }
 
-        Assert.Contains("“eggs” and “tea”", await page.Locator(".tour-text").InnerTextAsync(), StringComparison.Ordinal);
-        Assert.Equal(["eggs", "tea"], await page.Locator(".client-card .slip-value").AllTextContentsAsync());
+        await Expect(page.Locator(".tour-text")).ToContainTextAsync("“eggs” and “tea”");
+        await Expect(page.Locator(".client-card .slip-value")).ToHaveTextAsync(["eggs", "tea"]);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         watched.AssertNoErrors();
     }
@@ -78,7 +78,6 @@ public sealed class HomePageBrowserTests(BrowserFixture fixture) : BrowserTest
             await MonitoredBrowserPage.OpenAsync(fixture, $"/?run={fixture.Runs.Create(null).Name}");
         var page = watched.Page;
         await HomePageDriver.WaitUntilLoadedAsync(page);
-        await Expect(page.Locator(".ring-surface[data-gestures]")).ToHaveCountAsync(1);
         await PictureGeometry.WaitUntilSettledAsync(page);
         var ring = (await HomePageDriver.GetRing(page).BoundingBoxAsync())!;
 

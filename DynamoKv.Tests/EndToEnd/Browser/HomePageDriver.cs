@@ -41,8 +41,8 @@ internal static partial class HomePageDriver
     /// <summary>Waits until the ring is visible and keyboard shortcuts are active.</summary>
     public static async Task WaitUntilLoadedAsync(IPage page)
     {
-        await Expect(page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
         await Expect(GetRing(page)).ToBeVisibleAsync();
+        await page.WaitUntilReadyAsync();
     }
 
     /// <summary>Goes from the start page to the Lab, and opens a new private run.</summary>
@@ -51,7 +51,7 @@ internal static partial class HomePageDriver
         await ContinueInLabAsync(page);
         await page.Locator("[aria-controls=lab-more]").PressAsync("Enter");
         await GetButton(page.Locator("#lab-more"), LabText.StartNewRun).PressAsync("Enter");
-        await page.WaitForURLAsync(new Regex("/lab/run-"));
+        await Expect(page).ToHaveURLAsync(new Regex("/lab/run-"));
         // The URL changes before the new run is rendered.
         await Expect(page.GetByRole(AriaRole.Status).GetByText(new Regex("^run-"))).ToBeVisibleAsync();
         await WaitUntilLoadedAsync(page);
@@ -73,8 +73,9 @@ internal static partial class HomePageDriver
     }
 
     /// <summary>Waits until the page shows the specified event.</summary>
-    public static Task ExpectEventAsync(IPage page, long number) =>
-        Expect(GetPanel(page, PlaybackText.Title).GetByText(EventPositionRegex())).ToContainTextAsync($"event {number} of");
+    public static Task ExpectEventAsync(IPage page, long number, float? timeoutMs = null) =>
+        Expect(GetPanel(page, PlaybackText.Title).GetByText(EventPositionRegex()))
+            .ToContainTextAsync($"event {number} of", new() { Timeout = timeoutMs });
 
     /// <summary>Waits until the page no longer shows the specified event.</summary>
     public static Task ExpectOtherEventAsync(IPage page, long number) =>

@@ -56,14 +56,13 @@ public sealed class HtmlReplayBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         using var folder = new RunCommandWorkspace();
         await RunCommandWorkspace.RunAsync(Repository.GetPath("scenarios/stale-read-under-partition.yaml"), "--out", folder.GetPath("out"));
-        await using var context =
-            await fixture.Browser.NewContextAsync(
-                new BrowserNewContextOptions
-                {
-                    Offline = true,
-                    ViewportSize = new ViewportSize { Width = 375, Height = 800 }
-                });
-        var page = await context.NewPageAsync();
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, new BrowserNewContextOptions
+        {
+            Offline = true,
+            ReducedMotion = ReducedMotion.NoPreference,
+            ViewportSize = new ViewportSize { Width = 375, Height = 800 },
+        });
+        var page = watched.Page;
         List<string> problems = [];
         page.PageError += (_, error) => problems.Add(error);
         page.Request += (_, request) => problems.AddRange(request.Url.StartsWith("file:", StringComparison.Ordinal) ? [] : [request.Url]);
@@ -93,9 +92,10 @@ public sealed class HtmlReplayBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task A_message_is_animated_between_consecutive_captions()
     {
         using var folder = new RunCommandWorkspace();
-        await using var context = await fixture.Browser.NewContextAsync(new BrowserNewContextOptions { Offline = true, ReducedMotion = ReducedMotion.NoPreference });
-        await context.AddInitScriptAsync(ManualClockScript);
-        var page = await OpenAsync(context, folder);
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture, new BrowserNewContextOptions { Offline = true, ReducedMotion = ReducedMotion.NoPreference });
+        await watched.Page.AddInitScriptAsync(ManualClockScript);
+        var page = await OpenAsync(watched.Page, folder);
 
         var positions = await page.EvaluateAsync<double[][]>(TrackMessageScript, new[] { 0, 225, 450 });
 
@@ -108,8 +108,9 @@ public sealed class HtmlReplayBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task The_replay_marks_a_node_as_down_only_while_it_is_crashed()
     {
         using var folder = new RunCommandWorkspace();
-        await using var context = await fixture.Browser.NewContextAsync(new BrowserNewContextOptions { Offline = true, ReducedMotion = ReducedMotion.Reduce });
-        var page = await OpenAsync(context, folder);
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture, new BrowserNewContextOptions { Offline = true, ReducedMotion = ReducedMotion.Reduce });
+        var page = await OpenAsync(watched.Page, folder);
         await Expect(page.Locator("#faults")).ToHaveTextAsync("No active faults.");
 
         await page.Locator("#captions li").Filter(new LocatorFilterOptions { HasTextRegex = new Regex("B crashes") }).First.ClickAsync();
@@ -120,10 +121,9 @@ public sealed class HtmlReplayBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator("#faults")).ToHaveTextAsync("No active faults.");
     }
 
-    private static async Task<IPage> OpenAsync(IBrowserContext context, RunCommandWorkspace folder)
+    private static async Task<IPage> OpenAsync(IPage page, RunCommandWorkspace folder)
     {
         await RunCommandWorkspace.RunAsync(folder.WriteScenario("crash.yaml", CrashScenario), "--out", folder.GetPath("out"));
-        var page = await context.NewPageAsync();
         await page.GotoAsync($"file://{Directory.GetFiles(folder.GetPath("out/runs"), "replay.html", SearchOption.AllDirectories).Single()}");
         return page;
     }

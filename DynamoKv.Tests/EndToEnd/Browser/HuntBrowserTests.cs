@@ -22,7 +22,8 @@ public sealed class HuntBrowserTests(BrowserFixture fixture) : BrowserTest
 
         Assert.Equal("minimal.yaml", download.SuggestedFilename);
         Assert.Equal(SchemaComment.DownloadLine, File.ReadLines(await download.PathAsync()).First());
-        Assert.False(await page.EvaluateAsync<bool>("() => document.documentElement.scrollWidth > innerWidth"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.False(await page.EvaluateAsync<bool>("() => document.documentElement.scrollWidth > innerWidth")));
         watched.AssertNoErrors();
     }
 }

@@ -8,9 +8,6 @@ namespace DynamoKv.Tests.Browser;
 /// <summary>Uses the Find a failure dialog with the keyboard, on a server or on the static site.</summary>
 internal static class HuntDialogDriver
 {
-    // Each of a hunt's three phases may take a minute.
-    private const float HuntTimeoutMilliseconds = 200_000;
-
     /// <summary>Types a scenario into the open editor, and hunts until the dialog shows a failure.</summary>
     public static async Task FindFailureAsync(IPage page)
     {
@@ -24,7 +21,7 @@ internal static class HuntDialogDriver
         var heading = page.GetByRole(
             AriaRole.Heading, new PageGetByRoleOptions { Name = HuntText.Found, Exact = true });
         await Expect(heading).ToBeFocusedAsync(
-            new LocatorAssertionsToBeFocusedOptions { Timeout = HuntTimeoutMilliseconds });
+            new LocatorAssertionsToBeFocusedOptions { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(page.Locator(".hunt .story li").First).ToBeVisibleAsync();
     }
 
@@ -32,7 +29,8 @@ internal static class HuntDialogDriver
     {
         await GetButton(page, HuntText.Open).PressAsync("Enter");
 
-        await Expect(page.Locator(".verdict-button.is-fail")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Expect(page.Locator(".verdict-button.is-fail"))
+            .ToHaveAttributeAsync("aria-pressed", "true", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(page).ToHaveURLAsync(new Regex(@"/lab/.*[?&]e=\d+"));
         await Expect(page.Locator(".hunt")).ToHaveCountAsync(0);
 

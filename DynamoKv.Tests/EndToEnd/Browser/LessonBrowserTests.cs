@@ -1,4 +1,5 @@
 // Tests the layout of the lesson page and its saved progress in a real browser.
+using System.Text.RegularExpressions;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Browser.Lessons;
@@ -29,7 +30,8 @@ public sealed class LessonBrowserTests(BrowserFixture fixture) : BrowserTest
         await AnswerAsync(driver);
 
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(watched.Page);
-        Assert.True(await watched.Page.EvaluateAsync<bool>(PageFitsScript));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.True(await watched.Page.EvaluateAsync<bool>(PageFitsScript)));
         await Expect(driver.GetButton(LessonText.Next)).ToBeInViewportAsync(new() { Ratio = 1 });
         watched.AssertNoErrors();
     }
@@ -45,8 +47,11 @@ public sealed class LessonBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await Expect(driver.Feedback).ToBeInViewportAsync();
         await Expect(picture).ToBeInViewportAsync(new() { Ratio = 1 });
-        var (above, below) = (await picture.BoundingBoxAsync(), await driver.Pane.BoundingBoxAsync());
-        Assert.InRange(above!.Y + above.Height, 0, below!.Y + 1);
+        await PageAssert.EventuallyAsync(async () =>
+        {
+            var (above, below) = (await picture.BoundingBoxAsync(), await driver.Pane.BoundingBoxAsync());
+            Assert.InRange(above!.Y + above.Height, 0, below!.Y + 1);
+        });
         await driver.GetButton(LessonText.Next).ClickAsync();
         await Expect(driver.Title).ToBeFocusedAsync();
         await Expect(driver.Title).ToBeInViewportAsync();
@@ -61,12 +66,13 @@ public sealed class LessonBrowserTests(BrowserFixture fixture) : BrowserTest
         await GoToFirstPredictionAsync(driver);
         await AnswerAsync(driver);
         var position = await page.Locator(".lesson").GetAttributeAsync("data-position");
+        await Expect(page).ToHaveURLAsync(new Regex("[?].+="));
         var run = new Uri(page.Url).Query.Split('=', '&')[1];
 
         await (await driver.OpenMenuAsync(ClassAccessText.ToLessons)).ClickAsync();
         await Expect(page.Locator(".lesson")).ToHaveCountAsync(0);
         fixture.Runs.Close(run);
-        await page.GotoAsync($"{fixture.Address}/lessons/{FirstLesson.Id}");
+        await page.GotoAndWaitAsync($"{fixture.Address}/lessons/{FirstLesson.Id}");
 
         await Expect(driver.Feedback.Locator(".is-good")).ToBeVisibleAsync();
         await Expect(page.Locator(".lesson[data-settled=true]")).ToHaveAttributeAsync("data-position", position!);

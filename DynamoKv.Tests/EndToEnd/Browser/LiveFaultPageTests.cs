@@ -45,10 +45,12 @@ public sealed class LiveFaultPageTests(BrowserFixture fixture) : BrowserTest
 
     private static async Task<MonitoredBrowserPage> SignInAsync(IBrowser browser, ChaosTestNode node, string token)
     {
-        var watched = await MonitoredBrowserPage.OpenAsync(browser, node.Address, "/");
+        var watched = await MonitoredBrowserPage.OpenAsync(
+            browser, node.Address, "/", readServerLog: () => string.Join('\n', node.LogEntries));
         await watched.Page.GetByLabel("Access token").FillAsync(token);
         await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Sign in" }).ClickAsync();
         await watched.Page.GetByRole(AriaRole.Link, new() { Name = StartText.Continue }).ClickAsync();
+        await LabPageDriver.WaitUntilReadyAsync(watched.Page);
         await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabNodes);
         await HomePageDriver.GetNodeRow(watched.Page, "node-1").ClickAsync();
         await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabFaults);

@@ -79,7 +79,7 @@ public sealed class LongTextBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await Expect(page.Locator("main h1")).ToHaveTextAsync(title);
         await Expect(page.Locator("#key-value")).ToHaveValueAsync("of " + title);
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await Expect(page.Locator("main h1")).ToHaveTextAsync(title);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         watched.AssertNoErrors();

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using DynamoKv.Tests.Hosting;
 using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser;
@@ -8,17 +9,21 @@ internal sealed class MonitoredBrowserPage : IAsyncDisposable
 {
     private readonly IBrowserContext _context;
     private readonly string _address;
+    private readonly Func<string> _readServerLog;
     private readonly ConcurrentQueue<string> _problems = new();
     private readonly HashSet<string> _allowedErrorPaths = [];
 
-    private MonitoredBrowserPage(IBrowserContext context, IPage page, string address)
+    private MonitoredBrowserPage(IBrowserContext context, IPage page, string address, Func<string> readServerLog)
     {
         _context = context;
         _address = address;
+        _readServerLog = readServerLog;
         Page = page;
     }
 
     public IPage Page { get; }
+
+    public FailureEvidence Evidence { get; } = new();
 
     /// <summary>Opens a page on the fixture's server.</summary>
     public static Task<MonitoredBrowserPage> OpenAsync(BrowserFixture fixture, string path, BrowserNewContextOptions? options = null) =>
@@ -28,17 +33,47 @@ internal sealed class MonitoredBrowserPage : IAsyncDisposable
     public static Task<MonitoredBrowserPage> OpenOnPhoneAsync(BrowserFixture fixture, string path, ColorScheme scheme) => OpenAsync(
         fixture, path, new BrowserNewContextOptions { ColorScheme = scheme, ViewportSize = new ViewportSize { Width = 375, Height = 800 } });
 
-    /// <summary>Opens a page on the server at the specified address.</summary>
-    public static async Task<MonitoredBrowserPage> OpenAsync(IBrowser browser, string address, string path, BrowserNewContextOptions? options = null)
+    /// <summary>Opens a page on the server at the specified address, and waits until the page is ready.</summary>
+    /// <param name="readServerLog">Returns the log, if the address is not that of a <see cref="RealServer"/>.</param>
+    public static async Task<MonitoredBrowserPage> OpenAsync(
+        IBrowser browser, string address, string path, BrowserNewContextOptions? options = null,
+        Func<string>? readServerLog = null)
+    {
+        var watched = await CreateAsync(browser, address, options, readServerLog);
+        try
+        {
+            await watched.Page.GotoAsync(address + path);
+            if (options?.JavaScriptEnabled != false)
+            {
+                await watched.Page.WaitUntilReadyAsync();
+            }
+
+            return watched;
+        }
+        catch
+        {
+            await watched.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Creates a blank page for the fixture's server, for a test that navigates by itself.</summary>
+    public static Task<MonitoredBrowserPage> CreateAsync(
+        BrowserFixture fixture, BrowserNewContextOptions? options = null) =>
+        CreateAsync(fixture.Browser, fixture.Address, options);
+
+    /// <summary>Creates a blank page in a new browser context.</summary>
+    public static async Task<MonitoredBrowserPage> CreateAsync(
+        IBrowser browser, string address, BrowserNewContextOptions? options = null, Func<string>? readServerLog = null)
     {
         options ??= new BrowserNewContextOptions();
         // Disable animations to save CPU time. They have their own tests.
         options.ReducedMotion ??= ReducedMotion.Reduce;
         var context = await browser.NewContextAsync(options);
         context.SetDefaultTimeout(ChromiumLauncher.TimeoutMs);
-        var watched = new MonitoredBrowserPage(context, await context.NewPageAsync(), address);
+        readServerLog ??= () => RealServer.ReadLog(address);
+        var watched = new MonitoredBrowserPage(context, await context.NewPageAsync(), address, readServerLog);
         watched.SubscribeToPageEvents();
-        await watched.Page.GotoAsync(address + path);
         return watched;
     }
 
@@ -59,7 +94,10 @@ internal sealed class MonitoredBrowserPage : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         // The output is shown if the test fails.
-        TestContext.Current.TestOutputHelper?.WriteLine($"The page was last at {Page.Url}. Problems: {string.Join("; ", _problems)}");
+        var summary = $"The page was last at {Page.Url}. Problems: {string.Join("; ", _problems)}";
+        TestContext.Current.TestOutputHelper?.WriteLine(summary);
+        Evidence.Dispose();
+        await Evidence.SaveIfFailedAsync(_context, () => $"{summary}\n\nThe log of {_address}:\n{_readServerLog()}");
         await _context.DisposeAsync();
     }
 

@@ -9,8 +9,6 @@ namespace DynamoKv.Tests.Browser;
 [Collection(BrowserCollection.Name)]
 public sealed class ReverseProxyBrowserTests(BrowserFixture fixture) : BrowserTest
 {
-    private const float TimeoutMilliseconds = 90_000;
-
     [Fact]
     public async Task A_user_can_sign_in_teach_and_sign_out_under_a_path_prefix()
     {
@@ -18,7 +16,7 @@ public sealed class ReverseProxyBrowserTests(BrowserFixture fixture) : BrowserTe
             await RealServer.StartAsync([.. NginxProxy.ExampleSettings, .. NginxTests.TokenSettings]);
         await using var proxy = await NginxProxy.StartExampleAsync(server.Address);
         var root = proxy.Origin + "/kv";
-        await using var browser = await OpenAsync(root, "/class/teach");
+        await using var browser = await OpenAsync(server, root, "/class/teach");
         var page = browser.Page;
 
         await page.GetByLabel("Access token").FillAsync(NginxTests.Token);
@@ -39,18 +37,18 @@ public sealed class ReverseProxyBrowserTests(BrowserFixture fixture) : BrowserTe
         await using var proxy = await NginxProxy.StartExampleAsync(server.Address);
         var root = proxy.Origin + "/kv";
 
-        await using var browser = await OpenAsync(root, "/scalar");
+        await using var browser = await OpenAsync(server, root, "/scalar");
 
         // The page shows the server URL that its example requests use, which it takes from the OpenAPI document.
         await browser.Page.GetByText(root).First.WaitForAsync(new() { State = WaitForSelectorState.Attached });
         Assert.StartsWith(root + "/scalar/", browser.Page.Url, StringComparison.Ordinal);
     }
 
-    private async Task<MonitoredBrowserPage> OpenAsync(string root, string path)
+    private async Task<MonitoredBrowserPage> OpenAsync(RealServer server, string root, string path)
     {
         var options = new BrowserNewContextOptions { IgnoreHTTPSErrors = true }; // The certificate is self-signed.
-        var browser = await MonitoredBrowserPage.OpenAsync(fixture.Browser, root, path, options);
-        browser.Page.SetDefaultTimeout(TimeoutMilliseconds);
-        return browser;
+        var address = server.Address;
+        return await MonitoredBrowserPage.OpenAsync(
+            fixture.Browser, root, path, options, () => RealServer.ReadLog(address));
     }
 }

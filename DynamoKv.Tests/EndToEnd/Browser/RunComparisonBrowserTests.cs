@@ -36,9 +36,10 @@ public sealed class RunComparisonBrowserTests(BrowserFixture fixture) : BrowserT
         await Expect(page.Locator(".flow-side h3").First).Not.ToHaveTextAsync(before);
         await Expect(page.Locator(".chart.has-axis")).ToHaveCountAsync(3);
         Assert.Empty(await PictureGeometry.FindProblemsAsync(page, "Compare"));
-        Assert.True(await page.EvaluateAsync<bool>(
-            "[...document.querySelectorAll('.facts table')]"
-            + ".every(one => one.scrollWidth <= one.parentElement.clientWidth + 1)"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.True(await page.EvaluateAsync<bool>(
+                "[...document.querySelectorAll('.facts table')]"
+                + ".every(one => one.scrollWidth <= one.parentElement.clientWidth + 1)")));
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         await LabPageDriver.AssertNoHorizontalOverflowAsync(page, page.Url);
         watched.AssertNoErrors();
@@ -50,7 +51,7 @@ public sealed class RunComparisonBrowserTests(BrowserFixture fixture) : BrowserT
         var (one, other) = (await CreateRunAsync(1), await CreateRunAsync(2));
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, $"/compare?a={one}&b={other}");
         var page = watched.Page;
-        var (areas, card) = (page.Locator("[data-ready] .chart-area"), page.Locator(".chart-card"));
+        var (areas, card) = (page.Locator(".chart-area"), page.Locator(".chart-card"));
         await Expect(areas).ToHaveCountAsync(3);
         Assert.Empty(await PictureGeometry.FindProblemsAsync(page, "Compare"));
 
@@ -77,7 +78,7 @@ public sealed class RunComparisonBrowserTests(BrowserFixture fixture) : BrowserT
         await using var watched =
             await MonitoredBrowserPage.OpenAsync(fixture, $"/lab/{await CreateRunAsync(1)}?v=plots");
         var page = watched.Page;
-        var area = page.Locator(".chart-stack[data-ready] .chart-area").First;
+        var area = page.Locator(".chart-stack .chart-area").First;
         await Expect(area).ToBeVisibleAsync();
         Assert.Empty(await PictureGeometry.FindProblemsAsync(page, "Plots"));
 

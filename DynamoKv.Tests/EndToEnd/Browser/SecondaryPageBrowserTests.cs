@@ -34,8 +34,10 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
             await AccessibilityAudit.AssertNoSeriousViolationsAsync(watched.Page);
             await MonitoredBrowserPage.SetColorSchemeAsync(watched.Page, ColorScheme.Dark);
             await AccessibilityAudit.AssertNoSeriousViolationsAsync(watched.Page, isRecheck: true);
-            Assert.Equal((path, 375), (path, await watched.Page.EvaluateAsync<int>("() => Math.max(document.documentElement.scrollWidth, 375)")));
-            Assert.Equal((path, ""), (path, await watched.Page.EvaluateAsync<string>(FindClippedTablesScript)));
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.Equal((path, 375), (path, await watched.Page.EvaluateAsync<int>("() => Math.max(document.documentElement.scrollWidth, 375)"))));
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.Equal((path, ""), (path, await watched.Page.EvaluateAsync<string>(FindClippedTablesScript))));
             await MonitoredBrowserPage.SetColorSchemeAsync(watched.Page, ColorScheme.Light);
         }
 
@@ -84,7 +86,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
         // Waits until all three settings have been applied.
         await Expect(page.Locator("html[data-letters=off][data-motion=off] .shell.is-dark")).ToBeVisibleAsync();
 
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await Expect(page.Locator(".shell.is-dark")).ToBeVisibleAsync();
         await Expect(page.Locator("html[data-letters=off][data-motion=off]")).ToHaveCountAsync(1);
         await ChooseAsync(page, SettingsText.Projector, SettingsText.On);
@@ -102,6 +104,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
         await menu.GetByRole(AriaRole.Link, new LocatorGetByRoleOptions { Name = "Learn" }).PressAsync("Enter");
 
         await Expect(watched.Page).ToHaveURLAsync(new Regex("/lessons$"));
+        await watched.Page.WaitUntilReadyAsync();
         await watched.Page.Keyboard.PressAsync("?");
         await Expect(watched.Page.GetByRole(AriaRole.Dialog)).ToBeVisibleAsync();
         await watched.Page.Keyboard.PressAsync("Escape");
@@ -116,7 +119,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
 
     private async Task NavigateAsync(IPage page, string path)
     {
-        await page.GotoAsync(fixture.Address + path);
+        await page.GotoAndWaitAsync(fixture.Address + path);
         await Expect(page.Locator("main h1")).ToBeVisibleAsync();
         await Expect(page.GetByText(KeyText.Loading)).ToHaveCountAsync(0);
     }

@@ -74,17 +74,20 @@ public sealed class SpaceTimeMessageLabelTests(BrowserFixture fixture) : Browser
     {
         var run = fixture.Runs.CreateDemo(null);
         run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(6)), TestContext.Current.CancellationToken);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/help", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = 900 } });
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture, new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = 900 } });
         var labelCount = 0;
         for (var part = 1; part <= SampleCount; part++)
         {
-            await watched.Page.GotoAsync(
+            await watched.Page.GotoAndWaitAsync(
                 $"{fixture.Address}/lab/{run.Name}?e={run.LastEvent * part / SampleCount}&v=flow&sel=flow:all");
             await Assertions.Expect(watched.Page.Locator(".flow-host[data-placed]")).ToBeVisibleAsync();
-            var result = await watched.Page.EvaluateAsync<LabelOverlapResult>(FindOverlapsScript);
-            Assert.Empty(result.Crossed);
-            labelCount += result.Count;
+            await PageAssert.EventuallyAsync(async () =>
+            {
+                var result = await watched.Page.EvaluateAsync<LabelOverlapResult>(FindOverlapsScript);
+                Assert.Empty(result.Crossed);
+                labelCount += result.Count;
+            });
         }
 
         Assert.True(labelCount >= SampleCount, $"Only {labelCount} messages are labeled.");

@@ -67,8 +67,9 @@ public sealed class TeachBrowserTests(BrowserFixture fixture) : BrowserTest, IDi
         var titles = teacher.Page.Locator(".lesson-name");
         await Expect(titles.First).ToBeVisibleAsync();
 
-        Assert.Empty(await titles.EvaluateAllAsync<string[]>(
-            "all => all.filter(title => title.scrollWidth > title.clientWidth).map(title => title.textContent)"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Empty(await titles.EvaluateAllAsync<string[]>(
+                "all => all.filter(title => title.scrollWidth > title.clientWidth).map(title => title.textContent)")));
     }
 
     /// <summary>Returns the one-based number of the slide with the vote.</summary>
@@ -86,5 +87,6 @@ public sealed class TeachBrowserTests(BrowserFixture fixture) : BrowserTest, IDi
     }
 
     private static async Task AssertOnlyResultsScrollAsync(IPage page) =>
-        Assert.Equal(["results"], await page.EvaluateAsync<string[]>(FindScrollingScript));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Equal(["results"], await page.EvaluateAsync<string[]>(FindScrollingScript)));
 }

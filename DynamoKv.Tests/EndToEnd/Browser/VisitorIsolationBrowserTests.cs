@@ -30,7 +30,7 @@ public sealed class VisitorIsolationBrowserTests(BrowserFixture fixture) : Brows
         await Expect(other.Page.GetByText(LabText.OtherUsersRun)).ToHaveCountAsync(0);
         await Expect(HomePageDriver.GetNodeRow(other.Page, "C", "down")).ToBeVisibleAsync();
 
-        await one.Page.ReloadAsync(); // The owner is still recognized after a reload.
+        await one.Page.ReloadAndWaitAsync(); // The owner is still recognized after a reload.
         await HomePageDriver.ContinueInLabAsync(one.Page);
         await LabPageDriver.OpenDrawerAsync(one.Page, LabControlText.TabNodes);
         await Expect(HomePageDriver.GetNodeRow(one.Page, "C", "up")).ToBeVisibleAsync();

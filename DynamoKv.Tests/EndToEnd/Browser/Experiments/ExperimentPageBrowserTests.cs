@@ -59,7 +59,7 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         await page.Keyboard.PressAsync("Escape");
 
         await Expect(bar.Locator("button")).ToBeFocusedAsync();
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await Expect(await user.ShowYamlAsync()).ToHaveValueAsync(new Regex(@"at: 4s, for: 11s, crash: \{ node: D"));
     });
 
@@ -76,7 +76,8 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         await user.ClickButtonAsync(ExperimentPageText.EditInForm);
 
         await Expect(HomePageDriver.GetButton(page.Locator("main"), "Requests: 30 per second")).ToBeVisibleAsync();
-        await Expect(page.Locator(".verdict-list:not([open]) summary")).ToContainTextAsync("8 of 8 runs");
+        await Expect(page.Locator(".verdict-list:not([open]) summary"))
+            .ToContainTextAsync("8 of 8 runs", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
     });
 
     [Fact]
@@ -111,9 +112,10 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
 
         await user.ClickButtonAsync(ExperimentPageText.Save);
         await Expect(page).ToHaveURLAsync(new Regex(@"/experiments/saved/\d+$"));
-        await page.GotoAsync(page.Url.Replace("saved/", "", StringComparison.Ordinal) + "/sweep");
+        await page.GotoAndWaitAsync(page.Url.Replace("saved/", "", StringComparison.Ordinal) + "/sweep");
 
-        await Expect(page.GetByText("4 of 4 seeds")).ToBeVisibleAsync();
+        await Expect(page.GetByText("4 of 4 seeds"))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(user.Headline).ToHaveTextAsync(answer);
     });
 
@@ -150,7 +152,8 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         await user.ClickButtonAsync("5");
         await user.CloseMenuAsync();
 
-        await Expect(page.GetByText("4 of 4 seeds")).ToBeVisibleAsync();
+        await Expect(page.GetByText("4 of 4 seeds"))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(user.Headline).ToBeVisibleAsync();
     });
 
@@ -182,8 +185,11 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
     private async Task RunAsync(Func<IPage, ExperimentPageDriver, Task> test)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/" + ExperimentLink.Create(Scenario));
-        await Expect(watched.Page.GetByText("4 of 4 seeds")).ToBeVisibleAsync();
-        await Expect(watched.Page.Locator(".experiment-results[data-running]")).ToHaveCountAsync(0);
+        await Expect(watched.Page.GetByText("4 of 4 seeds"))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await Expect(watched.Page.Locator(".experiment-results[data-running]"))
+            .ToHaveCountAsync(0, new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await watched.Page.WaitUntilReadyAsync();
         await PictureGeometry.WaitUntilSettledAsync(watched.Page);
         await test(watched.Page, new ExperimentPageDriver(watched.Page));
         watched.AssertNoErrors();

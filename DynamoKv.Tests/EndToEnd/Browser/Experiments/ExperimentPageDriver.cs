@@ -37,7 +37,8 @@ internal sealed class ExperimentPageDriver(IPage page)
         ClickAsync(page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = title }));
 
     /// <summary>Waits until the sentence matches, which can take several seeds.</summary>
-    public Task ExpectAnswerAsync(string pattern) => Expect(Headline).ToHaveTextAsync(new Regex(pattern));
+    public Task ExpectAnswerAsync(string pattern) =>
+        Expect(Headline).ToHaveTextAsync(new Regex(pattern), new() { Timeout = ChromiumLauncher.LongTimeoutMs });
 
     /// <summary>Returns the scenario's text, and leaves the page in its YAML mode.</summary>
     public async Task<ILocator> ShowYamlAsync()

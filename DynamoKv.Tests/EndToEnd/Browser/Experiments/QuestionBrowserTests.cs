@@ -28,7 +28,8 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
-    private static readonly LocatorAssertionsToContainTextOptions Patiently = new() { Timeout = 180_000 };
+    private static readonly LocatorAssertionsToContainTextOptions Patiently =
+        new() { Timeout = ChromiumLauncher.LongTimeoutMs };
 
     [Fact]
     public Task Losing_one_of_three_sites_loses_no_writes() => AskAsync("A data center is lost", async (page, user) =>
@@ -40,8 +41,9 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
 
         // A quorum needs a round trip to another site.
         await Expect(user.GetValue(ResultText.AllRequests, "put_p99_ms"))
-            .ToHaveTextAsync(new Regex(@"p99 [1-4]\d\d ms"));
-        await Expect(user.GetValue(ResultText.AllRequests, "lost_writes")).ToHaveTextAsync("Ruled out");
+            .ToHaveTextAsync(new Regex(@"p99 [1-4]\d\d ms"), new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await Expect(user.GetValue(ResultText.AllRequests, "lost_writes"))
+            .ToHaveTextAsync("Ruled out", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
     });
 
@@ -67,9 +69,10 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
     {
         await user.ClickAsync(page.GetByLabel("Draw R = 3, W = 3"));
         await Expect(page).ToHaveURLAsync(new Regex(@"rows=[\d-]+9$"));
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
 
-        await Expect(page.Locator(".period-values tbody th").Last).ToHaveTextAsync("R = 3, W = 3");
+        await Expect(page.Locator(".period-values tbody th").Last)
+            .ToHaveTextAsync("R = 3, W = 3", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
     });
 
     [Fact]
@@ -87,7 +90,8 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".fault-bar", new PageLocatorOptions { HasText = "D pauses" })).ToBeVisibleAsync();
         await user.ClickAsync(page.Locator("[aria-controls=compare-0]"));
         await user.ClickButtonAsync(SetupText.R);
-        await Expect(user.GetValue("R = 3", "failed_reads")).ToBeVisibleAsync();
+        await Expect(user.GetValue("R = 3", "failed_reads"))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await user.ClickButtonAsync(ExperimentPageText.Share);
         await user.ClickButtonAsync(ExperimentPageText.CopyLink);
         await Expect(page.GetByText(ExperimentPageText.LinkCopied)).ToBeVisibleAsync();
@@ -95,9 +99,10 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         var link = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
         watched.AssertNoErrors();
         await using var other = await RealServer.StartAsync();
-        await page.GotoAsync(other.Address + new Uri(link).PathAndQuery);
+        await page.GotoAndWaitAsync(other.Address + new Uri(link).PathAndQuery);
         await Expect(page.Locator(".fault-bar", new PageLocatorOptions { HasText = "D pauses" })).ToBeVisibleAsync();
-        await Expect(page.Locator(".period-values").First.Locator("tbody th")).ToHaveTextAsync(["R = 1", "R = 2", "R = 3"]);
+        await Expect(page.Locator(".period-values").First.Locator("tbody th"))
+            .ToHaveTextAsync(["R = 1", "R = 2", "R = 3"], new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         Assert.InRange(user.Clicks, 1, MaxClicksFromTheLab);
     }
 
@@ -111,8 +116,9 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         {
             var name = Path.GetFileNameWithoutExtension(path);
             await page.SetViewportSizeAsync(1280, 720);
-            await page.GotoAsync($"{fixture.Address}/experiments/{name}");
-            await Expect(page.Locator(".chart-picture").First).ToBeVisibleAsync();
+            await page.GotoAndWaitAsync($"{fixture.Address}/experiments/{name}");
+            await Expect(page.Locator(".chart-picture").First)
+                .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
             problems.AddRange(await PictureGeometry.FindProblemsAsync(page, name));
             if (path.Contains("questions", StringComparison.Ordinal) && await page.EvaluateAsync<bool>(
                 "() => ['html', '.experiment-results', '.experiment-fields'].map(one => document.querySelector(one)).some(box => box.scrollHeight > box.clientHeight)"))

@@ -15,10 +15,13 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync(CreatePausedRunPath(), 375, 740);
         var page = watched.Page;
-        Assert.Equal(740, await GetBottomAsync(page, PlaybackBarSelector));
-        Assert.InRange(await GetTopAsync(page, PlaybackBarSelector), 580, 740);
+        await PageAssert.EventuallyAsync(async () =>
+        {
+            Assert.Equal(740, await GetBottomAsync(page, PlaybackBarSelector));
+            Assert.InRange(await GetTopAsync(page, PlaybackBarSelector), 580, 740);
 
-        Assert.InRange(await GetBottomAsync(page, ".ring-picture"), 0, await GetTopAsync(page, PlaybackBarSelector));
+            Assert.InRange(await GetBottomAsync(page, ".ring-picture"), 0, await GetTopAsync(page, PlaybackBarSelector));
+        });
         await HomePageDriver.GetPlaybackButton(page, "Play").ClickAsync();
         await Expect(HomePageDriver.GetPlaybackButton(page, "Pause")).ToBeVisibleAsync();
         watched.AssertNoErrors();
@@ -40,7 +43,8 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
 
         // This caption takes two lines on a phone.
         await Expect(page.Locator("#view-ring + .view-now")).ToContainTextAsync(RingText.LeadNotWritten);
-        Assert.Equal(before, (await GetTopAsync(page, "svg.ring"), await GetTopAsync(page, ".lab-controls")));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Equal(before, (await GetTopAsync(page, "svg.ring"), await GetTopAsync(page, ".lab-controls"))));
         watched.AssertNoErrors();
     }
 
@@ -48,8 +52,9 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     public async Task A_lesson_shows_the_whole_ring_above_the_playback_bar()
     {
         await using var watched = await OpenAsync("/lessons/n-r-w", 1280, 720);
-        Assert.InRange(await GetBottomAsync(watched.Page, ".ring-picture"), 0,
-            await GetTopAsync(watched.Page, ".lesson-timeline"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.InRange(await GetBottomAsync(watched.Page, ".ring-picture"), 0,
+                await GetTopAsync(watched.Page, ".lesson-timeline")));
         watched.AssertNoErrors();
     }
 
@@ -71,8 +76,8 @@ public sealed class InitialViewportTests(BrowserFixture fixture) : BrowserTest
     private async Task<MonitoredBrowserPage> OpenAsync(string path, int width, int height)
     {
         var watched = await MonitoredBrowserPage.OpenAsync(fixture, path, new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = height } });
-        await Expect(watched.Page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
         await Expect(watched.Page.Locator("svg.ring .node")).ToHaveCountAsync(5);
+        await PictureGeometry.WaitUntilSettledAsync(watched.Page);
         return watched;
     }
 }

@@ -192,7 +192,7 @@ public sealed class LabKeyboardTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.GetByRole(AriaRole.Dialog)).ToHaveCountAsync(0);
 
         await page.EvaluateAsync("() => localStorage.setItem('dynamokv-settings', '{\"has_letter_keys\": false}')");
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await LabPageDriver.WaitUntilReadyAsync(page);
         await Expect(page.Locator("html[data-letters=off]")).ToHaveCountAsync(1);
         foreach (var letter in new[] { "2", "t", "f", ".", "n", "?" })
@@ -235,7 +235,7 @@ public sealed class LabKeyboardTests(BrowserFixture fixture) : BrowserTest
         await keys.PressAsync("t");
         await keys.PressAsync("q");
         await Expect(HomePageDriver.GetButton(pane, ViewText.AsDiagram)).ToHaveAttributeAsync("title", $"{ViewText.AsDiagramHint} (Q)");
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await LabPageDriver.WaitUntilReadyAsync(page);
         await keys.PressAsync("q");
         await Expect(HomePageDriver.GetButton(pane, ViewText.AsDiagram)).ToBeVisibleAsync();

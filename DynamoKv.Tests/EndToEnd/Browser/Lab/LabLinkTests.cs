@@ -25,7 +25,7 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
         await using var sender = await MonitoredBrowserPage.OpenAsync(
             fixture, $"/lab/{run.Name}",
             new BrowserNewContextOptions { Permissions = ["clipboard-read", "clipboard-write"] });
-        await using var recipient = await MonitoredBrowserPage.OpenAsync(fixture, "/help");
+        await using var recipient = await MonitoredBrowserPage.CreateAsync(fixture);
         await LabPageDriver.WaitUntilReadyAsync(sender.Page);
 
         for (var index = 0; index < RandomLinkCount; index++)
@@ -39,9 +39,10 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
 
             await recipient.Page.GotoAsync(link);
             await LabPageDriver.WaitUntilReadyAsync(recipient.Page);
-            await recipient.Page.WaitForURLAsync(address); // The run is already open, so the link redirects to it.
+            await Expect(recipient.Page).ToHaveURLAsync(address); // The run is already open, so the link redirects to it.
             await WaitForViewsAndPositionAsync(recipient.Page, url);
-            Assert.Equal(shown, await CapturePageStateAsync(recipient.Page));
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.Equal(shown, await CapturePageStateAsync(recipient.Page)));
         }
 
         sender.AssertNoErrors();
@@ -63,7 +64,7 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
         await using var recipient = await MonitoredBrowserPage.OpenAsync(fixture, link[fixture.Address.Length..]);
         await LabPageDriver.WaitUntilReadyAsync(recipient.Page);
         await HomePageDriver.ExpectEventAsync(recipient.Page, 60);
-        Assert.DoesNotContain($"/{run.Name}?", recipient.Page.Url, StringComparison.Ordinal);
+        await Expect(recipient.Page).Not.ToHaveURLAsync(new Regex($"/{run.Name}[?]"));
         recipient.AssertNoErrors();
     }
 
@@ -88,7 +89,7 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".note-bad")).ToContainTextAsync("“run-9999” no longer exists");
         await HomePageDriver.ExpectEventAsync(page, 40);
 
-        await page.GotoAsync(fixture.Address + "/lab/run-9999?e=40");
+        await page.GotoAndWaitAsync(fixture.Address + "/lab/run-9999?e=40");
         await Expect(page.GetByRole(AriaRole.Heading, new() { Name = RunPageText.UnknownRunTitle })).ToBeVisibleAsync();
         await Expect(page.GetByText("no run named “run-9999”")).ToBeVisibleAsync();
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
@@ -115,7 +116,7 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".note-bad")).ToHaveCountAsync(0);
 
         fixture.Runs.Close(run.Name);
-        await page.GotoAsync(fixture.Address + $"/lab/{run.Name}?e=40&v=log");
+        await page.GotoAndWaitAsync(fixture.Address + $"/lab/{run.Name}?e=40&v=log");
         await Expect(page.GetByRole(AriaRole.Heading, new() { Name = LabText.ClosedTitle })).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = LabText.Reopen }).ClickAsync();
         await LabPageDriver.WaitUntilReadyAsync(page);

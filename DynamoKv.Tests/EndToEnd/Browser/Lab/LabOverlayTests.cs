@@ -11,7 +11,6 @@ public sealed class LabOverlayTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync();
         var page = watched.Page;
-        await page.Locator("[data-gestures=heard]").WaitForAsync();
         await PictureGeometry.WaitUntilSettledAsync(page);
 
         foreach (var node in await page.Locator(".ring .node").AllAsync())

@@ -35,8 +35,8 @@ internal static class LabPageDriver
     /// <summary>Waits until the Lab is visible and keyboard shortcuts are active.</summary>
     public static async Task WaitUntilReadyAsync(IPage page)
     {
-        await Expect(page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
         await Expect(page.Locator(".lab")).ToBeVisibleAsync();
+        await page.WaitUntilReadyAsync();
     }
 
     /// <summary>Waits until exactly the given views are open, in the given order.</summary>
@@ -46,13 +46,16 @@ internal static class LabPageDriver
     /// <summary>Fails if the page is wider than the viewport, and lists the overflowing elements.</summary>
     public static async Task AssertNoHorizontalOverflowAsync(IPage page, string description)
     {
-        var overflowing = await page.EvaluateAsync<string[]>(
-            """
-            () => document.documentElement.scrollWidth <= innerWidth ? [] : [`${document.documentElement.scrollWidth} of ${innerWidth}`,
-              ...[...document.querySelectorAll('main *')].filter(element => element.getBoundingClientRect().right > innerWidth + 1)
-                .map(element => `${element.tagName}.${element.getAttribute('class')}`).slice(0, 12)]
-            """);
-        Assert.True(overflowing.Length == 0, $"{description} overflows the viewport: {string.Join(' ', overflowing)}");
+        await PageAssert.EventuallyAsync(async () =>
+        {
+            var overflowing = await page.EvaluateAsync<string[]>(
+                """
+                () => document.documentElement.scrollWidth <= innerWidth ? [] : [`${document.documentElement.scrollWidth} of ${innerWidth}`,
+                  ...[...document.querySelectorAll('main *')].filter(element => element.getBoundingClientRect().right > innerWidth + 1)
+                    .map(element => `${element.tagName}.${element.getAttribute('class')}`).slice(0, 12)]
+                """);
+            Assert.True(overflowing.Length == 0, $"{description} overflows the viewport: {string.Join(' ', overflowing)}");
+        });
     }
 
     public static string FormatNumber(long number) => number.ToString(CultureInfo.InvariantCulture);

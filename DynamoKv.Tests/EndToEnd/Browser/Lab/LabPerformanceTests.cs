@@ -48,7 +48,7 @@ public sealed class LabPerformanceTests(BrowserFixture fixture, ITestOutputHelpe
     public async Task Panning_and_zooming_5000_messages_makes_no_server_calls()
     {
         var run = CreateLongRun(fixture, 60_000);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", CreateAnimatedOptions(1440));
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, CreateAnimatedOptions(1440));
         var page = watched.Page;
         var calls = 0;
         // Ignore short WebSocket frames, which are keep-alive pings.
@@ -58,7 +58,9 @@ public sealed class LabPerformanceTests(BrowserFixture fixture, ITestOutputHelpe
         await page.Locator(".flow-depth").ClickAsync();
         await page.GetByRole(AriaRole.Option, new() { Name = "5,000" }).ClickAsync();
         await Expect(page.GetByRole(AriaRole.Listbox)).ToBeHiddenAsync();
-        await Expect(page.Locator(".flow-strands path").First).ToBeAttachedAsync(new() { Timeout = 60_000 });
+        await Expect(page.Locator(".flow-strands path").First)
+            .ToBeAttachedAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await page.WaitUntilReadyAsync();
         var drawn = await page.EvaluateAsync<int>("() => [...document.querySelectorAll('.flow-strands path')].reduce((sum, path) => sum + Number(path.dataset.count), 0)");
         Assert.InRange(drawn, 4_900, 5_100);
         await SessionTestHarness.WithTimeout(page.EvaluateAsync(
@@ -86,13 +88,14 @@ public sealed class LabPerformanceTests(BrowserFixture fixture, ITestOutputHelpe
         await using var server = await RealServer.StartAsync();
         foreach (var visit in (string[])["the first visit", "a later one"])
         {
-            await using var context = await browser.NewContextAsync(CreateAnimatedOptions());
-            var page = await context.NewPageAsync();
+            await using var watched =
+                await MonitoredBrowserPage.CreateAsync(browser, server.Address, CreateAnimatedOptions());
+            var page = watched.Page;
             var clock = Stopwatch.StartNew();
             await page.GotoAsync(server.Address);
             await Expect(HomePageDriver.GetRing(page)).ToBeVisibleAsync();
             var time = clock.Elapsed.TotalMilliseconds;
-            Assert.Equal(5, await page.Locator("svg.ring .node").CountAsync());
+            await Expect(page.Locator("svg.ring .node")).ToHaveCountAsync(5);
             ReportMetric($"the first page, {visit}: ring visible after {time:0} ms", time < 2_000);
         }
     }
@@ -108,10 +111,11 @@ public sealed class LabPerformanceTests(BrowserFixture fixture, ITestOutputHelpe
         await using var watched = await MonitoredBrowserPage.OpenAsync(browser, server.Address, "/help", CreateAnimatedOptions());
         var clock = Stopwatch.StartNew();
         await watched.Page.GotoAsync($"{server.Address}/lab/{run.Name}?e=0&v=ring");
-        await Expect(watched.Page.GetByLabel($"Ring with {nodes.ToString(CultureInfo.InvariantCulture)} nodes", new() { Exact = false })).ToBeVisibleAsync();
+        await Expect(watched.Page.GetByLabel($"Ring with {nodes.ToString(CultureInfo.InvariantCulture)} nodes", new() { Exact = false }))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         var time = clock.Elapsed.TotalMilliseconds;
 
-        Assert.Equal(nodes, await watched.Page.Locator(".pane .node").CountAsync());
+        await Expect(watched.Page.Locator(".pane .node")).ToHaveCountAsync(nodes);
         ReportMetric($"a ring of {nodes:N0} nodes with {run.Ring.Tokens.Length:N0} tokens opens in {time:0} ms", time < 2_000);
         var last = run.Current.Head.Nodes.Keys.Last();
         // With this many nodes, the list renders only the visible rows.
@@ -126,7 +130,7 @@ public sealed class LabPerformanceTests(BrowserFixture fixture, ITestOutputHelpe
     public async Task Every_view_can_seek_to_any_event_in_a_long_run()
     {
         var run = CreateLongRun(fixture, IsFullMeasurement ? 1_000_000 : 30_000);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", CreateAnimatedOptions());
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, CreateAnimatedOptions());
         var page = watched.Page;
         var random = new DeterministicRandom(6);
         var key = run.Current.Head.Nodes.Values.SelectMany(node => node.Rows.Keys).Order().First();
@@ -167,7 +171,8 @@ public sealed class LabPerformanceTests(BrowserFixture fixture, ITestOutputHelpe
         var count = IsFullMeasurement ? 30 : 3;
         // Forcing a garbage collection would pause all other tests for seconds.
         var bytes = GC.GetTotalMemory(forceFullCollection: IsFullMeasurement);
-        await using var context = await fixture.Browser.NewContextAsync();
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, CreateAnimatedOptions());
+        var context = watched.Page.Context;
         await context.AddInitScriptAsync(RenderLagMeter.RecorderScript);
         var pages = new List<IPage>();
         for (var index = 0; index < count; index++)

@@ -20,7 +20,7 @@ public sealed class LabViewLayoutTests(BrowserFixture fixture) : BrowserTest
     public async Task Views_are_accessible_and_fit_in_every_theme_and_width()
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", new BrowserNewContextOptions { ColorScheme = ColorScheme.Light });
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, new BrowserNewContextOptions { ColorScheme = ColorScheme.Light });
         var page = watched.Page;
         List<string> findings = [];
         foreach (var views in ViewGroups)
@@ -67,8 +67,8 @@ public sealed class LabViewLayoutTests(BrowserFixture fixture) : BrowserTest
     public async Task Each_view_fits_the_viewport_alone_and_next_to_another_view(int width)
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/help", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = 900 } });
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture, new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = 900 } });
         var page = watched.Page;
         await OpenViewsAsync(page, run.Name, run.LastEvent / 2, ["Plots"]);
         var last = "Plots";
@@ -95,18 +95,19 @@ public sealed class LabViewLayoutTests(BrowserFixture fixture) : BrowserTest
     public async Task Views_stay_readable_side_by_side_and_on_a_phone()
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/help",
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture,
             new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1440, Height = 900 } });
         var page = watched.Page;
         await OpenViewsAsync(page, run.Name, run.LastEvent, ["Ring", "Flow", "Versions"]);
         foreach (var view in (string[])["Ring", "Flow", "Versions"])
         {
-            Assert.True((await LabPageDriver.GetPane(page, view).BoundingBoxAsync())!.Width > 430, $"{view} is too narrow.");
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.True((await LabPageDriver.GetPane(page, view).BoundingBoxAsync())!.Width > 430, $"{view} is too narrow."));
         }
 
         await SetThemeAndWidthAsync(page, ColorScheme.Light, 375);
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await LabPageDriver.WaitUntilReadyAsync(page);
         await page.WaitForFunctionAsync("""
             () => {
@@ -122,15 +123,15 @@ public sealed class LabViewLayoutTests(BrowserFixture fixture) : BrowserTest
     public async Task A_300_character_key_without_spaces_does_not_overflow_the_page()
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/help",
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture,
             new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1440, Height = 900 } });
         var page = watched.Page;
         var key = new string('k', 300);
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=ring,versions&k={key}");
         await Expect(LabPageDriver.GetPane(page, "Versions").Locator(".empty-view")).ToContainTextAsync(key);
         await LabPageDriver.AssertNoHorizontalOverflowAsync(page, "The Lab");
-        await page.GotoAsync($"{fixture.Address}/keys/{key}");
+        await page.GotoAndWaitAsync($"{fixture.Address}/keys/{key}");
         await Expect(page.Locator("h1")).ToContainTextAsync(key);
         await LabPageDriver.AssertNoHorizontalOverflowAsync(page, "The page of the key");
         watched.AssertNoErrors();

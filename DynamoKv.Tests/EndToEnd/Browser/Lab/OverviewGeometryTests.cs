@@ -47,8 +47,9 @@ public sealed class OverviewGeometryTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync(fixture.Runs.Create(null));
         await PictureGeometry.WaitUntilSettledAsync(watched.Page);
-        Assert.InRange(await watched.Page.Locator(".bands")
-            .EvaluateAsync<double>("band => band.getBoundingClientRect().width"), 460, 600);
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.InRange(await watched.Page.Locator(".bands")
+                .EvaluateAsync<double>("band => band.getBoundingClientRect().width"), 460, 600));
     }
 
     [Theory]
@@ -82,8 +83,9 @@ public sealed class OverviewGeometryTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await OpenAsync(fixture.Runs.Create(null));
         await watched.Page.SetViewportSizeAsync(375, 720);
         await PictureGeometry.WaitUntilSettledAsync(watched.Page);
-        Assert.InRange(
-            await watched.Page.Locator(".picture-surface").First.EvaluateAsync<double>("one => one.clientHeight"), 432, 720);
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.InRange(
+                await watched.Page.Locator(".picture-surface").First.EvaluateAsync<double>("one => one.clientHeight"), 432, 720));
     }
 
     [Theory]
@@ -123,10 +125,12 @@ public sealed class OverviewGeometryTests(BrowserFixture fixture) : BrowserTest
             problems.AddRange(await PictureGeometry.FindProblemsAsync(page, $"overview at {width}"));
             await Expect(page.Locator("svg.picture")).ToHaveCountAsync(4);
             await Expect(page.Locator(".version.is-current")).ToHaveCountAsync(siblings);
-            Assert.Equal([width, height], await page.Locator("html")
-                .EvaluateAsync<int[]>("root => [root.scrollWidth, root.scrollHeight]"));
-            Assert.True(width == 375 || await page.Locator(".is-tall")
-                .CountAsync() == 0, $"A picture scrolls at {width} pixels.");
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.Equal([width, height], await page.Locator("html")
+                    .EvaluateAsync<int[]>("root => [root.scrollWidth, root.scrollHeight]")));
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.True(width == 375 || await page.Locator(".is-tall")
+                    .CountAsync() == 0, $"A picture scrolls at {width} pixels."));
         }
 
         foreach (var view in ViewCatalog.Overview.Append(ViewKind.Gossip))

@@ -26,7 +26,7 @@ public sealed class PictureResizeTests(BrowserFixture fixture) : BrowserTest
     {
         var run = fixture.Runs.Create(CartsScenario.Create(42, new Quorum(3, 2, 2)), seed: null);
         run.Controls!.AdvanceTo(CartsScenario.ReadyAt, TestContext.Current.CancellationToken);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", new BrowserNewContextOptions());
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, new BrowserNewContextOptions());
         var page = watched.Page;
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}");
         Assert.True(await page.EvaluateAsync<bool>("""

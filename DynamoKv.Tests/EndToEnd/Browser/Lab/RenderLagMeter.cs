@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Microsoft.Playwright;
 
@@ -18,28 +19,56 @@ internal static class RenderLagMeter
         """;
 
     /// <summary>
-    /// Observes the run for the given duration and returns each page's display delays in milliseconds.
+    /// Observes the run for the given duration, or longer until every page has displayed an event, and returns each
+    /// page's display delays in milliseconds.
     /// </summary>
     public static async Task<double[][]> MeasureLagsAsync(IClusterSession run, IReadOnlyList<IPage> pages, TimeSpan duration)
     {
-        var publishedAt = new Dictionary<long, double>();
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        timeout.CancelAfter(duration);
+        var publishedAt = new ConcurrentDictionary<long, double>();
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var clock = Stopwatch.StartNew();
-        var startMs = (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).TotalMilliseconds;
+        var recording = RecordTicksAsync(run, publishedAt, stop.Token);
+        double[][] lags = [];
         try
         {
-            await foreach (var tick in run.WatchAsync(timeout.Token))
+            await Eventually.AssertAsync(HasEnoughSamplesAsync, "every page has displayed a new event");
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await recording;
+        }
+
+        return lags;
+
+        async Task<bool> HasEnoughSamplesAsync()
+        {
+            if (clock.Elapsed < duration)
             {
-                publishedAt.TryAdd(tick.Playback.LastEvent, startMs + clock.Elapsed.TotalMilliseconds);
+                return false;
+            }
+
+            var seen = await Task.WhenAll(pages.Select(page => page.EvaluateAsync<double[][]>("() => window.seen")));
+            lags = [.. seen.Select(page => page.Where(sample => publishedAt.ContainsKey((long)sample[0]))
+                .Select(sample => sample[1] - publishedAt[(long)sample[0]]).ToArray())];
+            return lags.All(page => page.Length > 0);
+        }
+    }
+
+    private static async Task RecordTicksAsync(
+        IClusterSession run, ConcurrentDictionary<long, double> publishedAt, CancellationToken cancellation)
+    {
+        try
+        {
+            await foreach (var tick in run.WatchAsync(cancellation))
+            {
+                var nowMs = (DateTimeOffset.UtcNow - DateTimeOffset.UnixEpoch).TotalMilliseconds;
+                publishedAt.TryAdd(tick.Playback.LastEvent, nowMs);
             }
         }
         catch (OperationCanceledException)
         {
             // The measurement period is over.
         }
-
-        var seen = await Task.WhenAll(pages.Select(page => page.EvaluateAsync<double[][]>("() => window.seen")));
-        return [.. seen.Select(page => page.Where(sample => publishedAt.ContainsKey((long)sample[0])).Select(sample => sample[1] - publishedAt[(long)sample[0]]).ToArray())];
     }
 }

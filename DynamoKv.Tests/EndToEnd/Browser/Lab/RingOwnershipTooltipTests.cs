@@ -25,8 +25,8 @@ public sealed class RingOwnershipTooltipTests(BrowserFixture fixture) : BrowserT
     public async Task Hovering_over_the_ownership_band_shows_the_position_and_its_owner(int width)
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/help",
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture,
             new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = 760 } });
         await LabPageDriver.NavigateAsync(watched.Page, fixture, $"/lab/{run.Name}?e={LabPageDriver.FormatNumber(run.LastEvent)}");
         await Assertions.Expect(watched.Page.Locator(".band")).ToHaveCountAsync(5);

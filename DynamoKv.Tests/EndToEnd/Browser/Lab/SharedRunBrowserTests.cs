@@ -1,4 +1,5 @@
 // Tests several users sharing one run, and a server restart while a page is open.
+using System.Text.RegularExpressions;
 using DynamoKv.Tests.Hosting;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -62,6 +63,7 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
         var leftPosition = await HomePageDriver.PauseAsync(page);
         await page.Keyboard.PressAsync("Shift+Digit6");
         await LabPageDriver.WaitForViewsAsync(page, "Flow", "Versions", "Merkle", "Log");
+        await Expect(page).ToHaveURLAsync(new Regex("v=[^&]*log")); // The URL changes after the views.
         var link = page.Url;
 
         await using var second = await first.RestartAsync(() => Expect(page.GetByText(ShellText.StoppedTitle)).ToBeVisibleAsync());
@@ -71,19 +73,15 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
         await LabPageDriver.WaitUntilReadyAsync(page);
         await HomePageDriver.ExpectEventAsync(page, leftPosition);
         await LabPageDriver.WaitForViewsAsync(page, "Flow", "Versions", "Merkle", "Log");
-        Assert.Equal(link, page.Url);
+        await Expect(page).ToHaveURLAsync(link);
     }
 
     /// <summary>Clicks a button, unless the other browser has already caused it to be removed or disabled.</summary>
     private static async Task ClickIfAvailableAsync(ILocator button)
     {
-        try
+        if (!await FailureEvidence.TryAsync<TimeoutException>(() => button.ClickAsync(new() { Timeout = 5_000 })))
         {
-            await button.ClickAsync(new LocatorClickOptions { Timeout = 5_000 });
-        }
-        catch (TimeoutException)
-        {
-            Assert.False(await button.IsVisibleAsync() && await button.IsEnabledAsync(), "The button is visible and enabled, but the click timed out.");
+            await Expect(button.And(button.Page.Locator(":enabled"))).ToBeHiddenAsync();
         }
     }
 }

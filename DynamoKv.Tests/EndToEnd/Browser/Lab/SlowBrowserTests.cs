@@ -14,7 +14,7 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task A_stalled_browser_skips_intermediate_renders()
     {
         var run = fixture.Runs.Create(seed: 12);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help");
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
         var page = watched.Page;
         var proxy = new PausableWebSocketProxy();
         await page.RouteWebSocketAsync(new Regex("/_blazor"), proxy.Attach);
@@ -23,6 +23,7 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
         await HomePageDriver.ExpectOtherEventAsync(page, 0);
 
         proxy.Hold();
+        await Eventually.AssertAsync(() => Task.FromResult(proxy.HeldRenderBatchCount > 0), "a render is held back");
         await SessionTestHarness.WithTimeout(WaitForTicksAsync(run, 40));
         var latestEvent = run.LastEvent;
 
@@ -36,7 +37,7 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task Closing_a_view_during_script_startup_does_not_leak_the_script()
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help");
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
         var page = watched.Page;
         var proxy = new PausableWebSocketProxy();
         await page.RouteWebSocketAsync(new Regex("/_blazor"), proxy.Attach);

@@ -27,7 +27,7 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task Dragging_a_node_calls_the_server_but_pan_and_zoom_do_not()
     {
         var run = fixture.Runs.Create(seed: 7);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help");
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
         var (page, sent) = (watched.Page, new ConcurrentQueue<string>());
         page.WebSocket += (_, socket) => socket.FrameSent += (_, frame) => sent.Enqueue(frame.Text ?? Encoding.Latin1.GetString(frame.Binary ?? []));
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=topology");
@@ -63,7 +63,7 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
     public async Task Pan_and_zoom_survive_a_cluster_change()
     {
         var run = fixture.Runs.Create(seed: 7);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help");
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
         var page = watched.Page;
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=topology");
         var (board, _, _) = await HoverOverNodeAsync(page, "C");
@@ -120,7 +120,8 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
     /// <summary>Waits until the topology diagram is interactive, then hovers over the given node.</summary>
     private static async Task<(LocatorBoundingBoxResult Board, float X, float Y)> HoverOverNodeAsync(IPage page, string name)
     {
-        await Expect(page.Locator(".board[data-ready]")).ToHaveCountAsync(1);
+        await Expect(page.Locator(".board")).ToHaveCountAsync(1);
+        await page.WaitUntilReadyAsync();
         var disc = page.Locator($"[data-node-id={name}] .host");
         await disc.HoverAsync(); // Hovering scrolls the node into view and waits until it stops moving.
         var (board, node) = ((await page.Locator(".board-picture").BoundingBoxAsync())!, (await disc.BoundingBoxAsync())!);

@@ -60,7 +60,7 @@ public sealed class TouchMotionAndZoomTests(BrowserFixture fixture) : BrowserTes
     {
         var run = fixture.Runs.CreateDemo(seed: 9);
         run.Controls!.SetSpeed(1);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", new BrowserNewContextOptions { ReducedMotion = motionPreference });
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, new BrowserNewContextOptions { ReducedMotion = motionPreference });
         var page = watched.Page;
         await page.AddInitScriptAsync(RecordCanvasDrawsScript);
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=ring");

@@ -127,7 +127,6 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
     {
         await using var watched = await OpenAsync("topology", 1280, 720);
         var page = watched.Page;
-        await Expect(page.Locator(".board[data-ready]")).ToHaveCountAsync(1);
         await page.WaitForFunctionAsync(AreAbovePlaybackBarScript, ".board-picture");
         foreach (var (targetSelector, title) in new[] { ("[data-node-id=C] .host-body", "C"), ("[data-link='B:E']", "B – E") })
         {
@@ -146,11 +145,13 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
         await using var watched = await OpenAsync("state", 375, 760);
         var page = watched.Page;
         await Expect(page.Locator(".state-grid .value-chip").First).ToBeVisibleAsync();
-        Assert.Empty(await page.EvaluateAsync<string[]>(FindSplitWordsScript, ".state-grid :is(tbody th, td)"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Empty(await page.EvaluateAsync<string[]>(FindSplitWordsScript, ".state-grid :is(tbody th, td)")));
 
         await Expect(page.Locator(".scrub-stop").First).ToBeVisibleAsync();
-        Assert.True(await page.EvaluateAsync<bool>(
-            "() => document.querySelector('.scrub-stop').getBoundingClientRect().bottom <= document.querySelector('.caption-now').getBoundingClientRect().top"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.True(await page.EvaluateAsync<bool>(
+                "() => document.querySelector('.scrub-stop').getBoundingClientRect().bottom <= document.querySelector('.caption-now').getBoundingClientRect().top")));
         watched.AssertNoErrors();
     }
 
@@ -160,8 +161,8 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
     public async Task On_a_laptop_no_content_is_clipped_with_one_or_three_views_open(params string[] viewSets)
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/help",
+        await using var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture,
             new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 1280, Height = 720 } });
         foreach (var views in viewSets)
         {
@@ -169,7 +170,8 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
             await LabPageDriver.WaitForViewsAsync(watched.Page, [.. views.Split(',').Select(view => $"{char.ToUpperInvariant(view[0])}{view[1..]}")]);
             await Expect(watched.Page.Locator(".lab-views .pane-body :is(table, svg)").First).ToBeVisibleAsync();
             await PictureGeometry.WaitUntilSettledAsync(watched.Page);
-            Assert.Empty(await watched.Page.EvaluateAsync<string[]>(FindClippedContentScript));
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.Empty(await watched.Page.EvaluateAsync<string[]>(FindClippedContentScript)));
         }
 
         watched.AssertNoErrors();
@@ -182,7 +184,8 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
         await watched.Page.Keyboard.PressAsync("t");
         var table = watched.Page.Locator(".ring-table");
         await Expect(table).ToBeVisibleAsync();
-        Assert.True(await table.EvaluateAsync<bool>("it => it.scrollWidth <= it.clientWidth"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.True(await table.EvaluateAsync<bool>("it => it.scrollWidth <= it.clientWidth")));
         watched.AssertNoErrors();
     }
 
@@ -198,8 +201,8 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
     private async Task<MonitoredBrowserPage> OpenAsync(string view, int width, int height)
     {
         var run = LabPageDriver.CreateRun(fixture);
-        var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/help", new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = height } });
+        var watched = await MonitoredBrowserPage.CreateAsync(
+            fixture, new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = width, Height = height } });
         await LabPageDriver.NavigateAsync(watched.Page, fixture, $"/lab/{run.Name}?v={view}&k=cart:alice");
         return watched;
     }

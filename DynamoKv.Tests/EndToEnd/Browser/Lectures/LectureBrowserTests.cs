@@ -64,7 +64,8 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         await page.GetByText(LectureText.Return).ClickAsync();
 
         await lecture.WaitForSlideAsync();
-        Assert.Equal((1, "Introduced"), await lecture.ReadPositionAsync());
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Equal((1, "Introduced"), await lecture.ReadPositionAsync()));
         await lecture.PressAsync("PageUp");
         Assert.Equal((0, "Introduced"), await lecture.ReadPositionAsync());
         watched.AssertNoErrors();
@@ -95,9 +96,14 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         await Expect(lecture.Root).ToHaveAttributeAsync("data-phase", "Demonstrated");
         await lecture.SkipAnimationAsync();
 
+        // The replay can end before an assertion reads the page, so the page records it.
+        await lecture.Root.EvaluateAsync("""
+            root => new MutationObserver(() => { window.hasReplayed ||= root.dataset.settled === 'false'; })
+              .observe(root, { attributes: true })
+            """);
         await watched.Page.Keyboard.PressAsync("Space");
 
-        await Expect(lecture.Root).ToHaveAttributeAsync("data-settled", "false");
+        await watched.Page.WaitForFunctionAsync("() => window.hasReplayed");
         Assert.Equal((0, "Demonstrated"), await lecture.ReadPositionAsync());
     }
 
@@ -112,7 +118,8 @@ public sealed class LectureBrowserTests(BrowserFixture fixture) : BrowserTest, I
         await new LectureDriver(watched.Page).WaitForSlideAsync();
 
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(watched.Page);
-        Assert.InRange(await watched.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"), 0, width);
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.InRange(await watched.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"), 0, width));
     }
 
     private static IEnumerable<(int, string)> ListPositions() => FiftyMinutes.Steps

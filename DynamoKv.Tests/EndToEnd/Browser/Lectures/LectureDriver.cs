@@ -9,7 +9,7 @@ internal sealed class LectureDriver(IPage page)
     private const string PositionScript =
         "(({ revision, page }) => `${revision} ${page}`)(document.querySelector('.slide-pages').dataset)";
 
-    public ILocator Root => page.Locator("html[data-remote=heard][data-keys=heard] .lecture");
+    public ILocator Root => page.Locator(".lecture");
 
     public ILocator Title => page.Locator("#slide-title");
 
@@ -24,9 +24,8 @@ internal sealed class LectureDriver(IPage page)
     public async Task WaitForSlideAsync()
     {
         await Expect(Root).ToBeVisibleAsync();
-        await page.WaitForFunctionAsync(
-            "() => document.querySelector('.lecture').dataset.pages === (document.querySelector('.slide-window').dataset.shown?.split('/')[1] ?? '1')"
-            + " && document.querySelector('.slide-window').dataset.shown !== undefined");
+        await page.WaitUntilReadyAsync();
+        await WaitForPageCountAsync();
     }
 
     /// <summary>Presses a key that moves the lecture, and waits for the new slide.</summary>
@@ -35,12 +34,21 @@ internal sealed class LectureDriver(IPage page)
         var before = await page.EvaluateAsync<string>($"() => {PositionScript}");
         await page.Keyboard.PressAsync(key);
         await page.WaitForFunctionAsync($"before => before !== {PositionScript}", before);
-        await WaitForSlideAsync();
+        await WaitForPageCountAsync();
     }
 
     public async Task SkipAnimationAsync()
     {
         await page.Keyboard.PressAsync("End");
-        await Expect(Root).ToHaveAttributeAsync("data-settled", "true");
+        await Expect(Root)
+            .ToHaveAttributeAsync("data-settled", "true", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+    }
+
+    private async Task WaitForPageCountAsync()
+    {
+        await Expect(Root).ToBeVisibleAsync();
+        await page.WaitForFunctionAsync(
+            "() => document.querySelector('.lecture').dataset.pages === (document.querySelector('.slide-window').dataset.shown?.split('/')[1] ?? '1')"
+            + " && document.querySelector('.slide-window').dataset.shown !== undefined");
     }
 }

@@ -58,7 +58,7 @@ public sealed class LessonFigureBrowserTests(BrowserFixture fixture) : BrowserTe
             localStorage.setItem('dynamokv-lesson-{{lesson}}',
                 JSON.stringify({ format: 2, since: 0, progress: { step: {{index}}, reached: {{index}}, marks: {} } }))
             """);
-        await watched.Page.GotoAsync($"{watched.Page.Url}/{lesson}");
+        await watched.Page.GotoAndWaitAsync($"{watched.Page.Url}/{lesson}");
         await new LessonPageDriver(watched.Page).WaitForStepAsync(step);
         return watched;
     }

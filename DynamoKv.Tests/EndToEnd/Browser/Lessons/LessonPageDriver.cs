@@ -34,7 +34,9 @@ internal sealed class LessonPageDriver(IPage page)
 
     public async Task WaitForStepAsync(LessonStep step)
     {
-        await Expect(page.Locator($"html[data-keys=heard] .lesson[data-step='{step.Id}']")).ToBeVisibleAsync();
+        await Expect(page.Locator($".lesson[data-step='{step.Id}']"))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await page.WaitUntilReadyAsync();
         await SkipAsync();
     }
 
@@ -42,7 +44,8 @@ internal sealed class LessonPageDriver(IPage page)
     public async Task SkipAsync()
     {
         await page.Keyboard.PressAsync("End");
-        await Expect(page.Locator(".lesson")).ToHaveAttributeAsync("data-settled", "true");
+        await Expect(page.Locator(".lesson"))
+            .ToHaveAttributeAsync("data-settled", "true", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
     }
 
     /// <summary>If the picture has marks that belong on a ring, checks that its arcs add up to a full circle.</summary>

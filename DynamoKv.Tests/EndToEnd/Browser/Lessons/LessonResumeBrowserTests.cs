@@ -29,7 +29,7 @@ public sealed class LessonResumeBrowserTests(BrowserFixture fixture) : BrowserTe
             new[] { SavedLessonState.GetStorageKey("two-calls"), state });
         await watched.Page.AddInitScriptAsync(RecordLabelsScript);
 
-        await watched.Page.GotoAsync(new Uri(new Uri(fixture.Address), "lessons/two-calls").ToString());
+        await watched.Page.GotoAndWaitAsync(new Uri(new Uri(fixture.Address), "lessons/two-calls").ToString());
 
         await watched.Page.Locator(".lesson[data-step=copies] .picture-surface[data-size]").WaitForAsync();
         await watched.Page.WaitForFunctionAsync("() => window.labels?.includes('tea')");

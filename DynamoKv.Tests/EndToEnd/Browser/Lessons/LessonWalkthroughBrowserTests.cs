@@ -27,11 +27,10 @@ public sealed class LessonWalkthroughBrowserTests(BrowserFixture fixture) : Brow
             ReducedMotion = ReducedMotion.Reduce,
             ViewportSize = new ViewportSize { Width = 1280, Height = 720 },
         });
-        await Expect(watched.Page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
 
         await new SimulatedStudent(watched.Page, lesson).CompleteLessonAsync();
 
-        await watched.Page.WaitForURLAsync(new Regex("/lessons$"));
+        await Expect(watched.Page).ToHaveURLAsync(new Regex("/lessons$"));
         // A plain name ignores case, so "Quorums" would also match "Sloppy quorums".
         var card = watched.Page.GetByRole(AriaRole.Article, new PageGetByRoleOptions { NameRegex = new Regex(Regex.Escape(lesson.Title)) });
         await Expect(card.Locator(".is-begun")).ToHaveTextAsync(LessonText.IsDone);

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -16,7 +17,7 @@ public sealed class PracticeBrowserTests(BrowserFixture fixture) : BrowserTest
         await using var watched =
             await MonitoredBrowserPage.OpenAsync(fixture, "/practice?topic=preference-list", options);
         var page = watched.Page;
-        await page.WaitForURLAsync(url => url.Contains("question=", StringComparison.Ordinal));
+        await Expect(page).ToHaveURLAsync(new Regex("question="));
 
         await page.GetByRole(AriaRole.Button, new() { Name = PracticeText.ShowSolution }).ClickAsync();
 

@@ -50,14 +50,14 @@ public sealed class LiveClusterFixture : IAsyncLifetime
     }
 
     internal static Task<MonitoredBrowserPage> OpenPageAsync(BrowserFixture fixture, RealNode node, string path, BrowserNewContextOptions? options = null) =>
-        MonitoredBrowserPage.OpenAsync(fixture.Browser, GetBaseUrl(node), path, options);
+        MonitoredBrowserPage.OpenAsync(fixture.Browser, GetBaseUrl(node), path, options, () => node.RecentOutput);
 
     /// <summary>Opens a node's cluster page and waits until the page receives events from all members.</summary>
     internal static async Task<MonitoredBrowserPage> OpenClusterPageAsync(BrowserFixture fixture, RealNode node)
     {
         var watched = await OpenPageAsync(fixture, node, "/cluster");
         await Expect(watched.Page.GetByText(DashboardText.AllTraced))
-            .ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = (float)Eventually.Timeout.TotalMilliseconds });
+            .ToBeVisibleAsync(new LocatorAssertionsToBeVisibleOptions { Timeout = ChromiumLauncher.LongTimeoutMs });
         return watched;
     }
 

@@ -113,8 +113,6 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
     {
         await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[1], "/lab/main?v=ring");
         var page = watched.Page;
-        // Text typed before the page is interactive is lost.
-        await Expect(page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
         await LabPageDriver.OpenDrawerAsync(page, LabControlText.TabCluster);
         var form = HomePageDriver.GetPanel(page, RequestText.Title);
         await Expect(HomePageDriver.GetButton(form, "Put")).ToBeDisabledAsync();
@@ -140,7 +138,6 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await using var watched = await LiveClusterFixture.OpenPageAsync(fixture, cluster.Nodes[0], "/lab/main?v=ring");
         var (members, ring) = (HomePageDriver.GetPanel(planning.Page, "Members"), watched.Page.Locator(".lab"));
         await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabViews);
-        await Expect(planning.Page.Locator("html[data-keys=heard]")).ToHaveCountAsync(1);
         await Expect(ring.GetByText(RingText.ChangeNone)).ToBeVisibleAsync();
         await planning.Page.GetByLabel(LiveText.GateLabel).FillAsync("dynamokv");
         await HomePageDriver.GetButton(members, "Add a node").ClickAsync();
@@ -177,10 +174,11 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
             async () => await CaptureClusterSummaryAsync(first.Page) == await CaptureClusterSummaryAsync(second.Page),
             "both pages show the same members and operations after polling all members again");
         await NavigateAsync(first.Page, "/keys/cart-both");
-        await second.Page.GotoAsync(LiveClusterFixture.GetBaseUrl(cluster.Nodes[1]) + "/keys/cart-both");
+        await second.Page.GotoAndWaitAsync(LiveClusterFixture.GetBaseUrl(cluster.Nodes[1]) + "/keys/cart-both");
         await Expect(GetReplicaRows(first.Page).Filter(new LocatorFilterOptions { HasText = "nuts" })).ToHaveCountAsync(3);
         await Expect(GetReplicaRows(second.Page).Filter(new LocatorFilterOptions { HasText = "nuts" })).ToHaveCountAsync(3);
-        Assert.Equal(await GetReplicaRows(first.Page).AllInnerTextsAsync(), await GetReplicaRows(second.Page).AllInnerTextsAsync());
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Equal(await GetReplicaRows(first.Page).AllInnerTextsAsync(), await GetReplicaRows(second.Page).AllInnerTextsAsync()));
         first.AssertNoErrors();
         second.AssertNoErrors();
     }
@@ -194,11 +192,13 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
             fixture, cluster.Nodes[0], "/lab/main?v=flow,ring&sel=flow:all");
         await LabPageDriver.WaitUntilReadyAsync(flow.Page);
         var health = watched.Page.Locator(".cluster-health");
-        await Expect(health).ToContainTextAsync("All 3 nodes are up. Every key can be read and written.");
+        await Expect(health).ToContainTextAsync("All 3 nodes are up. Every key can be read and written.",
+            new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await cluster.PutAsync(cluster.Nodes[0], "cart-kill", "tea");
 
         await killed.KillAsync();
-        await Expect(health).ToContainTextAsync("node-3 is unreachable.");
+        await Expect(health)
+            .ToContainTextAsync("node-3 is unreachable.", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(watched.Page.Locator(".health-banner.health-warning")).ToBeVisibleAsync();
         var row = watched.Page.Locator("tr[data-node=node-3]");
         await Expect(row.Locator(".member-state")).ToContainTextAsync("Unreachable");
@@ -211,7 +211,8 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await watched.Page.Locator(".node-details").PressAsync("Escape");
 
         await killed.StartAsync();
-        await Expect(health).ToContainTextAsync("All 3 nodes are up. Every key can be read and written.");
+        await Expect(health).ToContainTextAsync("All 3 nodes are up. Every key can be read and written.",
+            new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Expect(row.Locator(".member-state")).ToContainTextAsync("Up");
         await DashboardBrowserTests.AssertLayoutAsync(watched.Page);
         await Expect(row.GetByText("unknown")).ToHaveCountAsync(0);
@@ -241,6 +242,7 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await NavigateAsync(page, BuildViewsPath(views));
         await LabPageDriver.WaitForViewsAsync(page, views);
         await WaitForViewContentAsync(page, views);
+        await page.WaitUntilReadyAsync();
         await HomePageDriver.PauseAsync(page);
     }
 
@@ -279,7 +281,8 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
         await Expect(HomePageDriver.GetButton(LabPageDriver.GetPane(page, views[0]), ViewText.AsDiagram)).ToBeVisibleAsync();
         foreach (var view in drawn)
         {
-            Assert.Equal((view, string.Join('\n', diagrams[view])), (view, string.Join('\n', await page.EvaluateAsync<string[]>(SummarizeViewScript, view))));
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.Equal((view, string.Join('\n', diagrams[view])), (view, string.Join('\n', await page.EvaluateAsync<string[]>(SummarizeViewScript, view)))));
         }
     }
 
@@ -305,7 +308,7 @@ public sealed class LiveLabTests(BrowserFixture fixture, LiveClusterFixture clus
 
     private async Task NavigateAsync(IPage page, string path)
     {
-        await page.GotoAsync(LiveClusterFixture.GetBaseUrl(cluster.Nodes[0]) + path);
+        await page.GotoAndWaitAsync(LiveClusterFixture.GetBaseUrl(cluster.Nodes[0]) + path);
         await Expect(page.Locator("main h1")).ToBeVisibleAsync();
         await Expect(page.GetByText(KeyText.Loading)).ToHaveCountAsync(0);
     }

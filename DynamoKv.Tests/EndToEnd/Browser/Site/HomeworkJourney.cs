@@ -76,13 +76,14 @@ internal static class HomeworkJourney
         await FindButton(page, RequestText.Put).ClickAsync();
         await Expect(page.Locator(".moves li")).ToHaveCountAsync(1);
         await FindButton(page, RequestText.Get).ClickAsync();
-        await Expect(page.Locator(".challenge-verdict .headline")).ToContainTextAsync(ChallengeText.Solved);
+        await Expect(page.Locator(".challenge-verdict .headline"))
+            .ToContainTextAsync(ChallengeText.Solved, new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await Eventually.AssertAsync(() => HasStoredLastMoveAsync(page), "the browser has stored the last move");
         await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = HomeworkPageText.AllItems }).ClickAsync();
         await Expect(page.Locator(".item-status b")).ToHaveTextAsync(HomeworkPageText.Solved);
 
         // After a reload, the status and the submission come from browser storage.
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await Expect(page.Locator(".item-status b")).ToHaveTextAsync(HomeworkPageText.Solved);
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);
         var download =

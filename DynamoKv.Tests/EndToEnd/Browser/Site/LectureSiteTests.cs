@@ -23,7 +23,7 @@ public sealed class LectureSiteTests(StaticSiteFixture fixture) : BrowserTest
         await page.GetByText(LectureText.Return).ClickAsync();
         await lecture.WaitForSlideAsync();
         await Expect(page).ToHaveURLAsync(new Regex("/play#[?]of="));
-        await page.ReloadAsync();
+        await page.ReloadAndWaitAsync();
         await lecture.WaitForSlideAsync();
         Assert.Equal((0, "Asked"), await lecture.ReadPositionAsync());
 

@@ -23,14 +23,16 @@ public sealed class PracticeSiteTests(StaticSiteFixture fixture) : BrowserTest
             var address = $"practice?topic={topic.Id()}&question={question.Seed}";
             await page.EvaluateAsync("address => Blazor.navigateTo(address)", address);
             await Expect(page.Locator(".prompt :is(p, li)"))
-                .ToHaveTextAsync([question.Setup, .. question.Facts, question.Instruction]);
+                .ToHaveTextAsync([question.Setup, .. question.Facts, question.Instruction],
+                    new() { Timeout = ChromiumLauncher.LongTimeoutMs });
 
             await page.GetByLabel(PracticeText.YourAnswer).FillAsync(question.Answer);
             await page.GetByLabel(PracticeText.YourAnswer).PressAsync("Enter");
 
             await Expect(page.Locator(".score")).ToHaveTextAsync($"Score: {index + 1} of {index + 1}");
             await Expect(page.Locator(".solution svg")).ToBeVisibleAsync();
-            Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"), 0, 375);
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"), 0, 375));
         }
 
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(page);

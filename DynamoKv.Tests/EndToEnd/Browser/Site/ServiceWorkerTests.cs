@@ -94,7 +94,8 @@ public sealed class ServiceWorkerTests(StaticSiteFixture fixture) : BrowserTest
         await visitor.Page.EvaluateAsync("() => { setTimeout(() => location.reload()); }");
 
         await Assertions.Expect(visitor.Page.Locator("body")).ToHaveCSSAsync("color", "rgb(0, 128, 128)");
-        Assert.Single(await visitor.Page.EvaluateAsync<string[]>("() => caches.keys()"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Single(await visitor.Page.EvaluateAsync<string[]>("() => caches.keys()")));
     }
 
     [Fact]
@@ -161,7 +162,8 @@ public sealed class ServiceWorkerTests(StaticSiteFixture fixture) : BrowserTest
         host.Upload("empty.html", EmptyPage);
         var visitor = await MonitoredBrowserPage.OpenAsync(fixture.Browser, host.Address, "/empty.html");
         await visitor.Page.EvaluateAsync("async () => (await import('./js/static/keeper.js')).keepPage()");
-        await visitor.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller?.state === 'activated'");
+        await visitor.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller?.state === 'activated'", null,
+            new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         return visitor;
     }
 

@@ -67,8 +67,10 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
         await OpenExperimentAsync(page, Small);
 
         await ExpectNativeResultsAsync(page, Small);
-        await page.WaitForFunctionAsync("() => workerResults.canceled > 0");
-        await Expect(page.Locator(".experiment-results[data-running]")).ToHaveCountAsync(0);
+        await page.WaitForFunctionAsync("() => workerResults.canceled > 0", null,
+            new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await Expect(page.Locator(".experiment-results[data-running]"))
+            .ToHaveCountAsync(0, new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         var native = SweepResults.Run(ScenarioReader.Require(Small), TestContext.Current.CancellationToken);
         var baselineRuns = new PreviewBaselines(native).Runs.MissingRuns.Count();
         Assert.Equal(4 + baselineRuns, await page.EvaluateAsync<int>("workerResults.finished"));
@@ -114,7 +116,7 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
 
         await ExpectNativeResultsAsync(watched.Page, Small);
         Assert.Single(watched.Page.Workers);
-        Assert.Equal(host.Address + link, watched.Page.Url);
+        await Expect(watched.Page).ToHaveURLAsync(host.Address + link);
         watched.AssertNoErrors();
     }
 
@@ -125,11 +127,13 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
     {
         var native = ExpectedPageResults.Run(ScenarioReader.Require(text));
         await Expect(page.Locator(".experiment-setup"))
-            .ToContainTextAsync(TextTemplate.Format(ExperimentPageText.SeedCount, native.Seeds, native.Seeds));
+            .ToContainTextAsync(TextTemplate.Format(ExperimentPageText.SeedCount, native.Seeds, native.Seeds),
+                new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         var conclusion = native.Conclude();
         foreach (var sentence in conclusion.Notes.Prepend(conclusion.Headline))
         {
-            await Expect(page.Locator(".experiment-results")).ToContainTextAsync(sentence);
+            await Expect(page.Locator(".experiment-results"))
+                .ToContainTextAsync(sentence, new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         }
 
         await page.Locator("[aria-controls=experiment-share]").ClickAsync();

@@ -39,14 +39,16 @@ public sealed class StaticSiteManualTests(StaticSiteFixture fixture) : BrowserTe
     public async Task The_manual_opens_from_help_under_the_service_worker_and_links_to_a_lesson()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture.Browser, fixture.Address, "/help/");
-        await watched.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
+        await watched.Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null", null,
+            new() { Timeout = ChromiumLauncher.LongTimeoutMs });
 
         var manual = await watched.Page.Context.RunAndWaitForPageAsync(
             () => watched.Page.GetByRole(AriaRole.Link, new() { Name = HelpPageText.ManualConcepts }).ClickAsync());
 
         await Expect(manual.Locator("h1")).ToHaveTextAsync("How Dynamo works");
         await manual.GetByRole(AriaRole.Link, new() { Name = "Lesson 1", Exact = true }).ClickAsync();
-        await Expect(manual.Locator("main h1")).ToContainTextAsync(LessonFiles.Load("two-calls").Title);
+        await Expect(manual.Locator("main h1")).ToContainTextAsync(LessonFiles.Load("two-calls").Title,
+            new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         Assert.StartsWith($"{fixture.Address}/lessons/two-calls", manual.Url, StringComparison.Ordinal);
         watched.AssertNoErrors();
     }

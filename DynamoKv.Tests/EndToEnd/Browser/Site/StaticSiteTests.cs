@@ -43,7 +43,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         var file = Library.All.Single(entry => entry.Id == scenario).ParseResult.File!;
         var outcome = ScenarioRunner.RunToEnd(file, file.Seed);
         await using var watched = await OpenAsync($"/lab/run-2?e={outcome.Lines}&v=log&s={scenario}");
-        await HomePageDriver.ExpectEventAsync(watched.Page, outcome.Lines);
+        await HomePageDriver.ExpectEventAsync(watched.Page, outcome.Lines, ChromiumLauncher.LongTimeoutMs);
 
         var log = await DownloadAsync(watched.Page, "Log (NDJSON)");
 
@@ -58,12 +58,13 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         var page = watched.Page;
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Write “milk”") }).ClickAsync();
         await Expect(page.Locator("svg.ring")).ToContainTextAsync("milk");
-        await Expect(page.Locator(".tour-next")).ToContainTextAsync("crash");
+        await Expect(page.Locator(".tour-next"))
+            .ToContainTextAsync("crash", new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await page.Locator(".tour-next").BlurAsync();
         await page.Keyboard.PressAsync("Space");
         await Expect(HomePageDriver.GetPlaybackButton(page, "Play")).ToBeVisibleAsync();
         var moment = await HomePageDriver.GetCurrentEventAsync(page);
-        await page.WaitForURLAsync(new Regex($"#[?](.*&)?e={moment}&s=carts&did="));
+        await Expect(page).ToHaveURLAsync(new Regex($"#[?](.*&)?e={moment}&s=carts&did="));
         var link = page.Url;
 
         await LoadAsync(page, () => page.ReloadAsync());
@@ -75,11 +76,12 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         await Expect(other.Page.Locator("svg.ring")).ToContainTextAsync("milk");
 
         // The service worker takes control only after caching every file.
-        await page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null");
+        await page.WaitForFunctionAsync("() => navigator.serviceWorker.controller !== null", null,
+            new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         await page.Context.SetOfflineAsync(true);
         // No file exists at this path.
         await LoadAsync(page, () => page.GotoAsync($"{fixture.Address}/lab/main?e=40&v=ring,flow"));
-        await HomePageDriver.ExpectEventAsync(page, 40);
+        await HomePageDriver.ExpectEventAsync(page, 40, ChromiumLauncher.LongTimeoutMs);
         watched.AssertNoErrors();
         other.AssertNoErrors();
     }
@@ -101,16 +103,17 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
 
         // A pasted link that differs only in its fragment does not load the page by itself.
         await page.GotoAsync($"{host.Address}/lab/run-2#?e=40&s=stale-read-under-partition");
-        await HomePageDriver.ExpectEventAsync(page, 40);
+        await HomePageDriver.ExpectEventAsync(page, 40, ChromiumLauncher.LongTimeoutMs);
         var link = new Regex("/lab/run-2#[?]e=40&.*s=stale-read-under-partition$");
         await Expect(page).ToHaveURLAsync(link);
 
         await page.EvaluateAsync("() => Blazor.navigateTo('scenarios')");
         await Expect(page.Locator("main h1")).ToHaveTextAsync("Scenarios");
         await page.GoBackAsync();
-        await HomePageDriver.ExpectEventAsync(page, 40);
+        await HomePageDriver.ExpectEventAsync(page, 40, ChromiumLauncher.LongTimeoutMs);
         await page.EvaluateAsync("async () => (await import('./js/export.js')).copyLink('s=stale-read-under-partition')");
-        Assert.Matches(link, await page.EvaluateAsync<string>("() => navigator.clipboard.readText()"));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Matches(link, await page.EvaluateAsync<string>("() => navigator.clipboard.readText()")));
         watched.AssertNoErrors();
     }
 
@@ -121,7 +124,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
 
         await new SimulatedStudent(watched.Page, LessonFiles.Load("two-calls")).CompleteLessonAsync();
 
-        await watched.Page.WaitForURLAsync(new Regex("/lessons$"));
+        await Expect(watched.Page).ToHaveURLAsync(new Regex("/lessons$"));
         await Expect(watched.Page.Locator(".is-begun").First).ToHaveTextAsync(LessonText.IsDone);
         watched.AssertNoErrors();
     }
@@ -142,7 +145,8 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
             await Expect(watched.Page.GetByText(LibraryText.Loading)).ToHaveCountAsync(0);
             await Expect(watched.Page.GetByText("dotnet run --project DynamoKv.Web", new PageGetByTextOptions { Exact = true })).ToHaveCountAsync(needsServer ? 1 : 0);
             await AccessibilityAudit.AssertNoSeriousViolationsAsync(watched.Page);
-            Assert.True(await watched.Page.EvaluateAsync<bool>("document.documentElement.scrollWidth <= innerWidth"), $"{menuPath} is wider than a phone.");
+            await PageAssert.EventuallyAsync(async () =>
+                Assert.True(await watched.Page.EvaluateAsync<bool>("document.documentElement.scrollWidth <= innerWidth"), $"{menuPath} is wider than a phone."));
         }
 
         watched.AssertNoErrors();
@@ -163,7 +167,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         await save.ClickAsync();
         await Expect(page.GetByText("Saved as my-scenario.")).ToBeVisibleAsync();
         Assert.Contains("name: my-scenario", await page.EvaluateAsync<string>(ReadSavedScenarioScript), StringComparison.Ordinal);
-        await page.WaitForURLAsync(new Regex("/scenarios/my.my-scenario/edit"));
+        await Expect(page).ToHaveURLAsync(new Regex("/scenarios/my.my-scenario/edit"));
 
         await LoadAsync(page, () => page.GotoAsync(fixture.Address + "/scenarios"));
         var card = page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "my-scenario" });
@@ -171,7 +175,8 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Delete my-scenario" }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = ControlText.DeleteYes, Exact = true }).ClickAsync();
         await Expect(card).ToHaveCountAsync(0);
-        Assert.Null(await page.EvaluateAsync<string?>(ReadSavedScenarioScript));
+        await PageAssert.EventuallyAsync(async () =>
+            Assert.Null(await page.EvaluateAsync<string?>(ReadSavedScenarioScript)));
         watched.AssertNoErrors();
     }
 
@@ -201,13 +206,14 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
     {
         var startTimestamp = Stopwatch.GetTimestamp();
         await navigate();
+        await page.WaitUntilReadyAsync();
         await WaitForAppAsync(page, startTimestamp);
     }
 
     private static async Task WaitForAppAsync(IPage page, long startTimestamp)
     {
         // The heading appears once the app has loaded and replayed the run.
-        await Expect(page.Locator("main h1")).ToBeVisibleAsync();
+        await Expect(page.Locator("main h1")).ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
         TestContext.Current.TestOutputHelper?.WriteLine($"{page.Url}: loaded after {Stopwatch.GetElapsedTime(startTimestamp).TotalSeconds:0.0} s");
     }
 
