@@ -9,9 +9,6 @@ namespace DynamoKv.Web.Hosting.Certificates;
 internal sealed class CertificateExpiryMonitor(
     string server, HttpsCertificates https, NodeCertificates? node, TimeProvider time) : IResourceMonitor
 {
-    /// <summary>The threshold of the certificate alerts in deploy/alerts.yaml.</summary>
-    public static readonly TimeSpan WarningPeriod = TimeSpan.FromDays(14);
-
     private const string ReplaceFiles = "Replace the certificate and key files, which are reloaded without a restart.";
     private const string ChangeAuthority = "Add a new one to NodeAuthority and restart the nodes one at a time. "
         + "Then replace the certificate and key files.";
@@ -21,23 +18,25 @@ internal sealed class CertificateExpiryMonitor(
 
     public IEnumerable<string> GetWarnings()
     {
-        DateTimeOffset? own = node?.Own.NotAfter.ToUniversalTime();
-        var authority = node?.AuthorityExpiresAt;
+        var chain = node?.Chain ?? [];
+        var own = chain.Take(1).Select(link => link.Validity);
+        var issuers = chain.Skip(1).ToLookup(link => link.IsListed, link => link.Validity);
         string?[] warnings =
         [
-            Describe("HTTPS certificate", https.ExpiresAt, $"{ClientsRefuse} {ReplaceFiles}"),
-            authority is null
+            Describe("HTTPS certificate", https.InUse, $"{ClientsRefuse} {ReplaceFiles}"),
+            chain.Count == 1
                 ? Describe("self-signed node certificate", own, $"{PeersRefuse} {ChangeAuthority}")
                 : Describe("node certificate", own, $"{PeersRefuse} {ReplaceFiles}"),
-            Describe("node certificate authority", authority, $"{PeersRefuse} {ChangeAuthority}"),
+            Describe("intermediate node certificate", issuers[false], $"{PeersRefuse} {ReplaceFiles}"),
+            Describe("node certificate authority", issuers[true], $"{PeersRefuse} {ChangeAuthority}"),
         ];
         return warnings.OfType<string>();
     }
 
-    private string? Describe(string certificate, DateTimeOffset? expiry, string advice)
+    private string? Describe(string certificate, IEnumerable<CertificateValidity> candidates, string advice)
     {
         var now = time.GetUtcNow();
-        return expiry is { } end && end - now < WarningPeriod
+        return candidates.Where(one => one.WarnsAt < now).MinBy(one => one.ExpiresAt) is { ExpiresAt: var end }
             ? string.Create(
                 CultureInfo.InvariantCulture,
                 $"The {certificate} of {server} {(end < now ? "expired" : "expires")} at {end:u}. {advice}")

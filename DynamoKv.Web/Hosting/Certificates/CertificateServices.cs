@@ -27,7 +27,7 @@ internal static class CertificateServices
     {
         var time = provider.GetRequiredService<TimeProvider>();
         var https = new HttpsCertificates(provider.GetRequiredService<IConfiguration>(), time);
-        HttpsCertificateMeter.Publish(provider.GetRequiredService<IMeterFactory>(), () => https.ExpiresAt, time);
+        HttpsCertificateMeter.Publish(provider.GetRequiredService<IMeterFactory>(), () => https.InUse, time);
         return https;
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -6,38 +7,33 @@ using DynamoKv.Engine.Networking;
 
 namespace DynamoKv.Web.Hosting.Certificates;
 
-/// <summary>Renews the certificate of one Kestrel section: a certificate file with a key file, or a PFX file.</summary>
+/// <summary>Loads and renews the chain of one Kestrel section: a PEM file with a key file, or a PFX file.</summary>
 internal sealed class HttpsCertificateFiles : IRenewableCertificate
 {
     private readonly string _path;
     private readonly string? _keyPath;
     private readonly string? _password;
     private readonly TimeProvider _time;
-    private readonly X509Certificate2 _initial;
 
     // Kestrel reads the files later than this class does, so it may have loaded any of these certificates.
     private readonly ConcurrentDictionary<string, bool> _thumbprints = new();
     private (byte[] Certificate, string? Key) _content;
-    private volatile SslStreamCertificateContext? _renewed;
+    private volatile SslStreamCertificateContext _current;
 
     public HttpsCertificateFiles(IConfigurationSection section, TimeProvider time)
     {
         _path = Path.Combine(AppContext.BaseDirectory, section["Path"]!);
         _keyPath = section["KeyPath"] is { Length: > 0 } key ? Path.Combine(AppContext.BaseDirectory, key) : null;
         (_password, _time) = (section["Password"], time);
-        _content = ReadFiles();
-        _initial = Parse(_content.Certificate, _content.Key).Leaf;
-        _thumbprints[_initial.Thumbprint] = true;
+
+        // The renewal rules protect a working certificate. At startup there is none to fall back on.
+        Load(ReadFiles(), check: _ => { });
     }
 
     public string Name => $"HTTPS certificate '{_path}'";
 
-    /// <summary>The replacement for the certificate that Kestrel loaded, or null before the first renewal.</summary>
-    public SslStreamCertificateContext? Renewed => _renewed;
-
-    public DateTimeOffset ExpiresAt => Current.NotAfter.ToUniversalTime();
-
-    private X509Certificate2 Current => _renewed?.TargetCertificate ?? _initial;
+    /// <summary>Replaces the certificate that Kestrel loaded, which lacks the intermediates of a PFX file.</summary>
+    public SslStreamCertificateContext Current => _current;
 
     /// <summary>Returns true if Kestrel's certificate came from these files.</summary>
     public bool IsSourceOf(X509Certificate2 loaded) => _thumbprints.ContainsKey(loaded.Thumbprint);
@@ -52,12 +48,18 @@ internal sealed class HttpsCertificateFiles : IRenewableCertificate
         }
 
         RenewalRules.RequireCompletePem(Encoding.UTF8.GetString(certificate));
-        var (leaf, chain) = Parse(certificate, key);
-        RenewalRules.RequireUsable(leaf, _time.GetUtcNow());
-        _renewed = SslStreamCertificateContext.Create(leaf, chain);
+        Load((certificate, key), leaf => RenewalRules.RequireUsable(leaf, _time.GetUtcNow()));
+        return _current.TargetCertificate;
+    }
+
+    [MemberNotNull(nameof(_current))]
+    private void Load((byte[] Certificate, string? Key) content, Action<X509Certificate2> check)
+    {
+        var (leaf, chain) = Parse(content.Certificate, content.Key);
+        check(leaf);
+        _current = SslStreamCertificateContext.Create(leaf, chain);
         _thumbprints[leaf.Thumbprint] = true;
-        _content = (certificate, key);
-        return leaf;
+        _content = content;
     }
 
     private (byte[] Certificate, string? Key) ReadFiles() =>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
+using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -9,7 +10,7 @@ namespace DynamoKv.Web.Hosting.Certificates;
 
 /// <summary>
 /// The certificates of the client ports. Kestrel selects one of the certificates that it loaded at startup, and this
-/// class substitutes the renewed one in each handshake.
+/// class substitutes the current chain from the same files in each handshake.
 /// </summary>
 internal sealed class HttpsCertificates
 {
@@ -19,7 +20,7 @@ internal sealed class HttpsCertificates
     private readonly List<(int Port, HttpsCertificateFiles Files)> _sources = [];
 
     // A certificate from the system's store has no file, and is known only from a handshake.
-    private readonly ConcurrentDictionary<string, DateTimeOffset> _expiryByThumbprint = new();
+    private readonly ConcurrentDictionary<string, CertificateValidity> _validityByThumbprint = new();
 
     public HttpsCertificates(IConfiguration configuration, TimeProvider time)
     {
@@ -40,9 +41,8 @@ internal sealed class HttpsCertificates
 
     public IEnumerable<HttpsCertificateFiles> Files => _sources.Select(source => source.Files);
 
-    /// <summary>The time at which the first certificate in use expires, or null if there is none.</summary>
-    public DateTimeOffset? ExpiresAt =>
-        Files.Select(files => files.ExpiresAt).Concat(_expiryByThumbprint.Values).Min(end => (DateTimeOffset?)end);
+    public IEnumerable<CertificateValidity> InUse => Files
+        .Select(files => CertificateValidity.Of(files.Current.TargetCertificate)).Concat(_validityByThumbprint.Values);
 
     public void Configure(KestrelServerOptions server)
     {
@@ -96,12 +96,12 @@ internal sealed class HttpsCertificates
             source => (source.Port == port || source.Port == AnyPort) && source.Files.IsSourceOf(loaded));
         if (files is null)
         {
-            _expiryByThumbprint[loaded.Thumbprint] = loaded.NotAfter.ToUniversalTime();
+            _validityByThumbprint[loaded.Thumbprint] = CertificateValidity.Of(loaded);
         }
-        else if (files.Renewed is { } renewed)
+        else
         {
-            _expiryByThumbprint.TryRemove(loaded.Thumbprint, out _);
-            handshake.ServerCertificateContext = renewed;
+            _validityByThumbprint.TryRemove(loaded.Thumbprint, out _);
+            handshake.ServerCertificateContext = files.Current;
         }
     }
 }

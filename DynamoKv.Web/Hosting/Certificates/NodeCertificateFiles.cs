@@ -4,7 +4,7 @@ using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Hosting.Certificates;
 
-/// <summary>Renews the certificate that a node presents to its peers, both as a server and as a client.</summary>
+/// <summary>Renews the chain that a node presents to its peers, both as a server and as a client.</summary>
 internal sealed class NodeCertificateFiles(NodeCertificates inUse, IConfigurationRoot configuration, TimeProvider time)
     : IRenewableCertificate
 {
@@ -14,21 +14,24 @@ internal sealed class NodeCertificateFiles(NodeCertificates inUse, IConfiguratio
     {
         var (certificate, key) = NodeCertificateReader.ReadCurrentPair(configuration);
         using var read = X509Certificate2.CreateFromPem(certificate, key);
-        if (read.RawDataMemory.Span.SequenceEqual(inUse.Own.RawDataMemory.Span))
+        var file = new X509Certificate2Collection();
+        file.ImportFromPem(certificate);
+        if (inUse.WasLoadedFrom(file))
         {
             return null;
         }
 
         RenewalRules.RequireCompletePem(certificate);
         RenewalRules.RequireUsable(read, time.GetUtcNow());
-        if (!inUse.IsOfCluster(read))
+        if (!inUse.IsOfCluster(read, file))
         {
             throw new SettingException(
                 "the certificate authority that this node loaded at startup does not accept the certificate. "
+                + "Check that its intermediates follow it in the file. "
                 + "To change the authority, add the new one to NodeAuthority and restart every node first");
         }
 
-        inUse.Renew(read);
+        inUse.Renew(read, file);
         return inUse.Own;
     }
 }

@@ -6,8 +6,6 @@ namespace DynamoKv.Web.Hosting.Certificates;
 /// <summary>The conditions under which a certificate may replace the one in use, on either port.</summary>
 internal static class RenewalRules
 {
-    private const string ServerAuthenticationOid = "1.3.6.1.5.5.7.3.1";
-
     /// <summary>Rejects a chain that ends in the middle of a certificate, which the PEM parser would skip.</summary>
     public static void RequireCompletePem(string text)
     {
@@ -28,11 +26,7 @@ internal static class RenewalRules
                 CultureInfo.InvariantCulture, $"the certificate is valid only from {from:u} to {until:u}"));
         }
 
-        if (certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>()
-            .Any(usages => usages.EnhancedKeyUsages[ServerAuthenticationOid] is null))
-        {
-            throw new CryptographicException("the certificate's extended key usage lacks server authentication");
-        }
+        Configuration.CertificateUsage.RequireServerAuthentication(certificate);
     }
 
     /// <summary>Returns true if the exception means that the files are unreadable or invalid.</summary>

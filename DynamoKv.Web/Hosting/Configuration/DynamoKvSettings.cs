@@ -176,13 +176,13 @@ internal sealed class SecuritySection
     /// <summary>Allow a real node to use non-loopback addresses without authentication.</summary>
     public bool Insecure { get; init; }
 
-    /// <summary>Certificate for TLS between nodes, as PEM text or a file path.</summary>
+    /// <summary>Certificate for TLS between nodes, followed by any intermediates, as PEM text or a file path.</summary>
     public string? NodeCertificate { get; init; }
 
     /// <summary>Private key of 'NodeCertificate', as PEM text or a file path.</summary>
     public string? NodeKey { get; init; }
 
-    /// <summary>CA certificates that nodes trust, as PEM text or a file path. Default: 'NodeCertificate'.</summary>
+    /// <summary>Root CAs that nodes trust, and optionally the only intermediates to accept, as PEM text or a file path. Default: 'NodeCertificate'.</summary>
     public string? NodeAuthority { get; init; }
 
     /// <summary>Origins that may embed the pages in a frame, separated by ';'.</summary>

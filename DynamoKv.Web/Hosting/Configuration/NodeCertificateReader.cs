@@ -24,7 +24,9 @@ internal static class NodeCertificateReader
 
         try
         {
-            return NodeCertificates.Read(certificate, key, authority!);
+            var certificates = NodeCertificates.Read(certificate, key, authority!);
+            CertificateUsage.RequireServerAuthentication(certificates.Own);
+            return certificates;
         }
         catch (Exception error) when (error is CryptographicException or ArgumentException)
         {

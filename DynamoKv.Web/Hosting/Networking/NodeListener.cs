@@ -93,13 +93,10 @@ public sealed partial class NodeListener : IAsyncDisposable
             listen.Protocols = HttpProtocols.Http2;
             if (transport.Certificates is { } certificates)
             {
-                listen.UseHttps(new HttpsConnectionAdapterOptions
+                // The certificate can be renewed while the port is open.
+                listen.UseHttps(new TlsHandshakeCallbackOptions
                 {
-                    ServerCertificate = certificates.Own,
-                    // The certificate can be renewed while the port is open.
-                    OnAuthenticate = (_, handshake) => handshake.ServerCertificateContext = certificates.ServerContext,
-                    ClientCertificateMode = ClientCertificateMode.RequireCertificate,
-                    ClientCertificateValidation = (certificate, _, _) => certificates.IsOfCluster(certificate),
+                    OnConnection = _ => ValueTask.FromResult(certificates.CreateServerOptions()),
                 });
                 listen.Use((connection, next) => HasNegotiatedHttp2(connection) ? next() : Task.CompletedTask);
             }

@@ -37,6 +37,12 @@ internal sealed class OperatorMetrics
         _meter.CreateObservableGauge(
             "dynamokv.certificate.remaining", () => MeasureTimeRemaining(settings.Security.Certificates?.ExpiresAt), MetricConventions.SecondsUnit,
             "Time until the node-to-node TLS certificate expires. Absent if the node has no certificate.");
+        _meter.CreateObservableGauge(
+            "dynamokv.certificate.until.warning",
+            () => MeasureTimeRemaining(settings.Security.Certificates?.Chain.Min(link => link.Validity.WarnsAt)),
+            MetricConventions.SecondsUnit,
+            "Time until the expiry warning for the node-to-node TLS certificate or an issuer, negative once it is due. "
+                + "Absent if the node has no certificate.");
     }
 
     private static IEnumerable<Measurement<long>> CountOverdueHints(NodeSnapshot snapshot) =>

@@ -1,4 +1,3 @@
-using System.Net.Security;
 using Grpc.Core;
 using Grpc.Net.Client;
 
@@ -13,7 +12,7 @@ internal static class PeerChannelFactory
     public static string GetEffectiveAddress(string address, TransportOptions options) =>
         options.Certificates is null ? address : HttpsScheme + address[address.IndexOf(':', StringComparison.Ordinal)..];
 
-    /// <summary>Creates a channel that connects on first use.</summary>
+    /// <summary>Creates a channel that connects on first use, with the certificate that is current now.</summary>
     public static GrpcChannel CreateChannel(string address, TransportOptions options, Action? onCertificate = null)
     {
         var effectiveAddress = GetEffectiveAddress(address, options);
@@ -30,17 +29,6 @@ internal static class PeerChannelFactory
         });
     }
 
-    private static SslClientAuthenticationOptions CreateTlsOptions(TransportOptions options, Action? onCertificate) =>
-        options.Certificates is not { } certificates ? new() : new()
-        {
-            LocalCertificateSelectionCallback = (_, _, _, _, _) => certificates.Own,
-            RemoteCertificateValidationCallback = (_, presented, _, _) =>
-            {
-                onCertificate?.Invoke();
-                return certificates.IsOfCluster(presented);
-            },
-        };
-
     private static SocketsHttpHandler CreateHttpHandler(TransportOptions options, Action? onCertificate) => new()
     {
         AllowAutoRedirect = false,
@@ -51,6 +39,6 @@ internal static class PeerChannelFactory
         KeepAlivePingTimeout = options.PingAfter,
         KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
         PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
-        SslOptions = CreateTlsOptions(options, onCertificate),
+        SslOptions = options.Certificates?.CreateClientOptions(onCertificate) ?? new(),
     };
 }

@@ -51,24 +51,35 @@ internal sealed class CertificateTestNode : IAsyncDisposable
     }
 
     /// <summary>Returns the names in the chain that a new connection receives, the server's own name first.</summary>
-    public static async Task<string[]> HandshakeAsync(int port, IssuedCertificate? client = null)
+    public static async Task<string[]> HandshakeAsync(int port, IssuedCertificate? client = null) =>
+        [.. (await ReceiveChainAsync(port, client)).Select(GetName)];
+
+    public static async Task<X509Certificate2[]> ReceiveChainAsync(int port, IssuedCertificate? client = null)
     {
         using var socket = new TcpClient();
         await socket.ConnectAsync(IPAddress.Loopback, port, Cancellation);
-        string[] names = [];
+        X509Certificate2[] received = [];
         await using var tls = new SslStream(socket.GetStream(), false, (_, presented, chain, _) =>
         {
-            names = [.. chain!.ChainPolicy.ExtraStore.Prepend((X509Certificate2)presented!).Select(GetName).Distinct()];
-            return names.Length > 0;
+            received = CopyChain(presented!, chain!);
+            return received.Length > 0;
         });
         var options = new SslClientAuthenticationOptions
         {
             TargetHost = "localhost",
             ClientCertificates = client is null ? null : [client.Certificate],
+            AllowTlsResume = false,
         };
         await WithTimeout(tls.AuthenticateAsClientAsync(options, Cancellation));
-        return names;
+        return received;
     }
+
+    /// <summary>Copies the certificates that a peer sent, because SslStream disposes them.</summary>
+    public static X509Certificate2[] CopyChain(X509Certificate presented, X509Chain chain) =>
+    [
+        .. chain.ChainPolicy.ExtraStore.Prepend((X509Certificate2)presented).DistinctBy(one => one.Thumbprint)
+            .Select(one => X509CertificateLoader.LoadCertificate(one.RawData)),
+    ];
 
     public static string GetName(X509Certificate2 certificate) =>
         certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false);

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using DynamoKv.Tests.Cli.Admin;
+using DynamoKv.Web.Hosting.Certificates;
 
 namespace DynamoKv.Tests.Hosting.Certificates;
 
@@ -43,18 +44,24 @@ public sealed class HttpsRenewalTests : IAsyncDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Renews_a_password_protected_certificate_with_its_intermediate(bool isPfx)
+    public async Task Sends_the_intermediate_of_a_password_protected_file_at_startup_and_after_each_renewal(bool isPfx)
     {
-        var intermediate = _authority.Issue(
-            "intermediate", extension: X509BasicConstraintsExtension.CreateForCertificateAuthority());
+        var intermediate = _authority.IssueAuthority("intermediate");
         Write(intermediate.Issue("old"));
         string[] key = isPfx ? [] : [$"{Default}:KeyPath={KeyFile}"];
         await _node.StartAsync([Listen, $"{Default}:Path={CertificateFile}", $"{Default}:Password={Password}", .. key]);
+        Assert.Equal(["old", "intermediate"], await HandshakeAsync());
 
-        Write(intermediate.Issue("new"));
+        var renewed = intermediate.Issue("new");
+        Write(renewed);
         _node.Check();
-
         Assert.Equal(["new", "intermediate"], await HandshakeAsync());
+
+        intermediate = _authority.Reissue(intermediate, days: 500);
+        Write(renewed);
+        _node.Check();
+        var chain = await CertificateTestNode.ReceiveChainAsync(_node.HttpsPort);
+        Assert.Equal(intermediate.Certificate.Thumbprint, chain[1].Thumbprint);
 
         void Write(IssuedCertificate leaf)
         {
@@ -111,7 +118,8 @@ public sealed class HttpsRenewalTests : IAsyncDisposable
     {
         const string Warning = "The HTTPS certificate of node-1 expires";
         const string Metric = "dynamokv_https_certificate_remaining_seconds";
-        await StartAsync(_authority.Issue("old", days: 1));
+        const string WarningMetric = "dynamokv_https_certificate_until_warning_seconds";
+        await StartAsync(_authority.Issue("old", days: 0.6));
         await File.WriteAllTextAsync(_node.GetPath("ca.pem"), _authority.Pem, TestContext.Current.CancellationToken);
         _node.Check();
         _node.Check();
@@ -119,11 +127,23 @@ public sealed class HttpsRenewalTests : IAsyncDisposable
         Assert.Single(_node.FindLogs(Warning));
         Assert.Equal(1, await _node.ScrapeDaysAsync(Metric));
 
-        _authority.Issue("new", days: 90).WriteTo(CertificateFile, KeyFile);
+        _authority.Issue("new", days: 6).WriteTo(CertificateFile, KeyFile);
         _node.Check();
 
         await WaitForStatusAsync(status => !status.Contains(Warning, StringComparison.Ordinal));
-        Assert.Equal(90, await _node.ScrapeDaysAsync(Metric));
+        Assert.Equal((6, 4), (await _node.ScrapeDaysAsync(Metric), await _node.ScrapeDaysAsync(WarningMetric)));
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Starts_with_an_expired_certificate_and_warns()
+    {
+        await StartAsync(_authority.Issue("old", days: -1));
+
+        Assert.Equal(["old"], await HandshakeAsync());
+        Assert.StartsWith(
+            "The HTTPS certificate of node-1 expired",
+            Assert.Single(_node.Get<CertificateExpiryMonitor>().GetWarnings()), StringComparison.Ordinal);
     }
 
     private Task WaitForStatusAsync(Func<string, bool> condition) => Eventually.AssertAsync(

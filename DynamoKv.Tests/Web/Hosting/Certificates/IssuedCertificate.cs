@@ -16,16 +16,24 @@ internal sealed record IssuedCertificate(X509Certificate2 Certificate, ECDsa Key
     public IssuedCertificate Issue(string name, double days = 90, X509Extension? extension = null) =>
         Create(name, days, this, extension);
 
-    public void WriteTo(string certificateFile, string keyFile)
+    public IssuedCertificate IssueAuthority(string name, double days = 365) =>
+        Issue(name, days, X509BasicConstraintsExtension.CreateForCertificateAuthority());
+
+    /// <summary>Issues another certificate for the name and key of an intermediate.</summary>
+    public IssuedCertificate Reissue(IssuedCertificate intermediate, double days) => Create(
+        CertificateTestNode.GetName(intermediate.Certificate), days, this,
+        X509BasicConstraintsExtension.CreateForCertificateAuthority(), intermediate.Key);
+
+    public void WriteTo(string certificateFile, string keyFile, IssuedCertificate? intermediate = null)
     {
-        File.WriteAllText(certificateFile, Pem);
+        File.WriteAllText(certificateFile, Pem + intermediate?.Pem);
         File.WriteAllText(keyFile, KeyPem);
     }
 
     private static IssuedCertificate Create(
-        string name, double days, IssuedCertificate? issuer, X509Extension? extension)
+        string name, double days, IssuedCertificate? issuer, X509Extension? extension, ECDsa? key = null)
     {
-        var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        key ??= ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(System.Net.IPAddress.Loopback);
@@ -39,7 +47,7 @@ internal sealed record IssuedCertificate(X509Certificate2 Certificate, ECDsa Key
         using var signed = request.Create(
             issuer?.Certificate.SubjectName ?? request.SubjectName,
             X509SignatureGenerator.CreateForECDsa(issuer?.Key ?? key), now.AddDays(-2), now.AddDays(days),
-            SHA256.HashData(key.ExportSubjectPublicKeyInfo()).AsSpan(0, 8));
+            SHA256.HashData([.. key.ExportSubjectPublicKeyInfo(), .. BitConverter.GetBytes(days)]).AsSpan(0, 8));
         return new(signed.CopyWithPrivateKey(key), key);
     }
 }

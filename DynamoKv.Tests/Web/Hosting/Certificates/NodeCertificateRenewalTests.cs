@@ -1,9 +1,11 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Tests.Networking;
+using DynamoKv.Web.Hosting.Configuration;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting.Certificates;
@@ -38,6 +40,60 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
 
         Assert.Equal(("new", "new"), (await GetServerNameAsync(), await GetClientNameAsync()));
         Assert.Equal(200, await _node.ScrapeDaysAsync("dynamokv_certificate_remaining_seconds"));
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Presents_the_renewed_chain_as_a_server_and_as_a_client()
+    {
+        await StartAsync();
+        var intermediate = _authority.IssueAuthority("intermediate", days: 6);
+        var leaf = intermediate.Issue("new");
+
+        await RenewAsync(intermediate);
+        Assert.Equal(4, await _node.ScrapeDaysAsync("dynamokv_certificate_until_warning_seconds"));
+
+        await RenewAsync(_authority.Reissue(intermediate, days: 300));
+        Assert.Equal(76, await _node.ScrapeDaysAsync("dynamokv_certificate_until_warning_seconds"));
+        Assert.Equal(2, _node.FindLogs("Loaded the renewed node certificate").Length);
+
+        async Task RenewAsync(IssuedCertificate issuer)
+        {
+            leaf.WriteTo(CertificateFile, KeyFile, issuer);
+            _node.Check();
+            _node.Check();
+            string[] expected = [leaf.Certificate.Thumbprint, issuer.Certificate.Thumbprint];
+            var asServer = await CertificateTestNode.ReceiveChainAsync(_node.NodePort, _authority.Issue("peer"));
+            Assert.Equal(expected, asServer.Select(one => one.Thumbprint));
+            Assert.Equal(expected, (await GetClientChainAsync()).Select(one => one.Thumbprint));
+        }
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Keeps_the_old_chain_if_the_file_loses_its_intermediate()
+    {
+        await StartAsync();
+        var intermediate = _authority.IssueAuthority("intermediate");
+        var leaf = intermediate.Issue("new");
+        leaf.WriteTo(CertificateFile, KeyFile, intermediate);
+        _node.Check();
+
+        leaf.WriteTo(CertificateFile, KeyFile);
+        _node.Check();
+
+        Assert.Equal(["new", "intermediate"], (await GetClientChainAsync()).Select(CertificateTestNode.GetName));
+        Assert.Single(_node.FindLogs("loaded at startup does not accept"));
+    }
+
+    [Fact]
+    public async Task Does_not_start_with_a_certificate_that_is_only_for_clients()
+    {
+        var clientsOnly = new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.2")], critical: false);
+
+        var error = await Assert.ThrowsAsync<SettingException>(() => StartAsync(clientsOnly));
+
+        Assert.Contains("lacks server authentication", error.Message, StringComparison.Ordinal);
     }
 
     [Slow]
@@ -106,10 +162,10 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
         }
     }
 
-    private Task StartAsync()
+    private Task StartAsync(X509Extension? extension = null)
     {
         File.WriteAllText(AuthorityFile, _authority.Pem);
-        _authority.Issue("old").WriteTo(CertificateFile, KeyFile);
+        _authority.Issue("old", extension: extension).WriteTo(CertificateFile, KeyFile);
         return _node.StartAsync(
             "--port=0", $"{Setting}Certificate={CertificateFile}", $"{Setting}Key={KeyFile}",
             $"{Setting}Authority={AuthorityFile}");
@@ -118,8 +174,10 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
     private async Task<string> GetServerNameAsync() =>
         (await CertificateTestNode.HandshakeAsync(_node.NodePort, _authority.Issue("peer")))[0];
 
+    private async Task<string> GetClientNameAsync() => CertificateTestNode.GetName((await GetClientChainAsync())[0]);
+
     // Lets the node call a peer that hangs up after the TLS handshake.
-    private async Task<string> GetClientNameAsync()
+    private async Task<X509Certificate2[]> GetClientChainAsync()
     {
         using var peer = new TcpListener(IPAddress.Loopback, 0);
         peer.Start();
@@ -133,13 +191,17 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
         var call = transport.AskAsync($"https://{peer.LocalEndpoint}", "account", default, Cancellation);
         using var socket = await WithTimeout(peer.AcceptTcpClientAsync(Cancellation).AsTask());
         peer.Stop();
-        await using var tls = new SslStream(socket.GetStream(), false, (_, presented, _, _) => presented is not null);
+        X509Certificate2[] received = [];
+        await using var tls = new SslStream(socket.GetStream(), false, (_, presented, chain, _) =>
+        {
+            received = CertificateTestNode.CopyChain(presented!, chain!);
+            return received.Length > 0;
+        });
         await WithTimeout(tls.AuthenticateAsServerAsync(
             new() { ServerCertificate = _authority.Issue("peer").Certificate, ClientCertificateRequired = true },
             Cancellation));
-        var name = CertificateTestNode.GetName((X509Certificate2)tls.RemoteCertificate!);
         socket.Close();
         await Assert.ThrowsAsync<SeedSilentException>(() => call);
-        return name;
+        return received;
     }
 }
