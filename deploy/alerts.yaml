@@ -92,16 +92,22 @@ groups:
           summary: "{{ $labels.instance }} has not been backed up in the last two days"
           description: Run 'dynamokv backup --all', and check your scheduled backup job.
       - alert: DynamoKvCertificateExpires
-        expr: min by (instance) (dynamokv_certificate_remaining_seconds) < 14 * 86400
+        # Both certificate alerts fire 14 days or a quarter of the lifetime before the expiry, whichever is less.
+        # Older releases export only the remaining time, so their threshold is always 14 days.
+        expr: >-
+          min by (instance) (dynamokv_certificate_until_warning_seconds) < 0
+          or min by (instance) (dynamokv_certificate_remaining_seconds unless dynamokv_certificate_until_warning_seconds) < 14 * 86400
         labels:
           severity: warning
         annotations:
-          summary: "The node-to-node TLS certificate of {{ $labels.instance }} expires in less than two weeks"
+          summary: "The node-to-node TLS certificate of {{ $labels.instance }} expires soon"
           description: Renew the certificate. A node with an expired certificate cannot connect to other nodes or restart.
       - alert: DynamoKvHttpsCertificateExpires
-        expr: min by (instance) (dynamokv_https_certificate_remaining_seconds) < 14 * 86400
+        expr: >-
+          min by (instance) (dynamokv_https_certificate_until_warning_seconds) < 0
+          or min by (instance) (dynamokv_https_certificate_remaining_seconds unless dynamokv_https_certificate_until_warning_seconds) < 14 * 86400
         labels:
           severity: warning
         annotations:
-          summary: "The HTTPS certificate of {{ $labels.instance }} expires in less than two weeks"
+          summary: "The HTTPS certificate of {{ $labels.instance }} expires soon"
           description: Renew the certificate. After it expires, clients will refuse to connect to this node.
