@@ -84,9 +84,8 @@ public sealed class CrossOriginBrowserTests(BrowserFixture fixture) : BrowserTes
         await site.StartAsync();
         site.Upload("tags.html", $"<!DOCTYPE html><script>{TagExample.ReadCode("js")}</script>");
         await using var server = new InterceptingServer(new Uri(site.Address).GetLeftPart(UriPartial.Authority));
-        await using var context = await fixture.Browser.NewContextAsync();
-        context.SetDefaultTimeout(ChromiumLauncher.TimeoutMs);
-        var page = await context.NewPageAsync();
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture.Browser, server.Address);
+        var page = watched.Page;
         await page.GotoAsync(site.Address + "/tags.html");
         await test(server, page);
     }
