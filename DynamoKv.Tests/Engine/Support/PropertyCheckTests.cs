@@ -9,7 +9,7 @@ public sealed partial class PropertyCheckTests
     [Fact]
     public void Fixed_seeds_are_the_same_on_every_machine_and_fresh_seeds_differ()
     {
-        Assert.Equal([0UL, 0UL], PropertyCheck.DrawSeeds(2, freshMultiplier: null));
+        Assert.Equal([5233867921861946426UL, 7790052220313775828UL], PropertyCheck.DrawSeeds(2, freshMultiplier: null));
         Assert.Equal(12, PropertyCheck.DrawSeeds(2, 3).Union(PropertyCheck.DrawSeeds(2, 3)).Count());
     }
 

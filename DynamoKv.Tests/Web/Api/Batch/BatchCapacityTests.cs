@@ -172,10 +172,10 @@ public sealed class BatchCapacityTests
         _token.Revoke();
         running.Operations[0].Answer(SampleResponse);
 
-        var later = await waiting.WaitAsync(WaitTimeout, TestCancellation);
+        var later = await waiting.WaitAsync(Eventually.Timeout, TestCancellation);
         foreach (var operation in later.Operations.Append(running.Operations[1]))
         {
-            await operation.WaitAsync(TestCancellation).WaitAsync(WaitTimeout, TestCancellation);
+            await operation.WaitAsync(TestCancellation).WaitAsync(Eventually.Timeout, TestCancellation);
             Assert.Equal(401, Assert.IsType<BatchAnswer>(operation.TakeResult().Outcome).Status);
         }
     }

@@ -133,7 +133,7 @@ public sealed class ServerLimitTests(SharedServer server)
             var stream = connection.GetStream();
             await stream.WriteAsync("GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n"u8.ToArray(), TestContext.Current.CancellationToken);
             var buffer = new byte[1_024];
-            var read = await stream.ReadAsync(buffer, TestContext.Current.CancellationToken).AsTask().WaitAsync(TimeSpan.FromSeconds(20));
+            var read = await stream.ReadAsync(buffer, TestContext.Current.CancellationToken).AsTask().WaitAsync(Eventually.Timeout);
             return Encoding.ASCII.GetString(buffer, 0, read);
         }
         catch (IOException)
