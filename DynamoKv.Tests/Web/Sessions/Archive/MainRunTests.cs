@@ -85,12 +85,12 @@ public sealed class MainRunTests
             lines = ReadLogLines(harness.Main);
         }
 
-        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'of another engine', engine = '0.9.0'"));
+        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'of another engine', engine = '0.0.9'"));
         using var next = new SessionTestHarness(LongResumeTimeoutOptions, new RunArchive(database));
 
         var old = Assert.Single(next.Runs.StoredRuns!.All);
         Assert.Matches($"new cluster.*{RunArchiveService.FormatRunName(old.Id)} .*could not be restored", next.Main.ReplacementReason);
-        Assert.Contains("version 0.9.0", next.Main.ReplacementReason, StringComparison.Ordinal);
+        Assert.Contains("version 0.0.9", next.Main.ReplacementReason, StringComparison.Ordinal);
         Assert.IsType<ClientResponse.Written>(await next.Time.AdvanceUntilCompletedAsync(next.SubmitAsync(SessionTestHarness.CreatePut("k", "new"))));
         Assert.Equal(lines, ReadLogLines(next.Runs.Open(old.Id)));
     }

@@ -180,17 +180,17 @@ public sealed class StoredRunTests
         var lines = ReadLogLines(session);
         harness.Runs.Close(session.Name);
         var id = harness.Runs.StoredRuns!.All.Single().Id;
-        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'of another engine', engine = '0.9.0'"));
+        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'of another engine', engine = '0.0.9'"));
 
         var readOnlyRun = harness.Runs.Open(id);
 
         Assert.Null(readOnlyRun.Controls);
-        Assert.Contains("engine version 0.9.0", readOnlyRun.Restrictions.RunsDisabledReason, StringComparison.Ordinal);
+        Assert.Contains("engine version 0.0.9", readOnlyRun.Restrictions.RunsDisabledReason, StringComparison.Ordinal);
         Assert.Equal(lines, ReadLogLines(readOnlyRun));
         Assert.Equal(session.Current.Head.EventNumber, readOnlyRun.SnapshotAt(long.MaxValue).EventNumber);
         Assert.Equal(session.EventAt(Instant.After(TimeSpan.FromSeconds(1))), readOnlyRun.EventAt(Instant.After(TimeSpan.FromSeconds(1))));
         Assert.Throws<RunReadOnlyException>(() => { _ = readOnlyRun.SubmitAsync(null, SessionTestHarness.CreateGet("k"), CancellationToken.None); });
-        Assert.Equal("0.9.0", harness.Runs.StoredRuns.Find(id)!.Engine); // Viewing a recording does not save it again.
+        Assert.Equal("0.0.9", harness.Runs.StoredRuns.Find(id)!.Engine); // Viewing a recording does not save it again.
         harness.Runs.Close(readOnlyRun.Name);
         Assert.Null(harness.Runs.Find(readOnlyRun.Name));
     }
