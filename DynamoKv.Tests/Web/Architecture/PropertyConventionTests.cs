@@ -3,8 +3,7 @@ namespace DynamoKv.Tests.Architecture;
 /// <summary>Checks that no test lets CsCheck draw inputs that differ from run to run.</summary>
 public sealed class PropertyConventionTests
 {
-    // Spelled in two parts, so that this file does not appear to use the library.
-    private const string Library = "Cs" + "Check";
+    private const string Library = "CsCheck";
 
     private static readonly BannedWord UnseededCall = new(
         @"\.(Sample|Faster)\w*\((?!\))|\bCheck\.|\bThreadPCG\b|\bnew PCG\([^,()]*\)|(\bGen\b[\w.\[\], ]*|Generator)\.Single\(",
@@ -15,7 +14,9 @@ public sealed class PropertyConventionTests
 
     [Fact]
     public void Every_property_runs_through_the_seeded_helper() =>
-        ProblemAssert.None(Repository.Sources.SelectMany(FindUnseededCalls));
+        ProblemAssert.None(Repository.Sources
+            .Where(file => !file.Path.EndsWith($"/{nameof(PropertyConventionTests)}.cs", StringComparison.Ordinal))
+            .SelectMany(FindUnseededCalls));
 
     [Theory]
     [InlineData("Gen.Int.Sample(number => number > 0);", 1)]
