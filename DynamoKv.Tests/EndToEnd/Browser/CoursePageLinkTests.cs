@@ -30,14 +30,14 @@ public sealed class CoursePageLinkTests(BrowserFixture fixture) : BrowserTest
             """;
         await page.RouteAsync(CourseAddress, route => route.FulfillAsync(new() { ContentType = "text/html", Body = course }));
 
-        Assert.Equal(401, await ClickOnCoursePageAsync(page, "#connect"));
+        Assert.Equal((403, false), await ClickOnCoursePageAsync(page, "#connect"));
         await ClickOnCoursePageAsync(page, "#sign-out");
-        Assert.Equal(200, await ClickOnCoursePageAsync(page, "#link"));
+        Assert.Equal((200, true), await ClickOnCoursePageAsync(page, "#link"));
         await HomePageDriver.ExpectEventAsync(page, 30);
     }
 
-    /// <summary>Returns the status of the server's first response.</summary>
-    private static async Task<int> ClickOnCoursePageAsync(IPage page, string selector)
+    /// <summary>Returns the status of the first response, and whether its request had the session cookie.</summary>
+    private static async Task<(int Status, bool HasCookie)> ClickOnCoursePageAsync(IPage page, string selector)
     {
         await page.GotoAsync(CourseAddress);
         var response = await page.RunAndWaitForResponseAsync(
@@ -45,6 +45,7 @@ public sealed class CoursePageLinkTests(BrowserFixture fixture) : BrowserTest
 
         // WaitForURLAsync would also wait for the load event, which it can miss.
         await Expect(page).Not.ToHaveURLAsync(CourseAddress);
-        return response.Status;
+        var cookies = await response.Request.HeaderValueAsync("Cookie") ?? "";
+        return (response.Status, cookies.Contains("dynamokv-session", StringComparison.Ordinal));
     }
 }
