@@ -13,7 +13,7 @@ internal static class DeviceMoveDriver
 {
     public static async Task<string> CreateLinkAsync(IPage page, string address)
     {
-        await page.GotoAndWaitAsync(address + "/lessons");
+        await page.NavigateInAppAsync(address + "/lessons");
         await page.GetByRole(AriaRole.Link, new() { Name = DeviceText.Title }).ClickAsync();
         await Expect(page.GetByRole(AriaRole.Img, new() { Name = DeviceText.QrCodeLabel })).ToBeVisibleAsync();
         return await page.GetByRole(AriaRole.Textbox, new() { Name = DeviceText.LinkLabel }).InputValueAsync();

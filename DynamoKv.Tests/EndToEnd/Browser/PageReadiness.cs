@@ -26,6 +26,13 @@ internal static class PageReadiness
         await page.WaitUntilReadyAsync();
     }
 
+    /// <summary>Opens another page without loading the app again, as a link in the app does.</summary>
+    public static async Task NavigateInAppAsync(this IPage page, string url)
+    {
+        await page.EvaluateAsync("url => Blazor.navigateTo(url)", url);
+        await page.WaitUntilReadyAsync();
+    }
+
     public static async Task ReloadAndWaitAsync(this IPage page)
     {
         await page.ReloadAsync();

@@ -119,7 +119,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
 
     private async Task NavigateAsync(IPage page, string path)
     {
-        await page.GotoAndWaitAsync(fixture.Address + path);
+        await page.NavigateInAppAsync(fixture.Address + path);
         await Expect(page.Locator("main h1")).ToBeVisibleAsync();
         await Expect(page.GetByText(KeyText.Loading)).ToHaveCountAsync(0);
     }

@@ -54,7 +54,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
     [Fact]
     public async Task Manual_actions_survive_reloading_sharing_and_going_offline()
     {
-        await using var watched = await OpenAsync("/");
+        await using var watched = await OpenAsync("/", new() { ServiceWorkers = ServiceWorkerPolicy.Allow });
         var page = watched.Page;
         await page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { NameRegex = new Regex("^Write “milk”") }).ClickAsync();
         await Expect(page.Locator("svg.ring")).ToContainTextAsync("milk");
@@ -193,6 +193,8 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
 
     private async Task<MonitoredBrowserPage> OpenAsync(string path, BrowserNewContextOptions? options = null)
     {
+        // The service worker would download and cache the whole site again for every test.
+        (options ??= new()).ServiceWorkers ??= ServiceWorkerPolicy.Block;
         var startTimestamp = Stopwatch.GetTimestamp();
         var watched = await MonitoredBrowserPage.OpenAsync(fixture.Browser, fixture.Address, path, options);
         await WaitForAppAsync(watched.Page, startTimestamp);

@@ -29,13 +29,8 @@ public sealed class KilledExperimentTests
 
         using (var process = StartExperimentProcess(file, killed))
         {
-            using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-            while (CountLines(parts) < 3 && !process.HasExited)
-            {
-                timeout.Token.ThrowIfCancellationRequested();
-                await Task.Yield();
-            }
-
+            await Eventually.AssertAsync(
+                () => Task.FromResult(CountLines(parts) >= 3 || process.HasExited), "three runs have finished");
             process.Kill(); // No shutdown handler runs and no buffer is flushed.
             await process.WaitForExitAsync(TestContext.Current.CancellationToken);
             Assert.NotEqual(0, process.ExitCode);
