@@ -223,6 +223,7 @@ public sealed class DiskRollbackTests : IAsyncDisposable
 
         await _nodes.StartClusterAsync("a", slots, "--tombstone-grace=5s");
         await _nodes.SucceedAsync(0, "DELETE", $"data/cart?w={slots.Length}");
+        await Eventually.AssertAsync(() => RequestReapingAsync(slots), "the first node has reaped the tombstone");
         foreach (var slot in slots)
         {
             await _nodes.WaitAsync(slot, node => node.Snapshot().Store.Keys == 1);
@@ -230,6 +231,17 @@ public sealed class DiskRollbackTests : IAsyncDisposable
         }
 
         await _nodes.StopAsync(slots);
+    }
+
+    // A node's own search for tombstones would take most of a minute. Returns true once the tombstone is gone.
+    private async Task<bool> RequestReapingAsync(int[] slots)
+    {
+        foreach (var slot in slots)
+        {
+            await _nodes.Get<INodeHost>(slot).SendCommandAsync(new NodeCommand.ReapNow(0), CancellationToken.None);
+        }
+
+        return await _nodes.InspectAsync(0, node => node.Snapshot().Store.Keys == 1);
     }
 
     // Waits until the first node remembers the revision that a node has after gossiping with all members.
