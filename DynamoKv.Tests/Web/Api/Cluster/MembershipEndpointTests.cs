@@ -121,7 +121,12 @@ public sealed class MembershipEndpointTests(SharedServer server)
     [Fact]
     public async Task A_replacement_that_would_add_no_node_is_rejected()
     {
-        var forget = await StartRunAsync() + "/cluster/forget";
+        var run = await StartRunAsync();
+        var (forget, session) = (run + "/cluster/forget", server.GetSession(run));
+
+        // While a heartbeat of E is still spreading, the request is refused for that reason instead.
+        session.Controls!.Apply(new CrashAction(new NodeId("E"), CrashLoss.Memory));
+        session.Controls.AdvanceTo(session.Now + TimeSpan.FromSeconds(12), TestContext.Current.CancellationToken);
 
         (await server.PostAsync(forget, new { node_id = "E", confirm = "E", by = "B", address = "http://b:1" }))
             .AssertProblem(409, "B is already a member");
