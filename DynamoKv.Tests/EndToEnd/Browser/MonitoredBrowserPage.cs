@@ -57,7 +57,7 @@ internal sealed class MonitoredBrowserPage : IAsyncDisposable
         }
     }
 
-    /// <summary>Creates a blank page for the fixture's server, for a test that navigates by itself.</summary>
+    /// <summary>Creates a blank page for the fixture's server, for a test that does its own navigation.</summary>
     public static Task<MonitoredBrowserPage> CreateAsync(
         BrowserFixture fixture, BrowserNewContextOptions? options = null) =>
         CreateAsync(fixture.Browser, fixture.Address, options);

@@ -33,7 +33,7 @@ internal sealed class CrossOriginPostGuard(
     }
 
     // Only a script can add these headers. Others prove nothing, because a proxy may have added them, and a browser
-    // adds Basic credentials by itself. SignalR sends X-Requested-With, which Android also sends with an app's name.
+    // adds cached Basic credentials. SignalR sends X-Requested-With, which Android also sends with an app's name.
     private static bool NeedsPreflight(HttpRequest request) =>
         (MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
             && !TypesWithoutPreflight.Contains(type.MediaType.Value, StringComparer.OrdinalIgnoreCase))
