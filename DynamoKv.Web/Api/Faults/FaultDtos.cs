@@ -1,4 +1,6 @@
 // Response types for faults. Property names are serialized in snake_case.
+using System.Text.Json.Serialization;
+
 namespace DynamoKv.Web.Api.Faults;
 
 /// <summary>An active fault.</summary>
@@ -8,7 +10,12 @@ internal sealed record FaultInfo(string Id, string Description, double? ExpiresA
 internal sealed record FaultsAnswer(IReadOnlyList<FaultInfo> Faults, double Timestamp);
 
 /// <summary>The fault that was injected.</summary>
-internal sealed record FaultCreatedAnswer(string Id, double? ExpiresAt, string Description);
+internal sealed record FaultCreatedAnswer(string Id, double? ExpiresAt, string Description)
+{
+    /// <summary>Lists the names in the fault that the node does not know. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Warning { get; init; }
+}
 
 /// <summary>Confirms that a fault was healed.</summary>
 internal sealed record FaultHealedAnswer(string Id, string Message);

@@ -32,7 +32,9 @@ internal static class FaultEndpoints
             + "\"5%\", \"duplicate\": 0.02}}, {\"clock\": {\"node\": \"a\", \"offset\": \"-5s\", \"drift_ppm\": "
             + "200}}, {\"disk\": {\"node\": \"a\", \"full\": true}} and {\"disk\": {\"node\": \"a\", \"slow\": "
             + "\"50ms\"}}. The fields 'id' and 'for' are optional. A real node applies the fault only to itself, and "
-            + "the fault expires after the duration in 'for' (default: 60s, maximum: 10m).",
+            + "the fault expires after the duration in 'for' (default: 60s, maximum: 10m). If a partition, cut or "
+            + "link fault names a node that is not a member, a real node accepts the fault, because that node may "
+            + "join later, and the response has a 'warning' field. A simulation refuses an unknown node with 409.",
             400, 404, 409, 415, 503)
             .WithMetadata(
                 new RequestBodyMetadata(IsRequired: true, "application/json", FaultRequestSchema.Create),
@@ -81,9 +83,11 @@ internal static class FaultEndpoints
     private static JsonBodyResult BuildCreatedResponse(ApiRequestContext call, InjectedFault fault)
     {
         call.Http.Response.Headers.Location = $"{call.RouteRoot}/faults/{Uri.EscapeDataString(fault.Id)}";
-        return JsonBodyResult.Create(
-            new FaultCreatedAnswer(fault.Id, ToUnixSeconds(fault.ExpiresAt), fault.Description),
-            StatusCodes.Status201Created);
+        var answer = new FaultCreatedAnswer(fault.Id, ToUnixSeconds(fault.ExpiresAt), fault.Description)
+        {
+            Warning = fault.Warning,
+        };
+        return JsonBodyResult.Create(answer, StatusCodes.Status201Created);
     }
 
     private static JsonBodyResult HealFault(ApiRequestContext call)

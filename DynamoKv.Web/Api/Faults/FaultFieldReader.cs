@@ -44,7 +44,13 @@ internal sealed class FaultFieldReader(string kind, JsonElement json)
 
     public NodeId GetRequiredNode(string name) => GetOptionalNode(name) ?? throw CreateInvalidFieldError(name, "a node name");
 
-    public NodeId? GetOptionalNode(string name) => GetField(name) is { } value ? ParseNodeId(name, value) : null;
+    public NodeId? GetOptionalNode(string name) => GetField(name) switch
+    {
+        null => null,
+        { ValueKind: JsonValueKind.Array } =>
+            throw CreateInvalidFieldError(name, "one node name, not a list. Inject a separate fault for each node"),
+        { } value => ParseNodeId(name, value),
+    };
 
     /// <summary>Reads a field that contains a node name or an array of node names.</summary>
     public ImmutableArray<NodeId> GetNodes(string name) => GetField(name) switch

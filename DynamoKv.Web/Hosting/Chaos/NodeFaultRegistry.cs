@@ -2,6 +2,7 @@ using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Api.Faults;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Hosting.Nodes;
 using DynamoKv.Web.Hosting.ScenarioNodes;
 using DynamoKv.Web.Hosting.Security;
 
@@ -13,10 +14,13 @@ namespace DynamoKv.Web.Hosting.Chaos;
 /// </summary>
 internal sealed class NodeFaultRegistry(
     NodeSettings settings, Lazy<GrpcTransport> transport, ChaosDisk disk, ChaosTimeProvider clock, TimeProvider time,
-    ILoggerFactory logs, ScenarioLinks? scenarioLinks = null)
+    KnownMembers members, ILoggerFactory logs, ScenarioLinks? scenarioLinks = null)
     : IFaultRegistry, INodeFaultInjector, IDisposable
 {
     public const int MaxActiveFaults = 50;
+
+    private const string UnknownNodeAdvice = "The fault was injected, because an unknown node may join later. "
+        + "If a name is wrong, heal the fault and inject it again with the correct name.";
 
     public static readonly TimeSpan DefaultDuration = TimeSpan.FromSeconds(60);
 
@@ -38,17 +42,28 @@ internal sealed class NodeFaultRegistry(
                 + "because faults on a real node must expire automatically.");
         }
 
+        var unknownNodes = UnknownNodeCheck.Describe(fault, settings.Id, members.Members);
         InjectedFault injected;
         lock (_gate)
         {
             EnsureCanAddFault(fault.Fault);
             injected = new InjectedFault(fault.Fault, fault.DisplayDescription, time.GetUtcNow() + length) { Barriers = fault.Barriers };
-            var undo = ApplyFault(fault, length, isShared);
+            Action undo;
+            try
+            {
+                undo = ApplyFault(fault, length, isShared);
+            }
+            catch (FaultRejectedException rejection) when (unknownNodes is not null)
+            {
+                // The caller may have misspelled the name of this node.
+                throw new FaultRejectedException($"{unknownNodes} {rejection.Message}");
+            }
+
             _entries.Add(fault.Fault, new Entry(injected, undo, time.CreateTimer(Expire, fault.Fault, length, Timeout.InfiniteTimeSpan)));
         }
 
         SecurityLogMessages.FaultBegins(_log, injected.Id, injected.Description, length, caller);
-        return injected;
+        return unknownNodes is null ? injected : injected with { Warning = $"{unknownNodes} {UnknownNodeAdvice}" };
     }
 
     IReadOnlyList<InjectedFault> INodeFaultInjector.ActiveFaults

@@ -22,6 +22,9 @@ public interface IFaultRegistry
 public sealed record InjectedFault(string Id, string Description, DateTimeOffset? ExpiresAt)
 {
     public ImmutableArray<LinkBarrier> Barriers { get; init; } = [];
+
+    /// <summary>Why the fault may not have its intended effect. Set only in the result of an injection.</summary>
+    public string? Warning { get; init; }
 }
 
 /// <summary>Thrown when a fault cannot be injected or healed. The message is meant for the user.</summary>

@@ -78,12 +78,29 @@ public sealed class NodeFaultTests
     [InlineData("""{"clock": {"node": "node-2", "offset": "1s"}}""", "directly to node-2")]
     [InlineData("""{"partition": {"groups": [["node-2"], ["node-3"]]}}""", "node-1 is not involved")]
     [InlineData("""{"link": {"from": "node-2", "to": "node-3", "loss": 1}}""", "node-1 is not involved")]
+    [InlineData("""{"disk": {"node": "node1", "full": true}}""", "Unknown node 'node1'")]
+    [InlineData("""{"cut": {"from": "node1", "to": "node2"}}""", "Unknown nodes 'node1', 'node2'")]
     public async Task Rejects_a_fault_with_an_invalid_duration_or_for_another_node(string fault, string reason)
     {
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
 
         (await node.InjectFaultAsync(fault)).AssertProblem(409, reason);
         Assert.Empty((await node.SendAsync(HttpMethod.Get, "/api/v1/faults"))["faults"].EnumerateArray());
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_fault_that_names_an_unknown_node_is_injected_with_a_warning()
+    {
+        await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
+
+        var misspelled = await node.InjectFaultAsync("""{"partition": {"groups": [["node-1"], ["node2"]]}}""");
+        var correct = await node.InjectFaultAsync(DiskFullFault);
+
+        Assert.Equal((201, 201), (misspelled.Status, correct.Status));
+        Assert.StartsWith("Unknown node 'node2'.", misspelled["warning"].GetString(), StringComparison.Ordinal);
+        Assert.NotEmpty(node.Services.GetRequiredService<GrpcTransport>().Faults.Active);
+        Assert.DoesNotContain("warning", correct.PropertyNames);
     }
 
     [Slow]
