@@ -54,7 +54,12 @@ public sealed record NodeView(
         ImmutableDictionary<NodeId, PeerAssessment>.Empty;
 
     /// <summary>The peers that the node avoids. A live node's log has gaps, so only its report counts.</summary>
-    internal ImmutableSortedSet<NodeId> AvoidedPeers => Told is null ? Suspects.Union(MarkedDown) : Suspects;
+    internal ImmutableSortedSet<NodeId> AvoidedPeers => Suspects.Union(
+        Told?.Peers.Values.Where(known => known.Status == PeerStatus.Down).Select(known => known.Peer) ?? MarkedDown);
+
+    /// <summary>The peers for which <see cref="IsSuspiciousOf"/> is true, sorted.</summary>
+    internal ImmutableArray<NodeId> SuspectedPeers =>
+        [.. (Told?.Peers ?? LoggedPeers).Keys.Union(Suspects).Where(IsSuspiciousOf).Order()];
 
     /// <summary>The node's latest status report, or null if there is none. Always null in a simulation.</summary>
     public NodeAccount? Told { get; init; }
@@ -96,4 +101,9 @@ public sealed record NodeView(
     /// <summary>Returns what the node believes about a peer. For a live node, only its report counts.</summary>
     internal PeerAssessment GetAssessment(NodeId peer) =>
         (Told?.Peers ?? LoggedPeers).GetValueOrDefault(peer, new PeerAssessment(peer, PeerStatus.Unknown, null));
+
+    /// <summary>Returns true if a member missed a response to this node, or if its heartbeat is late.</summary>
+    internal bool IsSuspiciousOf(NodeId peer) =>
+        peer != Id && GetAssessment(peer) is { Phase: not MemberPhase.Removed, Status: var status }
+        && (status is PeerStatus.Suspect or PeerStatus.Down || Suspects.Contains(peer));
 }

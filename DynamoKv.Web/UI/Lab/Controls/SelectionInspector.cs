@@ -102,7 +102,7 @@ public static class SelectionInspector
         return
         [
             (LabText.State, NodeConditionFormatter.GetLabel(node)), (LabText.Started, node.StartedAt is { } start ? TextTemplate.FormatTime(start) : "–"),
-            (LabText.Keys, TextTemplate.Format("{0}", node.KeyCount)), (LabText.Suspects, TextTemplate.FormatList(node.Suspects)),
+            (LabText.Keys, TextTemplate.Format("{0}", node.KeyCount)), (LabText.Suspects, TextTemplate.FormatList(node.SuspectedPeers)),
             (LabText.Hints, TextTemplate.FormatList(node.KeptHints.Select(kept => TextTemplate.Format("{0} → {1}", kept.Count, kept.Target)))),
             (LabText.Operations, TextTemplate.Format("{0}", snapshot.Operations.Count(operation => operation.State == OperationState.Running && operation.Coordinator == id))),
             (LabText.Messages, TextTemplate.Format("{0}", snapshot.InFlight.Values.Count(message => message.Sender == id || message.Receiver == id))),

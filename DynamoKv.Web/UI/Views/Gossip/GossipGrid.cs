@@ -10,6 +10,8 @@ public sealed record GossipGrid
         HasGossip = session.Options.Gossip is not null;
         var isLive = session.Mode == SessionMode.Live;
         Rows = [.. nodes.Select(observer => CreateRow(observer, nodes, isLive))];
+        var views = new PeerViews(nodes);
+        UnawareOfRemoval = nodes.FirstOrDefault(node => views.IsRemoved(node.Id))?.Id;
     }
 
     /// <summary>A sentence about the most important thing that the grid shows.</summary>
@@ -20,18 +22,21 @@ public sealed record GossipGrid
 
     internal bool HasGossip { get; }
 
+    /// <summary>A node that its peers have removed, but that still acts as a member. Null if there is none.</summary>
+    internal NodeId? UnawareOfRemoval { get; }
+
     /// <summary>Builds the grid. It omits removed nodes, unless they still act as members.</summary>
     public static GossipGrid Create(IClusterState session, ClusterSnapshot snapshot)
     {
-        var nodes = snapshot.Nodes.Values.OrderBy(node => node.Place).ToArray();
-        var all = new GossipGrid(session, nodes);
-        var columns = Enumerable.Range(0, nodes.Length)
-            .Where(column => !all.IsRemoved(column) || all.ActsAsMember(column, nodes[column]));
-        if (nodes.Length > MaxNodesInFixedOrder)
+        var nodes = PeerViews.ListCurrentNodes(snapshot).OrderBy(node => node.Place).ToArray();
+        var grid = new GossipGrid(session, nodes);
+        if (nodes.Length <= MaxNodesInFixedOrder)
         {
-            columns = columns.OrderBy(column => all.Rows[column].HasView).ThenByDescending(all.CountDoubts);
+            return grid;
         }
 
+        var columns = Enumerable.Range(0, nodes.Length)
+            .OrderBy(column => grid.Rows[column].HasView).ThenByDescending(grid.CountDoubts);
         return new GossipGrid(session, [.. columns.Select(column => nodes[column])]);
     }
 
@@ -47,11 +52,6 @@ public sealed record GossipGrid
 
     internal bool NeedsAttention(int column) => !Rows[column].HasView || CountDoubts(column) > 0;
 
-    /// <summary>Returns true if every node that knows a node has removed it.</summary>
-    internal bool IsRemoved(int column) =>
-        GetColumn(column).Contains(GossipState.Removed)
-        && GetColumn(column).All(state => state is GossipState.Removed or GossipState.Unknown);
-
     private static string? FindMissingReason(NodeView node, bool isLive) => node.Condition switch
     {
         NodeCondition.Up when !isLive || node.Told is not null => null,
@@ -62,9 +62,6 @@ public sealed record GossipGrid
     };
 
     private int CountDoubts(int column) => GetColumn(column).Count(state => state > GossipState.Unknown);
-
-    private bool ActsAsMember(int row, NodeView node) =>
-        Rows[row].HasView && node.GetAssessment(node.Id).Phase is not (MemberPhase.Leaving or MemberPhase.Removed);
 
     private GossipRow CreateRow(NodeView observer, IReadOnlyList<NodeView> nodes, bool isLive)
     {
@@ -82,8 +79,7 @@ public sealed record GossipGrid
         _ when peer == observer.Id => GossipState.Self,
         { Phase: MemberPhase.Removed } => GossipState.Removed,
         { Status: PeerStatus.Down } => GossipState.Down,
-        { Status: PeerStatus.Suspect } => GossipState.Suspected,
-        _ when observer.Suspects.Contains(peer) => GossipState.Suspected,
+        _ when observer.IsSuspiciousOf(peer) => GossipState.Suspected,
         { Phase: MemberPhase.Joining } => GossipState.Joining,
         { Phase: MemberPhase.Leaving } => GossipState.Leaving,
 

@@ -6,10 +6,9 @@ internal static class GossipSummary
     /// <summary>Describes the most alarming state, for the node that the most peers see in that state.</summary>
     public static string Describe(GossipGrid grid)
     {
-        // The grid keeps a removed node only while that node considers itself a member.
-        if (grid.Rows.Where((_, column) => grid.IsRemoved(column)).FirstOrDefault() is { } unaware)
+        if (grid.UnawareOfRemoval is { } unaware)
         {
-            return TextTemplate.Format(GossipText.UnawareOfRemoval, unaware.Node);
+            return TextTemplate.Format(GossipText.UnawareOfRemoval, unaware);
         }
 
         var worst = grid.Rows.SelectMany(row => row.Cells).DefaultIfEmpty().Max();

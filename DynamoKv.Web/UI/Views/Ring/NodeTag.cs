@@ -1,6 +1,6 @@
 namespace DynamoKv.Web.UI.Views.Ring;
 
-/// <summary>Builds the tags that show how many peers mark a node as down, and which faults affect it.</summary>
+/// <summary>Builds the tags that show how many peers suspect a node, and which faults affect it.</summary>
 internal static class NodeTag
 {
     /// <summary>With more nodes than this, too few nodes have a card that could show a tag.</summary>
@@ -14,9 +14,8 @@ internal static class NodeTag
             return [];
         }
 
-        var peers = snapshot.Nodes.Values.Where(peer => peer.Id != node && peer.Condition == NodeCondition.Up).ToList();
-        var suspecting = peers.Count(peer => peer.AvoidedPeers.Contains(node));
-        return suspecting == 0 ? [] : [TextTemplate.Format(RingText.TagSuspected, suspecting, peers.Count)];
+        var (suspecting, observers) = PeerViews.FindSuspicions(snapshot, node);
+        return suspecting.Length == 0 ? [] : [TextTemplate.Format(RingText.TagSuspected, suspecting.Length, observers)];
     }
 
     /// <summary>Names a node's slowdowns and its clock error. The first word of each is its short form.</summary>
