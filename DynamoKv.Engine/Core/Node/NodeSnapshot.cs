@@ -62,6 +62,10 @@ public sealed record NodeSnapshot(
     [JsonInclude]
     internal AuditStatus? Audit { get; init; }
 
+    /// <summary>True if the node refuses new values. Null if its release does not report that.</summary>
+    [JsonInclude]
+    internal bool? IsDiskFull { get; init; }
+
     /// <summary>The error that keeps a real node from working, such as a full disk. Null if there is none.</summary>
     internal string? HostError { get; init; }
 
@@ -73,6 +77,10 @@ public sealed record NodeSnapshot(
 
     /// <summary>The warnings that a real node is short of a resource. The status shows them for every member.</summary>
     internal IReadOnlyList<string> ResourceWarnings { get; init; } = [];
+
+    /// <summary>The subjects of a real node's warnings. An older release reports only their text.</summary>
+    [JsonInclude]
+    internal NodeWarningKinds WarningKinds { get; init; }
 
     /// <summary>A real node's warning that it would not find its cluster after losing its disk, or null.</summary>
     internal string? SeedWarning { get; init; }

@@ -16,6 +16,8 @@ internal sealed class CertificateExpiryMonitor(
     private const string ClientsRefuse = "Clients refuse an expired certificate.";
     private const string PeersRefuse = "Once it has expired, the node cannot connect to its peers or start.";
 
+    public NodeWarningKinds Kind => NodeWarningKinds.CertificateExpiry;
+
     public IEnumerable<string> GetWarnings()
     {
         var chain = node?.Chain ?? [];

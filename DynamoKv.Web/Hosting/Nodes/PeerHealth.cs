@@ -15,6 +15,14 @@ internal sealed class PeerHealth(
 
     public IReadOnlyList<string> DuplicateWarnings => transport.Value.GetDuplicateWarnings();
 
+    public NodeWarningKinds WarningKinds =>
+        (Links.Any(link => link.IsReceiveBlocked || link.SendError is not null)
+            ? NodeWarningKinds.BrokenLink
+            : NodeWarningKinds.None)
+        | (Links.Any(link => FindConflicts(link.Peer).Any())
+            ? NodeWarningKinds.ConflictingSettings
+            : NodeWarningKinds.None);
+
     // A node that is its own only founder creates a cluster whenever its data folder is empty.
     public string? SeedWarning
     {

@@ -14,6 +14,9 @@ internal interface IPeerHealth
     /// <summary>A warning if the node would create a separate cluster after losing its disk, or null.</summary>
     string? SeedWarning { get; }
 
+    /// <summary>The subjects of the warnings about links and settings.</summary>
+    NodeWarningKinds WarningKinds { get; }
+
     /// <summary>Returns one warning per problem, each with the operator's next step.</summary>
     IEnumerable<string> GetWarnings();
 }

@@ -25,13 +25,13 @@ public static class NodeHealthSummary
     internal static NodeFindings Assess(
         IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now)
     {
-        var others = cluster.Nodes.Values.Where(other => other.Id != node).ToLookup(other => other.Condition == NodeCondition.Up);
+        var unresponsive = cluster.Nodes.Values.Where(other => other.Id != node && other.Condition != NodeCondition.Up);
         var merged = reported is null
             ? null
             : reported with { Warnings = [.. reported.Warnings.Union(GetDuplicateWarnings(session, cluster))] };
         return Assess(
-            cluster.Nodes[node], merged, now, session.Self != node ? [] : others[false].Select(other => other.Id),
-            others[true].Where(other => other.Suspects.Contains(node)).Select(other => other.Id));
+            cluster.Nodes[node], merged, now, session.Self != node ? [] : unresponsive.Select(other => other.Id),
+            PeerViews.FindSuspicions(cluster, node).Suspecting);
     }
 
     private static NodeFindings Assess(NodeView node, NodeSnapshot? reported, Instant now,
@@ -156,6 +156,12 @@ public static class NodeHealthSummary
         else if (!reported.IsMember)
         {
             problems.Add("owns no keys");
+        }
+
+        // A real node's own warning about its disk says more.
+        if (reported.IsDiskFull == true && !reported.WarningKinds.HasFlag(NodeWarningKinds.LowDiskSpace))
+        {
+            problems.Add("has a full disk");
         }
 
         if (reported.Store.DamagedRows > 0)

@@ -144,6 +144,7 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
 
         await _nodes.SucceedAsync(1, "GET", "status", "--tombstone-grace: 3600s on node-2, but 7200s on node-1");
         Assert.Single(_nodes.Get<PeerHealth>(1).FindConflicts(new NodeId("node-1")));
+        Assert.True(_nodes.Get<PeerHealth>(1).WarningKinds.HasFlag(NodeWarningKinds.ConflictingSettings));
     }
 
     [Fact]
@@ -159,6 +160,7 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
         await _nodes.SucceedAsync(1, "GET", "../../metrics", "link_broken{direction=\"from\",peer=\"node-1\"} 1");
         await _nodes.SucceedAsync(0, "GET", "../../health/ready", "cannot send replica traffic to node-2");
         await _nodes.SucceedAsync(0, "GET", "../../metrics", "link_broken{direction=\"to\",peer=\"node-2\"} 1");
+        Assert.True(_nodes.Get<PeerHealth>(0).WarningKinds.HasFlag(NodeWarningKinds.BrokenLink));
     }
 
     [Fact]

@@ -94,6 +94,7 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
         dashboard.Update(viewer.Current);
 
         Assert.StartsWith("n2 is overloaded", dashboard.Health.Text, StringComparison.Ordinal);
+        Assert.Contains(HealthText.WarningOverload, dashboard.Nodes[1].Warnings);
         Assert.DoesNotContain("Stopping a node", dashboard.Health.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("can be", dashboard.Health.Text, StringComparison.Ordinal);
     }

@@ -20,24 +20,29 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
     /// <summary>The number of keys with a value, or null if a real node is not responding.</summary>
     public long? Keys { get; init; }
 
-    /// <summary>True if the node reports a problem that does not block a stop, such as a corrupt row.</summary>
-    public bool HasWarnings { get; init; }
+    /// <summary>The names of the problems that the node reports, such as corrupt rows, most serious first.</summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
 
-    /// <summary>The state in a table of nodes, which also mentions the warnings of a node that is up.</summary>
+    public bool HasWarnings => !Warnings.IsEmpty;
+
+    /// <summary>The state in a table of nodes, which names the most serious warning of a node that is up.</summary>
     public MemberHealth RowState => HasWarnings && Health.Level == HealthLevel.Good
-        ? Health with { Words = TextTemplate.Format(HealthText.WithWarnings, Health.Words) }
+        ? new(HealthLevel.Warning, Warnings.Length == 1
+            ? TextTemplate.Format(HealthText.WithWarning, Health.Words, Warnings[0])
+            : TextTemplate.Format(HealthText.WithWarnings, Health.Words, Warnings[0], Warnings.Length - 1))
         : Health;
 
     public long HintsForIt { get; init; }
 
-    public double RingShare { get; init; }
+    /// <summary>The fraction of all keys, from 0 to 1, for which the node is a replica in the current ring.</summary>
+    public double StoredShare { get; init; }
 
     public static DashboardNode[] List(IReadOnlyCluster session, ClusterSnapshot cluster)
     {
         var statuses = StopSafety.GetStatuses(session, cluster);
         var blockers = StopSafety.FindBlockers(statuses, session.Now, session.Mode).ToDictionary(one => one.Node);
         var placement = session.PlacementAt(cluster.EventNumber);
-        var shares = RingDisplayData.GetOrCreate(placement.Current).OwnershipShares;
+        var shares = RingDisplayData.GetOrCreate(placement.Current).GetStoredShares(placement.Quorum.N);
         var hints = cluster.Nodes.Values.SelectMany(node => node.KeptHints).ToLookup(kept => kept.Target);
         var heartbeats = statuses.Values.OfType<NodeSnapshot>()
             .SelectMany(peer => peer.Membership.Members.Where(seen => seen.Record.Id != peer.Self))
@@ -66,10 +71,9 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
                 Keys = statuses[node.Id] is { } status ? NodeHealthSummary.GetLiveKeyCount(node, status)
                     : session.Mode == SessionMode.Live ? null
                     : node.KeyCount - node.TombstoneCount,
-                HasWarnings = statuses[node.Id] is { Warnings.Count: > 0 } or { CorruptRows: > 0 }
-                    || statuses[node.Id]?.Handoff.Targets.Any(stored => stored.Overdue > 0) == true,
+                Warnings = statuses[node.Id] is { } reported ? NodeWarningNames.List(reported) : [],
                 HintsForIt = hints[node.Id].Sum(kept => kept.Count),
-                RingShare = shares.GetValueOrDefault(node.Id),
+                StoredShare = shares.GetValueOrDefault(node.Id),
             };
         }
     }

@@ -1,4 +1,5 @@
 // Display data derived from an immutable ring.
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
 namespace DynamoKv.Web.UI.Views.Ring;
@@ -30,8 +31,12 @@ public sealed class RingDisplayData
 
     private static readonly ConditionalWeakTable<HashRing, RingDisplayData> Cache = [];
 
+    private readonly HashRing _ring;
+    private readonly ConcurrentDictionary<int, ImmutableDictionary<NodeId, double>> _storedShares = new();
+
     private RingDisplayData(HashRing ring)
     {
+        _ring = ring;
         OwnershipShares = ring.Shares().ToImmutableDictionary(share => share.Node, share => share.Share);
         TokenCounts = ring.Tokens.CountBy(token => token.Node).ToImmutableDictionary();
         Racks = ring.Members.Where(member => member.Rack is not null)
@@ -61,6 +66,12 @@ public sealed class RingDisplayData
     public double MeanShare { get; }
 
     public static RingDisplayData GetOrCreate(HashRing ring) => Cache.GetValue(ring, one => new RingDisplayData(one));
+
+    /// <summary>Returns the fraction of the ring, from 0 to 1, for which each node is one of the replicas.</summary>
+    public ImmutableDictionary<NodeId, double> GetStoredShares(int replicationFactor) => _storedShares.GetOrAdd(
+        replicationFactor,
+        count => PlannedShare.Of(_ring, count, _ring, count)
+            .ToImmutableDictionary(share => share.Node, share => share.CopiesBefore));
 
     /// <summary>Returns true if a node's share differs from the mean by more than 15%.</summary>
     public bool IsOutOfBalance(NodeId node) => OwnershipShares.TryGetValue(node, out var share) && Math.Abs((share / MeanShare) - 1) > BalanceTolerance;
