@@ -3,26 +3,26 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>Stages joins, leaves and quorum changes until an administrator commits them atomically.</summary>
-/// <remarks>Each Validate method returns the reason to refuse a command, or null if there is none.</remarks>
+/// <remarks>
+/// A refused command changes nothing: each command changes a copy of the plan, validates it, stores it, and only then
+/// uses it. Each Validate method returns the reason to refuse a command, or null if there is none.
+/// </remarks>
 internal sealed class MembershipPlanner(
     NodeScope scope, LocalReplica local, DepartureGate departures, Func<MembershipView> view,
     Action<MembershipView> commit)
 {
-    private readonly StagedChanges _staged = new(local.Store);
+    private readonly StagedChangeStore _store = new(scope, local.Store);
     private readonly PendingChangeRules _pendingChangeRules = new(scope, departures, view);
 
-    private int PlannedReplicationFactor => (_staged.Quorum ?? scope.Quorum).N;
+    private StagedChanges Staged => _store.Current;
 
     /// <summary>True if this node knows of a cluster but is not a member, so it cannot make changes.</summary>
     private bool IsNonMember =>
         !view().Members.IsEmpty && FindRecord(scope.Self) is null or { Phase: MemberPhase.Removed };
 
-    /// <summary>True if a commit would alter the change in progress, instead of starting or canceling one.</summary>
-    private bool IsAmending => view().IsChanging && !_pendingChangeRules.CancelsPendingJoins(_staged);
-
     private List<MemberState> NextRingMembers => [.. view().Members.Where(member => member.Record.IsInNextRing)];
 
-    public void OnStarted() => _staged.Load();
+    public void OnStarted() => _store.Load();
 
     public void Handle(NodeCommand.OfMembership command)
     {
@@ -39,23 +39,36 @@ internal sealed class MembershipPlanner(
     /// <summary>Returns the staged changes and their effect, or null if nothing is staged.</summary>
     public MembershipPlan? BuildPlan()
     {
-        if (_staged.IsEmpty || view().Place(scope.RingCatalog, scope.Quorum) is not { } now)
+        if (Staged.IsEmpty || view().Place(scope.RingCatalog, scope.Quorum) is not { } now)
         {
             return null;
         }
 
         var time = GetPreviewTimestamp();
-        var records = _staged.Records.Values.Select(record => record with { ChangedAt = time }).ToImmutableArray();
-        var planned = ApplyStagedQuorum(view().With(records), time).Place(scope.RingCatalog, scope.Quorum);
-        if (planned?.Next is not { } next)
+        var planned = PreviewCommit(time);
+        if (planned.Place(scope.RingCatalog, scope.Quorum) is not { } placement
+            || (planned.IsChanging && placement.Next is null))
         {
             return null;
         }
 
-        var shares = PlannedShare.Of(now.Current, now.Quorum.N, next, planned.NextQuorum.N);
-        var moves = RangeMoves.Of(planned with { Current = now.Current })
+        var records = Staged.Records.Values.Select(record => record with { ChangedAt = time });
+        var next = placement.Next ?? placement.Current;
+        var shares = PlannedShare.Of(now.Current, now.Quorum.N, next, placement.NextQuorum.N);
+        var moves = RangeMoves.Of(placement)
             .Select(move => new PlannedMove(move.Source, move.Target, (double)move.Length / RingPosition.Count));
-        return new MembershipPlan(records, shares, [.. moves]) { Quorum = _staged.Quorum, ChecksConsent = true };
+        return new MembershipPlan([.. records], shares, [.. moves]) { Quorum = Staged.Quorum, ChecksConsent = true };
+    }
+
+    /// <summary>Returns the view from which the nodes will derive their transfers after the commit.</summary>
+    /// <remarks>
+    /// Its current ring can differ from today's. Canceling a join swaps the two rings, and a plan that the change in
+    /// progress blocks starts from the result of that change.
+    /// </remarks>
+    private MembershipView PreviewCommit(Instant time)
+    {
+        var before = IsBlocked(Staged, isRemoval: false) ? view().Completed() : view();
+        return before.Merge(Apply(Staged, before, _ => time));
     }
 
     private CommandAnswer Execute(NodeCommand.OfMembership command) => command switch
@@ -73,11 +86,11 @@ internal sealed class MembershipPlanner(
     };
 
     private CommandAnswer.PlanShown Show(NodeCommand command) =>
-        new(command.Number, _staged.IsEmpty ? PlannerMessages.NothingStaged(scope.Self) : FormatSummary(), BuildPlan());
+        new(command.Number, Staged.IsEmpty ? PlannerMessages.NothingStaged(scope.Self) : Format(Staged), BuildPlan());
 
     private CommandAnswer.Done Clear(NodeCommand command)
     {
-        ResetPlan(isCommitted: false);
+        _store.Clear(new(IsCommitted: false, Staged.Joining, Staged.Leaving), followsOtherWrite: false);
         return new(command.Number, PlannerMessages.Cleared(scope.Self));
     }
 
@@ -98,15 +111,14 @@ internal sealed class MembershipPlanner(
     private CommandAnswer Stage(NodeCommand command, MemberRecord record)
     {
         var isJoin = record.Phase == MemberPhase.Joining;
-        _staged.Add(record);
-        if (ValidateNextRing(PlannedReplicationFactor) is { } problem)
+        var changes = Staged.With(record);
+        if (ValidateNextRing(changes, isRemoval: false) is { } problem)
         {
-            _staged.Records.Remove(record.Id);
             var advice = isJoin ? "" : _pendingChangeRules.FormatUnresponsiveAdvice([record.Id]);
             return Refuse(command, problem + advice);
         }
 
-        _staged.Save();
+        _store.Replace(changes);
         scope.Outbox.Trace(new TraceEvent.ChangeStaged(record.Id, isJoin));
         return new CommandAnswer.PlanShown(command.Number, PlannerMessages.Staged(record, scope.Self), BuildPlan());
     }
@@ -128,8 +140,7 @@ internal sealed class MembershipPlanner(
             return Refuse(command, PlannerMessages.SameQuorum(command.Quorum));
         }
 
-        _staged.Quorum = command.Quorum;
-        _staged.Save();
+        _store.Replace(Staged with { Quorum = command.Quorum });
         var message = PlannerMessages.Staged(command.Quorum, scope.Self, NextRingMembers.Count);
         return new CommandAnswer.PlanShown(command.Number, message, BuildPlan());
     }
@@ -141,24 +152,25 @@ internal sealed class MembershipPlanner(
             return refusal;
         }
 
-        if (_staged.IsEmpty)
+        _store.TraceRefusedCommit(changes => ValidateCommit(changes, isRemoval: false) is null);
+        if (Staged.IsEmpty)
         {
             return Refuse(command, PlannerMessages.NothingToCommit(scope.Self));
         }
 
-        if (command.Consent?.Members.RemoveRange(_staged.Leaving) is [var staying, ..])
+        if (command.Consent?.Members.RemoveRange(Staged.Leaving) is [var staying, ..])
         {
             return Refuse(command, PlannerMessages.CannotGiveUp(staying));
         }
 
-        if (ValidateCommit(isRemoval: false) is { } problem)
+        if (ValidateCommit(Staged, isRemoval: false) is { } problem)
         {
             return Refuse(command, problem);
         }
 
-        var givenUp = _staged.Leaving.RemoveAll(node => !GivesUp(node, command));
-        var awaited = _staged.Leaving.RemoveRange(givenUp).RemoveAll(node => !scope.IsPresumedLost(node));
-        var message = Commit(givenUp, GivenUpData.Hints);
+        var givenUp = Staged.Leaving.RemoveAll(node => !GivesUp(node, command));
+        var awaited = Staged.Leaving.RemoveRange(givenUp).RemoveAll(node => !scope.IsPresumedLost(node));
+        var message = Commit(Staged, givenUp, GivenUpData.Hints);
         var waits = !awaited.IsEmpty && departures.AwaitsLeavingMembers;
         return new CommandAnswer.Done(command.Number, waits ? PlannerMessages.NotGivenUp(message, awaited) : message);
     }
@@ -169,7 +181,7 @@ internal sealed class MembershipPlanner(
     /// <summary>Removes a permanently lost member, even during another change, and may add a replacement.</summary>
     private CommandAnswer RemoveLostMember(NodeCommand.ForgetMember lost)
     {
-        if (!_staged.IsEmpty)
+        if (!Staged.IsEmpty)
         {
             return Refuse(lost, PlannerMessages.PlanBlocksRemoval(scope.Self));
         }
@@ -179,6 +191,7 @@ internal sealed class MembershipPlanner(
             return Refuse(lost, problem);
         }
 
+        var changes = StagedChanges.None;
         if (lost.By is { } join && FindRecord(join.Node) is null or { Phase: MemberPhase.Removed })
         {
             if (ValidateJoin(join) is { } joinProblem)
@@ -186,23 +199,16 @@ internal sealed class MembershipPlanner(
                 return Refuse(lost, joinProblem);
             }
 
-            _staged.Add(CreateJoinRecord(join));
+            changes = changes.With(CreateJoinRecord(join));
         }
 
         var known = FindRecord(lost.Node)!;
         if (known.IsInNextRing)
         {
-            _staged.Add(CreateLeaveRecord(known));
+            changes = changes.With(CreateLeaveRecord(known));
         }
 
-        try
-        {
-            return _staged.IsEmpty ? StopWaitingFor(known, lost) : CommitRemoval(lost);
-        }
-        finally
-        {
-            _staged.Records.Clear();
-        }
+        return changes.IsEmpty ? StopWaitingFor(known, lost) : CommitRemoval(changes, lost);
     }
 
     private CommandAnswer.Done StopWaitingFor(MemberRecord member, NodeCommand command)
@@ -214,57 +220,69 @@ internal sealed class MembershipPlanner(
             wasAwaited ? PlannerMessages.NoLongerAwaited(member.Id) : PlannerMessages.AlreadyRemoved(member.Id));
     }
 
-    private CommandAnswer CommitRemoval(NodeCommand.ForgetMember lost)
+    private CommandAnswer CommitRemoval(StagedChanges changes, NodeCommand.ForgetMember lost)
     {
-        if (ValidateCommit(isRemoval: true) is { } problem)
+        if (ValidateCommit(changes, isRemoval: true) is { } problem)
         {
             var isLastMember = lost.By is null && departures.UsesDecisions && NextRingMembers.Count == 1;
             return Refuse(lost, isLastMember ? PlannerMessages.SuggestReplacement(problem) : problem);
         }
 
         // A 'replace' of a member that is already leaving stages only the join, so the decision names the member.
-        return new CommandAnswer.Done(lost.Number, Commit([lost.Node], GivenUpData.RowsAndHints));
+        return new CommandAnswer.Done(lost.Number, Commit(changes, [lost.Node], GivenUpData.RowsAndHints));
     }
 
-    /// <summary>Applies the staged changes, which must be valid, and returns the message for the operator.</summary>
-    private string Commit(ImmutableArray<NodeId> givenUp, GivenUpData data)
+    /// <summary>Applies changes, which must be valid, and returns the message for the operator.</summary>
+    private string Commit(StagedChanges changes, ImmutableArray<NodeId> givenUp, GivenUpData data)
     {
-        var message = PlannerMessages.Committed(FormatSummary());
-        var records = _staged.Records.Values.Select(record => record with { ChangedAt = GetNextTimestamp(record.Id) });
-        var planned = view().With(IsAmending ? _pendingChangeRules.GetAmendedRecords(records) : records);
-        planned = ApplyStagedQuorum(planned, GetTimeAfter(view().Numbers?.ChangedAt));
-        departures.GiveUp(givenUp.Select(node => new GivenUpMember(node, GetGeneration(node), data)), planned);
-        ResetPlan(isCommitted: true);
+        var message = PlannerMessages.Committed(Format(changes));
+        var planned = Apply(changes, view(), GetTimeAfter);
+        var earlierDecisions = departures.GivenUp;
+        departures.GiveUp(
+            givenUp.Select(node => new GivenUpMember(node, GetGeneration(changes, node), data)), planned);
+        _store.Clear(
+            new(IsCommitted: true, changes.Joining, changes.Leaving),
+            followsOtherWrite: departures.GivenUp != earlierDecisions);
         commit(planned);
         return message;
     }
 
-    private void ResetPlan(bool isCommitted)
+    /// <summary>Returns the view that a commit spreads. Previews use it too, so they cannot disagree.</summary>
+    /// <param name="getTime">Returns the timestamp of a record, given the time of its last change.</param>
+    private MembershipView Apply(StagedChanges changes, MembershipView before, Func<Instant?, Instant> getTime)
     {
-        scope.Outbox.Trace(new TraceEvent.PlanEmptied(isCommitted, _staged.Joining, _staged.Leaving));
-        _staged.Records.Clear();
-        _staged.Quorum = null;
-        _staged.Save();
+        var records = changes.Records.Values
+            .Select(record => record with { ChangedAt = getTime(FindRecord(record.Id)?.ChangedAt) });
+        var isAmendment = before.IsChanging && IsAmending(changes);
+        var planned = before.With(isAmendment ? _pendingChangeRules.GetAmendedRecords(records) : records);
+        var numbers = before.Numbers ?? QuorumRecord.Founded(scope.Quorum);
+        return changes.Quorum is { } quorum
+            ? planned.With(numbers.Changing(quorum, getTime(before.Numbers?.ChangedAt)))
+            : planned;
     }
+
+    /// <summary>Returns true if a commit would alter the change in progress, and not start or cancel one.</summary>
+    private bool IsAmending(StagedChanges changes) =>
+        view().IsChanging && !_pendingChangeRules.CancelsPendingJoins(changes);
+
+    private bool IsBlocked(StagedChanges changes, bool isRemoval) =>
+        IsAmending(changes) && !_pendingChangeRules.CanAmendWith(changes, isRemoval);
+
+    private string? ValidateCommit(StagedChanges changes, bool isRemoval) => IsBlocked(changes, isRemoval)
+        ? _pendingChangeRules.FormatBlockedMessage(isRemoval)
+        : ValidateNextRing(changes, isRemoval) ?? ValidateQuorumChange(changes);
 
     /// <param name="isRemoval">True for 'forget' and 'replace', after which fewer than N members may remain.</param>
-    private string? ValidateCommit(bool isRemoval)
+    private string? ValidateNextRing(StagedChanges changes, bool isRemoval)
     {
-        if (IsAmending && !_pendingChangeRules.CanAmendWith(_staged, isRemoval))
-        {
-            return _pendingChangeRules.FormatBlockedMessage(isRemoval);
-        }
-
-        return ValidateNextRing(isRemoval ? 1 : PlannedReplicationFactor) ?? ValidateQuorumChange();
+        var replicas = isRemoval ? 1 : (changes.Quorum ?? scope.Quorum).N;
+        return MembershipRules.Problem(view(), [.. changes.Records.Values], scope.RingCatalog.Options, replicas);
     }
 
-    private string? ValidateNextRing(int replicas) =>
-        MembershipRules.Problem(view(), [.. _staged.Records.Values], scope.RingCatalog.Options, replicas);
-
     // A quorum change waits for every member, so it would never complete if any member lacks support for it.
-    private string? ValidateQuorumChange()
+    private string? ValidateQuorumChange(StagedChanges changes)
     {
-        if (_staged.Quorum is null)
+        if (changes.Quorum is null)
         {
             return null;
         }
@@ -328,21 +346,18 @@ internal sealed class MembershipPlanner(
     private MemberRecord CreateLeaveRecord(MemberRecord known) =>
         known.Completed() with { Phase = MemberPhase.Leaving, ChangedAt = GetNextTimestamp(known.Id) };
 
-    private MembershipView ApplyStagedQuorum(MembershipView planned, Instant at) => _staged.Quorum is { } quorum
-        ? planned.With((planned.Numbers ?? QuorumRecord.Founded(scope.Quorum)).Changing(quorum, at))
-        : planned;
-
-    private string FormatSummary() =>
-        MembershipPlanFormatter.FormatSummary(_staged.Joining, _staged.Leaving, _staged.Quorum, NextRingMembers.Count);
+    private string Format(StagedChanges changes) =>
+        MembershipPlanFormatter.FormatSummary(changes.Joining, changes.Leaving, changes.Quorum, NextRingMembers.Count);
 
     private MemberRecord? FindRecord(NodeId node) => view().Find(node)?.Record;
 
-    private int GetGeneration(NodeId node) => (_staged.Records.GetValueOrDefault(node) ?? FindRecord(node)!).Generation;
+    private int GetGeneration(StagedChanges changes, NodeId node) =>
+        (changes.Records.GetValueOrDefault(node) ?? FindRecord(node)!).Generation;
 
     // Use a stable timestamp for previews, so that they all produce the same ring and it is built only once.
     private Instant GetPreviewTimestamp()
     {
-        var records = _staged.Records.Values.Concat(view().Members.Select(member => member.Record));
+        var records = Staged.Records.Values.Concat(view().Members.Select(member => member.Record));
         return new(1 + records.Max(record => record.ChangedAt.Microseconds));
     }
 

@@ -1,53 +1,20 @@
 namespace DynamoKv.Engine.Node.MembershipChanges;
 
-/// <summary>The changes that operators have staged on this node. They are stored on disk, and not gossiped.</summary>
-internal sealed class StagedChanges(IReplicaStore store)
+/// <summary>The changes that one commit would apply.</summary>
+/// <param name="Records">The records that the commit would write.</param>
+/// <param name="Quorum">The new N, R and W, or null if they are unchanged.</param>
+internal sealed record StagedChanges(ImmutableSortedDictionary<NodeId, MemberRecord> Records, Quorum? Quorum)
 {
-    private const string RecordsStorageKey = "plan";
-    private const string QuorumStorageKey = "plan.quorum";
+    public static StagedChanges None { get; } = new(ImmutableSortedDictionary<NodeId, MemberRecord>.Empty, null);
 
-    /// <summary>The records that a commit would write.</summary>
-    public SortedDictionary<NodeId, MemberRecord> Records { get; } = [];
-
-    /// <summary>The new N, R and W, or null if they are unchanged.</summary>
-    public Quorum? Quorum { get; set; }
-
-    public bool IsEmpty => Records.Count == 0 && Quorum is null;
+    public bool IsEmpty => Records.IsEmpty && Quorum is null;
 
     public ImmutableArray<NodeId> Joining => GetNodes(MemberPhase.Joining);
 
     public ImmutableArray<NodeId> Leaving => GetNodes(MemberPhase.Leaving);
 
-    public void Add(MemberRecord record) => Records[record.Id] = record;
-
-    public void Load()
-    {
-        foreach (var record in store.ReadNote(RecordsStorageKey) is { } stored ? MembershipFormat.Decode(stored) : [])
-        {
-            Add(record);
-        }
-
-        Quorum = store.ReadNote(QuorumStorageKey) is { } bytes ? QuorumFormat.Decode(bytes).Current : null;
-    }
-
-    /// <exception cref="StoreFullException">The disk is full.</exception>
-    public void Save()
-    {
-        // Assigning a null array would store an empty record instead of deleting the plan.
-        ReadOnlyMemory<byte>? records = null, quorum = null;
-        if (Records.Count > 0)
-        {
-            records = MembershipFormat.Encode(Records.Values);
-        }
-
-        if (Quorum is not null)
-        {
-            quorum = QuorumFormat.Encode(QuorumRecord.Founded(Quorum));
-        }
-
-        store.WriteNote(RecordsStorageKey, records);
-        store.WriteNote(QuorumStorageKey, quorum);
-    }
+    /// <summary>Returns a copy with a record, which replaces any earlier record of the same node.</summary>
+    public StagedChanges With(MemberRecord record) => this with { Records = Records.SetItem(record.Id, record) };
 
     private ImmutableArray<NodeId> GetNodes(MemberPhase phase) =>
         [.. Records.Values.Where(record => record.Phase == phase).Select(record => record.Id)];
