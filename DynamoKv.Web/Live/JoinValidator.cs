@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.Sessions.Serialization;
 
 namespace DynamoKv.Web.Live;
@@ -16,6 +18,12 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedQuestions? see
 {
     // A planned join cannot adopt the node's rack anymore, so a missing rack counts as a specified value.
     private const string NoRack = "an empty rack";
+
+    // Only nodes that responded under their own name are added, so this grows no faster than the list of members.
+    private readonly ConcurrentDictionary<NodeId, DiskUsage> _disks = new();
+
+    /// <summary>Returns the disk space that a node reported when it was last validated, if it did.</summary>
+    public DiskUsage? GetDiskUsage(NodeId node) => _disks.TryGetValue(node, out var disk) ? disk : null;
 
     /// <summary>Returns one result for each node that the command would add.</summary>
     public Task<Result[]> ValidateAsync(NodeId target, NodeCommand command, CancellationToken cancellation) =>
@@ -40,6 +48,7 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedQuestions? see
             return default;
         }
 
+        _disks.TryRemove(node, out _);
         MemberReport response;
         try
         {
@@ -61,6 +70,11 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedQuestions? see
         }
 
         var actual = response.Said.Self;
+        if (actual == node && response.Disk is { } disk)
+        {
+            _disks[node] = disk;
+        }
+
         var refusal = actual == node
             ? CheckForOtherCluster(node, response)
             : $"The node at {address} is {actual}, not {node}. Specify the address where {node} is running.";

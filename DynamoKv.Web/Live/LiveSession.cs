@@ -33,6 +33,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
     private readonly MemberRowLoader _rowLoader;
     private readonly MemberPoller _poller;
     private readonly LiveUpdateLoop _updateLoop;
+    private readonly JoinValidator _joins;
     private readonly LiveRequestDispatcher _requestDispatcher;
 
     /// <summary>The session does not own the host, which is the node in this process.</summary>
@@ -47,8 +48,8 @@ internal sealed class LiveSession : IClusterSession, IDisposable
         var placement = new Placement(host.Ring, Next: null, Epoch: -1) { Quorum = host.Options.Quorum };
         _poller = new MemberPoller(_gate, _members, _eventPublisher, traces, _rowLoader, placement, options, time);
         _updateLoop = new LiveUpdateLoop(_gate, _eventPublisher, traces, _rowLoader, _poller, options, time);
-        var joins = new JoinValidator(_members, peerQueries as ISeedQuestions);
-        _requestDispatcher = new LiveRequestDispatcher(_members, _poller, joins, options, time);
+        _joins = new JoinValidator(_members, peerQueries as ISeedQuestions);
+        _requestDispatcher = new LiveRequestDispatcher(_members, _poller, _joins, options, time);
         Faults = local.AllowsFaults ? new LiveFaultInjector(_gate, _members, _poller) : null;
         Restrictions = LiveSessionLimits.Create(options.ClusterName, host.Id, local.AllowsFaults);
     }
@@ -140,6 +141,9 @@ internal sealed class LiveSession : IClusterSession, IDisposable
     public BuildInfo? GetBuildInfo(NodeId node) => _members.Read(node, member => member.Build);
 
     public ProcessLoad? GetProcessLoad(NodeId node) => _members.Read(node, member => member.ProcessLoad);
+
+    public DiskUsage? GetDiskUsage(NodeId node) =>
+        ReadUnderLock(() => _members.Find(node) is { } member ? member.Disk : _joins.GetDiskUsage(node));
 
     public ClockOffsetEstimate? GetClockOffset(NodeId node) => _members.Read(node, member => member.ClockEstimate);
 

@@ -173,6 +173,7 @@ internal sealed class MemberPoller(
     {
         events.AppendClusterEvents(FaultTracker.ApplyReport(member.Node, response.Faults));
         (member.Address, member.Build, member.ProcessLoad) = (response.Address, response.Build, response.Load);
+        member.Disk = response.Disk;
         var status = response.ToSnapshot(_ringCache);
         member.Counters = new MemberCounters(
             Now, status.StartedAt, response.Answers, response.Latencies,
@@ -211,7 +212,7 @@ internal sealed class MemberPoller(
     private void RecordNoResponse(LiveMember member)
     {
         (member.Snapshot, member.Build, member.ProcessLoad, member.LastFailedPollAt) = (null, null, null, Now);
-        member.Counters = null;
+        (member.Counters, member.Disk) = (null, null);
         events.AppendClusterEvents(FaultTracker.ExpireFaults(member.Node, time.GetUtcNow()));
         AppendIfChanged(member, new WorldEvent.MemberSilent(member.Node, members.Self.Node, IsDown(member)));
     }

@@ -22,7 +22,7 @@ internal static class FailedResponses
             + "Run 'admin status', start any members that the check waits for, and retry."),
         ClientResponse.QuorumMissed { IsDiskFull: true } missed => (503,
             $"The write failed on {string.Join(", ", missed.Replicas.Failed)}, because a disk is full. "
-            + "Delete keys, free disk space, or add members with larger disks. 'admin status' names the full members."),
+            + "Delete keys or enlarge the volume. 'admin status' names the full members."),
         ClientResponse.QuorumMissed missed => (503,
             $"The {(missed.Kind == OperationKind.Get ? "read" : "write")} quorum was not reached. "
             + DescribeReplicaResponses(missed.Replicas)

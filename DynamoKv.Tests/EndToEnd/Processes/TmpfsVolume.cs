@@ -29,6 +29,13 @@ internal sealed class TmpfsVolume : IDisposable
         }
     }
 
+    /// <summary>Takes all but some of the free space, as another program would.</summary>
+    public void FillExcept(int mebibytes) => File.WriteAllBytes(
+        Path.Combine(_path, "other-program.bin"),
+        new byte[new DriveInfo(_path).AvailableFreeSpace - (mebibytes << 20)]);
+
+    public void Resize(int mebibytes) => Run("mount", "-o", $"remount,size={mebibytes}m", _path);
+
     // A lazy unmount succeeds even if a killed node still has files open.
     public void Dispose() => Run("umount", "--lazy", _path);
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Transfers;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.Cluster;
 
@@ -41,6 +42,9 @@ internal static class MembershipDtoMapper
             (long)Math.Round(plan.Moves.Sum(move => move.RingShare) * keys), plan.Quorum is { } quorum ? QuorumEndpoints.ToDto(quorum) : null,
             plan.Id, ApiDtoMapper.ToNodeNames(givesUp.Members));
     }
+
+    public static DiskEstimateInfo BuildDiskInfo(DiskEstimate disk) =>
+        new(disk.Node.Value, disk.Usage?.FreeBytes, disk.IncomingBytes, disk.FreeBytesAfter, disk.CouldFill);
 
     public static PeerInfo BuildPeerInfo(IClusterMembers session, MemberView member)
     {

@@ -22,12 +22,31 @@ internal sealed record PlanAnswer(string Message, PlanInfo? Plan, double Timesta
     "The 'at' field is the node that stores the plan. The 'quorum' field contains N, R and W after the change, or "
     + "is null if they do not change. The 'before' and 'after' fields are each node's share of the ring, from 0 to 1. "
     + "keys_to_move is estimated from the share of the ring that moves, and counts each replica of a key separately. "
+    + "If is_upper_bound is present, a change is in progress, and fewer keys may move. "
     + "To commit only this plan, pass its 'id' as the 'plan' parameter of POST cluster/commit. "
     + "gives_up lists the leaving members that do not respond, and whose unreplicated writes the plan would give up. "
-    + "To accept that loss, pass their names as the 'give_up' parameter.")]
+    + "To accept that loss, pass their names as the 'give_up' parameter. The disks field is absent in a simulation.")]
 internal sealed record PlanInfo(
     string At, IReadOnlyList<string> Joining, IReadOnlyList<string> Leaving, IReadOnlyList<ShareInfo> Shares, IReadOnlyList<MoveInfo> Moves, long KeysToMove, QuorumShape? Quorum,
-    string Id, IReadOnlyList<string> GivesUp);
+    string Id, IReadOnlyList<string> GivesUp)
+{
+    /// <summary>True during a change, when a joining node has only some of its keys. Otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsUpperBound { get; init; }
+
+    /// <summary>The estimated disk space of each real member. Omitted in a simulation.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<DiskEstimateInfo>? Disks { get; init; }
+}
+
+/// <summary>A member's estimated disk space at the end of a planned change.</summary>
+[Description(
+    "free_bytes is the space for new values now. free_bytes_after is that space when the change ends, before the "
+    + "member removes the keys that it no longer owns. It is negative if the incoming data does not fit. could_fill is "
+    + "true if the member receives data, and less than a tenth of its database size would be left. A field is null if "
+    + "it is unknown. The estimates assume that each member has a volume of its own.")]
+internal sealed record DiskEstimateInfo(
+    string NodeId, long? FreeBytes, long? IncomingBytes, long? FreeBytesAfter, bool? CouldFill);
 
 /// <summary>The replication factor (N), read quorum (R) and write quorum (W).</summary>
 [Description(

@@ -42,7 +42,9 @@ internal static class MembershipEndpoints
                 .WithRequiredFields("node_id"));
         routes.MapApi("POST", "/cluster/plan", GetPlanAsync, ApiQueryParameters.PlannerNode)
             .Describe<PlanAnswer>(ApiTag.Membership, "getPlan", "Show the plan",
-                "Returns each node's share of the ring before and after the planned change, and the data that would move.",
+                "Returns each node's share of the ring before and after the planned change, and the data that would "
+                + "move. On real nodes, it also estimates each member's disk space, and the message warns if a member "
+                + "could fill or its space is unknown.",
                 400, 404, 409, 503, 504);
         routes.MapApi("POST", "/cluster/commit", CommitAsync, ApiQueryParameters.PlannerNode, PlanId, GiveUp)
             .Describe<MembershipAnswer>(ApiTag.Membership, "commitPlan", "Commit the plan",
@@ -51,7 +53,8 @@ internal static class MembershipEndpoints
         routes.MapApi("POST", "/cluster/clear", ClearAsync, ApiQueryParameters.PlannerNode)
             .Describe<MembershipAnswer>(ApiTag.Membership, "clearPlan", "Clear the plan",
                 "Discards the planned changes without applying them. Without 'via', the plans on all reachable "
-                + "members are cleared, and \"unreachable\" lists any other members.",
+                + "members are cleared, and \"unreachable\" lists any other members. A change that is already "
+                + "committed continues, and the message says so.",
                 400, 404, 409, 503, 504);
     }
 
@@ -125,8 +128,19 @@ internal static class MembershipEndpoints
     {
         var plan = call.Session.GetNodeStatus(planner)?.Membership.Plan;
         var givesUp = Review(call, planner, plan).Consent;
-        var info = MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount, givesUp);
+        var info = BuildPlanInfo(call, planner, plan, givesUp, ForecastDisks(call, planner, plan));
         return new(message, ClusterEndpoints.GetCluster(call), info);
+    }
+
+    private static PlanInfo? BuildPlanInfo(
+        ApiRequestContext call, NodeId planner, MembershipPlan? plan, PlanConsent givesUp, DiskForecast? disks)
+    {
+        var info = MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount, givesUp);
+        return info is null ? null : info with
+        {
+            IsUpperBound = call.Session.GetNodeStatus(planner)?.Placement?.Next is null ? null : true,
+            Disks = disks?.Members.Select(MembershipDtoMapper.BuildDiskInfo).ToList(),
+        };
     }
 
     private static async Task<IResult> JoinAsync(ApiRequestContext call)
@@ -148,10 +162,10 @@ internal static class MembershipEndpoints
         var plan = (response as CommandAnswer.PlanShown)?.Plan;
         var shortage = plan?.Quorum?.GetShortageWarning(
             call.Session.Ring.Members.Length + plan.Staged.Sum(record => record.Phase == MemberPhase.Joining ? 1 : -1));
-        var review = Review(call, planner, plan);
+        var (review, disks) = (Review(call, planner, plan), ForecastDisks(call, planner, plan));
         return JsonBodyResult.Create(new PlanAnswer(
-            JoinLines(AdminCommandSender.FormatMessage(response), shortage, review.Warning),
-            MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount, review.Consent), call.UnixTimeNow));
+            JoinLines(AdminCommandSender.FormatMessage(response), shortage, disks?.Warning, review.Warning),
+            BuildPlanInfo(call, planner, plan, review.Consent, disks), call.UnixTimeNow));
     }
 
     private static async Task<IResult> CommitAsync(ApiRequestContext call)
@@ -168,7 +182,7 @@ internal static class MembershipEndpoints
         var planner = SelectPlanner(call);
         var plan = call.Session.GetNodeStatus(planner)?.Membership.Plan;
         var preview = plan is null ? null : plan with { WithoutConsent = plan.Leaving.RemoveAll(commit.MayGiveUp) };
-        var warning = Review(call, planner, preview).Warning;
+        var warning = JoinLines(ForecastDisks(call, planner, plan)?.Warning, Review(call, planner, preview).Warning);
         var response = await AdminCommandSender.SendAsync(call, planner, commit);
         var message = JoinLines(AdminCommandSender.FormatMessage(response), warning);
         return JsonBodyResult.Create(BuildResponse(call, planner, message));
@@ -182,6 +196,9 @@ internal static class MembershipEndpoints
 
     private static PlanReview Review(ApiRequestContext call, NodeId planner, MembershipPlan? plan) =>
         plan is null ? PlanReview.None : ChangeWarnings.Review(call.Session, call.Session.GetNodeStatus(planner), plan);
+
+    private static DiskForecast? ForecastDisks(ApiRequestContext call, NodeId planner, MembershipPlan? plan) =>
+        DiskForecast.Create(call.Session, call.Session.GetNodeStatus(planner), plan);
 
     public static string JoinLines(params string?[] lines) =>
         string.Join('\n', lines.Where(line => !string.IsNullOrEmpty(line)));
@@ -200,6 +217,13 @@ internal static class MembershipEndpoints
         foreach (var member in planners)
         {
             messages.Add(AdminCommandSender.FormatMessage(await AdminCommandSender.SendAsync(call, member, new NodeCommand.ClearPlan(default))));
+        }
+
+        var newest = members.Select(member => member.Status).Append(call.Session.GetNodeStatus(planners[0]))
+            .MaxBy(status => status?.Placement?.Epoch);
+        if (newest?.Placement?.Next is not null)
+        {
+            messages.Add("A change that was committed earlier is still in progress, and clearing does not cancel it.");
         }
 
         string[] unreachable = [.. members.Where(member => member.Status is null).Select(member => member.Node.Value)];

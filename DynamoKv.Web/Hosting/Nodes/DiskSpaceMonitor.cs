@@ -1,27 +1,34 @@
 using DynamoKv.Engine.Storage.Sqlite.Reserve;
 using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Nodes;
 
-/// <summary>Warns while the node's disk is nearly full or full, and logs each change.</summary>
+/// <summary>Measures the node's disk, warns while it is nearly full or full, and logs each change.</summary>
 /// <remarks>Its checks also release and recreate the ballast file of a node that receives no writes.</remarks>
 internal sealed partial class DiskSpaceMonitor(NodeId node, DiskReserve reserve, ILogger<DiskSpaceMonitor> log)
-    : BackgroundService, IResourceMonitor
+    : BackgroundService, IResourceMonitor, IDiskMeter
 {
-    private const string Advice = "Delete keys, add members with larger disks, or free up space on the volume.";
+    private const string Advice = ResourceWarningText.DiskAdvice;
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
     private DiskLevel _loggedLevel;
     private volatile string? _warning;
+    private volatile DiskUsage? _usage;
+
+    /// <inheritdoc/>
+    public DiskUsage? Usage => _usage;
 
     /// <inheritdoc/>
     public IEnumerable<string> GetWarnings() => _warning is { } warning ? [warning] : [];
 
     internal void Check()
     {
-        var (budget, level) = (reserve.Refresh().GetValueOrDefault(), reserve.Level);
-        var mebibytes = Math.Max(0, reserve.IsEnabled ? budget.RoomBytes : budget.Volume.AvailableBytes) >> 20;
+        var (budget, level) = (reserve.Refresh(), reserve.Level);
+        var usage = budget is { } measured ? ToUsage(measured, level) : null;
+        var mebibytes = (usage?.FreeBytes ?? 0) >> 20;
+        _usage = usage;
         _warning = level switch
         {
             DiskLevel.Full => $"The disk of {node} is full, so the node stores no new values. {Advice}",
@@ -55,6 +62,13 @@ internal sealed partial class DiskSpaceMonitor(NodeId node, DiskReserve reserve,
             Check();
         }
     }
+
+    private DiskUsage ToUsage(DiskBudget budget, DiskLevel level) => new(
+        DataBytes: budget.Usage.PageBytes - budget.Usage.FreePageBytes,
+        FreeBytes: Math.Max(0, reserve.IsEnabled ? budget.RoomBytes : budget.Volume.AvailableBytes),
+        VolumeBytes: budget.Volume.TotalBytes,
+        VolumeUsedBytes: budget.Volume.TotalBytes - budget.Volume.AvailableBytes,
+        IsLow: level != DiskLevel.Normal);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
     private static partial void LogWarning(ILogger log, string warning);

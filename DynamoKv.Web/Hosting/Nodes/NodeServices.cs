@@ -81,6 +81,7 @@ internal static partial class NodeServices
         });
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DiskSpaceMonitor>(provider, settings.Id));
         services.AddSingleton<IResourceMonitor>(provider => provider.GetRequiredService<DiskSpaceMonitor>());
+        services.AddSingleton<IDiskMeter>(provider => provider.GetRequiredService<DiskSpaceMonitor>());
         services.AddHostedService(provider => provider.GetRequiredService<DiskSpaceMonitor>());
     }
 

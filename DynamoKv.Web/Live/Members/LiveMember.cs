@@ -22,6 +22,9 @@ internal sealed class LiveMember(IMemberClient client)
     /// <summary>The resource usage of the member's process, or null if it is not currently reported.</summary>
     public ProcessLoad? ProcessLoad { get; set; }
 
+    /// <summary>The member's disk space, or null if it is not currently reported.</summary>
+    public DiskUsage? Disk { get; set; }
+
     /// <summary>The member's counters from the last poll, or null if the member did not respond.</summary>
     public MemberCounters? Counters { get; set; }
 

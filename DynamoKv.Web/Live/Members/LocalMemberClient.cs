@@ -12,7 +12,8 @@ namespace DynamoKv.Web.Live.Members;
 /// <param name="faults">The fault injector, or null if fault injection is disabled.</param>
 internal sealed class LocalMemberClient(
     INodeHost host, WorkLimiter limiter, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
-    IOperationObserver? watch = null, IPeerHealth? peers = null, IEnumerable<IResourceMonitor>? resources = null)
+    IOperationObserver? watch = null, IPeerHealth? peers = null, IEnumerable<IResourceMonitor>? resources = null,
+    IDiskMeter? disk = null)
     : IMemberClient
 {
     /// <summary>
@@ -53,6 +54,7 @@ internal sealed class LocalMemberClient(
             Rack = options.Rack,
             Build = options.Build,
             Load = _processMeter.Sample(),
+            Disk = disk?.Usage,
             Answers = watch?.Counts,
             Latencies = watch?.LatencyCounts,
             Warnings =
@@ -61,7 +63,8 @@ internal sealed class LocalMemberClient(
                     .Append(NodeHealthSummary.FormatRecoveryWarning(snapshot)).OfType<string>(),
             ],
             DuplicateWarnings = peers?.DuplicateWarnings,
-            ResourceWarnings = [.. GetOverloadWarnings(), .. resources?.SelectMany(one => one.GetWarnings()) ?? []],
+            ResourceWarnings =
+                [.. GetOverloadWarnings(snapshot), .. resources?.SelectMany(one => one.GetWarnings()) ?? []],
             SeedWarning = peers?.SeedWarning,
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
@@ -166,9 +169,9 @@ internal sealed class LocalMemberClient(
 
     public IAsyncEnumerable<TraceBatch> StreamTraceAsync(CancellationToken cancellation) => _traceFeed.SubscribeAsync(cancellation);
 
-    private string[] GetOverloadWarnings() => limiter.Status.IsRefusing
+    private string[] GetOverloadWarnings(NodeSnapshot snapshot) => limiter.Status.IsRefusing
         ? [$"{Node} is overloaded, and is refusing requests that it cannot start in time. "
-            + "Reduce the load or add members."]
+            + (snapshot.Placement?.Next is null ? "Reduce the load or add members." : "Reduce the load.")]
         : [];
 
     private async Task<VectorClock> GetMergedClockAsync(CancellationToken cancellation)

@@ -28,6 +28,9 @@ internal sealed record MemberReport(
     /// <summary>The member's process resource usage, or null if the member is too old to report it.</summary>
     public ProcessLoad? Load { get; init; }
 
+    /// <summary>The member's disk space, or null if the member has no disk or is too old to report it.</summary>
+    public DiskUsage? Disk { get; init; }
+
     /// <summary>The member's client request counts, or null if the member is too old to report them.</summary>
     public ClientRequestCounts? Answers { get; init; }
 

@@ -124,6 +124,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public ProcessLoad? GetProcessLoad(NodeId node) => run.GetProcessLoad(node);
 
+    public DiskUsage? GetDiskUsage(NodeId node) => run.GetDiskUsage(node);
+
     public IReadOnlyList<TrafficSample> Traffic => run.Traffic;
 
     public NodeActivity GetActivity(NodeId node) => run.GetActivity(node);

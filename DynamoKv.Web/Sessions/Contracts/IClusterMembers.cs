@@ -41,4 +41,7 @@ public interface IClusterMembers : IClusterState
 
     /// <summary>Returns a node's resource usage, or null if the node is simulated or does not report it.</summary>
     ProcessLoad? GetProcessLoad(NodeId node) => null;
+
+    /// <summary>Returns the disk space of a member or a planned member, or null if it is not reported.</summary>
+    DiskUsage? GetDiskUsage(NodeId node) => null;
 }

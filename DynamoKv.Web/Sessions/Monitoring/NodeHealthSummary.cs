@@ -82,7 +82,8 @@ public static class NodeHealthSummary
     /// <summary>Collects all members' warnings that they are short of a resource.</summary>
     internal static IEnumerable<string> GetResourceWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
         session.Mode == SessionMode.Live
-            ? cluster.Nodes.Keys.SelectMany(node => session.GetNodeStatus(node)?.ResourceWarnings ?? [])
+            ? ResourceWarningText.Describe(
+                [.. cluster.Nodes.Keys.Select(session.GetNodeStatus).OfType<NodeSnapshot>()], session.GetDiskUsage)
             : [];
 
     internal static string FormatRebuildWarning(NodeId[] members) => members is [var only]

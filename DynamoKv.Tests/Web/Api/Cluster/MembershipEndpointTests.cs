@@ -159,6 +159,23 @@ public sealed class MembershipEndpointTests(SharedServer server)
     }
 
     [Fact]
+    public async Task A_plan_and_a_clear_take_a_change_in_progress_into_account()
+    {
+        var run = await StartRunAsync();
+        var idle = await server.PostAsync(run + "/cluster/clear", null);
+        server.GetSession(run).Controls!.Apply(new CrashAction(new NodeId("E"), CrashLoss.Memory));
+        await server.PostAsync(run + "/cluster/join", NodeFJoinRequest);
+        await server.PostAsync(run + "/cluster/commit", null);
+
+        var staged = await server.PostAsync(run + "/cluster/leave", new { node_id = "E" });
+        var clear = await server.PostAsync(run + "/cluster/clear", null);
+
+        Assert.True(staged["plan"].GetProperty("is_upper_bound").GetBoolean());
+        Assert.Contains("still in progress", clear["message"].GetString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("still in progress", idle["message"].GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_impossible_plan_is_rejected_with_the_reason()
     {
         var run = await StartRunAsync();

@@ -28,6 +28,35 @@ public sealed class AdminMembershipTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_plan_shows_the_disk_space_of_a_joining_node_once_it_runs()
+    {
+        await _nodes.StartAsync(0, "a/node-1");
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        string[] join = ["plan", "join", "node-2", _nodes.Url(1), "--tokens", "64", "--rack", "west"];
+        await AssertAdminAsync(0, "unknown whether there is enough disk space on node-2", join);
+
+        await StartOutsiderAsync(1, "node-2");
+
+        await Eventually.AssertAsync(
+            async () => !(await AdminCommandFixture.RunAsync(null, ["admin", "plan", "--url", _nodes.Url(0)]))
+                .Output.Contains("unknown", StringComparison.Ordinal),
+            "the plan knows the space of both nodes");
+        await AssertAdminAsync(0, "FREE AFTER", "plan");
+    }
+
+    [Fact]
+    public async Task A_node_that_has_left_reports_the_field_that_the_Kubernetes_recipe_reads()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2, 3]);
+        await AssertAdminAsync(0, "will leave", await PlanAsync("plan", "leave", "node-4"));
+        await _nodes.WaitAsync(3, node => !node.Snapshot().IsMember);
+
+        var status = await AdminCommandFixture.RunAsync(null, ["admin", "status", "--json", "--url", _nodes.Url(3)]);
+
+        Assert.Matches("\"kept_rows\": *0", status.Output);
+    }
+
+    [Fact]
     public async Task A_planned_join_is_not_committed_if_the_node_starts_with_another_rack()
     {
         await _nodes.StartAsync(0, "a/node-1");

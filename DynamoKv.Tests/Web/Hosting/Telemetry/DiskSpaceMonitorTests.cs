@@ -25,6 +25,7 @@ public sealed class DiskSpaceMonitorTests
         Assert.Contains("node-1 is nearly full", Assert.Single(Check(500)), StringComparison.Ordinal);
         Assert.Single(Check(400));
         Assert.Contains("node-1 is full", Assert.Single(Check(4)), StringComparison.Ordinal);
+        Assert.Equal((0L, true), (monitor.Usage!.FreeBytes, monitor.Usage.IsLow));
         Assert.Empty(Check(5_000));
         Assert.Equal(3, lines.Messages.Length);
 

@@ -12,6 +12,7 @@ internal sealed class MembershipModel
     private readonly LastResult<RingComparison> _comparison = new();
     private readonly LastResult<PlanReview> _changeReview = new();
     private readonly LastResult<PlanReview> _removalReview = new();
+    private readonly LastResult<ImmutableArray<ReplicaGain>> _gains = new();
     private IReadOnlyCluster _session = null!;
     private ClusterSnapshot _cluster = null!;
 
@@ -92,6 +93,18 @@ internal sealed class MembershipModel
     /// <summary>Says what the members that are down mean for the planned or pending change, if there are any.</summary>
     public PlanReview ReviewChange() =>
         HasChange && Planner is { } planner ? Review(_changeReview, planner, Plan) : PlanReview.None;
+
+    /// <summary>Estimates the members' disk space after the plan. Null without a plan, and in a simulation.</summary>
+    public DiskForecast? ForecastDisks()
+    {
+        if (!IsLive || Planner is not { Membership.Plan: { } plan } planner)
+        {
+            return null;
+        }
+
+        var gains = _gains.Get((planner.Membership.Digest, plan.Id), () => ReplicaGain.Of(planner, plan));
+        return DiskForecast.Create(gains, _session.GetDiskUsage);
+    }
 
     /// <summary>Says what would happen if a member were removed as lost, without a replacement.</summary>
     public string DescribeRemoval(NodeId lost) => Planner is { } planner

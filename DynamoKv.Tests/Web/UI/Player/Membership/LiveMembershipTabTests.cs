@@ -8,6 +8,20 @@ public sealed class LiveMembershipTabTests : LivePageTestBase
 {
     [Slow]
     [Fact]
+    public async Task A_plan_warns_about_members_that_report_no_disk_space()
+    {
+        var page = await OpenAsync("/cluster/membership");
+
+        await Harness[LocalNodeId].SendCommandAsync(
+            LocalNodeId, new NodeCommand.StageLeave(default, LiveClusterHarness.N3), CancellationToken.None);
+
+        var warning = page.WaitForElement(".plan-warning", Eventually.Timeout);
+        Assert.Contains("enough disk space on n1, n2", warning.TextContent, StringComparison.Ordinal);
+        Assert.Equal(2, page.FindAll(".disks li").Count);
+    }
+
+    [Slow]
+    [Fact]
     public async Task Only_an_unreachable_member_can_be_removed_as_lost_and_only_after_unlocking()
     {
         var page = await OpenAsync("/cluster/membership");

@@ -1,0 +1,31 @@
+namespace DynamoKv.Web.Sessions.Monitoring;
+
+/// <summary>Lists the members' warnings about resources, with the advice that depends on the whole cluster.</summary>
+internal static class ResourceWarningText
+{
+    /// <summary>The ways to make disk space that also work during a membership change.</summary>
+    public const string DiskAdvice =
+        "To make space, delete keys, enlarge the volume, or move the node's data folder to a larger disk.";
+
+    /// <param name="statuses">The statuses of the members that respond.</param>
+    public static List<string> Describe(IReadOnlyList<NodeSnapshot> statuses, Func<NodeId, DiskUsage?> getUsage)
+    {
+        List<string> lines = [.. statuses.SelectMany(status => status.ResourceWarnings)];
+        var disks = statuses.Where(status => status.ResourceWarnings.Count > 0)
+            .Select(status => getUsage(status.Self)).ToList();
+        var isChanging = statuses.Any(status => status.Placement?.Next is not null);
+        if (!isChanging && disks.Exists(disk => disk is { IsLow: true }))
+        {
+            lines.Add("To make disk space, you can also add members with larger disks.");
+        }
+
+        // Release 0.8.0 reports no usage. Its warnings are only text, which advises adding members even now.
+        if (isChanging && disks.Exists(disk => disk is null))
+        {
+            lines.Add("No node can join until the current change has finished. If a disk is full, delete keys, "
+                + "enlarge the volume, or move the node's data folder to a larger disk.");
+        }
+
+        return lines;
+    }
+}
