@@ -11,7 +11,7 @@ spec:
   # Pods must not wait for each other, because a node becomes ready only once it is a member.
   podManagementPolicy: Parallel
   # A node is ready before it has caught up, so an automatic rollout would stop the next node too early.
-  # Delete one pod at a time, and run "dynamokv admin wait" after each (docs/operate/upgrade.md#rolling-restart).
+  # Delete one pod at a time, after "dynamokv admin wait --stop POD" (docs/operate/upgrade.md#rolling-restart).
   updateStrategy:
     type: OnDelete
   selector:

@@ -289,6 +289,7 @@ public sealed class DynamoNode : INodeRoles
         Reaping = _tombstoneReaping.UnresponsiveVoters,
         CorruptRows = _localReplica.Store.CorruptRowCount,
         Audit = _rollbackAudit.GetStatus(),
+        IsDiskFull = _localReplica.Store.IsFull,
         BufferedRows = _localReplica.Buffer.Count,
         Admission = _scope.Admission?.Snapshot(),
         StartedAt = _scope.Clocks.ToWallTime(_scope.StartedAt),

@@ -58,11 +58,9 @@ internal static class ClusterDtoMapper
         var quorum = session.Options.Quorum;
         var (members, alive) = CountMembers(session, tick);
         var effectiveQuorum = quorum.LimitTo(Math.Max(1, members));
-        var isLive = session.Mode == SessionMode.Live;
-        var reachable = isLive ? DefaultQuorumCheck.CountReachable(session, tick.Head) : alive;
         return new ReplStatus(
             quorum.N, (quorum.N / 2) + 1, quorum.R, quorum.W, members, alive, viewer.Value,
-            reachable >= Math.Max(effectiveQuorum.R, effectiveQuorum.W),
+            QuorumShortfall.HasQuorums(session, tick.Head, viewer),
             new SortedDictionary<string, HealthStatus>(tick.Head.Nodes.Keys.ToDictionary(id => id.Value, id => BuildHealthStatus(session, tick, id)), StringComparer.Ordinal),
             effectiveQuorum.N);
     }

@@ -68,8 +68,8 @@ internal sealed record HealthStatus(string NodeId, bool? IsAlive, double LastChe
 [Description(
     "quorum_size is the smallest number of replicas that forms a majority of replication_factor. The copies field "
     + "is the number of replicas per key: replication_factor or the number of members, whichever is smaller. "
-    + "quorum_available is true if enough nodes are up to satisfy both R and W, each capped at the number of members. "
-    + "It also counts a real member that missed the status request but that the failure detector considers reachable.")]
+    + "quorum_available is false if reads or writes of some keys are certain to fail with the default quorums. "
+    + "A real member that missed the status request counts if the failure detector considers it reachable.")]
 internal sealed record ReplStatus(
     int ReplicationFactor, int QuorumSize, int ReadQuorum, int WriteQuorum, int TotalNodes, int AliveNodes, string CurrentNode,
     bool QuorumAvailable, IReadOnlyDictionary<string, HealthStatus> NodeHealth, int Copies);
@@ -78,9 +78,10 @@ internal sealed record ReplStatus(
 [Description(
     "version and commit identify the build of the responding server. commit is null if the server was built outside "
     + "a Git checkout. The 'waiting' field lists the tasks that are waiting for other nodes. The clock field is "
-    + "absent in a simulation, and if the node did not respond or runs an older release. stop_blockers is empty if it "
-    + "is safe to stop the next member in a rolling restart. stop_warning is present if the quorums tolerate no "
-    + "stopped member. On a real node, the message has one line per finding, after a one-sentence summary.")]
+    + "absent in a simulation, and if the node did not respond or runs an older release. It is safe to stop any "
+    + "one member if stop_blockers is empty and stop_warning is absent. With the 'stop' parameter, stop_check "
+    + "replaces stop_warning. On a real node, the message has one line per finding, after a one-sentence summary. "
+    + "kept_rows counts the rows that a real node kept when it left, because the other members rejected them.")]
 internal sealed record StatusAnswer(
     NodeInfo Node, StorageStats Storage, ReplStatus Replication, string Mode, string Version, double Timestamp, string Message, string? Commit, IReadOnlyList<WaitInfo> Waiting,
     IReadOnlyList<StopBlockerInfo> StopBlockers)
@@ -90,6 +91,12 @@ internal sealed record StatusAnswer(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? StopWarning { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StopCheckInfo? StopCheck { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? KeptRows { get; init; }
 }
 
 /// <summary>A task, such as hint delivery or a membership change, that is waiting for other nodes.</summary>

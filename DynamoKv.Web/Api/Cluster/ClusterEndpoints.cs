@@ -15,13 +15,17 @@ internal static class ClusterEndpoints
         "Whether to compute stop_blockers from a new response of every member, instead of their cached status. An "
         + "unresponsive member then delays the response by two seconds. Default: false.");
 
+    private static readonly QueryParameter Stop = new("stop", ApiValueKind.Text,
+        "The members that are about to be stopped, separated by commas. The response then has stop_check, and "
+        + "stop_blockers omits those members.");
+
     public static string GetServerDescription(IClusterState session) =>
         session.Mode == SessionMode.Live ? "DynamoKv: a Dynamo-style key-value cluster." :
             "DynamoKv: a simulated Dynamo-style key-value cluster.";
 
     public static void Map(IEndpointRouteBuilder routes)
     {
-        routes.MapApi("GET", "/status", GetStatusAsync, ApiQueryParameters.QueriedNode, Fresh)
+        routes.MapApi("GET", "/status", GetStatusAsync, ApiQueryParameters.QueriedNode, Fresh, Stop)
             .Describe<StatusAnswer>(ApiTag.Cluster, "getNodeStatus", "Get node status",
                 "Returns the node's state, storage statistics and replication status.", 400, 404);
         routes.MapApi("GET", "/ring", call => JsonBodyResult.Create(GetRing(call)))
@@ -45,9 +49,11 @@ internal static class ClusterEndpoints
 
     private static async Task<IResult> GetStatusAsync(ApiRequestContext call)
     {
+        var stopping = call.Query.GetText(Stop.Name)?.Split(',').Select(call.ResolveNode).ToImmutableSortedSet();
         var statuses = await GetMemberStatusesAsync(call);
         var (session, tick, viewer) = (call.Session, call.Session.Current, call.GetReportingNode());
-        var blockers = StopSafety.FindBlockers(statuses, session.Now, session.Mode);
+        var blockers = StopSafety.FindBlockers(statuses, session.Now, session.Mode, stopping);
+        var forecast = StopForecast.Create(session, tick.Head, statuses);
         return JsonBodyResult.Create(new StatusAnswer(
             ClusterDtoMapper.BuildNodeInfo(session, tick, viewer), await ClusterDtoMapper.GetStorageStatsAsync(session, tick, viewer, call.CancellationToken),
             ClusterDtoMapper.BuildReplicationStatus(session, tick, viewer), FormatMode(session),
@@ -57,7 +63,11 @@ internal static class ClusterEndpoints
             [.. blockers.Select(StopBlockerInfo.From)])
         {
             Clock = ClockInfo.From(session.GetNodeStatus(viewer)?.Clocks),
-            StopWarning = StopSafety.FindQuorumWarning(statuses, session.Options),
+            KeptRows = session.Mode == SessionMode.Live
+                ? session.GetNodeStatus(viewer)?.Transfers.Orphans?.RejectedCount
+                : null,
+            StopWarning = stopping is null ? forecast.FindWarning()?.Message : null,
+            StopCheck = stopping is null ? null : StopCheckInfo.From(forecast.Check(stopping, blockers)),
         });
     }
 

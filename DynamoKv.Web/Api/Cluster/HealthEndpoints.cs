@@ -17,7 +17,7 @@ internal static class HealthEndpoints
             .Describe<HealthAnswer>(ApiTag.Health, "getReadiness", "Check readiness",
                 "Returns 503 with the reason if the main run has stopped permanently, or if the node is "
                 + "starting, not operational or not a member of a cluster. Otherwise, returns 200. The 200 response "
-                + "includes a message if too few members are up for the default read or write quorum, if the node "
+                + "includes a message if some keys lack the default read or write quorum, if the node "
                 + "is catching up, auditing or rebuilding, or if the members' clocks are skewed.",
                 400, 503);
     }

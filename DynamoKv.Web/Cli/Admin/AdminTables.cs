@@ -1,6 +1,7 @@
 using System.Text.Json;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Cli.Admin;
 
@@ -30,6 +31,10 @@ internal static class AdminTables
                 .GroupBy(blocker => DescribeStopReason(GetText(blocker, "reason")), blocker => GetText(blocker, "node"))
                 .Select(nodes => $"{string.Join(", ", nodes)} {(nodes.Count() == 1 ? "is" : "are")} {nodes.Key}");
             output.WriteLine($"Do not stop a member yet: {string.Join("; ", reasons)}.");
+        }
+        else if (response.TryGetProperty("stop_warning", out var stopWarning))
+        {
+            output.WriteLine(stopWarning.GetString());
         }
 
         if (response.TryGetProperty("waiting", out var waiting) && waiting.GetArrayLength() > 0)
@@ -170,9 +175,11 @@ internal static class AdminTables
             return;
         }
 
+        var about = plan.TryGetProperty("is_upper_bound", out _) ? "Up to about" : "About";
         output.WriteLine(
             $"The plan is stored on {GetText(plan, "at")}. Joining: {FormatNames(plan, "joining")}. "
-            + $"Leaving: {FormatNames(plan, "leaving")}. About {GetText(plan, "keys_to_move")} key replicas will move.");
+            + $"Leaving: {FormatNames(plan, "leaving")}. "
+            + $"{about} {GetText(plan, "keys_to_move")} key replicas will move.");
         var table = new TextTable("NODE", "BEFORE", "AFTER");
         foreach (var share in plan.GetProperty("shares").EnumerateArray())
         {
@@ -180,6 +187,7 @@ internal static class AdminTables
         }
 
         table.Write(output);
+        WriteDiskEstimates(plan, output);
 
         // An older release reports no ID.
         var option = GetText(plan, "id") is { Length: > 0 } id ? $" --plan {id}" : "";
@@ -204,6 +212,29 @@ internal static class AdminTables
 
         table.Write(output);
     }
+
+    // A simulation and an older release report no estimates.
+    private static void WriteDiskEstimates(JsonElement plan, TextWriter output)
+    {
+        if (!plan.TryGetProperty("disks", out var disks))
+        {
+            return;
+        }
+
+        output.WriteLine("Estimated disk space for new values, if each member has a volume of its own:");
+        var table = new TextTable("NODE", "FREE NOW", "RECEIVES", "FREE AFTER");
+        foreach (var disk in disks.EnumerateArray())
+        {
+            table.Add(
+                GetText(disk, "node_id"), FormatBytes(disk, "free_bytes"), FormatBytes(disk, "incoming_bytes"),
+                FormatBytes(disk, "free_bytes_after"));
+        }
+
+        table.Write(output);
+    }
+
+    private static string FormatBytes(JsonElement json, string name) => DiskEstimate.FormatBytes(
+        json.GetProperty(name) is { ValueKind: JsonValueKind.Number } number ? number.GetInt64() : null);
 
     // A member reports "transferring" for the whole change, even after its own transfers have finished.
     private static string DescribeStopReason(string reason) =>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
+using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Admin;
 
@@ -9,18 +10,25 @@ internal static class AdminWaitCommand
 {
     private const string DefaultTimeoutSeconds = "600";
 
+    private const string NeverAdvice =
+        "Stop fewer nodes at a time, add members, or omit --stop to accept failed requests.";
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     public static AdminCommand Create() => new("wait",
-        "Wait until it is safe to stop the next node: every member is up, "
-        + "and none is catching up, auditing, rebuilding or transferring.",
+        "Wait until every member is up, and none is catching up, auditing, rebuilding or transferring. "
+        + "With --stop, wait until it is safe to stop those nodes.",
         RunAsync,
+        CliOptions.CreateString("--stop", "nodes",
+            "Nodes that you will stop together, separated by commas. Also wait until every key could be read and "
+            + "written without them. Their own state does not matter. Fails at once if the quorums never allow it."),
         CliOptions.CreateString("--timeout", "value",
             $"Total time to wait, in seconds. Default: {DefaultTimeoutSeconds}."));
 
     private static async Task<int> RunAsync(AdminCommandContext call)
     {
         var timeout = AdminConnectionOptions.ParseTimeout(call.GetOption("timeout") ?? DefaultTimeoutSeconds);
+        var stop = ParseNodes(call.GetOption("stop"));
         using var deadline = new CancellationTokenSource(timeout);
         var latest = new WaitOutcome(ExitCodes.ServerUnreachable, $"{call.Client.Url} did not respond.");
         var (reporter, stopwatch) = (new WaitReporter(), Stopwatch.StartNew());
@@ -28,10 +36,16 @@ internal static class AdminWaitCommand
         {
             while (true)
             {
-                var outcome = await PollAsync(call).WaitAsync(deadline.Token);
+                var outcome = await PollAsync(call, stop).WaitAsync(deadline.Token);
                 if (outcome.ExitCode == ExitCodes.Success)
                 {
                     return await PrintSuccessAsync(call, outcome);
+                }
+
+                if (outcome.IsFinal)
+                {
+                    await call.WarnAsync($"{outcome.Message} Waiting cannot change that. {NeverAdvice}");
+                    return outcome.ExitCode;
                 }
 
                 await call.WarnAsync(reporter.Report(outcome, stopwatch.Elapsed));
@@ -47,7 +61,12 @@ internal static class AdminWaitCommand
         }
     }
 
-    // Waiting cannot fix a full disk or a weak quorum, and a restart may be the remedy, so both are only reported.
+    private static string? ParseNodes(string? text) => text is null || Array.TrueForAll(text.Split(','), NodeId.IsValid)
+        ? text
+        : throw new SettingException(
+            $"Invalid value '{text}' for --stop. Use node names separated by commas, such as node-1,node-2.");
+
+    // Without --stop, a full disk or a weak quorum is only reported, because a restart may be the remedy.
     private static async Task<int> PrintSuccessAsync(AdminCommandContext call, WaitOutcome outcome)
     {
         foreach (var advice in outcome.Advice)
@@ -64,12 +83,13 @@ internal static class AdminWaitCommand
     }
 
     // The server may be the node that is restarting, so its failures are retried, and each poll selects a server again.
-    private static async Task<WaitOutcome> PollAsync(AdminCommandContext call)
+    private static async Task<WaitOutcome> PollAsync(AdminCommandContext call, string? stop)
     {
         using var client = call.Client.WithUrl(call.SelectedUrl ?? AdminClient.DefaultUrl);
         try
         {
-            return WaitOutcome.FromStatus(await GetFreshStatusAsync(client).WaitAsync(AdminClient.DefaultTimeout));
+            var status = stop is null ? GetFreshStatusAsync(client) : GetStopCheckAsync(client, stop);
+            return WaitOutcome.FromStatus(await status.WaitAsync(AdminClient.DefaultTimeout));
         }
         catch (TimeoutException)
         {
@@ -82,6 +102,23 @@ internal static class AdminWaitCommand
         catch (RequestRejectedException error) when (error.Status >= HttpStatusCode.InternalServerError)
         {
             return new(ExitCodes.Failure, error.Message);
+        }
+    }
+
+    private static async Task<JsonElement> GetStopCheckAsync(AdminClient client, string stop)
+    {
+        var advice = $"If {client.Url} runs release 0.8.0 or earlier, set --url to an upgraded member, or omit --stop.";
+        try
+        {
+            var status = await client.GetAsync($"/api/v1/status?fresh=true&stop={Uri.EscapeDataString(stop)}");
+            return status.ValueKind == JsonValueKind.Object && status.TryGetProperty("stop_check", out _)
+                ? status
+                : throw new RequestRejectedException($"The server did not check the stop. {advice}");
+        }
+        catch (RequestRejectedException error) when (error.Status == HttpStatusCode.BadRequest)
+        {
+            // The names are well formed, and an unknown one gets 404, so the parameter is the most likely cause.
+            throw new RequestRejectedException($"{error.Message} {advice}");
         }
     }
 

@@ -9,6 +9,9 @@ internal sealed record WaitOutcome(int ExitCode, string Message, JsonElement Sta
     /// <summary>The findings that 'admin status' prints after its summary, unless the message has them.</summary>
     public ImmutableArray<string> Advice { get; private init; } = [];
 
+    /// <summary>True if waiting cannot change the outcome.</summary>
+    public bool IsFinal { get; private init; }
+
     public static WaitOutcome FromStatus(JsonElement status)
     {
         var reasons = status.GetProperty("stop_blockers").EnumerateArray()
@@ -16,8 +19,20 @@ internal sealed record WaitOutcome(int ExitCode, string Message, JsonElement Sta
         var (exitCode, message) = reasons.Count == 0
             ? (ExitCodes.Success, "Every member is up, and none is recovering or transferring data.")
             : (ExitCodes.Failure, string.Join(' ', reasons));
+        var hasCheck = status.TryGetProperty("stop_check", out var check);
+        var verdict = hasCheck ? check.GetProperty("verdict").GetString() : null;
+        if (hasCheck)
+        {
+            exitCode = verdict == "safe" ? ExitCodes.Success : ExitCodes.Failure;
+            message = check.GetProperty("message").GetString() ?? "";
+        }
+
         var findings = status.GetProperty("message").GetString()?.Split('\n').Skip(1) ?? [];
-        return new(exitCode, message, status) { Advice = [.. findings.Except(reasons).OfType<string>()] };
+        return new(exitCode, message, status)
+        {
+            Advice = [.. findings.Except(reasons).OfType<string>()],
+            IsFinal = verdict == "never",
+        };
     }
 
     /// <summary>Returns the message, followed by one line per piece of advice.</summary>

@@ -21,6 +21,9 @@ internal sealed partial class DiskSpaceMonitor(NodeId node, DiskReserve reserve,
     public DiskUsage? Usage => _usage;
 
     /// <inheritdoc/>
+    public NodeWarningKinds Kind => NodeWarningKinds.LowDiskSpace;
+
+    /// <inheritdoc/>
     public IEnumerable<string> GetWarnings() => _warning is { } warning ? [warning] : [];
 
     internal void Check()

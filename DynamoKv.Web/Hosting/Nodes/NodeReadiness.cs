@@ -46,7 +46,8 @@ internal sealed class NodeReadiness(
 
     private string?[] GetWarnings(NodeSnapshot sample) =>
     [
-        DefaultQuorumCheck.DescribeShortfall(sample), NodeHealthSummary.FormatRebuildWarning(sample),
+        QuorumShortfall.Describe(sample, new(host.Options, ProtocolProfile.Production)),
+        NodeHealthSummary.FormatRebuildWarning(sample),
         ClockWarnings.DescribeSkew(sample), CorruptRowText.Describe(sample.Self, sample.CorruptRows),
         NodeHealthSummary.FormatRecoveryWarning(sample), OverdueHintText.Describe(sample), .. peers.GetWarnings(),
     ];

@@ -3,8 +3,8 @@ namespace DynamoKv.Web.Live.Members;
 /// <summary>Watches something that a node can run out of, such as disk space or a certificate's validity.</summary>
 internal interface IResourceMonitor
 {
-    /// <summary>The subject of the warnings. Without one, the dashboard says only that a resource is low.</summary>
-    NodeWarningKinds Kind => NodeWarningKinds.None;
+    /// <summary>The subject of the warnings.</summary>
+    NodeWarningKinds Kind { get; }
 
     /// <summary>
     /// Returns a sentence for each current problem, which names the node and says what to do. The status and the

@@ -47,6 +47,7 @@ internal sealed class LocalMemberClient(
     public async Task<MemberReport> GetReportAsync(CancellationToken cancellation)
     {
         var snapshot = await host.LookAsync(node => node.Snapshot(), cancellation);
+        snapshot = snapshot with { WarningKinds = LocalWarningKinds.Find(limiter, peers, resources) };
         return MemberReport.FromSnapshot(snapshot, LiveTime.Now(time), host.Trouble) with
         {
             Address = options.Address,

@@ -66,11 +66,12 @@ internal static class ChangeWarnings
             return null;
         }
 
-        var profile = (session as IRunInfo)?.Scenario?.Cluster is { } cluster
-            ? cluster.Features.ApplyTo(cluster.Profile)
-            : ProtocolProfile.Production;
+        var (forecaster, cluster) = (AvailabilityForecaster.For(session), session.Current.Head);
+        var running = StopSafety.GetStatuses(session, cluster)
+            .Where(node => node.Value is not null && !down.Contains(node.Key)).ToDictionary();
         return ChangeForecast.Create(
             planner.Membership with { Wait = GetWait(session, planner) }, plan ?? new([], [], []),
-            RingCatalogue.With(placement.Current.Options), session.Options, profile, down);
+            RingCatalogue.With(placement.Current.Options), forecaster.Options, forecaster.Profile, down,
+            forecaster.GetLimits(running, cluster.Faults.Values));
     }
 }

@@ -34,9 +34,7 @@ internal static class ClusterStatusText
             .. NodeHealthSummary.GetResourceWarnings(session, cluster),
             .. OrphanedRowWarnings.Describe(statuses),
             .. ChangeWarnings.DescribeWait(session, own),
-            DefaultQuorumCheck.CountReachable(session, cluster) is { } reachable
-                ? DefaultQuorumCheck.DescribeShortfall(quorum, reachable, Math.Max(1, members.Length))
-                : null,
+            QuorumShortfall.Describe(session, cluster, viewer),
             .. node.Problems.Select(problem => $"{viewer} {problem}."),
             .. node.Warnings.Except(merged),
 

@@ -12,53 +12,41 @@ internal static class StopSafety
         cluster.Nodes.Values.ToDictionary(
             node => node.Id, node => node.Condition == NodeCondition.Up ? session.GetNodeStatus(node.Id) : null);
 
-    /// <summary>Returns each member's most serious condition, sorted by ID. If there is none, a stop is safe.</summary>
+    /// <summary>Returns each member's most serious condition, sorted by ID.</summary>
+    /// <remarks>A stop is safe only if there is none, and the <see cref="StopForecast"/> allows it.</remarks>
     /// <param name="nodes">Each known node's own status, or null if the node is not responding.</param>
+    /// <param name="stopping">The members that will be stopped, if they are known. They block nothing.</param>
     public static IReadOnlyList<StopBlocker> FindBlockers(
-        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, SessionMode mode)
+        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, SessionMode mode,
+        ImmutableSortedSet<NodeId>? stopping = null)
     {
         var newest = FindNewestPlacement(nodes);
         var members = newest?.Current.Members.Concat(newest.Next?.Members ?? []).Select(member => member.Id);
         SortedSet<NodeId> ids = [.. members ?? nodes.Keys];
         var responding = ids.Where(id => nodes.GetValueOrDefault(id) is not null).ToHashSet();
-        return [.. ids.Select(FindBlocker).OfType<StopBlocker>()];
+        stopping ??= [];
+        var (staying, stopped) = (responding.Except(stopping).ToHashSet(), stopping.Except(responding));
+        return [.. ids.Except(stopping).SelectMany(id => List(id).OfType<StopBlocker>().Where(Blocks).Take(1))];
 
-        StopBlocker? FindBlocker(NodeId id) => nodes.GetValueOrDefault(id) is { } member
-            ? FindError(member) ?? StopBlocker.FromAudit(member) ?? FindRebuild(member)
-                ?? StopBlocker.FromCatchUp(member) ?? FindTransfer(member, newest?.Epoch)
-                ?? FindBrokenLinks(member, responding) ?? FindPendingHints(id, nodes.Values, now)
-                ?? (mode == SessionMode.Live ? FindUncomparedPeers(member) : null)
-            : new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.");
-    }
+        StopBlocker?[] List(NodeId id) => nodes.GetValueOrDefault(id) is { } member
+            ?
+            [
+                FindError(member), StopBlocker.FromAudit(member), FindRebuild(member), StopBlocker.FromCatchUp(member),
+                FindTransfer(member, newest?.Epoch), FindBrokenLinks(member, staying),
+                FindPendingHints(id, nodes.Values, now), mode == SessionMode.Live ? FindUncomparedPeers(member) : null,
+            ]
+            : [new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.")];
 
-    /// <summary>Returns a warning if the quorums tolerate no stopped member, which waiting cannot change.</summary>
-    public static string? FindQuorumWarning(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, NodeOptions options)
-    {
-        if (FindNewestPlacement(nodes) is not { } placement)
-        {
-            return null;
-        }
-
-        var failing = ClusterHealth.GetCoverageAfterStop(placement, options) switch
-        {
-            (KeyCoverage.All, KeyCoverage.All) => null,
-            (KeyCoverage.All, _) => "writes",
-            (_, KeyCoverage.All) => "reads",
-            _ => "reads and writes",
-        };
-        var quorum = placement.Quorum;
-        var members = CountedNoun.Format(placement.Current.Members.Length, "member");
-        return failing is null
-            ? null
-            : $"Stopping a node would make keys unavailable for {failing}, because the cluster has {members} and "
-                + $"uses N = {quorum.N}, R = {quorum.R} and W = {quorum.W}.";
+        // A member that needs data from a running node must get it first, but a stopped node can supply nothing more.
+        bool Blocks(StopBlocker blocker) =>
+            blocker.WaitingFor.IsDefaultOrEmpty || !blocker.WaitingFor.All(stopped.Contains);
     }
 
     /// <summary>Returns the peers that a member bypasses, because they missed heartbeats or a request.</summary>
     public static IEnumerable<NodeId> GetAvoidedPeers(NodeSnapshot member) => member.Membership.Members
         .Where(peer => peer.Status == PeerStatus.Down).Select(peer => peer.Record.Id).Union(member.Suspects);
 
-    private static Placement? FindNewestPlacement(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes) =>
+    public static Placement? FindNewestPlacement(IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes) =>
         nodes.Values.Select(node => node?.Placement).OfType<Placement>().MaxBy(known => known.Epoch);
 
     private static StopBlocker? FindError(NodeSnapshot member) =>

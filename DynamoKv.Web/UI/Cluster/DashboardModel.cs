@@ -6,7 +6,6 @@ namespace DynamoKv.Web.UI.Cluster;
 /// <summary>What the dashboard shows about one simulated or real cluster, as of the latest update.</summary>
 internal sealed class DashboardModel(IReadOnlyCluster session)
 {
-    private readonly AvailabilityAssessor _assessor = new(session);
     private readonly SimulatedTraffic _simulatedTraffic = new(session);
 
     public IReadOnlyCluster Session => session;
@@ -27,7 +26,8 @@ internal sealed class DashboardModel(IReadOnlyCluster session)
     {
         Journal.Update(tick.Head);
         Nodes = DashboardNode.List(session, tick.Head);
-        Health = HealthSentence.Describe(session, tick.Head, Nodes, _assessor.Assess(tick.Head, Nodes));
+        var keys = AvailabilityAssessor.Assess(session, tick.Head, Nodes);
+        Health = HealthSentence.Describe(session, tick.Head, Nodes, keys);
         Traffic = session.Mode == SessionMode.Live ? session.Traffic : _simulatedTraffic.Measure(tick.Playback.Now);
     }
 

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Availability;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Player.Health;
 
@@ -33,12 +34,12 @@ internal static class HealthSentence
 
             // A member that is up may still refuse requests, so a shortage rules out any promise.
             shortages is [] || keys.Risk != RequestRisk.None ? DescribeOtherRequests(keys) : null,
-            !isSettled ? AdviseAgainstStop(nodes) : shortages is [] ? DescribeStop(placement, session.Options) : null,
+            isSettled ? DescribeStop(session, cluster, nodes, shortages is not []) : AdviseAgainstStop(nodes),
             placement.Quorum.GetShortageWarning(memberCount),
             .. NodeHealthSummary.GetRebuildWarnings(session, cluster),
         ];
         var level = keys.IsLimited ? HealthLevel.Failure
-            : isSettled && duplicates is [] && shortages is [] ? HealthLevel.Good
+            : isSettled && duplicates is [] && shortages is [] && !nodes.Any(node => node.HasWarnings) ? HealthLevel.Good
             : HealthLevel.Warning;
         return (level, string.Join(' ', sentences.OfType<string>()));
     }
@@ -86,7 +87,7 @@ internal static class HealthSentence
         return
             from sides in groups
             from limit in ListRequests(sides.Key.Reads, sides.Key.Writes)
-            where limit.Keys != KeyCoverage.All
+            where limit.Keys <= KeyCoverage.NotAll
             let nodes = NodeNameList.Format(sides.SelectMany(side => side.Nodes))
             select TextTemplate.Format(
                 limit.Keys == KeyCoverage.None ? DashboardText.NoKey : DashboardText.SomeKeys,
@@ -111,10 +112,17 @@ internal static class HealthSentence
         };
     }
 
-    private static string DescribeStop(Placement placement, NodeOptions options) =>
-        ClusterHealth.GetCoverageAfterStop(placement, options) is (KeyCoverage.All, KeyCoverage.All)
-            ? DashboardText.CanStop
-            : DashboardText.StopBreaksQuorum;
+    private static string? DescribeStop(
+        IReadOnlyCluster session, ClusterSnapshot cluster, IReadOnlyList<DashboardNode> nodes, bool hasShortage)
+    {
+        var statuses = nodes.ToDictionary(node => node.View.Id, node => node.Status);
+        return StopForecast.Create(session, cluster, statuses).FindWarning()?.Verdict switch
+        {
+            null => hasShortage ? null : DashboardText.CanStop,
+            StopVerdict.Never => DashboardText.StopBreaksQuorum,
+            _ => DashboardText.DoNotStop,
+        };
+    }
 
     private static string AdviseAgainstStop(IReadOnlyList<DashboardNode> nodes) =>
         nodes.Any(node => node.Health.Level == HealthLevel.Failure)

@@ -1,4 +1,4 @@
-using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Engine.Node.Availability;
 
 namespace DynamoKv.Web.UI.Cluster;
 
@@ -8,11 +8,15 @@ internal sealed record KeyAvailability(ImmutableArray<KeyAvailability.NetworkSid
 {
     /// <summary>True if some requests cannot reach their quorum.</summary>
     public bool IsLimited =>
-        Sides.IsEmpty || Sides.Any(side => side is not { Reads: KeyCoverage.All, Writes: KeyCoverage.All });
+        Sides.IsEmpty || Sides.Any(side => side.Reads <= KeyCoverage.NotAll || side.Writes <= KeyCoverage.NotAll);
 
     /// <summary>True if no request can reach its quorum.</summary>
     public bool IsUnavailable => Sides.All(side => side is { Reads: KeyCoverage.None, Writes: KeyCoverage.None });
 
-    /// <summary>Connected members, and the keys for which they include enough replicas.</summary>
-    internal sealed record NetworkSide(ImmutableArray<NodeId> Nodes, KeyCoverage Reads, KeyCoverage Writes);
+    /// <summary>Connected members, and the keys that they can serve.</summary>
+    internal sealed record NetworkSide(ImmutableArray<NodeId> Nodes, KeyCoverage Reads, KeyCoverage Writes)
+    {
+        /// <summary>True if the outcome of some requests cannot be predicted.</summary>
+        public bool HasDoubts { get; init; }
+    }
 }

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Availability;
 using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Transfers;
 
@@ -18,26 +19,25 @@ internal sealed record ChangeForecast
     /// <summary>The silent members whose hints the commit of the plan gives up.</summary>
     public required ImmutableArray<NodeId> HintsGivenUp { get; init; }
 
-    /// <inheritdoc cref="RequestForecast.MinReplicas"/>
+    /// <summary>The number of running replicas of the worst-affected key.</summary>
     public required int MinReplicas { get; init; }
 
-    public required bool ReadsFail { get; init; }
-
-    public required bool WritesFail { get; init; }
-
-    /// <inheritdoc cref="RequestForecast.WritesMayFail"/>
-    public required bool WritesMayFail { get; init; }
+    /// <summary>The keys that can be read and written while the change is in progress.</summary>
+    public required RingAvailability Keys { get; init; }
 
     /// <param name="known">The membership on the node that receives the command.</param>
     /// <param name="change">The records that the command writes, and its new quorum, if any.</param>
+    /// <param name="limits">The limits of the running members, if any are known.</param>
     public static ChangeForecast Create(
         MembershipSnapshot known, MembershipPlan change, RingCatalogue rings, NodeOptions options,
-        ProtocolProfile profile, IReadOnlySet<NodeId> down)
+        ProtocolProfile profile, IReadOnlySet<NodeId> down, IReadOnlyDictionary<NodeId, NodeLimits>? limits = null)
     {
         var view = Apply(change, known, options.Quorum);
         var placement = view.Place(rings, options.Quorum)!;
         var wait = PredictWait(known, change, down);
-        var requests = new RequestForecast(placement, options, profile, down);
+        var running = view.Members.Select(member => member.Record.Id).Where(IsUp)
+            .ToDictionary(node => node, node => limits?.GetValueOrDefault(node) ?? NodeLimits.None);
+        var requests = new RequestForecast(placement, options, profile, running);
         return new()
         {
             Down = [.. down.Where(placement.HasMember).Order()],
@@ -45,10 +45,8 @@ internal sealed record ChangeForecast
                 .RemoveAll(awaited => IsUp(awaited.Node)),
             Forgotten = change.Forgotten,
             HintsGivenUp = [.. change.Leaving.Where(node => !IsUp(node) && wait.HintsGivenUp.Contains(node))],
-            MinReplicas = requests.MinReplicas,
-            ReadsFail = requests.ReadsFail,
-            WritesFail = requests.WritesFail,
-            WritesMayFail = requests.WritesMayFail,
+            MinReplicas = requests.CountMinReplicas(),
+            Keys = requests.ForEveryKey(),
         };
 
         bool IsUp(NodeId node) => !down.Contains(node);
@@ -84,15 +82,11 @@ internal sealed record ChangeForecast
             return [];
         }
 
-        const string HintWarning = "Some writes may fail, because a leaving member stores no hints.";
-        var requests = (ReadsFail, WritesFail) switch
+        var requests = (Keys.Reads.HasFailures, Keys.Writes.HasFailures) switch
         {
-            (false, false) when WritesMayFail => $"Reads will continue during the change. {HintWarning}",
-            (false, false) => "Reads and writes will continue during the change.",
-            (true, false) when WritesMayFail => $"Reads of some or all keys will fail during the change. {HintWarning}",
-            (true, false) => "Reads of some or all keys will fail during the change.",
-            (false, true) => "Writes of some or all keys will fail during the change.",
+            _ when Keys.ServesEveryKey => "Reads and writes will continue during the change.",
             (true, true) => "Reads and writes of some or all keys will fail during the change.",
+            _ => $"{DescribeRequests("Reads", Keys.Reads)} {DescribeRequests("Writes", Keys.Writes)}",
         };
         var replicas = MinReplicas == 0
             ? "Some keys have no replica on a running member."
@@ -106,6 +100,13 @@ internal sealed record ChangeForecast
                 : MembershipPlanFormatter.DescribeWait(Awaited, "will wait"),
         ];
     }
+
+    private string DescribeRequests(string kind, RingOutlook outlook) => outlook.Coverage switch
+    {
+        KeyCoverage.All => $"{kind} will continue during the change.",
+        KeyCoverage.Unknown => $"{kind} may fail, because {AvailabilityText.DescribeCause(outlook.Cause, Keys)}.",
+        _ => $"{kind} of some or all keys will fail during the change.",
+    };
 
     private IEnumerable<string> DescribeLoss() => (Forgotten, HintsGivenUp) switch
     {

@@ -57,9 +57,34 @@ public sealed class AdminWaitTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Stop_ignores_the_named_node_and_fails_at_once_if_the_quorums_never_allow_it()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2]);
+        Assert.Equal(0, (await WaitAsync(0, seconds: 60)).Code);
+        await _nodes.StopAsync(2);
+
+        var stopped = await WaitAsync(0, seconds: 60, "--stop=node-3");
+        var two = await WaitAsync(0, seconds: 3600, "--stop=node-2,node-3");
+        var unknown = await WaitAsync(0, seconds: 3600, "--stop=node3");
+
+        Assert.Equal((0, 1, 1), (stopped.Code, two.Code, unknown.Code));
+        Assert.StartsWith("It is safe to stop node-3.", stopped.Output, StringComparison.Ordinal);
+        Assert.Contains("Waiting cannot change that", two.Errors, StringComparison.Ordinal);
+        Assert.Contains("'node3' was not found", unknown.Errors, StringComparison.Ordinal);
+        await _nodes.SucceedAsync(0, "GET", "status?fresh=true&stop=node-2", "not_yet");
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("a,")]
+    [InlineData("a&fresh=false")]
+    public async Task Malformed_list_of_nodes_is_a_usage_error(string nodes) =>
+        Assert.Equal(2, (await WaitAsync(0, seconds: 60, "--stop", nodes)).Code);
+
+    [Fact]
     public async Task Server_that_stays_unreachable_exits_with_3() =>
         Assert.Equal(3, (await WaitAsync(0, seconds: 1)).Code);
 
-    private Task<(int Code, string Output, string Errors)> WaitAsync(int slot, int seconds) =>
-        AdminCommandFixture.RunAsync(null, "admin", "wait", "--url", _nodes.Url(slot), $"--timeout={seconds}");
+    private Task<(int Code, string Output, string Errors)> WaitAsync(int slot, int seconds, params string[] options) =>
+        AdminCommandFixture.RunAsync(null, ["admin", "wait", "--url", _nodes.Url(slot), $"--timeout={seconds}", .. options]);
 }

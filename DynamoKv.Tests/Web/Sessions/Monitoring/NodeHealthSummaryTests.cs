@@ -49,7 +49,7 @@ public sealed class NodeHealthSummaryTests
     [InlineData(1, 1, null)]
     [InlineData(1, 2, TooFewMembersMessage)]
     public void Warns_when_too_few_members_are_reachable_for_the_default_quorums(int alive, int members, string? sentence) =>
-        Assert.Equal(sentence, DefaultQuorumCheck.DescribeShortfall(Quorum.Default, alive, members));
+        Assert.Equal(sentence, DescribeShortfall(Quorum.Default, alive, members)?.Split("itself. ")[1]);
 
     [Theory]
     [InlineData(PeerStatus.Up, null)]
@@ -57,12 +57,12 @@ public sealed class NodeHealthSummaryTests
     [InlineData(PeerStatus.Down, "a can reach 1 of 3 members, including itself. " + TooFewMembersMessage)]
     [InlineData(PeerStatus.Unknown, "a can reach 1 of 3 members, including itself. " + TooFewMembersMessage)]
     public void Quorum_warning_treats_down_and_unknown_peers_as_unreachable(PeerStatus others, string? sentence) =>
-        Assert.Equal(sentence, DefaultQuorumCheck.DescribeShortfall(CreateSnapshot((NodeB, others, MemberPhase.Joined), (NodeC, others, MemberPhase.Joined))));
+        Assert.Equal(sentence, DescribeShortfall(CreateSnapshot((NodeB, others, MemberPhase.Joined), (NodeC, others, MemberPhase.Joined))));
 
     [Fact]
     public void Quorum_warning_treats_peers_that_missed_responses_as_unreachable() => Assert.Equal(
         "a can reach 1 of 3 members, including itself. " + TooFewMembersMessage,
-        DefaultQuorumCheck.DescribeShortfall(
+        DescribeShortfall(
             CreateSnapshot(
                 (NodeB, PeerStatus.Suspect, MemberPhase.Joined),
                 (NodeC, PeerStatus.Suspect, MemberPhase.Joined)) with
@@ -84,11 +84,24 @@ public sealed class NodeHealthSummaryTests
     [Fact]
     public void Quorum_warning_distinguishes_reads_from_writes()
     {
-        Assert.Matches(@"for reads with .*\(R = 3\)", DefaultQuorumCheck.DescribeShortfall(new Quorum(3, 3, 1), 2, 3));
-        Assert.Matches(@"for writes with .*\(W = 3\)", DefaultQuorumCheck.DescribeShortfall(new Quorum(3, 1, 3), 2, 3));
+        Assert.Matches(@"for reads with .*\(R = 3\)", DescribeShortfall(new Quorum(3, 3, 1), 2, 3));
+        Assert.Matches(@"for writes with .*\(W = 3\)", DescribeShortfall(new Quorum(3, 1, 3), 2, 3));
     }
 
     [Fact]
     public void Rebuilding_members_are_listed_in_a_single_warning() => Assert.Matches(
         "^a, b are rebuilding.*Do not wipe", NodeHealthSummary.FormatRebuildWarning([NodeA, NodeB]));
+
+    private static string? DescribeShortfall(NodeSnapshot node) =>
+        QuorumShortfall.Describe(node, new(NodeOptions.AllFeatures, ProtocolProfile.Production));
+
+    private static string? DescribeShortfall(Quorum quorum, int alive, int members)
+    {
+        var node = CreateSnapshot(
+        [
+            .. new[] { NodeA, NodeB, NodeC }.Take(members)
+                .Select((id, index) => (id, index < alive ? PeerStatus.Up : PeerStatus.Down, MemberPhase.Joined)),
+        ]);
+        return DescribeShortfall(node with { Placement = node.Placement! with { Quorum = quorum } });
+    }
 }

@@ -111,6 +111,29 @@ public sealed class StopSafetyTests : IDisposable
         Assert.Empty(FindBlockers(null));
     }
 
+    [Fact]
+    public void Named_node_blocks_only_while_it_runs_and_another_member_needs_its_data()
+    {
+        var catchingUp = Status with { AntiEntropy = Status.AntiEntropy! with { CatchingUpWith = [B] } };
+
+        Assert.Empty(FindBlockersOfStop(C, _run.Inspect(B), catchingUp));
+        Assert.Empty(FindBlockersOfStop(B, null, catchingUp));
+        Assert.Equal(C, Assert.Single(FindBlockersOfStop(B, _run.Inspect(B), catchingUp)).Node);
+
+        IReadOnlyList<StopBlocker> FindBlockersOfStop(NodeId node, NodeSnapshot? second, NodeSnapshot third) =>
+            StopSafety.FindBlockers(
+                new Dictionary<NodeId, NodeSnapshot?> { [A] = _run.Inspect(A), [B] = second, [C] = third }, _run.Now,
+                SessionMode.Live, [node]);
+    }
+
+    [Fact]
+    public void Full_disk_reaches_the_other_members()
+    {
+        _run.Apply(new FullDiskAction("full", C));
+
+        Assert.Equal((false, true), (Transmit(_run.Inspect(A)!).IsDiskFull, Transmit(Status).IsDiskFull));
+    }
+
     private static NodeSnapshot Transmit(NodeSnapshot status)
     {
         var json = LiveJson.Serialize(MemberReport.FromSnapshot(status, Instant.Zero, status.HostError));

@@ -3,7 +3,7 @@ using static DynamoKv.Tests.Sessions.Monitoring.NodeSnapshotFactory;
 
 namespace DynamoKv.Tests.Sessions.Monitoring;
 
-/// <summary>Tests the warning that the quorums tolerate no stopped member.</summary>
+/// <summary>Tests the advice on stopping any member, or the named ones.</summary>
 public sealed class StopWarningTests
 {
     [Theory]
@@ -27,14 +27,50 @@ public sealed class StopWarningTests
     public void Quorums_that_tolerate_a_stop_cause_no_warning(int members, int w, bool isSloppy) =>
         Assert.Null(FindWarning(members, new Quorum(3, 2, w), isSloppy));
 
-    private static string? FindWarning(int members, Quorum quorum, bool isSloppy)
+    [Fact]
+    public void Full_disk_makes_it_unsafe_to_stop_the_other_members()
+    {
+        var forecast = Create(3, Quorum.Default, status => status with { IsDiskFull = status.Self.Value == "n3" });
+
+        Assert.Equal(
+            "It is not safe to stop n1 or n2. Without n1, no key can be written, because the disk of n3 is full.",
+            forecast.FindWarning()?.Message);
+        Assert.Equal((StopVerdict.NotYet, StopVerdict.Safe), (Check(forecast, "n2"), Check(forecast, "n3")));
+    }
+
+    [Theory]
+    [InlineData(true, StopVerdict.NotYet)]
+    [InlineData(false, StopVerdict.Safe)]
+    public void Older_member_may_be_full_if_it_reports_a_shortage(bool hasShortage, object verdict)
+    {
+        var forecast = Create(3, Quorum.Default, status => status with { ResourceWarnings = hasShortage ? ["Low."] : [] });
+
+        Assert.Equal(verdict, Check(forecast, "n1"));
+    }
+
+    [Theory]
+    [InlineData(3, "n1,n2", StopVerdict.Never)]
+    [InlineData(5, "n1,n2", StopVerdict.Safe)]
+    [InlineData(5, "n1,n2,n3", StopVerdict.Never)]
+    public void Several_members_can_stop_while_every_key_keeps_a_replica_and_a_quorum(
+        int members, string names, object verdict) =>
+        Assert.Equal(verdict, Check(Create(members, Quorum.Default, status => status), names));
+
+    private static StopVerdict Check(StopForecast forecast, string names) =>
+        forecast.Check([.. names.Split(',').Select(name => new NodeId(name))], []).Verdict;
+
+    private static string? FindWarning(int members, Quorum quorum, bool isSloppy) =>
+        Create(members, quorum, status => status, isSloppy).FindWarning()?.Message;
+
+    private static StopForecast Create(
+        int members, Quorum quorum, Func<NodeSnapshot, NodeSnapshot> change, bool isSloppy = true)
     {
         var ring = HashRing.Build(
-            Enumerable.Range(1, members).Select(number => new RingMember(new NodeId($"n{number}"), 8)),
+            Enumerable.Range(1, members).Select(number => new RingMember(new NodeId($"n{number}"), 64)),
             new RingOptions());
         var status = CreateSnapshot() with { Placement = new Placement(ring, null, 1) { Quorum = quorum } };
-        return StopSafety.FindQuorumWarning(
-            new Dictionary<NodeId, NodeSnapshot?> { [NodeA] = status },
-            new NodeOptions { Handoff = new HandoffOptions { IsSloppy = isSloppy } });
+        return new StopForecast(
+            new(new NodeOptions { Handoff = new HandoffOptions { IsSloppy = isSloppy } }, ProtocolProfile.Production),
+            ring.Members.ToDictionary(one => one.Id, NodeSnapshot? (one) => change(status with { Self = one.Id })), []);
     }
 }

@@ -1,5 +1,5 @@
+using DynamoKv.Engine.Node.Availability;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Cluster;
 using DynamoKv.Web.UI.Player.Health;
 
@@ -37,7 +37,7 @@ public sealed class HealthSentenceTests
     {
         var (session, head) = (cluster.Session, cluster.Session.Current.Head);
         var nodes = DashboardNode.List(session, head);
-        var claim = new AvailabilityAssessor(session).Assess(head, nodes);
+        var claim = AvailabilityAssessor.Assess(session, head, nodes);
         var sentence = HealthSentence.Describe(session, head, nodes, claim).Text;
         var warnsOfFailures = sentence.Contains("may fail", StringComparison.Ordinal);
         var context = $"\"{sentence}\" after {cluster.History}";

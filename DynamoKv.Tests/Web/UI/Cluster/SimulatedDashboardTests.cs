@@ -51,11 +51,6 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
     }
 
     [Fact]
-    public void A_strict_quorum_counts_only_primary_replicas() => Assert.Equal(
-        (KeyCoverage.All, KeyCoverage.NotAll),
-        ClusterHealth.GetCoverage(new Quorum(3, 2, 3), isSloppy: false, members: 4, replicas: 2));
-
-    [Fact]
     public void A_partition_names_the_nodes_that_cannot_serve_requests()
     {
         var cluster = StartCluster(5);

@@ -1,45 +1,119 @@
+using DynamoKv.Engine.Node.Availability;
+using DynamoKv.Web.Sessions.Monitoring;
+
 namespace DynamoKv.Web.UI.Views.Topology;
 
-/// <summary>Computes the fraction of keys for which each side of a partition has a read or write quorum.</summary>
-internal static class PartitionAvailability
+/// <summary>Words the <see cref="RequestForecast"/> for each side of a partition. It omits what is unknown.</summary>
+internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot snapshot)
 {
     private const int MaxSides = 3;
 
-    /// <summary>Describes each side's availability. Null if the network is whole or has too many sides.</summary>
-    public static string? Describe(ImmutableArray<ImmutableArray<NodeId>> sides, ClusterSnapshot snapshot, HashRing ring, NodeOptions options)
+    private readonly AvailabilityForecaster _forecaster = AvailabilityForecaster.For(context.Session);
+
+    /// <summary>Says whether a side can read and write a key, or returns null if neither is known.</summary>
+    public SideVerdict? Judge(ImmutableArray<NodeId> side, Key key)
+    {
+        if (Observe(side) is not var (placement, limits))
+        {
+            return null;
+        }
+
+        var forecast = _forecaster.CreateForecast(placement, limits);
+        var (text, brief, ink) = (forecast.Read(key, Holds).Outcome, forecast.Write(key).Outcome) switch
+        {
+            (Outlook.Succeeds, Outlook.Succeeds) =>
+                (TopologyText.CanReadWrite, TopologyText.CanReadWriteBrief, "ink-good"),
+            (Outlook.Succeeds, Outlook.Fails) =>
+                (TopologyText.CanOnlyRead, TopologyText.CanOnlyReadBrief, "ink-warning"),
+            (Outlook.Fails, Outlook.Succeeds) =>
+                (TopologyText.CanOnlyWrite, TopologyText.CanOnlyWriteBrief, "ink-warning"),
+            (Outlook.Fails, Outlook.Fails) => (TopologyText.NoQuorum, TopologyText.NoQuorumBrief, "ink-bad"),
+            (Outlook.Succeeds, _) => (TopologyText.CanRead, TopologyText.CanReadBrief, "ink-warning"),
+            (_, Outlook.Succeeds) => (TopologyText.CanWrite, TopologyText.CanWriteBrief, "ink-warning"),
+            (Outlook.Fails, _) => (TopologyText.CannotRead, TopologyText.CannotReadBrief, "ink-bad"),
+            (_, Outlook.Fails) => (TopologyText.CannotWrite, TopologyText.CannotWriteBrief, "ink-bad"),
+            _ => ("", "", ""),
+        };
+        return text.Length == 0 ? null : new SideVerdict(TextTemplate.Format(text, key), brief, ink);
+
+        // The snapshot of a real cluster has only some of the rows and hints.
+        bool? Holds(NodeId node) => snapshot.Nodes[node] is var view
+            && (view.Rows.ContainsKey(key) || view.Buffered.ContainsKey(key)
+                || view.Hints.Values.Any(hints => hints.ContainsKey(key)))
+                ? true
+                : context.HasInferredMessages || snapshot.RowBound is not null ? null : false;
+    }
+
+    /// <summary>Describes the share of keys that each side serves. Null for one side, or for too many.</summary>
+    public string? Describe(ImmutableArray<ImmutableArray<NodeId>> sides)
     {
         if (sides.Length is < 2 or > MaxSides)
         {
             return null;
         }
 
-        var shares = sides.Select(side =>
+        List<(ImmutableArray<NodeId> Nodes, RingAvailability Keys)> known = [];
+        foreach (var side in sides)
         {
-            var up = side.Where(node => snapshot.Nodes[node].Condition == NodeCondition.Up).ToHashSet();
-            return (Side: side, Reads: GetAvailableKeyFraction(options.Quorum.R, up, ring, options), Writes: GetAvailableKeyFraction(options.Quorum.W, up, ring, options));
-        }).ToArray();
-        return shares.All(share => share is { Reads: 1, Writes: 1 })
-            ? TopologyText.AllSidesAvailable
-            : string.Join(' ', shares.Select(share => TextTemplate.Format(
-                TopologyText.SideAvailability, TextTemplate.FormatList(share.Side), 100 * share.Reads, 100 * share.Writes)));
-    }
-
-    /// <summary>Counts the nodes of a side that can take part in a quorum for a key with the given replicas.</summary>
-    public static int CountAvailable(
-        ImmutableArray<NodeId> side, ClusterSnapshot snapshot, ImmutableArray<NodeId> replicas, NodeOptions options) =>
-        side.Count(node => snapshot.Nodes[node].Condition == NodeCondition.Up
-            && (options.Handoff is { IsSloppy: true } || replicas.Contains(node)));
-
-    /// <summary>A sloppy quorum counts any available node; a strict quorum counts only replicas.</summary>
-    private static double GetAvailableKeyFraction(int needed, HashSet<NodeId> up, HashRing ring, NodeOptions options)
-    {
-        if (options.Handoff is { IsSloppy: true })
-        {
-            return up.Count >= needed ? 1 : 0;
+            if (Observe(side) is var (placement, limits))
+            {
+                known.Add((side, _forecaster.ForEveryKey(placement, limits)));
+            }
         }
 
-        var ranges = ring.Partitions();
-        return ranges.Where(range => ring.PreferenceList(range.End, options.Quorum.N).Count(up.Contains) >= needed).Sum(range => (double)range.Length)
-            / ranges.Sum(range => (double)range.Length);
+        var shares = known.Count(side => side.Keys.ServesEveryKey) == sides.Length
+            ? [TopologyText.AllSidesAvailable]
+            : known.ConvertAll(side => TextTemplate.Format(
+                TopologyText.SideAvailability, TextTemplate.FormatList(side.Nodes), FormatShare(side.Keys.Reads),
+                FormatShare(side.Keys.Writes)));
+        if (known.Count(side => side.Keys.Writes.Coverage == KeyCoverage.All) > 1)
+        {
+            shares.Add(TopologyText.SidesDiverge);
+        }
+
+        return shares.Count == 0 ? null : string.Join(' ', shares);
+    }
+
+    // Rounding must not turn "nearly all" into 100%, or "a few" into 0%.
+    private static string FormatShare(RingOutlook outlook) => (outlook, Math.Floor(100 * outlook.Served)) switch
+    {
+        ({ IsExact: false }, 0) => TopologyText.UnknownShare,
+        ({ IsExact: false }, var percent) => TextTemplate.Format(TopologyText.MinimumShare, percent),
+        ({ Coverage: KeyCoverage.NotAll }, _) =>
+            TextTemplate.Format(TopologyText.Share, Math.Clamp(100 * outlook.Served, 1, 99)),
+        (_, var percent) => TextTemplate.Format(TopologyText.Share, percent),
+    };
+
+    // Returns null if the side's ring is unknown. A side does not learn of a change that the other side makes.
+    private (Placement Placement, Dictionary<NodeId, NodeLimits> Limits)? Observe(ImmutableArray<NodeId> side)
+    {
+        // A node's status describes only the present.
+        var statuses = side.Where(node => snapshot.Nodes[node].Condition == NodeCondition.Up)
+            .ToDictionary(node => node, node => context.State.IsAtHead ? context.Session.GetNodeStatus(node) : null);
+        NodeSnapshot[] reported = [.. statuses.Values.OfType<NodeSnapshot>()];
+        var placement = statuses.Count == 0 ? context.Session.PlacementAt(snapshot.EventNumber)
+            : reported.Length == statuses.Count ? AvailabilityForecaster.FindSharedPlacement(reported)
+            : FindUnchangedPlacement();
+        if (placement is null)
+        {
+            return null;
+        }
+
+        // The log does not say when a rebuild ends, so any node that has restarted may still be rebuilding.
+        var limits = _forecaster.GetLimits(statuses, snapshot.Faults.Values);
+        foreach (var (node, _) in statuses.Where(one => one.Value is null))
+        {
+            limits[node] |= snapshot.Nodes[node].StartedAt == Instant.Zero ? NodeLimits.None : NodeLimits.Rebuilding;
+        }
+
+        return (placement, limits);
+    }
+
+    private Placement? FindUnchangedPlacement()
+    {
+        var cuts = snapshot.Faults.Values.Where(fault => !fault.Barriers.IsEmpty).Select(fault => fault.Since);
+        var before = context.Session.PlacementAt(context.Session.EventAt(cuts.DefaultIfEmpty(snapshot.Now).Min()));
+        var now = context.Session.PlacementAt(snapshot.EventNumber);
+        return now.Next is null && now.Epoch == before.Epoch ? now : null;
     }
 }

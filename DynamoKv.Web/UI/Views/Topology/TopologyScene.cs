@@ -117,16 +117,6 @@ internal sealed class TopologyScene
             return null;
         }
 
-        var options = _context.Session.Options;
-        var available = PartitionAvailability.CountAvailable(
-            Network.Sides[side], _snapshot, _context.GetPreferenceList(key), options);
-        var (text, brief, ink) = (available >= options.Quorum.R, available >= options.Quorum.W) switch
-        {
-            (true, true) => (TopologyText.CanReadWrite, TopologyText.CanReadWriteBrief, "ink-good"),
-            (true, false) => (TopologyText.CanRead, TopologyText.CanReadBrief, "ink-warning"),
-            (false, true) => (TopologyText.CanWrite, TopologyText.CanWriteBrief, "ink-warning"),
-            (false, false) => (TopologyText.NoQuorum, TopologyText.NoQuorumBrief, "ink-bad"),
-        };
-        return new SideVerdict(TextTemplate.Format(text, key), brief, ink);
+        return new PartitionAvailability(_context, _snapshot).Judge(Network.Sides[side], key);
     }
 }

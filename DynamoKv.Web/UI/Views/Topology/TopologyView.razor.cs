@@ -64,8 +64,7 @@ public sealed partial class TopologyView
 
     /// <summary>What each side can serve. Null if a side has cut links, because its nodes then differ.</summary>
     private string? AvailabilitySummary => Network.Exceptions.Any(link => link.IsBlocked) ? null
-        : PartitionAvailability.Describe(
-            Network.Sides, Snapshot, Context.Session.PlacementAt(Context.Cursor).Current, Context.Session.Options);
+        : new PartitionAvailability(Context, Snapshot).Describe(Network.Sides);
 
     private TopologyAction HealPartitionAction => Restrict(TopologyAction.CreateHealAction(Network.Sides, Snapshot));
 

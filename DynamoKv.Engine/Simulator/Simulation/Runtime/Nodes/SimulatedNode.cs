@@ -47,7 +47,9 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private bool IsIdle => IsUp && !IsPaused && !_isCommitting;
 
     /// <summary>Returns the node's state, or null if the node is down.</summary>
-    public NodeSnapshot? GetSnapshot() => _node?.Snapshot();
+    // Without a disk reserve, the node itself learns of a full disk only when a write fails.
+    public NodeSnapshot? GetSnapshot() =>
+        _node?.Snapshot() is { } snapshot ? snapshot with { IsDiskFull = DiskFaults.IsFull } : null;
 
     /// <summary>Starts a new incarnation. The cause is the triggering log event's number, or 0 for none.</summary>
     public void Start(long cause)

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Availability;
 using DynamoKv.Engine.Node.MembershipChanges;
 
 namespace DynamoKv.Tests.Simulation.Recovery;
@@ -71,9 +72,9 @@ internal sealed class ChangePredictions(SimulationRun run, ChangeClient client, 
         var (readsFail, writesFail) = client.Probe(via, SelectKeys("second", placement));
         if (run.Inspect(via)!.Placement!.Epoch == placement.Epoch)
         {
-            Require(readsFail == prediction.ReadsFail, readsFail ? "Reads fail" : "No read fails");
-            Require(writesFail || !prediction.WritesFail, "No write fails");
-            Require(!writesFail || prediction.WritesFail || prediction.WritesMayFail, "Writes fail");
+            Require(readsFail == prediction.Keys.Reads.HasFailures, readsFail ? "Reads fail" : "No read fails");
+            Require(writesFail || !prediction.Keys.Writes.HasFailures, "No write fails");
+            Require(!writesFail || prediction.Keys.Writes.Coverage != KeyCoverage.All, "Writes fail");
         }
     }
 

@@ -156,7 +156,9 @@ internal sealed class RecoveryTrial(RecoveryCase plan, ulong seed) : IDisposable
         var (readsFail, writesFail) = Probe(via);
         var pending = _run.Inspect(via)!.Placement!.Next;
         Require(forecast.Awaited.IsEmpty == (pending is null), "The change waits when it should not, or the reverse");
-        var expected = pending is null ? (false, false) : (forecast.ReadsFail, forecast.WritesFail);
+        var expected = pending is null
+            ? (false, false)
+            : (forecast.Keys.Reads.HasFailures, forecast.Keys.Writes.HasFailures);
         Require((readsFail, writesFail) == expected, $"Reads fail: {readsFail}, and writes fail: {writesFail}");
 
         var hasEnoughMembers = pending?.Members.Count(member => _run.IsUp(member.Id)) >= plan.Quorum.W;

@@ -23,7 +23,7 @@ public sealed class TopologyViewTests : ViewTestBase
 
         await DropAsync(view, "C", 520, 200);
         Assert.Equal(TextTemplate.Format(TopologyText.Partitioned, "A, B, D, E | C"), GetStatusText(view));
-        var (majority, minority) = (TextTemplate.Format(TopologyText.SideAvailability, "A, B, D, E", 100, 100), TextTemplate.Format(TopologyText.SideAvailability, "C", 0, 0));
+        var (majority, minority) = (TextTemplate.Format(TopologyText.SideAvailability, "A, B, D, E", "100%", "100%"), TextTemplate.Format(TopologyText.SideAvailability, "C", "0%", "0%"));
         Assert.Contains($"{majority} {minority}", view.Markup, StringComparison.Ordinal);
         var fault = Assert.Single(GetLatestSnapshot().Faults.Values);
         Assert.Equal("a network partition between A, B, D, E and C", fault.Description);

@@ -1,0 +1,47 @@
+using DynamoKv.Tests.Sessions;
+
+namespace DynamoKv.Tests.UI.Cluster.Statements;
+
+/// <summary>Tries every statement about availability that the pages and commands make in random states.</summary>
+public sealed class ProductStatementTests(ITestOutputHelper output)
+{
+    private const int States = 250;
+
+    // A product that never said anything would also say nothing false.
+    private static readonly string[] RequiredKinds =
+    [
+        "Dashboard: can stop", "Dashboard: every key", "Dashboard: no key", "Dashboard: some keys", "Plan: continue",
+        "Plan: fail", "Status: forget", "Status: some keys", "Status: too few members", "Topology: can read",
+        "Topology: can write", "Topology: cannot read", "Topology: cannot write", "Topology: share", "Wait: never",
+        "Wait: no warning", "Wait: safe",
+    ];
+
+    [Slow]
+    [Fact]
+    public void Every_statement_holds_when_it_is_tried()
+    {
+        List<(string Kind, bool Holds, string Description)> tried = [];
+        foreach (var seed in PropertyCheck.DrawSeeds(States))
+        {
+            using var harness = new SessionTestHarness();
+            var state = new SettledState(harness.Runs, seed);
+            foreach (var statement in new ProductStatements(state, harness.Time).Collect())
+            {
+                using var trial = state.Copy();
+                if (statement.Holds(trial) is { } holds)
+                {
+                    tried.Add((statement.Kind, holds, holds ? "" : $"{statement.Text} After {state.History}"));
+                }
+            }
+        }
+
+        foreach (var same in tried.GroupBy(one => one.Kind).OrderBy(same => same.Key, StringComparer.Ordinal))
+        {
+            output.WriteLine($"{same.Key}: {same.Count(one => !one.Holds)} of {same.Count()} false");
+        }
+
+        var wrong = tried.Where(one => !one.Holds).GroupBy(one => one.Kind).SelectMany(same => same.Take(4)).ToList();
+        Assert.True(wrong.Count == 0, string.Join("\n\n", wrong.Select(one => $"[{one.Kind}] {one.Description}")));
+        Assert.Empty(RequiredKinds.Except(tried.Select(one => one.Kind)));
+    }
+}
