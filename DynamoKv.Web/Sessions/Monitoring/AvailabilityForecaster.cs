@@ -82,6 +82,9 @@ internal sealed record AvailabilityForecaster(NodeOptions Options, ProtocolProfi
             | If(IsAtHintLimit(status), NodeLimits.HintLimit)
             | If(status.IsRebuilding, NodeLimits.Rebuilding)
             | If(status.Audit is not null, NodeLimits.Auditing)
+            | If(
+                status.Membership.Present.Any(peer => peer.Status == PeerStatus.Unknown && !isPeer(peer.Record.Id)),
+                NodeLimits.Unaware)
             | If(status.HostError is not null || StopSafety.GetAvoidedPeers(status).Any(isPeer), NodeLimits.Unreliable);
 
     private bool IsAtHintLimit(NodeSnapshot status) => Options.Handoff is { } limit && status.Handoff.Targets.Any(

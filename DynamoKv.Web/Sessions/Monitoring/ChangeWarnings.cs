@@ -43,7 +43,7 @@ internal static class ChangeWarnings
     public static IEnumerable<string> DescribeWait(IClusterMembers session, NodeSnapshot? member) =>
         member?.Placement?.Next is not null
         && Forecast(session, member, plan: null, FindDownMembers(session, member)) is { Awaited: [_, ..] awaited }
-            ? MembershipPlanFormatter.DescribeWait(awaited, "is waiting")
+            ? MembershipPlanFormatter.DescribeWait(awaited, "is waiting").Concat(DescribeStagedPlan(member))
             : [];
 
     /// <summary>Adds the members that rebuilds, audits and orphaned rows wait for, which gossip omits.</summary>
@@ -57,6 +57,10 @@ internal static class ChangeWarnings
             ? wait with { NeededForRecovery = [.. needed.Distinct().Order()], NeededForOrphans = [.. owners] }
             : null;
     }
+
+    private static string[] DescribeStagedPlan(NodeSnapshot member) => member.Membership.Plan is null
+        ? []
+        : [$"Before 'admin forget' or 'admin replace', discard the plan on {member.Self} with 'admin clear'."];
 
     private static ChangeForecast? Forecast(
         IClusterMembers session, NodeSnapshot planner, MembershipPlan? plan, IReadOnlySet<NodeId> down)

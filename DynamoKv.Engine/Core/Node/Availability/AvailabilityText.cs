@@ -35,6 +35,7 @@ internal static class AvailabilityText
             cause.Limits.HasFlag(NodeLimits.Leaving) ? "a leaving member stores no hints" : null,
             Name(NodeLimits.Rebuilding, "{0} is rebuilding", "{0} are rebuilding"),
             Name(NodeLimits.Auditing, "{0} is checking its data", "{0} are checking their data"),
+            Name(NodeLimits.Unaware, "{0} has not detected every outage", "{0} have not detected every outage"),
             cause.Limits.HasFlag(NodeLimits.Unreliable) ? "a broken link or an injected fault affects a member" : null,
         ];
         return string.Join(" and ", clauses.OfType<string>());

@@ -26,4 +26,7 @@ internal enum NodeLimits
 
     /// <summary>The node cannot reach some of the other nodes, or a fault has an unknown effect on it.</summary>
     Unreliable = 64,
+
+    /// <summary>The node has never heard from an absent member, so only a failed request reveals the absence.</summary>
+    Unaware = 128,
 }

@@ -13,7 +13,7 @@ namespace DynamoKv.Engine.Node.Availability;
 internal sealed class RequestForecast
 {
     // With these limits, any request may fail, and even a request that a full disk would refuse may take another path.
-    private const NodeLimits Unpredictable = NodeLimits.Auditing | NodeLimits.Unreliable;
+    private const NodeLimits Unpredictable = NodeLimits.Auditing | NodeLimits.Unreliable | NodeLimits.Unaware;
 
     private static readonly ClientRequest.Get AnyRequest = new(default, Key.Of("key"), RequestOptions.None);
 

@@ -99,15 +99,22 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
             return null;
         }
 
-        // The log does not say when a rebuild ends, so any node that has restarted may still be rebuilding.
         var limits = _forecaster.GetLimits(statuses, snapshot.Faults.Values);
-        foreach (var (node, _) in statuses.Where(one => one.Value is null))
+        NodeId[] absent = [.. snapshot.Nodes.Keys.Where(placement.HasMember).Except(statuses.Keys)];
+        foreach (var (node, status) in statuses)
         {
-            limits[node] |= snapshot.Nodes[node].StartedAt == Instant.Zero ? NodeLimits.None : NodeLimits.Rebuilding;
+            // The log does not say when a rebuild ends, so any node that has restarted may still be rebuilding.
+            var view = snapshot.Nodes[node];
+            limits[node] |= status is null && view.StartedAt != Instant.Zero ? NodeLimits.Rebuilding : NodeLimits.None;
+            limits[node] |= absent.Any(peer => CannotDetect(view, peer)) ? NodeLimits.Unaware : NodeLimits.None;
         }
 
         return (placement, limits);
     }
+
+    // Missing heartbeats reveal only the failure of a peer that has sent one. Otherwise, a request must fail first.
+    private bool CannotDetect(NodeView observer, NodeId peer) => _forecaster.Options.Gossip is not null
+        && observer.GetAssessment(peer).Status == PeerStatus.Unknown && !observer.Suspects.Contains(peer);
 
     private Placement? FindUnchangedPlacement()
     {

@@ -20,28 +20,50 @@ public sealed class ProductStatementTests(ITestOutputHelper output)
     [Fact]
     public void Every_statement_holds_when_it_is_tried()
     {
-        List<(string Kind, bool Holds, string Description)> tried = [];
-        foreach (var seed in PropertyCheck.DrawSeeds(States))
-        {
-            using var harness = new SessionTestHarness();
-            var state = new SettledState(harness.Runs, seed);
-            foreach (var statement in new ProductStatements(state, harness.Time).Collect())
-            {
-                using var trial = state.Copy();
-                if (statement.Holds(trial) is { } holds)
-                {
-                    tried.Add((statement.Kind, holds, holds ? "" : $"{statement.Text} After {state.History}"));
-                }
-            }
-        }
+        var tried = PropertyCheck.DrawSeeds(States).SelectMany(TryStatements).ToList();
 
         foreach (var same in tried.GroupBy(one => one.Kind).OrderBy(same => same.Key, StringComparer.Ordinal))
         {
             output.WriteLine($"{same.Key}: {same.Count(one => !one.Holds)} of {same.Count()} false");
         }
 
+        AssertAllHold(tried);
+        Assert.Empty(RequiredKinds.Except(tried.Select(one => one.Kind)));
+    }
+
+    // To repeat a failure, add its seed.
+    [Theory]
+    [InlineData(3093657897547518230UL)] // A node restarts inside a partition, so it has never heard from its peers.
+    [InlineData(2880549266800837021UL)] // Such a node makes a plan.
+    [InlineData(6456128601550733528UL)] // A blocked plan is staged on the node that recommends 'admin forget'.
+    public void Every_statement_holds_in_a_state_that_once_failed(ulong seed)
+    {
+        var tried = TryStatements(seed);
+
+        Assert.NotEmpty(tried);
+        AssertAllHold(tried);
+    }
+
+    private static List<(string Kind, bool Holds, string Description)> TryStatements(ulong seed)
+    {
+        List<(string, bool, string)> tried = [];
+        using var harness = new SessionTestHarness();
+        var state = new SettledState(harness.Runs, seed);
+        foreach (var statement in new ProductStatements(state, harness.Time).Collect())
+        {
+            using var trial = state.Copy();
+            if (statement.Holds(trial) is { } holds)
+            {
+                tried.Add((statement.Kind, holds, holds ? "" : $"{statement.Text} {trial.FirstError} {state.History}"));
+            }
+        }
+
+        return tried;
+    }
+
+    private static void AssertAllHold(List<(string Kind, bool Holds, string Description)> tried)
+    {
         var wrong = tried.Where(one => !one.Holds).GroupBy(one => one.Kind).SelectMany(same => same.Take(4)).ToList();
         Assert.True(wrong.Count == 0, string.Join("\n\n", wrong.Select(one => $"[{one.Kind}] {one.Description}")));
-        Assert.Empty(RequiredKinds.Except(tried.Select(one => one.Kind)));
     }
 }

@@ -1,6 +1,5 @@
 // Collects what the pages and commands say about a cluster, each statement with the way to try it.
 using System.Text.RegularExpressions;
-using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.UI.Views;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Cluster;
@@ -40,8 +39,8 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
                 if (ParseVerdict(verdict, verb) is { } can)
                 {
                     yield return new($"Topology: {(can ? "can" : "cannot")} {verb}", $"{side[0]}: {verdict}", trial =>
-                        !trial.TryKeys(FindEntries(trial, side), [SettledState.ShownKey], kind)[SettledState.ShownKey]
-                            .Contains(!can));
+                        trial.TryKeys(FindEntries(trial, side), [SettledState.ShownKey], kind)
+                            .TrueForAll(result => result.Succeeded == can));
                 }
             }
         }
@@ -83,6 +82,11 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
 
     private IEnumerable<ProductStatement> FromStatus()
     {
+        if (Session.Scenario!.Cluster.Profile != ProtocolProfile.Production)
+        {
+            yield break; // Only real nodes write this text.
+        }
+
         var viewer = PickNodes(1)[0];
         var text = string.Join(' ', ClusterStatusText.GetLines(Session, state.Head, viewer));
         foreach (var failure in Failures("Status", text, _ => [viewer]))
@@ -99,7 +103,9 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
         foreach (var lost in ParseNodes(ForgetPattern().Match(text).Groups["nodes"].Value))
         {
             yield return new("Status: forget", $"{viewer}, {lost}: {text}", trial =>
-                trial.IsAccepted(viewer, new NodeCommand.ForgetMember(0, lost, By: null)));
+                (!text.Contains("'admin clear'", StringComparison.Ordinal)
+                    || trial.IsAccepted(viewer, new NodeCommand.ClearPlan(0)))
+                && trial.IsAccepted(viewer, new NodeCommand.ForgetMember(0, lost, By: null)));
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class SettledState
     public const string ShownKey = "cart";
 
     /// <summary>Long enough to mark a silent peer as down, and to presume that it is lost.</summary>
-    public static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(25);
+    public static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(32);
 
     private const int TokensPerNode = 2;
 
@@ -82,6 +82,7 @@ internal sealed class SettledState
             Handoff = new HandoffOptions { IsSloppy = isSloppy },
             ReadRepair = Random.NextBool(0.1) ? ReadRepairMode.Sync : ReadRepairMode.Async,
             ExplicitCoordinator = Random.NextBool(0.25) ? Random.Shuffled(Enum.GetValues<CoordinatorChoice>())[0] : null,
+            Gossip = demo.Cluster.Node.Gossip! with { DownAfter = TimeSpan.FromSeconds(20) },
             AntiEntropy = demo.Cluster.Node.AntiEntropy! with { Leaves = 16 },
         };
         var cluster = demo.Cluster with
@@ -91,7 +92,8 @@ internal sealed class SettledState
             Node = node,
             Profile = isProduction ? ProtocolProfile.Production : ProtocolProfile.Plain,
         };
-        _history.Add($"seed {seed}, {cluster.Nodes.Length} nodes, {quorum}, sloppy: {isSloppy}");
+        var numbers = (quorum.N, quorum.R, quorum.W, quorum.PrimariesRead, quorum.PrimariesWrite);
+        _history.Add($"seed {seed}, {cluster.Nodes.Length} nodes, N, R, W, PR, PW = {numbers}, sloppy: {isSloppy}");
         _history.Add($"production: {isProduction}, {node.ReadRepair}, {node.ExplicitCoordinator}");
         var network = new NetworkOptions { Latency = Latency.Lognormal(TimeSpan.FromMilliseconds(2), 0.3) };
         return demo with { Cluster = cluster, Network = new() { Options = network }, Background = null, ManualActions = [] };

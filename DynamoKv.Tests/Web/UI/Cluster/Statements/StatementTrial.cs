@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Tests.Sessions;
 
 namespace DynamoKv.Tests.UI.Cluster.Statements;
@@ -17,11 +18,19 @@ internal sealed class StatementTrial(SimulationRun run) : IDisposable
 
     public SimulationRun Run => run;
 
-    /// <summary>The running nodes that are members according to the newest ring.</summary>
-    public NodeId[] Members =>
-        Placements.MaxBy(placement => placement.Epoch) is { } newest
-            ? [.. run.Nodes.Where(node => run.IsUp(node) && !run.IsPaused(node) && newest.HasMember(node))]
-            : [];
+    /// <summary>The error of the first request that failed, if any.</summary>
+    public string? FirstError { get; private set; }
+
+    /// <summary>The running nodes that are members according to the newest ring that one of them knows.</summary>
+    public NodeId[] Members
+    {
+        get
+        {
+            var running = run.Nodes.RemoveAll(node => !run.IsUp(node) || run.IsPaused(node));
+            var newest = running.Select(node => run.Inspect(node)!.Placement).MaxBy(placement => placement?.Epoch);
+            return [.. running.Where(node => newest?.HasMember(node) == true)];
+        }
+    }
 
     private IEnumerable<Placement> Placements => run.Nodes.Select(node => run.Inspect(node)?.Placement).OfType<Placement>();
 
@@ -32,7 +41,7 @@ internal sealed class StatementTrial(SimulationRun run) : IDisposable
         run.TakeCommandAnswers();
         run.Apply(run.WithNextId(new CommandAction(via, command)));
         Wait(TimeSpan.FromMilliseconds(100));
-        return run.TakeCommandAnswers() is [not CommandAnswer.Refused];
+        return run.TakeCommandAnswers() is [.., not CommandAnswer.Refused];
     }
 
     /// <summary>Sends a request for one new key in each range of the ring through each entry node.</summary>
@@ -50,19 +59,23 @@ internal sealed class StatementTrial(SimulationRun run) : IDisposable
             let key = KeysByPosition[((found < 0 ? ~found - 1 : found) + Positions.Length) % Positions.Length]
             where range.Contains(new(key.Position))
             select (key.Text, range.Length)).ToList();
-        var results = TryKeys(entries, samples.Select(sample => sample.Text), kinds);
+
+        // The gets come first, because a put would give the key to the fallback nodes.
+        var results = kinds.SelectMany(kind => TryKeys(entries, samples.Select(sample => sample.Text), kind))
+            .ToLookup(result => result.Key, result => result.Succeeded);
         var served = samples.Where(sample => !results[sample.Text].Contains(false)).Sum(sample => sample.Length);
         return new(
             [.. results.SelectMany(outcomes => outcomes)], 100.0 * served / RingPosition.Count,
             IsComplete: samples.Count == ends.Length);
     }
 
-    /// <summary>Sends all requests at once, and returns whether each one succeeded, by key.</summary>
-    public ILookup<string, bool> TryKeys(IEnumerable<NodeId> entries, IEnumerable<string> keys, params OperationKind[] kinds)
+    /// <summary>Sends all requests at once, and returns whether each one succeeded.</summary>
+    public List<(string Key, bool Succeeded)> TryKeys(
+        IEnumerable<NodeId> entries, IEnumerable<string> keys, OperationKind kind)
     {
         List<(string Key, OperationId Id)> sent = [];
         run.TakeResponses();
-        foreach (var (via, key, kind) in from via in entries from key in keys from kind in kinds select (via, key, kind))
+        foreach (var (via, key) in from via in entries from key in keys select (via, key))
         {
             var request = kind == OperationKind.Get
                 ? SessionTestHarness.CreateGet(key)
@@ -72,9 +85,11 @@ internal sealed class StatementTrial(SimulationRun run) : IDisposable
         }
 
         Wait(RequestTime);
-        var succeeded = run.TakeResponses().Where(response => response is ClientResponse.Read or ClientResponse.Written)
-            .Select(response => response.Operation).ToHashSet();
-        return sent.ToLookup(request => request.Key, request => succeeded.Contains(request.Id));
+        var responses = run.TakeResponses().ToLookup(one => one is ClientResponse.Read or ClientResponse.Written);
+        FirstError ??= responses[false].Select(one => $"{kind} {one.Operation} on {one.Coordinator}: "
+            + $"{FailedResponses.Describe(one).Error} Silent: {string.Join(',', one.Replicas.Silent)}.").FirstOrDefault();
+        var succeeded = responses[true].Select(response => response.Operation).ToHashSet();
+        return sent.ConvertAll(request => (request.Key, succeeded.Contains(request.Id)));
     }
 
     public void Dispose() => run.Dispose();
