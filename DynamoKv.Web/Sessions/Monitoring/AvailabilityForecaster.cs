@@ -31,15 +31,17 @@ internal sealed record AvailabilityForecaster(NodeOptions Options, ProtocolProfi
     /// <summary>Returns the limits of running nodes that are meant to serve requests together.</summary>
     /// <param name="nodes">Each node's own status, or null if it is unknown.</param>
     /// <param name="faults">The active faults.</param>
+    /// <param name="except">The limits that the caller handles in another way.</param>
     public Dictionary<NodeId, NodeLimits> GetLimits(
-        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, IEnumerable<FaultView> faults)
+        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, IEnumerable<FaultView> faults,
+        NodeLimits except = NodeLimits.None)
     {
-        var limits = nodes.ToDictionary(node => node.Key, node => GetLimits(node.Value, nodes.ContainsKey));
+        var limits = nodes.ToDictionary(node => node.Key, node => GetLimits(node.Value, nodes.ContainsKey) & ~except);
         foreach (var fault in faults)
         {
             foreach (var node in nodes.Keys)
             {
-                limits[node] |= GetLimits(fault, node, nodes.ContainsKey);
+                limits[node] |= GetLimits(fault, node, nodes.ContainsKey) & ~except;
             }
         }
 

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Availability;
 using DynamoKv.Engine.Node.FailureDetection;
 using DynamoKv.Engine.Node.MembershipChanges;
 
@@ -41,7 +42,7 @@ internal static class ChangeWarnings
 
     /// <summary>Says why the change in progress waits for members that are down, if it does, and what to do.</summary>
     public static IEnumerable<string> DescribeWait(IClusterMembers session, NodeSnapshot? member) =>
-        member?.Placement?.Next is not null
+        member is { IsMember: true, Placement.Next: not null } // Any other node would refuse the next step.
         && Forecast(session, member, plan: null, FindDownMembers(session, member)) is { Awaited: [_, ..] awaited }
             ? MembershipPlanFormatter.DescribeWait(awaited, "is waiting").Concat(DescribeStagedPlan(member))
             : [];
@@ -71,11 +72,20 @@ internal static class ChangeWarnings
         }
 
         var (forecaster, cluster) = (AvailabilityForecaster.For(session), session.Current.Head);
-        var running = StopSafety.GetStatuses(session, cluster)
-            .Where(node => node.Value is not null && !down.Contains(node.Key)).ToDictionary();
+        var responding = StopSafety.GetStatuses(session, cluster).Where(node => node.Value is not null).ToList();
+        var running = responding.Where(node => !down.Contains(node.Key)).ToDictionary();
+        var limits = forecaster.GetLimits(running, cluster.Faults.Values);
+
+        // A member that is down only to the planner still gets requests from the members that hear it.
+        NodeId[] disputed = [.. responding.Select(node => node.Key).Where(down.Contains)];
+        foreach (var status in running.Values.OfType<NodeSnapshot>())
+        {
+            var usesDisputed = disputed.Except(StopSafety.GetAvoidedPeers(status)).Any();
+            limits[status.Self] |= usesDisputed ? NodeLimits.Unreliable : NodeLimits.None;
+        }
+
         return ChangeForecast.Create(
             planner.Membership with { Wait = GetWait(session, planner) }, plan ?? new([], [], []),
-            RingCatalogue.With(placement.Current.Options), forecaster.Options, forecaster.Profile, down,
-            forecaster.GetLimits(running, cluster.Faults.Values));
+            RingCatalogue.With(placement.Current.Options), forecaster.Options, forecaster.Profile, down, limits);
     }
 }

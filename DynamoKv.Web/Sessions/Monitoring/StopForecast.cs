@@ -46,8 +46,8 @@ internal sealed class StopForecast(
         }
 
         // Recoveries end without help, and are blockers instead.
-        var limits = GetLimits(
-            members.ToDictionary(node => node, statuses.GetValueOrDefault),
+        var limits = forecaster.GetLimits(
+            members.ToDictionary(node => node, statuses.GetValueOrDefault), faults,
             except: NodeLimits.Rebuilding | NodeLimits.Auditing | NodeLimits.Unaware);
         var harmful = (
             from member in limits.Values.Any(limit => limit != NodeLimits.None) ? members : []
@@ -82,7 +82,8 @@ internal sealed class StopForecast(
             .Where(node => node.Value is not null && _placement.HasMember(node.Key) && !stopping.Contains(node.Key));
 
         // A member that restarted while a named node was down has never heard from it, which waiting cannot change.
-        var keys = forecaster.ForEveryKey(_placement, GetLimits(remaining.ToDictionary(), except: NodeLimits.Unaware));
+        var limits = forecaster.GetLimits(remaining.ToDictionary(), faults, except: NodeLimits.Unaware);
+        var keys = forecaster.ForEveryKey(_placement, limits);
         if (!keys.ServesEveryKey)
         {
             reasons.Add(DescribeFailures(stopping, keys));
@@ -92,9 +93,6 @@ internal sealed class StopForecast(
             ? new(StopVerdict.Safe, $"It is safe to stop {names}. The other members can read and write every key.")
             : new(StopVerdict.NotYet, string.Join(' ', reasons));
     }
-
-    private Dictionary<NodeId, NodeLimits> GetLimits(Dictionary<NodeId, NodeSnapshot?> nodes, NodeLimits except) =>
-        forecaster.GetLimits(nodes, faults).ToDictionary(node => node.Key, node => node.Value & ~except);
 
     private StopAdvice? FindQuorumProblem(Placement settled, IReadOnlyCollection<NodeId> stopping, string names)
     {

@@ -52,7 +52,9 @@ internal static class AvailabilityAssessor
                 return new(listed, KeyCoverage.Unknown, KeyCoverage.Unknown) { HasDoubts = true };
             }
 
-            var keys = forecaster.ForEveryKey(shared, forecaster.GetLimits(statuses, cluster.Faults.Values));
+            // An undetected failure is a wrong belief, which has a sentence of its own.
+            var limits = forecaster.GetLimits(statuses, cluster.Faults.Values, except: NodeLimits.Unaware);
+            var keys = forecaster.ForEveryKey(shared, limits);
             return new(listed, keys.Reads.Coverage, keys.Writes.Coverage)
             {
                 HasDoubts = keys.Reads.HasDoubts || keys.Writes.HasDoubts,

@@ -1,5 +1,6 @@
 // Tests 'admin wait' and the reports of a catch-up on complete node servers.
 using DynamoKv.Tests.Hosting.Startup;
+using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli.Admin;
 
@@ -79,7 +80,7 @@ public sealed class AdminWaitTests : IAsyncDisposable
     [InlineData("a,")]
     [InlineData("a&fresh=false")]
     public async Task Malformed_list_of_nodes_is_a_usage_error(string nodes) =>
-        Assert.Equal(2, (await WaitAsync(0, seconds: 60, "--stop", nodes)).Code);
+        await Assert.ThrowsAsync<SettingException>(() => WaitAsync(0, seconds: 60, "--stop", nodes));
 
     [Fact]
     public async Task Server_that_stays_unreachable_exits_with_3() =>

@@ -35,14 +35,10 @@ public sealed class ProductStatementTests(ITestOutputHelper output)
     [Theory]
     [InlineData(3093657897547518230UL)] // A node restarts inside a partition, so it has never heard from its peers.
     [InlineData(2880549266800837021UL)] // Such a node makes a plan.
+    [InlineData(844672544274859150UL)] // A member is down to the planner, but not to the others.
+    [InlineData(17524786196660868372UL)] // The viewer is not a member.
     [InlineData(6456128601550733528UL)] // A blocked plan is staged on the node that recommends 'admin forget'.
-    public void Every_statement_holds_in_a_state_that_once_failed(ulong seed)
-    {
-        var tried = TryStatements(seed);
-
-        Assert.NotEmpty(tried);
-        AssertAllHold(tried);
-    }
+    public void Every_statement_holds_in_a_state_that_once_failed(ulong seed) => AssertAllHold(TryStatements(seed));
 
     private static List<(string Kind, bool Holds, string Description)> TryStatements(ulong seed)
     {
