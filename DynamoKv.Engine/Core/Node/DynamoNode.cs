@@ -290,6 +290,7 @@ public sealed class DynamoNode : INodeRoles
         CorruptRows = _localReplica.Store.CorruptRowCount,
         Audit = _rollbackAudit.GetStatus(),
         IsDiskFull = _localReplica.Store.IsFull,
+        ReserveLevel = _localReplica.Store.ReserveLevel,
         BufferedRows = _localReplica.Buffer.Count,
         Admission = _scope.Admission?.Snapshot(),
         StartedAt = _scope.Clocks.ToWallTime(_scope.StartedAt),

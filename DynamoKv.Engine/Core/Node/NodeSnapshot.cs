@@ -66,6 +66,10 @@ public sealed record NodeSnapshot(
     [JsonInclude]
     internal bool? IsDiskFull { get; init; }
 
+    /// <summary>How much of its disk reserve the node has used. An older release does not report it.</summary>
+    [JsonInclude]
+    internal ReserveLevel ReserveLevel { get; init; }
+
     /// <summary>The error that keeps a real node from working, such as a full disk. Null if there is none.</summary>
     internal string? HostError { get; init; }
 

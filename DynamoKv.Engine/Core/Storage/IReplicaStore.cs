@@ -155,6 +155,9 @@ public interface IReplicaStore : IDisposable
     /// </summary>
     internal bool IsFull => false;
 
+    /// <summary>How much of the reserve is used. It is as current and as cheap as <see cref="IsFull"/>.</summary>
+    internal ReserveLevel ReserveLevel => IsFull ? ReserveLevel.InUse : ReserveLevel.Unused;
+
     /// <summary>True if calling <see cref="Commit"/> now is guaranteed not to block.</summary>
     bool IsCommitFree => false;
 
