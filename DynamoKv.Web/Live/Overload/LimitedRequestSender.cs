@@ -61,16 +61,16 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
         }
     }
 
-    // A write that starts late could replace a newer one, so a request waits at most for its timeout. Refusing large
-    // puts would make their clients upload them again, so their queue is bounded by its size instead.
+    // A write that starts late could replace a newer one, so a request waits at most for its timeout. Refusing a large
+    // put makes its client upload it again, so the node's default timeout does not apply to its wait.
     private Task<int?> WaitAsync(
         ClientRequest request, WorkLane lane, int bytes, TimeSpan? maxWait, CancellationToken cancellation)
     {
         var isLargePut = lane == WorkLane.LargePut;
         var work = new WaitingWork(
             lane, () => WorkWeights.FromBytes(limiter.Weights.EstimateBytes(request)), isLargePut ? bytes : 0);
-        var timeout = isLargePut ? Timeout.InfiniteTimeSpan : maxWait ?? host.Options.GetTimeout(request.Options);
-        return limiter.WaitAsync(work, timeout, cancellation);
+        var defaultTimeout = isLargePut ? Timeout.InfiniteTimeSpan : host.Options.RequestTimeout;
+        return limiter.WaitAsync(work, maxWait ?? request.Options.Timeout ?? defaultTimeout, cancellation);
     }
 
     // Cancellation prevents the start. After that, the task ends only when the node responds, so that a client which

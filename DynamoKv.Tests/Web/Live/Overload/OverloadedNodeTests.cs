@@ -41,6 +41,18 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
     }
 
     [Fact]
+    public async Task A_large_put_waits_at_most_for_the_timeout_that_it_states()
+    {
+        var value = new string('v', WorkWeights.LargeValueBytes);
+
+        var reply = await _server.PutAsync($"{Data}/late?timeout_ms=20", new { value });
+
+        reply.AssertProblem(503, "n2 is overloaded");
+        ReleaseCapacity();
+        Assert.Equal(404, (await _server.GetAsync($"{Data}/late")).Status);
+    }
+
+    [Fact]
     public async Task The_reads_before_a_Riak_put_wait_at_most_for_the_timeout_of_the_put()
     {
         using var value = ServerFixture.CreateTextContent("v", "text/plain");

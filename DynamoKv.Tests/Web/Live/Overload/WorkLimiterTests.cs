@@ -31,6 +31,21 @@ public sealed class WorkLimiterTests
     }
 
     [Fact]
+    public async Task A_large_put_that_expires_frees_its_place_in_the_queue()
+    {
+        var timeout = ShortTimeout / 2;
+        _limiter.AcquireImmediately(WorkLane.LargePut, Limit);
+        var expired = WaitAsync(WorkLane.LargePut, 257, timeout, WorkLimiter.MaxQueuedBytes);
+
+        _time.Advance(timeout);
+
+        Assert.Null(await expired);
+        var next = WaitAsync(WorkLane.LargePut, 257, Forever, Mebibyte);
+        _limiter.Release(WorkLane.LargePut, Limit);
+        Assert.Equal(257, await next);
+    }
+
+    [Fact]
     public async Task A_request_beyond_the_queue_is_refused_at_once()
     {
         _limiter.AcquireImmediately(WorkLane.Small, Limit);
