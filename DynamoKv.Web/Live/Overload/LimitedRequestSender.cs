@@ -28,7 +28,7 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
     public Task<ClientResponse> SubmitAsync(
         ClientRequest request, CapacitySource source, TimeSpan? maxWait, CancellationToken cancellation) =>
         source == CapacitySource.Caller
-            ? SendAsync(request, cancellation)
+            ? SendAsync(request, WorkLane.Stream, cancellation)
             : AdmitAndSendAsync(request, source, maxWait, cancellation).WaitAsync(cancellation);
 
     private async Task<ClientResponse> AdmitAndSendAsync(
@@ -53,7 +53,7 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
 
         try
         {
-            return await SendAsync(request, cancellation);
+            return await SendAsync(request, lane, cancellation);
         }
         finally
         {
@@ -75,7 +75,7 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
 
     // Cancellation prevents the start. After that, the task ends only when the node responds, so that a client which
     // disconnects does not free capacity that its request still uses.
-    private async Task<ClientResponse> SendAsync(ClientRequest request, CancellationToken cancellation)
+    private async Task<ClientResponse> SendAsync(ClientRequest request, WorkLane lane, CancellationToken cancellation)
     {
         var startedAt = limiter.Now;
         var response = await OperationTracing.SubmitAsync(host, request.Kind, operation =>
@@ -84,7 +84,7 @@ internal sealed class LimitedRequestSender(INodeHost host, WorkLimiter limiter, 
             return request with { Operation = operation };
         });
         var readsFirst = request is ClientRequest.Delete { Context: null } or ClientRequest.Put { OnlyIfAbsent: true };
-        limiter.RecordResponse(request.Key, startedAt, response, readsFirst);
+        limiter.RecordResponse(request.Key, startedAt, response, readsFirst, lane);
         return response;
     }
 

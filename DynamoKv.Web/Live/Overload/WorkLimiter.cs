@@ -37,10 +37,16 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     /// <summary>The shortest time between two probes.</summary>
     public static readonly TimeSpan ProbeInterval = TimeSpan.FromMilliseconds(50);
 
+    private static readonly TimeSpan StallCheckInterval = TimeSpan.FromMilliseconds(50);
+
+    // Small requests start as probes instead. Their weight is so low that a probe needs no evidence of a stall.
+    private static readonly WorkLane[] HeavyLanes = [WorkLane.LargeGet, WorkLane.LargePut, WorkLane.Stream];
+
     private readonly Lock _gate = new();
     private readonly AdaptiveLimit _limit = new(bounds.MaxInFlight);
     private readonly WorkQueue _queue = new(bounds.MaxStreamWeight);
     private readonly long _createdAt = time.GetTimestamp();
+    private ITimer? _stallTimer; // Exists only while work waits in a heavy lane.
     private TimeSpan _nextProbeAt;
     private TimeSpan _reportsRefusalUntil;
     private long _refusals;
@@ -134,22 +140,28 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
 
     /// <summary>Learns from a response. Call this method before releasing the request's capacity.</summary>
     /// <param name="readsFirst">True if the request is a write that its coordinator precedes with a read.</param>
-    public void RecordResponse(Key key, TimeSpan startedAt, ClientResponse response, bool readsFirst = false)
+    /// <param name="lane">The lane that holds the request's capacity.</param>
+    public void RecordResponse(
+        Key key, TimeSpan startedAt, ClientResponse response, bool readsFirst = false, WorkLane lane = WorkLane.Stream)
     {
         Weights.RecordResponse(key, response);
         var isForwarded = response.Coordinator != response.Operation.Entry;
         var roundTrips = 1 + (isForwarded ? 1 : 0) + (readsFirst && response is ClientResponse.Stored ? 1 : 0);
+        var isSuccess = response is ClientResponse.Read or ClientResponse.Stored or ClientResponse.NothingToDelete
+            or ClientResponse.AlreadyExists;
         lock (_gate)
         {
+            var now = Now;
+            _queue.GetProgress(lane).RecordResponse(startedAt, now, isSuccess);
+
             // Other failures can be immediate, and then say nothing about the load.
-            if (response is ClientResponse.Read or ClientResponse.Stored or ClientResponse.NothingToDelete
-                or ClientResponse.AlreadyExists)
+            if (isSuccess)
             {
-                _limit.RecordResponse(startedAt, Now, roundTrips, _queue.InFlight);
+                _limit.RecordResponse(startedAt, now, roundTrips, _queue.InFlight);
             }
             else if (response is ClientResponse.TimedOut)
             {
-                _limit.RecordTimeout(startedAt, Now, _queue.InFlight);
+                _limit.RecordTimeout(startedAt, now, _queue.InFlight);
             }
         }
     }
@@ -174,8 +186,37 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
             }
 
             _queue.Enqueue(work);
+            if (work.Lane != WorkLane.Small)
+            {
+                _queue.GetProgress(work.Lane).DetectStall(Now);
+                _stallTimer ??= time.CreateTimer(_ => CheckForStalls(), null, StallCheckInterval, StallCheckInterval);
+            }
+
             StartWaitingWork();
             return true;
+        }
+    }
+
+    private void CheckForStalls()
+    {
+        lock (_gate)
+        {
+            var isAnyWaiting = false;
+            foreach (var lane in HeavyLanes)
+            {
+                if (_queue.CountWaiting(lane) > 0)
+                {
+                    isAnyWaiting = true;
+                    _queue.GetProgress(lane).DetectStall(Now);
+                }
+            }
+
+            StartWaitingWork();
+            if (!isAnyWaiting)
+            {
+                _stallTimer?.Dispose();
+                _stallTimer = null;
+            }
         }
     }
 
@@ -244,8 +285,10 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
 
     private void Start(WorkLane lane, int weight)
     {
+        var now = Now;
         _queue.AddInFlight(lane, weight);
-        _limit.RecordStart(_queue.InFlight, Now);
+        _queue.GetProgress(lane).RecordStart(now);
+        _limit.RecordStart(_queue.InFlight, now);
     }
 
     private int CountWaitingWithTimeout() =>

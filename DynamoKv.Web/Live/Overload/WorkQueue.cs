@@ -36,7 +36,8 @@ internal sealed class WaitingWork(WorkLane lane, Func<int> weigh, int bytes)
 
 /// <summary>
 /// Shares a limit between the lanes. Each lane is FIFO, and free capacity goes to the first lane that can use it. No
-/// lane starves, because each may always use a quarter of the limit, or run one item of any size. Not thread-safe.
+/// lane starves, because each may always use a quarter of the limit, or run one item of any size, in addition to
+/// its stalled work. Not thread-safe.
 /// </summary>
 /// <param name="maxStreamWeight">The upper bound on the weight in flight in <see cref="WorkLane.Stream"/>.</param>
 internal sealed class WorkQueue(int maxStreamWeight)
@@ -44,7 +45,7 @@ internal sealed class WorkQueue(int maxStreamWeight)
     public const int LaneCount = 4;
 
     private readonly LinkedList<WaitingWork>[] _waiting = [new(), new(), new(), new()];
-    private readonly int[] _inFlight = new int[LaneCount];
+    private readonly LaneProgress[] _progress = [new(), new(), new(), new()];
 
     /// <summary>The total weight in flight.</summary>
     public int InFlight { get; private set; }
@@ -53,12 +54,14 @@ internal sealed class WorkQueue(int maxStreamWeight)
 
     public int CountWaiting(WorkLane lane) => _waiting[(int)lane].Count;
 
+    public LaneProgress GetProgress(WorkLane lane) => _progress[(int)lane];
+
     /// <summary>Returns true if new work can start without overtaking any work of its lane.</summary>
     public bool CanStart(WorkLane lane, int weight, int limit) => CountWaiting(lane) == 0 && Fits(lane, weight, limit);
 
     public void AddInFlight(WorkLane lane, int weight)
     {
-        _inFlight[(int)lane] += weight;
+        GetProgress(lane).AddInFlight(weight);
         InFlight += weight;
     }
 
@@ -97,9 +100,11 @@ internal sealed class WorkQueue(int maxStreamWeight)
 
     private bool Fits(WorkLane lane, int weight, int limit)
     {
-        var laneWeight = _inFlight[(int)lane] + weight;
-        var isAlone = laneWeight == weight;
-        var isWithinBound = lane != WorkLane.Stream || laneWeight <= maxStreamWeight;
-        return isAlone || (isWithinBound && (InFlight + weight <= limit || laneWeight <= limit / LaneCount));
+        var progress = GetProgress(lane);
+        var active = progress.InFlight - progress.Stalled;
+        var isWithinShare = active == 0 || active + weight <= limit / LaneCount;
+        var isWithinBound =
+            lane != WorkLane.Stream || progress.InFlight == 0 || progress.InFlight + weight <= maxStreamWeight;
+        return isWithinBound && (isWithinShare || InFlight + weight <= limit);
     }
 }

@@ -74,12 +74,12 @@ public sealed class WorkLimiterTests
     [Limit("Queued puts of 16 KiB or more")]
     public async Task Large_puts_wait_without_a_timeout_until_256_MiB_are_queued()
     {
-        _limiter.AcquireImmediately(WorkLane.LargePut, Limit);
+        _limiter.AcquireImmediately(WorkLane.LargePut, LaneProgress.MaxStalledWeight + Limit);
         var puts = Enumerable.Range(0, 256).Select(_ => WaitAsync(WorkLane.LargePut, 257, Forever, Mebibyte)).ToList();
 
         var error = await Assert.ThrowsAsync<NodeBusyException>(() => WaitAsync(WorkLane.LargePut, 5, Forever, 1));
         Assert.Matches("not written.* 256 MiB", error.Message);
-        _time.Advance(TimeSpan.FromHours(1));
+        _time.Advance(TimeSpan.FromSeconds(30));
         _limiter.Release(WorkLane.LargePut, Limit);
 
         Assert.Equal(257, await puts[0]); // An item above the limit runs alone.
