@@ -31,6 +31,9 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     bool IReplicaStore.IsFull => disk.IsFull || inner.IsFull;
 
+    ReserveLevel IReplicaStore.ReserveLevel =>
+        disk.IsFull && !inner.IsFull ? ReserveLevel.InUse : inner.ReserveLevel;
+
     public long BeginIncarnation(long atLeast) => inner.BeginIncarnation(atLeast);
 
     public StoredRow Read(Key key) => inner.Read(key);

@@ -20,7 +20,7 @@ internal sealed class SqliteMaintenance(
     /// <param name="retainedBytes">The size of the rows and hints.</param>
     /// <param name="isShortOfSpace">True to also repack pages, which costs too much to do all the time.</param>
     /// <param name="tryCommit">Runs an action in a transaction, and returns false if the transaction failed.</param>
-    public void Run(long retainedBytes, bool isShortOfSpace, Func<Action, bool> tryCommit)
+    public void Run(long retainedBytes, bool isShortOfSpace, ReserveLevel reserve, Func<Action, bool> tryCommit)
     {
         var isPacedByCommits = rows.LastLogId - _lastLogId > chunkRows;
         _lastLogId = rows.LastLogId;
@@ -39,7 +39,7 @@ internal sealed class SqliteMaintenance(
             }
         }
 
-        repacker.RecordSize(retainedBytes);
+        repacker.RecordSize(retainedBytes, isUrgent: reserve >= ReserveLevel.Low);
         var steps = isShortOfSpace ? MaxRepackStepsPerRun : 0;
         while (steps > 0 && repacker.HasWork && tryCommit(repacker.Step))
         {

@@ -31,10 +31,11 @@ internal sealed class SqliteRepacker(SqliteConnection connection, SqliteCheckpoi
     public bool HasWork => _tableIndex < Tables.Length;
 
     /// <summary>Starts another pass if the last one has ended, and the data has shrunk since it began.</summary>
-    public void RecordSize(long retainedBytes)
+    /// <param name="isUrgent">True if deletes wait for space, so that the data cannot shrink any further.</param>
+    public void RecordSize(long retainedBytes, bool isUrgent)
     {
         _peakBytes = Math.Max(_peakBytes, retainedBytes);
-        if (!HasWork && _peakBytes - retainedBytes > _peakBytes / DataToDeletedRatio)
+        if (!HasWork && _peakBytes - retainedBytes > (isUrgent ? 0 : _peakBytes / DataToDeletedRatio))
         {
             (_tableIndex, _peakBytes) = (0, retainedBytes);
         }

@@ -23,7 +23,8 @@ internal sealed partial class SqliteReplicaStore
         {
             if (IsCommitFree)
             {
-                Maintenance.Run(_counts.EstimatedBytes + _hints.Bytes, _space is { IsEnforced: true }, TryCommit);
+                Maintenance.Run(
+                    _counts.EstimatedBytes + _hints.Bytes, _space is { IsEnforced: true }, ReserveLevel, TryCommit);
             }
         }
         catch (SqliteException error)

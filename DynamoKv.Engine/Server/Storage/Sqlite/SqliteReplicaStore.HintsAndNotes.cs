@@ -25,15 +25,17 @@ internal sealed partial class SqliteReplicaStore
     public IReadOnlyList<Key> HintKeysAfter(Key? after, int limit) =>
         ExecuteRead(() => _hints.GetKeysAfter(after, limit), "read its hints");
 
-    public void WriteHint(Hint hint) =>
-        ExecuteWrite(() => _hints.Write(hint), "write a hint", hint.Versions.TotalValueBytes);
+    // The table and its index each hold the key, which is most of a tombstone.
+    public void WriteHint(Hint hint) => ExecuteWrite(
+        () => _hints.Write(hint), "write a hint",
+        hint.Versions.TotalValueBytes + (2L * Encoding.UTF8.GetByteCount(hint.Key.Text)));
 
     public void RemoveHint(NodeId target, Key key) => ExecuteWrite(() => _hints.Remove(target, key), "remove a hint");
 
     public byte[]? ReadNote(string name) => ExecuteRead(() => _metadata.Read(name), "read a metadata record");
 
     public void WriteNote(string name, ReadOnlyMemory<byte>? content) =>
-        ExecuteWrite(() => _metadata.Write(name, content), "write a metadata record");
+        ExecuteWrite(() => _metadata.Write(name, content), "write a metadata record", content?.Length ?? 0);
 
     private IReadOnlyList<Hint> ReadHintsForKey(Key key) => ExecuteRead(() => _hints.GetByKey(key), "read its hints");
 

@@ -65,7 +65,9 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
 
     private bool IsInTransaction => _connection.IsInTransaction();
 
-    public bool IsFull => !_isClosed && _space is { IsFull: true };
+    public bool IsFull => ReserveLevel != ReserveLevel.Unused;
+
+    public ReserveLevel ReserveLevel => _isClosed || _space is null ? ReserveLevel.Unused : _space.ReserveLevel;
 
     public long Incarnation => _incarnation;
 

@@ -42,10 +42,27 @@ internal readonly record struct DiskBudget(
     public long RoomBytes => UnclaimedBytes + Math.Min(WalBytes, WalAllowanceBytes) - MissingBallastBytes
         - Math.Max(WalAllowanceBytes, ReserveBytes + Usage.UnflushedBytes - Usage.FreePageBytes);
 
-    public bool ShouldReleaseBallast => BallastBytes > 0 && UnclaimedBytes < ReserveBytes / 4;
+    /// <summary>The space that tombstones may still use. It is about half of the reserve when the disk fills.</summary>
+    /// <remarks>
+    /// It excludes the WAL's allowance and the ballast, whether or not their files exist, so neither file moves a
+    /// threshold. Both remain for metadata, reaping and changes that free space. Rows in the commit log count once,
+    /// because flushing them frees the log's pages.
+    /// </remarks>
+    public long TombstoneRoomBytes => UnclaimedBytes + Usage.FreePageBytes - MissingBallastBytes
+        - Math.Max(0, WalAllowanceBytes - WalBytes - Usage.UncommittedBytes);
 
-    public bool ShouldCreateBallast =>
-        MissingBallastBytes > 0 && UnclaimedBytes - MissingBallastBytes >= WalAllowanceBytes;
+    /// <summary>The ballast goes at the first threshold, because the WAL space of a commit is only estimated.</summary>
+    public bool ShouldReleaseBallast =>
+        BallastBytes > 0 && (UnclaimedBytes < ReserveBytes / 4 || TombstoneRoomBytes < LowThresholdBytes);
+
+    public bool ShouldCreateBallast => MissingBallastBytes > 0
+        && UnclaimedBytes - MissingBallastBytes >= WalAllowanceBytes
+        && TombstoneRoomBytes >= LowThresholdBytes + ThresholdMarginBytes;
+
+    // The gap between the thresholds holds the tombstones of members that have not reached the first one yet.
+    private long LowThresholdBytes => ReserveBytes / 4;
+
+    private long ThresholdMarginBytes => ReserveBytes / 16;
 
     private long MissingBallastBytes => Math.Max(0, FullBallastBytes - BallastBytes);
 
@@ -62,4 +79,11 @@ internal readonly record struct DiskBudget(
         RoomBytes < (previous == DiskLevel.Full ? ReserveBytes / 8 : 0) ? DiskLevel.Full
         : RoomBytes < WarningBytes + (previous == DiskLevel.Normal ? 0 : WarningBytes / 8) ? DiskLevel.NearlyFull
         : DiskLevel.Normal;
+
+    /// <summary>Returns the level of a full disk. Leaving a level takes a margin, so the level does not flap.</summary>
+    public ReserveLevel GetReserveLevel(ReserveLevel previous) =>
+        TombstoneRoomBytes < (previous == ReserveLevel.Exhausted ? ThresholdMarginBytes : 0) ? ReserveLevel.Exhausted
+        : TombstoneRoomBytes < LowThresholdBytes + (previous >= ReserveLevel.Low ? ThresholdMarginBytes : 0)
+            ? ReserveLevel.Low
+        : ReserveLevel.InUse;
 }

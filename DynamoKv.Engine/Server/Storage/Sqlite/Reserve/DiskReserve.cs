@@ -15,6 +15,7 @@ internal sealed class DiskReserve(StoreFiles files, TimeProvider time, Func<stri
     private DatabaseUsage? _usage;
     private long? _writeFailedAt;
     private volatile DiskLevel _level;
+    private volatile ReserveLevel _reserveLevel;
 
     /// <summary>If false, the disk never counts as full and has no ballast, but can still be nearly full.</summary>
     public bool IsEnabled { get; init; } = true;
@@ -23,6 +24,9 @@ internal sealed class DiskReserve(StoreFiles files, TimeProvider time, Func<stri
 
     /// <summary>The level at the last refresh.</summary>
     public DiskLevel Level => _level;
+
+    /// <summary>How much of the reserve was used at the last refresh.</summary>
+    public ReserveLevel ReserveLevel => _reserveLevel;
 
     /// <summary>Releases the ballast if necessary, and limits the WAL and the commit log on a small volume.</summary>
     public SqliteStoreOptions PrepareToOpen(SqliteStoreOptions options)
@@ -53,6 +57,9 @@ internal sealed class DiskReserve(StoreFiles files, TimeProvider time, Func<stri
             budget = budget is { } before && AdjustBallast(before) ? Measure() : budget;
             var level = budget?.GetLevel(_level) ?? DiskLevel.Normal;
             _level = level == DiskLevel.Full && !IsEnabled ? DiskLevel.NearlyFull : level;
+            _reserveLevel = _level == DiskLevel.Full && budget is { } full
+                ? full.GetReserveLevel(_reserveLevel)
+                : ReserveLevel.Unused;
             return budget;
         }
     }

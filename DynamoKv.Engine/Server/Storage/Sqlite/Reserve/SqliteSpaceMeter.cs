@@ -19,12 +19,12 @@ internal sealed class SqliteSpaceMeter(
     private readonly long _pageBytes = connection.QuerySingle<long>("PRAGMA page_size");
     private long _measuredAt, _bytesUntilMeasurement, _uncommittedBytes, _rowsSinceFlush;
 
-    public bool IsFull
+    public ReserveLevel ReserveLevel
     {
         get
         {
             MeasureIfDue();
-            return reserve.Level == DiskLevel.Full;
+            return reserve.ReserveLevel;
         }
     }
 

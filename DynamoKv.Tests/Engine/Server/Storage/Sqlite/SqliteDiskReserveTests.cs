@@ -101,6 +101,84 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
         }
     }
 
+    [Theory]
+    [InlineData(49, 1, 1)]
+    [InlineData(47, 1, 2)]
+    [InlineData(33, 2, 2)]
+    [InlineData(31, 2, 3)]
+    [InlineData(35, 3, 3)]
+    [InlineData(37, 3, 2)]
+    [InlineData(51, 2, 2)]
+    [InlineData(53, 2, 1)]
+    [Limit("Disk reserve for tombstones")]
+    public void Thresholds_have_a_margin_and_do_not_move_with_the_ballast(long free, int previous, int expected)
+    {
+        var budget = new DiskBudget(new(1L << 40, free * Mebibyte), default, 0, 0, BallastBytes: 16 * Mebibyte);
+        var released = budget with { Volume = new(1L << 40, (free + 16) * Mebibyte), BallastBytes = 0 };
+
+        Assert.Equal((ReserveLevel)expected, budget.GetReserveLevel((ReserveLevel)previous));
+        Assert.Equal((ReserveLevel)expected, released.GetReserveLevel((ReserveLevel)previous));
+        Assert.False(budget.ShouldReleaseBallast && released.ShouldCreateBallast);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Tombstones_pass_both_thresholds_and_removing_them_leaves_both(bool areHints)
+    {
+        using var store = OpenWithReserve();
+        Assert.False(store.IsFull);
+        _foreignBytes = AvailableBytes - (VolumeBytes / 10) + (Mebibyte / 2);
+        _time.Advance(TimeSpan.FromSeconds(1));
+        var (levels, count) = (new List<ReserveLevel>(), 0);
+        while (!levels.Contains(ReserveLevel.Exhausted) && count < 10_000)
+        {
+            Write(count++, CreateTombstone());
+            levels.Add(store.ReserveLevel);
+        }
+
+        Assert.Equal([ReserveLevel.InUse, ReserveLevel.Low, ReserveLevel.Exhausted], levels.Distinct());
+        store.Write(ToKey("large"), CreateValue(new string('v', 1 << 20)));
+        store.Commit();
+        store.Write(ToKey("large"), SiblingSet.Empty);
+        for (var index = 0; index < count; index++)
+        {
+            Write(index, SiblingSet.Empty);
+        }
+
+        store.Commit();
+        for (var run = 0; run < 20; run++)
+        {
+            _time.Advance(TimeSpan.FromSeconds(2));
+            store.Tidy();
+        }
+
+        Assert.True(store.ReserveLevel < ReserveLevel.Low, $"The level is still {store.ReserveLevel}.");
+        Assert.True(_minAvailableBytes > 0, $"The store needed {-_minAvailableBytes} bytes more than the volume has.");
+
+        void Write(int index, SiblingSet versions)
+        {
+            var key = ToKey($"{index:D7}".PadRight(900, 'k'));
+            if (!areHints)
+            {
+                store.Write(key, versions);
+            }
+            else if (versions.IsEmpty)
+            {
+                store.RemoveHint(NodeB, key);
+            }
+            else
+            {
+                store.WriteHint(new Hint(NodeB, key, versions, Instant.Zero));
+            }
+
+            if (index % 50 == 0)
+            {
+                store.Commit();
+            }
+        }
+    }
+
     [Fact]
     public void Uncommitted_writes_fill_the_store()
     {
