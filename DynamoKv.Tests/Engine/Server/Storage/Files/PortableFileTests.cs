@@ -9,7 +9,19 @@ public sealed class PortableFileTests
     public void Free_space_is_reported_for_a_local_folder() =>
         Assert.True(DiskSpace.GetAvailableBytes(Path.GetTempPath()) > 0);
 
-    // This path causes an ArgumentException on every system, as a network share does on Windows.
+    // The two measurements agree on an ordinary local volume, so a field at the wrong offset fails this test.
+    [Fact]
+    public void Size_of_a_local_volume_matches_the_size_of_its_drive()
+    {
+        var drive = new DriveInfo(Path.GetTempPath());
+
+        var space = Assert.NotNull(DiskSpace.Measure(Path.GetTempPath()));
+
+        Assert.InRange((double)space.TotalBytes / drive.TotalSize, 0.99, 1.01);
+        Assert.InRange(space.AvailableBytes - drive.AvailableFreeSpace, -(1L << 30), 1L << 30);
+    }
+
+    // This path causes an ArgumentException on every system.
     [Fact]
     public void Free_space_is_unknown_for_a_path_that_is_not_on_a_drive() =>
         Assert.Null(DiskSpace.GetAvailableBytes("no\0drive"));
