@@ -41,6 +41,10 @@ internal static class SqliteErrors
                 + "Choose a different folder, or give the current user write access to this one.",
                 error);
 
+    /// <summary>True if more space may help. SQLite reports an exceeded quota (EDQUOT) as an I/O error.</summary>
+    public static bool MayLackSpace(Exception? error) =>
+        error is SqliteException { SqliteErrorCode: raw.SQLITE_FULL or raw.SQLITE_IOERR };
+
     private static bool IsDiskFull(SqliteException error) =>
         error.SqliteErrorCode == raw.SQLITE_FULL || error.SqliteExtendedErrorCode == WalIndexGrowthError;
 

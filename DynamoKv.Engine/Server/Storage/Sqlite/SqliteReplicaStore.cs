@@ -270,7 +270,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
     private Exception HandleCommitFailure(SqliteException error)
     {
         _isFailed = error.SqliteErrorCode != raw.SQLITE_FULL;
-        _space?.AfterFailedCommit(isDiskFull: !_isFailed);
+        _space?.AfterFailure(SqliteErrors.MayLackSpace(error));
         Rollback();
         return FailIfCorrupt(error) ?? SqliteErrors.FromOperationError(
             error, $"Node '{Node}' could not commit, so its writes since the previous commit were not saved to disk");
@@ -279,6 +279,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
     private StoreFailedException HandleFatalError(SqliteException error, string operation)
     {
         _isFailed = true;
+        _space?.AfterFailure(SqliteErrors.MayLackSpace(error));
         Rollback();
         return FailIfCorrupt(error) ?? new StoreFailedException(
             $"Node '{Node}' could not {operation}, and its writes since the last commit were not saved to disk: {error.Message} " +

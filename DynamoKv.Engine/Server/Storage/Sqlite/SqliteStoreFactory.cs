@@ -21,7 +21,7 @@ public sealed class SqliteStoreFactory(string folder, SqliteStoreOptions? option
                 ? throw new StoreRefusedException(reason)
                 : _openStores[node] = SqliteStoreOpener.Open(new StoreFiles(folder, node), _options, RecoveryObserver);
         }
-        catch (StoreFullException)
+        catch (Exception error) when (error is StoreFullException || SqliteErrors.MayLackSpace(error.InnerException))
         {
             _options.Reserve?.OnDiskFull(); // The next attempt can use the ballast's space.
             throw;

@@ -64,7 +64,7 @@ internal sealed class DiskReserve(StoreFiles files, TimeProvider time, Func<stri
         }
     }
 
-    /// <summary>Releases the ballast, because a write has failed on a full disk.</summary>
+    /// <summary>Releases the ballast, because a write has failed, possibly for lack of space.</summary>
     public void OnDiskFull()
     {
         lock (_lock)

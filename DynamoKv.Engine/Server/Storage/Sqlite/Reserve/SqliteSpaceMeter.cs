@@ -54,10 +54,10 @@ internal sealed class SqliteSpaceMeter(
         MeasureIfDue();
     }
 
-    public void AfterFailedCommit(bool isDiskFull)
+    public void AfterFailure(bool mayLackSpace)
     {
         (_uncommittedBytes, _bytesUntilMeasurement) = (0, 0);
-        if (isDiskFull)
+        if (mayLackSpace)
         {
             reserve.OnDiskFull();
         }

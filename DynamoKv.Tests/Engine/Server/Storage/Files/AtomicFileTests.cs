@@ -56,6 +56,7 @@ public sealed class AtomicFileTests : IDisposable
     [Theory]
     [InlineData(28, true, false)]
     [InlineData(unchecked((int)0x80070070), true, false)]
+    [InlineData(unchecked((int)0x8007050F), true, false)] // A quota is exceeded.
     [InlineData(30, false, true)]
     [InlineData(unchecked((int)0x80070013), false, true)]
     [InlineData(unchecked((int)0x80070020), false, false)] // The file is in use by another process.

@@ -1,6 +1,9 @@
+using Dapper;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Engine.Storage.Sqlite.Reserve;
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
 using static DynamoKv.Tests.Storage.TestRows;
 
 namespace DynamoKv.Tests.Storage.Sqlite;
@@ -212,6 +215,20 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
             _time.Advance(TimeSpan.FromSeconds(1));
             return (store.IsFull, DiskSpace.GetFileBytes(Files.Ballast));
         }
+    }
+
+    [Fact]
+    public void Ballast_is_released_after_the_io_error_that_an_exceeded_quota_causes()
+    {
+        using var store = OpenWithReserve();
+        Assert.Equal((false, true), (store.IsFull, File.Exists(Files.Ballast)));
+        store.Connection.CreateFunction<int>("exceed", () => throw new SqliteException("quota", raw.SQLITE_IOERR));
+        store.Connection.Execute("CREATE TEMP TRIGGER quota BEFORE UPDATE ON main.store BEGIN SELECT exceed(); END");
+        store.Write(ToKey("cart"), CreateValue("milk"));
+
+        Assert.Throws<StoreFailedException>(store.Commit);
+
+        Assert.False(File.Exists(Files.Ballast));
     }
 
     [Fact]
