@@ -145,6 +145,8 @@ internal sealed class LiveSession : IClusterSession, IDisposable
     public DiskUsage? GetDiskUsage(NodeId node) =>
         ReadUnderLock(() => _members.Find(node) is { } member ? member.Disk : _joins.GetDiskUsage(node));
 
+    public FullDiskOutage GetFullDiskOutage(NodeId node) => _members.Read(node, member => member.Outage);
+
     public ClockOffsetEstimate? GetClockOffset(NodeId node) => _members.Read(node, member => member.ClockEstimate);
 
     /// <summary>Prefers the self-reported address, because the member may have moved since joining.</summary>

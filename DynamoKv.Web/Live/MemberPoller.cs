@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Live.Faults;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Tracing;
@@ -53,7 +54,7 @@ internal sealed class MemberPoller(
     public async Task<NodeSnapshot?> QueryStatusAsync(NodeId node)
     {
         var client = members.Read(node, member => member.Client);
-        var report = client is null ? null : await RequestReportAsync(client);
+        var report = client is null ? null : (await RequestReportAsync(client.GetReportAsync)).Report;
         lock (gate)
         {
             return _blockedPeers.Contains(node) ? null : report?.ToSnapshot(_ringCache);
@@ -134,7 +135,10 @@ internal sealed class MemberPoller(
         var (poll, incarnation) = (++member.PollCount, members.GetGossipState(member.Node)?.Life);
         await Task.Yield();
         var (sentAt, start) = (Now, time.GetTimestamp());
-        var response = await RequestReportAsync(member.Client);
+        var (response, isRefused) = await RequestReportAsync(member.Client.GetReportAsync);
+
+        // A process that refuses the request is still running, so it can tell whether its disk is full.
+        var host = isRefused ? (await RequestReportAsync(member.Client.GetHostReportAsync)).Report : null;
         lock (gate)
         {
             if (events.IsClosed || member.PollCount != poll || members.Find(member.Node) != member)
@@ -142,6 +146,8 @@ internal sealed class MemberPoller(
                 return;
             }
 
+            member.IsStopped = host is { IsStopped: true };
+            member.WasDiskFull = host is { IsStopped: true } ? host.IsDiskFull : member.WasDiskFull;
             if (response is null || _blockedPeers.Contains(member.Node))
             {
                 member.PolledIncarnation = incarnation;
@@ -156,16 +162,17 @@ internal sealed class MemberPoller(
         }
     }
 
-    private async Task<MemberReport?> RequestReportAsync(IMemberClient client)
+    private async Task<(T? Report, bool IsRefused)> RequestReportAsync<T>(Func<CancellationToken, Task<T>> request)
+        where T : class
     {
         try
         {
             using var timeout = new CancellationTokenSource(options.RequestTimeout, time);
-            return await client.GetReportAsync(timeout.Token);
+            return (await request(timeout.Token), false);
         }
         catch (Exception error) when (MemberDirectory.IsNoResponseError(error))
         {
-            return null;
+            return (null, error is NodeBusyException or NodeStoppedException);
         }
     }
 
@@ -173,7 +180,7 @@ internal sealed class MemberPoller(
     {
         events.AppendClusterEvents(FaultTracker.ApplyReport(member.Node, response.Faults));
         (member.Address, member.Build, member.ProcessLoad) = (response.Address, response.Build, response.Load);
-        member.Disk = response.Disk;
+        (member.Disk, member.WasDiskFull) = (response.Disk, response.Said.IsDiskFull == true);
         var status = response.ToSnapshot(_ringCache);
         member.Counters = new MemberCounters(
             Now, status.StartedAt, response.Answers, response.Latencies,

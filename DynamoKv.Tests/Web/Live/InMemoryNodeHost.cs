@@ -2,11 +2,13 @@ using System.Collections.Concurrent;
 using System.Threading.Channels;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Live;
+using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Tests.Live;
 
 /// <summary>A test host that runs one node with an in-memory store on its own event loop.</summary>
-internal sealed class InMemoryNodeHost : INodeHost, IAsyncDisposable
+internal sealed class InMemoryNodeHost : INodeHost, IDiskMeter, IAsyncDisposable
 {
     private readonly Channel<Action> _workQueue = Channel.CreateUnbounded<Action>(new UnboundedChannelOptions { SingleReader = true });
     private readonly ConcurrentDictionary<OperationId, TaskCompletionSource<ClientResponse>> _pendingRequests = new();
@@ -40,6 +42,11 @@ internal sealed class InMemoryNodeHost : INodeHost, IAsyncDisposable
     public HashRing Ring => _node.Scope.Placement?.Current ?? HashRing.Build([new RingMember(Id)], new RingOptions());
 
     public string? Trouble { get; set; }
+
+    /// <summary>True if the node reports a full disk. Its store still accepts every write.</summary>
+    public bool IsFull { get; set; }
+
+    public DiskUsage? Usage => null;
 
     /// <summary>The exception with which the next request fails, or null.</summary>
     public Exception? NextRequestFailure { get; set; }
@@ -82,8 +89,13 @@ internal sealed class InMemoryNodeHost : INodeHost, IAsyncDisposable
 
     public Task<T> LookAsync<T>(Func<DynamoNode, T> look, CancellationToken cancellation)
     {
+        if (Trouble is { } reason)
+        {
+            return Task.FromException<T>(new NodeBusyException(reason));
+        }
+
         var answer = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _workQueue.Writer.TryWrite(() => answer.TrySetResult(look(_node)));
+        _workQueue.Writer.TryWrite(() => answer.TrySetResult(ApplyFullDisk(look(_node))));
         return answer.Task.WaitAsync(cancellation);
     }
 
@@ -103,6 +115,9 @@ internal sealed class InMemoryNodeHost : INodeHost, IAsyncDisposable
             await timer.DisposeAsync();
         }
     }
+
+    private T ApplyFullDisk<T>(T result) =>
+        IsFull && result is NodeSnapshot snapshot ? (T)(object)(snapshot with { IsDiskFull = true }) : result;
 
     private async Task RunAsync()
     {

@@ -89,7 +89,8 @@ internal sealed class LiveClusterHarness : IAsyncDisposable
         var host = new InMemoryNodeHost(id, _nodeOptions, new RingCatalogue(InitialRing).For(founders), _stores.Open(id), Network);
         var options = _options with { Address = $"http://{id}", Build = _getBuildInfo(id) };
         var limiter = new WorkLimiter(options.WorkBounds, TimeProvider.System);
-        var client = new LocalMemberClient(host, limiter, options, TimeProvider.System, Faults.GetValueOrDefault(id));
+        var client = new LocalMemberClient(
+            host, limiter, options, TimeProvider.System, Faults.GetValueOrDefault(id), disk: host);
         Network.Register(id, new PeerRequestHandler(client));
         _members.Add(id, (host, new LiveSession(host, client, Network.CreateRpcClient(id), options, TimeProvider.System)));
     }

@@ -10,6 +10,7 @@ internal sealed partial class DiskSpaceMonitor(NodeId node, DiskReserve reserve,
     : BackgroundService, IResourceMonitor, IDiskMeter
 {
     private const string Advice = ResourceWarningText.DiskAdvice;
+    private const long MinFreeBytes = 1 << 20;
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
@@ -19,6 +20,10 @@ internal sealed partial class DiskSpaceMonitor(NodeId node, DiskReserve reserve,
 
     /// <inheritdoc/>
     public DiskUsage? Usage => _usage;
+
+    /// <inheritdoc/>
+    /// <remarks>Without a reserve, the level is never full, so the free space decides.</remarks>
+    public bool IsFull => reserve.Level == DiskLevel.Full || _usage is { IsLow: true, FreeBytes: < MinFreeBytes };
 
     /// <inheritdoc/>
     public NodeWarningKinds Kind => NodeWarningKinds.LowDiskSpace;

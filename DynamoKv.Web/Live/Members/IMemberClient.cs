@@ -14,6 +14,9 @@ internal interface IMemberClient
 
     Task<MemberReport> GetReportAsync(CancellationToken cancellation);
 
+    /// <summary>Queries the member's process without involving its node. An older release does not respond.</summary>
+    Task<HostReport> GetHostReportAsync(CancellationToken cancellation);
+
     Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation);
 
     Task<NodeKeyState> GetKeyStateAsync(Key key, CancellationToken cancellation);

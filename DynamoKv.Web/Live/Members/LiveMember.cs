@@ -25,6 +25,16 @@ internal sealed class LiveMember(IMemberClient client)
     /// <summary>The member's disk space, or null if it is not currently reported.</summary>
     public DiskUsage? Disk { get; set; }
 
+    /// <summary>True if the member's disk was full when it last responded. A failed poll does not reset it.</summary>
+    public bool WasDiskFull { get; set; }
+
+    /// <summary>True if the member's process reported in the last poll that its node has stopped.</summary>
+    public bool IsStopped { get; set; }
+
+    public FullDiskOutage Outage => Snapshot is not null || !WasDiskFull ? FullDiskOutage.None
+        : IsStopped ? FullDiskOutage.StoppedAndFull
+        : FullDiskOutage.WasFull;
+
     /// <summary>The member's counters from the last poll, or null if the member did not respond.</summary>
     public MemberCounters? Counters { get; set; }
 

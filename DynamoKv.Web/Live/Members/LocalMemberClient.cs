@@ -64,13 +64,15 @@ internal sealed class LocalMemberClient(
                     .Append(NodeHealthSummary.FormatRecoveryWarning(snapshot)).OfType<string>(),
             ],
             DuplicateWarnings = peers?.DuplicateWarnings,
-            ResourceWarnings =
-                [.. GetOverloadWarnings(snapshot), .. resources?.SelectMany(one => one.GetWarnings()) ?? []],
+            ResourceWarnings = [.. GetOverloadWarnings(snapshot), .. GetShortageWarnings(snapshot)],
             SeedWarning = peers?.SeedWarning,
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
         };
     }
+
+    public Task<HostReport> GetHostReportAsync(CancellationToken cancellation) =>
+        Task.FromResult(new HostReport(IsStopped: host.Trouble is not null, IsDiskFull: disk?.IsFull == true));
 
     public async Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation)
     {
@@ -174,6 +176,16 @@ internal sealed class LocalMemberClient(
         ? [$"{Node} is overloaded, and is refusing requests that it cannot start in time. "
             + (snapshot.Placement?.Next is null ? "Reduce the load or add members." : "Reduce the load.")]
         : [];
+
+    // The disk monitor advises deleting any keys, so its warning is replaced while the node refuses some deletes.
+    private IEnumerable<string> GetShortageWarnings(NodeSnapshot snapshot)
+    {
+        var monitors = resources ?? [];
+        return FullDiskText.FormatOwnWarning(snapshot) is { } warning
+            ? monitors.Where(one => one.Kind != NodeWarningKinds.LowDiskSpace).SelectMany(one => one.GetWarnings())
+                .Append(warning)
+            : monitors.SelectMany(one => one.GetWarnings());
+    }
 
     private async Task<VectorClock> GetMergedClockAsync(CancellationToken cancellation)
     {

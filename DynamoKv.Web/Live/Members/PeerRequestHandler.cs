@@ -13,6 +13,8 @@ internal sealed class PeerRequestHandler(LocalMemberClient local) : IPeerAnswers
         NodeId asker, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) => subject switch
         {
             PeerRpcMethods.Report => PeerReply<MemberReport>.ExecuteAndSerializeAsync(() => local.GetReportAsync(cancellation)),
+            PeerRpcMethods.Host =>
+                PeerReply<HostReport>.ExecuteAndSerializeAsync(() => local.GetHostReportAsync(cancellation)),
             PeerRpcMethods.Rows => PeerReply<RowPage>.ExecuteAndSerializeAsync(() => local.ReadRowsAsync(ClampQuery(LiveJson.Deserialize<RowQuery>(question)), cancellation)),
             PeerRpcMethods.KeyState => PeerReply<NodeKeyState>.ExecuteAndSerializeAsync(() => local.GetKeyStateAsync(LiveJson.Deserialize<PeerKeyRequest>(question).Key, cancellation)),
             PeerRpcMethods.Events => PeerReply<byte[]>.ExecuteAndSerializeAsync(async () => TraceBatch.Serialize(new TraceBatch(

@@ -10,6 +10,7 @@ namespace DynamoKv.Web.Live.Members;
 internal static class PeerRpcMethods
 {
     public const string Report = "account";
+    public const string Host = "host";
     public const string Rows = "rows";
     public const string KeyState = "holding";
     public const string Events = "events";

@@ -34,6 +34,10 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
         return report;
     }
 
+    public Task<HostReport> GetHostReportAsync(CancellationToken cancellation) =>
+        SendRequestAsync<EmptyPeerRequest, HostReport>(
+            PeerRpcMethods.Host, new EmptyPeerRequest(), options.RequestTimeout, cancellation);
+
     public Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation) =>
         SendRequestAsync<RowQuery, RowPage>(PeerRpcMethods.Rows, query, RowTimeout, cancellation);
 

@@ -126,6 +126,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public DiskUsage? GetDiskUsage(NodeId node) => run.GetDiskUsage(node);
 
+    public FullDiskOutage GetFullDiskOutage(NodeId node) => run.GetFullDiskOutage(node);
+
     public IReadOnlyList<TrafficSample> Traffic => run.Traffic;
 
     public NodeActivity GetActivity(NodeId node) => run.GetActivity(node);

@@ -44,4 +44,7 @@ public interface IClusterMembers : IClusterState
 
     /// <summary>Returns the disk space of a member or a planned member, or null if it is not reported.</summary>
     DiskUsage? GetDiskUsage(NodeId node) => null;
+
+    /// <summary>Returns what is known about the disk of a member that does not report its status.</summary>
+    FullDiskOutage GetFullDiskOutage(NodeId node) => FullDiskOutage.None;
 }

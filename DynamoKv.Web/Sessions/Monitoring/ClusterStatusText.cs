@@ -23,10 +23,11 @@ internal static class ClusterStatusText
             quorum.GetShortageWarning(members.Length),
         ];
 
-        // The viewer's own versions of the warnings that the risks state for all members together.
+        // The viewer's own versions of the warnings that other lines state for all members together.
         string?[] merged = own is null
             ? []
-            : [OverdueHintText.Describe(own), NodeHealthSummary.FormatRecoveryWarning(own)];
+            : [OverdueHintText.Describe(own), NodeHealthSummary.FormatRecoveryWarning(own),
+                FullDiskText.FormatOwnWarning(own)];
         string?[] lines =
         [
             $"{node.State}; {alive} of {members.Length} members are responding.",

@@ -79,12 +79,18 @@ public static class NodeHealthSummary
             ? cluster.Nodes.Keys.SelectMany(node => session.GetNodeStatus(node)?.DuplicateWarnings ?? []).Distinct()
             : [];
 
-    /// <summary>Collects all members' warnings that they are short of a resource.</summary>
-    internal static IEnumerable<string> GetResourceWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
-        session.Mode == SessionMode.Live
-            ? ResourceWarningText.Describe(
-                [.. cluster.Nodes.Keys.Select(session.GetNodeStatus).OfType<NodeSnapshot>()], session.GetDiskUsage)
-            : [];
+    /// <summary>Collects the warnings about members that are short of a resource, including stopped ones.</summary>
+    internal static IEnumerable<string> GetResourceWarnings(IClusterMembers session, ClusterSnapshot cluster)
+    {
+        if (session.Mode != SessionMode.Live)
+        {
+            return [];
+        }
+
+        var statuses = cluster.Nodes.Keys.ToDictionary(node => node, node => session.GetNodeStatus(node));
+        return new FullDiskText(statuses, session.GetFullDiskOutage, session.Options).GetLines()
+            .Concat(ResourceWarningText.Describe([.. statuses.Values.OfType<NodeSnapshot>()], session.GetDiskUsage));
+    }
 
     internal static string FormatRebuildWarning(NodeId[] members) => members is [var only]
         ? $"{only} is rebuilding its replicas and may be missing keys. Do not wipe or replace another member's disk until the rebuild finishes."

@@ -10,7 +10,9 @@ internal static class ResourceWarningText
     /// <param name="statuses">The statuses of the members that respond.</param>
     public static List<string> Describe(IReadOnlyList<NodeSnapshot> statuses, Func<NodeId, DiskUsage?> getUsage)
     {
-        List<string> lines = [.. statuses.SelectMany(status => status.ResourceWarnings)];
+        // FullDiskText describes the members that refuse deletes together.
+        List<string> lines = [.. statuses.SelectMany(
+            status => status.ResourceWarnings.Where(warning => warning != FullDiskText.FormatOwnWarning(status)))];
         var disks = statuses.Where(status => status.ResourceWarnings.Count > 0)
             .Select(status => getUsage(status.Self)).ToList();
         var isChanging = statuses.Any(status => status.Placement?.Next is not null);
