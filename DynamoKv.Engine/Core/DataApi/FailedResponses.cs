@@ -20,6 +20,10 @@ internal static class FailedResponses
             "A node withholds this key while it checks its data after a disk rollback or a rejoin. "
             + $"The request failed on {string.Join(", ", missed.Replicas.Failed)}. "
             + "Run 'admin status', start any members that the check waits for, and retry."),
+        ClientResponse.QuorumMissed { IsDiskFull: true, Kind: OperationKind.Delete } missed => (503,
+            $"The delete failed on {string.Join(", ", missed.Replicas.Failed)}, because a disk is full and the delete "
+            + "would free no space on it. Delete large values first, retry after earlier tombstones have been reaped, "
+            + "or enlarge the volume. 'admin status' names the full members."),
         ClientResponse.QuorumMissed { IsDiskFull: true } missed => (503,
             $"The write failed on {string.Join(", ", missed.Replicas.Failed)}, because a disk is full. "
             + "Delete keys or enlarge the volume. 'admin status' names the full members."),

@@ -201,6 +201,7 @@ internal sealed class AntiEntropyExchange(
 
     // Once a full disk has rejected a row, the exchange sends that node only deletes. Otherwise, every exchange would
     // resend all the values that the node has missed. Its peers push the deletes in their own exchanges.
+    // A rejected delete does not stop the others, because only the receiver knows which of them free space.
     private bool TrySkipPull()
     {
         var isSkipped = _rejectedPulls > 0 && local.IsDiskFull;

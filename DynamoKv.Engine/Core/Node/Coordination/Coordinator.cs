@@ -89,6 +89,22 @@ internal sealed class Coordinator
         _deduplicator.EndBatch();
     }
 
+    /// <summary>Returns true if this replica would refuse to coordinate the delete, because it frees nothing.</summary>
+    public bool LacksSpaceFor(ClientRequest.Delete delete)
+    {
+        var level = _localReplica.ReserveLevel;
+        if (level < ReserveLevel.Low)
+        {
+            return false;
+        }
+
+        var row = _localReplica.Read(delete.Key) ?? SiblingSet.Empty;
+        var seen = _localReplica.Rules.Mode == VersionMode.LastWriteWins ? null : delete.Context?.Clock;
+        var kept = _hintManager.MergeWithHints(row, delete.Key).Siblings
+            .Where(sibling => seen is not null && !seen.Covers(sibling.Dot));
+        return !DiskReserveRules.MayCoordinateDelete(level, row, kept);
+    }
+
     /// <summary>Records a forwarded request that another node will coordinate. Returns false for a duplicate.</summary>
     public bool TryClaim(ClientRequest request)
     {

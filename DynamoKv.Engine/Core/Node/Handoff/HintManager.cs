@@ -37,7 +37,9 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
     /// <summary>
     /// Stores a hint from a client's write or a read repair. Returns false if the disk is full or the hint is refused.
     /// </summary>
-    public bool TryAccept(OperationId operation, NodeId target, Key key, SiblingSet versions)
+    /// <param name="isCoordinator">True if the hint is this node's copy of a write that it has just created.</param>
+    public bool TryAccept(
+        OperationId operation, NodeId target, Key key, SiblingSet versions, bool isCoordinator = false)
     {
         var known = local.Store.ReadHint(target, key);
         var hint = Merge(known, target, key, versions);
@@ -48,7 +50,7 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
             return false;
         }
 
-        return TryWrite(operation, hint);
+        return TryWrite(operation, hint, isCoordinator);
     }
 
     /// <summary>Stores a hint for a redirect or an audit. Returns false if the disk is full.</summary>
@@ -115,14 +117,16 @@ internal sealed class HintManager(NodeScope scope, LocalReplica local)
         return new Hint(target, key, merged, known?.KeptSince ?? scope.WallTime);
     }
 
-    private SiblingSet ReadVersions(NodeId target, Key key) =>
-        local.Store.ReadHint(target, key)?.Versions ?? SiblingSet.Empty;
-
-    private bool TryWrite(OperationId? operation, Hint hint)
+    private string? FindReserveRefusal(Hint hint, bool isCoordinator)
     {
-        if (local.IsDiskFull && !DiskReserveRules.MayUseReserve(ReadVersions(hint.Target, hint.Key), hint.Versions))
+        var stored = local.Store.ReadHint(hint.Target, hint.Key)?.Versions ?? SiblingSet.Empty;
+        return DiskReserveRules.FindRefusalReason(scope.Self, local.ReserveLevel, stored, hint.Versions, isCoordinator);
+    }
+
+    private bool TryWrite(OperationId? operation, Hint hint, bool isCoordinator = false)
+    {
+        if (local.IsDiskFull && FindReserveRefusal(hint, isCoordinator) is { } reason)
         {
-            var reason = DiskReserveRules.DescribeRefusal(scope.Self);
             scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, hint.Key, reason));
             return false;
         }

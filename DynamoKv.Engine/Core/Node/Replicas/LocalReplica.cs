@@ -37,6 +37,8 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <summary>True while the node stores only what <see cref="DiskReserveRules"/> allows.</summary>
     public bool IsDiskFull => scope.HasDiskReserve && store.IsFull;
 
+    public ReserveLevel ReserveLevel => scope.HasDiskReserve ? store.ReserveLevel : ReserveLevel.Unused;
+
     public bool LastReadMissedCache { get; private set; }
 
     // The store calls this filter before it reads from disk.
@@ -138,9 +140,8 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
     /// <param name="isDurable">False to allow the write to be buffered in memory (Dynamo paper, section 6.1).</param>
     public bool Replace(OperationId? operation, Key key, SiblingSet versions, StoreReason reason, bool isDurable = true)
     {
-        if (IsDiskFull && !DiskReserveRules.MayUseReserve(Read(key) ?? SiblingSet.Empty, versions))
+        if (IsDiskFull && FindRefusalReason(key, versions, reason) is { } refusal)
         {
-            var refusal = DiskReserveRules.DescribeRefusal(scope.Self);
             scope.Outbox.Trace(new TraceEvent.WriteRefused(operation, key, refusal));
             return false;
         }
@@ -161,6 +162,10 @@ internal sealed class LocalReplica(NodeScope scope, IReplicaStore store)
 
         return true;
     }
+
+    private string? FindRefusalReason(Key key, SiblingSet versions, StoreReason reason) =>
+        DiskReserveRules.FindRefusalReason(
+            scope.Self, ReserveLevel, Read(key) ?? SiblingSet.Empty, versions, reason == StoreReason.Coordinated);
 
     private bool TryWrite(OperationId? operation, Key key, SiblingSet versions)
     {

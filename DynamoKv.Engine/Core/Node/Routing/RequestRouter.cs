@@ -230,9 +230,11 @@ internal sealed class RequestRouter(
 
     // A coordinator must store its version before it replicates it, so a replica with a full disk passes a put on
     // before it creates one. Conditional deletes follow, because they must meet the conditional puts of their key.
+    // Any other delete is passed on only if this replica could not store it.
     private bool ShouldPassOn(ClientRequest request, ImmutableArray<NodeId> primaries) =>
-        (request.Kind == OperationKind.Put || IsConditionalWrite(request))
-        && coordinator.IsDiskFull && primaries.Contains(scope.Self);
+        request.Kind != OperationKind.Get && coordinator.IsDiskFull && primaries.Contains(scope.Self)
+        && (request is not ClientRequest.Delete delete || IsConditionalWrite(request)
+            || coordinator.LacksSpaceFor(delete));
 
     private NodeId? FindReplicaToPassOnTo(ClientRequest forwarded) =>
         GetRequestedPrimaries(forwarded) is var primaries && ShouldPassOn(forwarded, primaries)

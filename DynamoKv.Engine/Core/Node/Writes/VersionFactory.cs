@@ -117,7 +117,7 @@ internal sealed class VersionFactory(
         }
 
         var intended = replicas.IntendedOf(scope.Self) ?? replicas.Primaries[0];
-        return hints.TryAccept(request.Operation, intended, request.Key, versions);
+        return hints.TryAccept(request.Operation, intended, request.Key, versions, isCoordinator: true);
     }
 
     private bool ExceedsSiblingLimit(SiblingSet stored, SiblingSet next) =>
