@@ -68,8 +68,8 @@ internal sealed class ChangePredictions(SimulationRun run, ChangeClient client, 
         var placement = run.Inspect(via)!.Placement!;
 
         // Only a missed request reveals the failure of a node that has never sent a heartbeat.
-        client.Probe(via, SelectKeys("first", placement));
-        var (readsFail, writesFail) = client.Probe(via, SelectKeys("second", placement));
+        client.Probe(via, SelectKeys("first", placement, prediction.Down));
+        var (readsFail, writesFail) = client.Probe(via, SelectKeys("second", placement, prediction.Down));
         if (run.Inspect(via)!.Placement!.Epoch == placement.Epoch)
         {
             Require(readsFail == prediction.Keys.Reads.HasFailures, readsFail ? "Reads fail" : "No read fails");
@@ -86,13 +86,16 @@ internal sealed class ChangePredictions(SimulationRun run, ChangeClient client, 
     private void Require(bool isTrue, string problem) =>
         problems.AddRange(isTrue ? [] : [$"Wrong prediction: {problem} at {run.Now}. {this}"]);
 
-    // Returns one key for each combination of current and future replicas.
-    private static List<Key> SelectKeys(string prefix, Placement placement) =>
+    // Returns one key for each combination of current and future replicas. Where no replica runs, it also matters
+    // whether the first fallback node is leaving.
+    private static List<Key> SelectKeys(string prefix, Placement placement, ImmutableArray<NodeId> down) =>
     [
         .. Enumerable.Range(0, 500).Select(number => Key.Of($"{prefix}{number}")).DistinctBy(key =>
         {
             var group = placement.GroupOf(RingPosition.OfKey(key));
-            return string.Join(' ', group.Primaries.Concat(group.Next));
+            var fallbacks = placement.Current.PreferenceListOf(key, placement.Current.Members.Length)
+                .Except(group.Next).Except(down).Take(group.Primaries.All(down.Contains) ? 1 : 0);
+            return string.Join(' ', group.Primaries.Concat(group.Next).Concat(fallbacks));
         }),
     ];
 
