@@ -27,6 +27,9 @@ public sealed record FullDiskAction(string Fault, NodeId Node) : FaultAction(Fau
 
     internal override NodeEffect Effect => new NodeEffect.FullDisk(Node);
 
+    /// <summary>How much of its reserve a simulated disk reports as used. Scenario files cannot change it.</summary>
+    internal ReserveLevel Level { get; init; } = ReserveLevel.InUse;
+
     /// <inheritdoc/>
     protected override string Words => $"disk: {{ node: {ScenarioValueFormatter.FormatString(Node.Value)}, full: true }}";
 }

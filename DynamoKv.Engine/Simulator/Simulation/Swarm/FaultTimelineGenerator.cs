@@ -48,7 +48,7 @@ internal sealed class FaultTimelineGenerator(SwarmRandom random, SwarmCluster cl
             case 6: ScheduleFault(start, _partitions.GenerateOneWayCut(name), end, new HealAction(name)); break;
             case 7: ScheduleFault(start, new LinkAction(name, node, null, random.NextLatency(), 0.2, 0.2), end, new HealAction(name)); break;
             case 8: ScheduleFault(start, new SlowDiskAction(name, node, random.NextLatency()), end, new HealAction(name)); break;
-            case 9: ScheduleFault(start, new FullDiskAction(name, node), end, new HealAction(name)); break;
+            case 9: ScheduleFault(start, FullDiskGenerator.Create(name, node, start), end, new HealAction(name)); break;
             case 10: AddCommitFailure(node, start, end); break;
             case 11: AddBitFlips(node); break;
             default: AddSwizzleClog(name, start, end); break;

@@ -38,7 +38,7 @@ internal sealed class OutageGenerator(
         {
             0 => (new CrashAction(node, (CrashLoss)random.NextBelow(2)), new RestartAction(node)),
             1 => (new PauseAction(node), new ResumeAction(node)),
-            2 => (new FullDiskAction(name, node), new HealAction(name)),
+            2 => (FullDiskGenerator.Create(name, node, start), new HealAction(name)),
             3 => (new SlowDiskAction(name, node, random.NextLatency()), new HealAction(name)),
             _ => ((ScenarioAction)new LinkAction(name, node, null, random.NextLatency(), 0.3, 0.1),
                 (ScenarioAction)new HealAction(name)),

@@ -1,5 +1,6 @@
 // Tests what nodes of the production profile store, refuse and pass on while their disks are full.
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Engine.Node.Replicas;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation;
@@ -172,6 +173,167 @@ public sealed class FullDiskSimulationTests
             keys[..6].Order(), run.Rows(A).Where(row => row.Value.HasLiveValue).Select(row => row.Key).Order());
     }
 
+    [Fact]
+    public void At_the_first_threshold_a_replica_passes_a_small_delete_on_and_still_stores_its_tombstone()
+    {
+        using var run = Start(3);
+        Assert.All(Keys, key => Send(run, B, Put(key)));
+        Fill(run, ReserveLevel.Low, A);
+
+        foreach (var key in Keys)
+        {
+            Assert.NotEqual(A, Assert.IsType<ClientResponse.Deleted>(Send(run, A, Delete(key))).Coordinator);
+            Assert.DoesNotContain(run.Rows(A), row => row.Key == key && row.Value.HasLiveValue);
+        }
+    }
+
+    [Fact]
+    public void If_all_replicas_are_at_the_first_threshold_a_small_delete_has_no_effect_and_its_error_says_why()
+    {
+        using var run = Start(3);
+        Send(run, B, Put(Keys[0]));
+        Fill(run, ReserveLevel.Low, A, B, C);
+
+        foreach (var via in run.Nodes)
+        {
+            var response = Send(run, via, Delete(Keys[0]));
+            Assert.True(FailedResponses.IsUnapplied(response));
+            Assert.Equal(503, FailedResponses.Describe(response).Status);
+            Assert.Contains("free no space", FailedResponses.Describe(response).Error, StringComparison.Ordinal);
+        }
+
+        Assert.All(run.Nodes, node => Assert.True(Assert.Single(run.Rows(node)).Value.HasLiveValue));
+    }
+
+    [Fact]
+    public void A_tombstone_refused_at_the_second_threshold_is_not_acknowledged_and_is_reaped_only_once_stored()
+    {
+        using var run = Start(3);
+        Send(run, B, Put(Keys[0]));
+        Fill(run, ReserveLevel.Exhausted, A);
+
+        var response = Send(run, B, Delete(Keys[0]) with { Options = new RequestOptions(Write: 3) });
+        run.RunFor(3000);
+
+        Assert.True(response is ClientResponse.QuorumMissed { IsDiskFull: true, MayBeSeen: true });
+        Assert.True(Assert.Single(run.Rows(A)).Value.HasLiveValue);
+        Assert.All([B, C], node => Assert.False(Assert.Single(run.Rows(node)).Value.HasLiveValue));
+        run.Apply(new HealAction("full-A"));
+        run.RunFor(3000);
+        Assert.All(run.Nodes, node => Assert.Empty(run.Rows(node)));
+    }
+
+    [Fact]
+    public void At_the_second_threshold_a_fallback_node_keeps_no_hint_for_a_delete()
+    {
+        using var run = Start(4);
+        var order = run.Ring.PreferenceListOf(Keys[0], 4);
+        Send(run, order[0], Put(Keys[0]));
+        run.Apply(new CrashAction(order[2], CrashLoss.Memory));
+        run.RunFor(1000);
+        Fill(run, ReserveLevel.Exhausted, order[3]);
+
+        var response = Send(run, order[0], Delete(Keys[0]) with { Options = new RequestOptions(Write: 3) });
+
+        Assert.IsType<ClientResponse.QuorumMissed>(response);
+        Assert.Empty(run.Hints(order[3]));
+    }
+
+    [Theory]
+    [InlineData((int)ReserveLevel.InUse)]
+    [InlineData((int)ReserveLevel.Low)]
+    [InlineData((int)ReserveLevel.Exhausted)]
+    public void A_large_value_is_deleted_and_reaped_at_every_level(int level)
+    {
+        using var run = Start(3);
+        Send(run, B, PutLarge(Keys[0]));
+        Fill(run, (ReserveLevel)level, A, B, C);
+
+        Assert.IsType<ClientResponse.Deleted>(Send(run, A, Delete(Keys[0])));
+        run.RunFor(3000);
+
+        Assert.All(run.Nodes, node => Assert.Empty(run.Rows(node)));
+    }
+
+    [Fact]
+    public void Anti_entropy_deletes_large_values_on_a_node_that_refuses_other_tombstones()
+    {
+        using var run = Start(3);
+        var small = Enumerable.Range(0, 30).Select(number => Key.Of($"small-{number}")).ToArray();
+        Assert.All(small, key => Send(run, B, Put(key)));
+        Assert.All(Keys, key => Send(run, B, PutLarge(key)));
+        run.Apply(new CrashAction(A, CrashLoss.Memory));
+        run.RunFor(1000);
+        Assert.All(small.Concat(Keys), key => Send(run, B, Delete(key)));
+        Fill(run, ReserveLevel.Exhausted, A);
+        run.Apply(new RestartAction(A));
+
+        run.RunFor(3000);
+
+        Assert.Equal(small.Order(), run.Rows(A).Where(row => row.Value.HasLiveValue).Select(row => row.Key).Order());
+    }
+
+    [Fact]
+    public void A_full_replica_refuses_a_delete_with_a_large_sibling_that_it_lacks()
+    {
+        using var run = Start(3);
+        var first = (ClientResponse.Written)Send(run, B, Put(Keys[0]));
+        Fill(run, A);
+        Send(run, B, PutLarge(Keys[0]) with { Context = NothingSeen });
+
+        var delete = new ClientRequest.Delete(default, Keys[0], new RequestOptions(Write: 3), first.Context);
+
+        Assert.True(Assert.IsType<ClientResponse.QuorumMissed>(Send(run, B, delete)).IsDiskFull);
+        Assert.Equal(first.Versions, Assert.Single(run.Rows(A)).Value);
+    }
+
+    [Fact]
+    public void Three_full_members_with_tiny_values_recover_by_deleting_in_portions()
+    {
+        const int TombstonesAtLow = 5;
+        using var run = Start(3);
+        var remaining = new Queue<Key>(Enumerable.Range(0, 20).Select(number => Key.Of($"tiny-{number}")));
+        Assert.All(remaining, key => Send(run, B, Put(key)));
+        Fill(run, A, B, C);
+        var (lowNodes, refusals) = (new HashSet<NodeId>(), 0);
+
+        while (remaining.TryPeek(out var next) && refusals < 10)
+        {
+            MeasureDisks();
+            if (Send(run, run.Nodes.ElementAt(remaining.Count % 3), Delete(next)) is ClientResponse.Deleted)
+            {
+                remaining.Dequeue();
+            }
+            else
+            {
+                refusals++;
+                run.RunFor(2000);
+            }
+        }
+
+        run.RunFor(3000);
+        Assert.InRange(refusals, 1, 9);
+        Assert.All(run.Nodes, node => Assert.Empty(run.Rows(node)));
+
+        // The values are too small to matter, so only the tombstones move a disk across the threshold.
+        void MeasureDisks()
+        {
+            foreach (var node in run.Nodes)
+            {
+                var tombstones = run.Rows(node).Count(row => !row.Value.HasLiveValue);
+                Assert.InRange(tombstones, 0, TombstonesAtLow);
+                if (tombstones == TombstonesAtLow && lowNodes.Add(node))
+                {
+                    run.Apply(new FullDiskAction($"low-{node}", node) { Level = ReserveLevel.Low });
+                }
+                else if (tombstones < TombstonesAtLow && lowNodes.Remove(node))
+                {
+                    run.Apply(new HealAction($"low-{node}"));
+                }
+            }
+        }
+    }
+
     private static SimulationRun Start(int nodeCount, bool hasAntiEntropy = true)
     {
         var run = StartRun(FiveNodeScenario with
@@ -190,8 +352,10 @@ public sealed class FullDiskSimulationTests
         return run;
     }
 
-    private static void Fill(SimulationRun run, params NodeId[] nodes) =>
-        Array.ForEach(nodes, node => run.Apply(new FullDiskAction($"full-{node}", node)));
+    private static void Fill(SimulationRun run, params NodeId[] nodes) => Fill(run, ReserveLevel.InUse, nodes);
+
+    private static void Fill(SimulationRun run, ReserveLevel level, params NodeId[] nodes) =>
+        Array.ForEach(nodes, node => run.Apply(new FullDiskAction($"full-{node}", node) { Level = level }));
 
     private static ClientResponse Send(SimulationRun run, NodeId via, ClientRequest request)
     {
@@ -206,6 +370,9 @@ public sealed class FullDiskSimulationTests
 
     private static ClientRequest.Put Put(Key key, CausalContext? context = null) =>
         new(default, key, RequestOptions.None, WriteContent.Text("v"), context, OnlyIfAbsent: false);
+
+    private static ClientRequest.Put PutLarge(Key key) =>
+        Put(key) with { Content = WriteContent.Text(new string('v', 2 * DiskReserveRules.MinFreedBytes)) };
 
     private static ClientRequest.Get Get(Key key) => new(default, key, RequestOptions.None);
 

@@ -63,8 +63,8 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
                 GetDiskFaults(slow.Node).AddDelay(slow.Delay);
                 return () => GetDiskFaults(slow.Node).RemoveDelay(slow.Delay);
             case FullDiskAction full:
-                GetDiskFaults(full.Node).SetFull(true);
-                return () => GetDiskFaults(full.Node).SetFull(false);
+                GetDiskFaults(full.Node).AddFullDisk(full.Level);
+                return () => GetDiskFaults(full.Node).RemoveFullDisk(full.Level);
             case SlowNodeAction slow:
                 return world.GetProcess(slow.Node).ServiceQueue.SlowDown(slow.Times, slow.By);
             case ClientCutAction cut:

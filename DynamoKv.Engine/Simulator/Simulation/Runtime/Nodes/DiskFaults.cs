@@ -5,9 +5,12 @@ internal sealed class DiskFaults
 {
     private readonly List<Latency> _delays = [];
     private readonly HashSet<Key> _corruptKeys = [];
-    private int _diskFullFaultCount;
+    private readonly List<ReserveLevel> _fullDiskLevels = [];
 
-    public bool IsFull => _diskFullFaultCount > 0;
+    public bool IsFull => _fullDiskLevels.Count > 0;
+
+    /// <summary>The highest level among the active disk-full faults.</summary>
+    public ReserveLevel ReserveLevel => IsFull ? _fullDiskLevels.Max() : ReserveLevel.Unused;
 
     public bool IsSlow => _delays.Count > 0;
 
@@ -28,8 +31,10 @@ internal sealed class DiskFaults
 
     public void ClearAllCorruption() => _corruptKeys.Clear();
 
-    /// <summary>Adds or removes one disk-full fault. The disk is full while any such fault is active.</summary>
-    public void SetFull(bool isFull) => _diskFullFaultCount += isFull ? 1 : -1;
+    /// <summary>Adds one disk-full fault. The disk is full while any such fault is active.</summary>
+    public void AddFullDisk(ReserveLevel level) => _fullDiskLevels.Add(level);
+
+    public void RemoveFullDisk(ReserveLevel level) => _fullDiskLevels.Remove(level);
 
     public void AddDelay(Latency delay) => _delays.Add(delay);
 

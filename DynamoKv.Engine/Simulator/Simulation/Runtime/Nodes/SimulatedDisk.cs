@@ -25,6 +25,8 @@ internal sealed class SimulatedDisk(
 
     bool IReplicaStore.IsFull => hasReserve && faults.IsFull;
 
+    ReserveLevel IReplicaStore.ReserveLevel => hasReserve ? faults.ReserveLevel : ReserveLevel.Unused;
+
     /// <inheritdoc/>
     public StoreStatistics Statistics =>
         _detectedCorruptionCount == 0 ? inner.Statistics : inner.Statistics with { DamagedRows = inner.Statistics.DamagedRows + _detectedCorruptionCount };

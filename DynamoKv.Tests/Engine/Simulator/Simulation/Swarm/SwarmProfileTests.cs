@@ -71,6 +71,36 @@ public sealed class SwarmProfileTests
             && put.Operation.Entry != entry.Node);
     }
 
+    [Slow]
+    [Theory]
+    [InlineData((int)ReserveLevel.Low)]
+    [InlineData((int)ReserveLevel.Exhausted)]
+    public void Production_runs_reach_each_threshold_of_the_disk_reserve(int number)
+    {
+        var level = (ReserveLevel)number;
+        var logs = Enumerable.Range(1, 2000).Select(seed => (ulong)seed).Where(HasOnlyThisLevel)
+            .Select(seed => SwarmKind.Default.RunSeed(seed, SwarmProfile.Production).Log);
+
+        var isReached = logs.SelectMany(log => log)
+            .Any(entry => level == ReserveLevel.Low ? RelaysPlainDelete(entry) : RefusesDeleteFromPeer(entry));
+
+        Assert.True(isReached);
+
+        bool HasOnlyThisLevel(ulong seed) => SwarmKind.Default.Generate(seed).Scenario.Timeline
+            .Select(timed => timed.Action).OfType<FullDiskAction>().Select(full => full.Level).Distinct()
+            .SequenceEqual([level]);
+    }
+
+    private static bool RelaysPlainDelete(LogEntry entry) =>
+        entry.What is WorldEvent.MessageSent { Message: Message.ForwardedRequest forwarded }
+        && forwarded.Request is ClientRequest.Delete { Options.OnlyIfUnchanged: false }
+        && forwarded.Operation.Entry != entry.Node;
+
+    // A refusal without an operation answers a hint, an exchange or a transfer.
+    private static bool RefusesDeleteFromPeer(LogEntry entry) =>
+        entry is { What: TraceEvent.WriteRefused { Operation: null } refused, Node: { } node }
+        && refused.Reason == DiskReserveRules.DescribeRefusedDelete(node);
+
     private static bool IsProduction(ProtocolFeatures features) => features == ProtocolProfile.Production.Features;
 
     private static IEnumerable<ProtocolFeatures> DrawFeatures(SwarmKind kind, SwarmProfile profile, int count) =>
