@@ -121,7 +121,7 @@ public sealed class DynamoNode : INodeRoles
         {
             // A request reaches its coordinator (4.5).
             case Message.ForwardedRequest forwarded: _router.Handle(forwarded, sender); break;
-            case Message.ForwardedResponse forwarded: _router.Forwarder.Handle(forwarded); break;
+            case Message.ForwardedResponse forwarded: _router.Handle(forwarded); break;
 
             // The coordinator writes to the replicas (4.5), or to fallback nodes (4.6).
             case Message.ReplicaPut put: _replicaRole.Handle(put, sender); break;

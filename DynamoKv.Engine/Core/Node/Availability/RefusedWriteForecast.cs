@@ -34,8 +34,7 @@ internal sealed class RefusedWriteForecast(
     {
         var replicas = asked.Primaries.RemoveAll(node => !nodes.ContainsKey(node));
         var withSpace = replicas.RemoveAll(node => (nodes[node] & refusing & RowRefusal) != NodeLimits.None);
-        var passesOn = profile.Has(ProtocolFeatures.DiskReserve) && !withSpace.IsEmpty
-            && options.Coordinator is CoordinatorChoice.FirstReachable or CoordinatorChoice.EntryNode;
+        var passesOn = profile.Has(ProtocolFeatures.DiskReserve) && !withSpace.IsEmpty;
         var isEntryNode = replicas.IsEmpty || options.Coordinator == CoordinatorChoice.EntryNode;
         return (passesOn ? withSpace : replicas).Concat(isEntryNode ? nodes.Keys.Except(replicas) : []);
     }

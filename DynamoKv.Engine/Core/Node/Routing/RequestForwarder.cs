@@ -27,7 +27,7 @@ internal sealed class RequestForwarder(NodeScope scope, PeerProber peers, Respon
             scope.Outbox.Trace(new TraceEvent.RequestForwarded(id, request.Key, coordinator));
         }
 
-        _pendingRequests.Add(id, new PendingForward(request.Kind, primaries, coordinator, scope.Now));
+        _pendingRequests.Add(id, new PendingForward(request, primaries, coordinator, scope.Now, []));
         scope.Outbox.Send(coordinator, new Message.ForwardedRequest(id, request, scope.Now));
         if (!(isInBatch && request.Options.Timeout is null && _sharedTimeouts.TryShare(id)))
         {
@@ -50,6 +50,20 @@ internal sealed class RequestForwarder(NodeScope scope, PeerProber peers, Respon
         }
     }
 
+    public PendingForward? Find(OperationId id) => _pendingRequests.TryGetValue(id, out var pending) ? pending : null;
+
+    /// <summary>Sends a request that its replica has refused to another replica, with the same deadline.</summary>
+    public void Redirect(PendingForward refused, NodeId next)
+    {
+        var id = refused.Request.Operation;
+        var refusers = refused.Refusers.Add(refused.Coordinator);
+        _pendingRequests[id] = refused with { Coordinator = next, Refusers = refusers };
+        scope.Outbox.Send(next, new Message.ForwardedRequest(id, refused.Request, refused.ForwardedAt));
+    }
+
+    /// <summary>Stops waiting for a refused request, because this node coordinates it instead.</summary>
+    public void Withdraw(OperationId id) => _pendingRequests.Remove(id);
+
     public void Handle(NodeTimer.ForwardTimeout timer)
     {
         FailWithTimeout(timer.Operation);
@@ -67,9 +81,13 @@ internal sealed class RequestForwarder(NodeScope scope, PeerProber peers, Respon
         {
             peers.RecordTimeout(forwarded.Coordinator);
             var silent = new Participation(forwarded.Primaries, [], [], [forwarded.Coordinator], 0);
-            responses.RespondToClient(new ClientResponse.TimedOut(id, forwarded.Coordinator, silent, forwarded.Kind, scope.Now - forwarded.ForwardedAt));
+            responses.RespondToClient(new ClientResponse.TimedOut(id, forwarded.Coordinator, silent, forwarded.Request.Kind, scope.Now - forwarded.ForwardedAt));
         }
     }
 
-    private readonly record struct PendingForward(OperationKind Kind, ImmutableArray<NodeId> Primaries, NodeId Coordinator, Instant ForwardedAt);
+    /// <summary>A forwarded request that has no response yet.</summary>
+    /// <param name="Refusers">The full replicas that refused the request before it went to this coordinator.</param>
+    public readonly record struct PendingForward(
+        ClientRequest Request, ImmutableArray<NodeId> Primaries, NodeId Coordinator, Instant ForwardedAt,
+        ImmutableArray<NodeId> Refusers);
 }

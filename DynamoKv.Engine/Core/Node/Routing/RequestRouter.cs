@@ -125,6 +125,10 @@ internal sealed class RequestRouter(
         {
             Relay(message, FindFirstReachable(GetLaterPrimaries(primaries)), primaries, sender);
         }
+        else if (ShouldHandBack(message.Request))
+        {
+            HandBack(message, primaries);
+        }
         else if (FindReplicaToPassOnTo(message.Request) is { } next)
         {
             Relay(message, next, primaries, sender);
@@ -139,6 +143,23 @@ internal sealed class RequestRouter(
             var refusal = CreateRefusal(message.Operation, primaries, reason);
             scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refusal));
         }
+    }
+
+    /// <summary>Delivers a response, or tries another replica if a full one has handed the request back.</summary>
+    public void Handle(Message.ForwardedResponse message)
+    {
+        // A replica that hands a request back has not coordinated it, so it reports no required responses.
+        if (message.Response is ClientResponse.QuorumMissed { IsDiskFull: true, Replicas.Required: 0 } refusal
+            && Forwarder.Find(message.Operation) is { } pending && MayStartAtAnyReplica(pending.Request))
+        {
+            var isDuplicate = pending.Refusers.Contains(refusal.Coordinator);
+            if (isDuplicate || (refusal.Coordinator == pending.Coordinator && TryAnotherReplica(pending)))
+            {
+                return;
+            }
+        }
+
+        Forwarder.Handle(message);
     }
 
     /// <summary>Routes requests that arrived together, so that puts can share messages (docs/adr/0036).</summary>
@@ -235,6 +256,49 @@ internal sealed class RequestRouter(
         request.Kind != OperationKind.Get && coordinator.IsDiskFull && primaries.Contains(scope.Self)
         && (request is not ClientRequest.Delete delete || IsConditionalWrite(request)
             || coordinator.LacksSpaceFor(delete));
+
+    // These policies may start in the middle of the preference list, where a relay to later replicas would miss the
+    // earlier ones. Only the entry node knows which replicas it has tried, so a full replica hands the request back.
+    private bool MayStartAtAnyReplica(ClientRequest request) => !IsConditionalWrite(request)
+        && scope.Options.Coordinator is CoordinatorChoice.AnyReplica or CoordinatorChoice.FastestOfLastRead;
+
+    private bool ShouldHandBack(ClientRequest forwarded) =>
+        MayStartAtAnyReplica(forwarded) && ShouldPassOn(forwarded, GetRequestedPrimaries(forwarded));
+
+    // The claim keeps this node from executing a duplicate once it has space, after another replica has coordinated.
+    private void HandBack(Message.ForwardedRequest message, ImmutableArray<NodeId> primaries)
+    {
+        if (coordinator.TryClaim(message.Request))
+        {
+            var self = new Participation(primaries, [], [scope.Self], [], 0);
+            var refusal = new ClientResponse.QuorumMissed(
+                message.Operation, scope.Self, self, message.Request.Kind, MayBeSeen: false);
+            scope.Outbox.Send(
+                message.Operation.Entry,
+                new Message.ForwardedResponse(message.Operation, refusal with { IsDiskFull = true }));
+        }
+    }
+
+    // Each replica is tried at most once, so the request cannot circle.
+    private bool TryAnotherReplica(RequestForwarder.PendingForward refused)
+    {
+        var (request, primaries) = (refused.Request, refused.Primaries);
+        var untried = primaries.Remove(refused.Coordinator).RemoveAll(node => refused.Refusers.Contains(node));
+        if (untried.Contains(scope.Self) && !IsWithheld(request) && !ShouldPassOn(request, primaries))
+        {
+            Forwarder.Withdraw(request.Operation);
+            coordinator.Start(request, scope.Self);
+            return true;
+        }
+
+        if (FindFirstAvailable(untried.Remove(scope.Self)) is not { } next)
+        {
+            return false;
+        }
+
+        Forwarder.Redirect(refused, next);
+        return true;
+    }
 
     private NodeId? FindReplicaToPassOnTo(ClientRequest forwarded) =>
         GetRequestedPrimaries(forwarded) is var primaries && ShouldPassOn(forwarded, primaries)
