@@ -38,7 +38,7 @@ public sealed class FullReplicaRoutingTests
         var responses = PutThroughEveryNode(run);
 
         Assert.All(responses, response => Assert.True(FailedResponses.IsUnapplied(response)));
-        var forwards = run.GetEvents<WorldEvent.MessageSent>().Select(sent => sent.Message)
+        var forwards = run.Log.Select(entry => (entry.What as WorldEvent.MessageSent)?.Message)
             .OfType<Message.ForwardedRequest>().CountBy(forwarded => forwarded.Operation);
         Assert.All(forwards, count => Assert.InRange(count.Value, 2, 3));
     }
