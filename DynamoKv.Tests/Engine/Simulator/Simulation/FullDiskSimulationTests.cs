@@ -300,7 +300,7 @@ public sealed class FullDiskSimulationTests
         while (remaining.TryPeek(out var next) && refusals < 10)
         {
             MeasureDisks();
-            if (Send(run, run.Nodes.ElementAt(remaining.Count % 3), Delete(next)) is ClientResponse.Deleted)
+            if (Send(run, run.Nodes[remaining.Count % 3], Delete(next)) is ClientResponse.Deleted)
             {
                 remaining.Dequeue();
             }
