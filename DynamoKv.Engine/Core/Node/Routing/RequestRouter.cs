@@ -157,6 +157,9 @@ internal sealed class RequestRouter(
             {
                 return;
             }
+
+            var tried = new Participation(pending.Primaries, [], pending.Refusers.Add(pending.Coordinator), [], 1);
+            message = message with { Response = refusal with { Replicas = tried } };
         }
 
         Forwarder.Handle(message);
