@@ -23,9 +23,10 @@ internal sealed class SimulatedDisk(
     /// <inheritdoc/>
     public NodeId Node => inner.Node;
 
-    bool IReplicaStore.IsFull => hasReserve && faults.IsFull;
+    bool IReplicaStore.IsFull => hasReserve && (faults.IsFull || inner.IsFull);
 
-    ReserveLevel IReplicaStore.ReserveLevel => hasReserve ? faults.ReserveLevel : ReserveLevel.Unused;
+    ReserveLevel IReplicaStore.ReserveLevel =>
+        hasReserve ? (ReserveLevel)Math.Max((int)faults.ReserveLevel, (int)inner.ReserveLevel) : ReserveLevel.Unused;
 
     /// <inheritdoc/>
     public StoreStatistics Statistics =>
