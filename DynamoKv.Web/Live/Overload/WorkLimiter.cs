@@ -103,7 +103,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     /// <exception cref="NodeBusyException">The queue of large puts is full.</exception>
     public async Task<int?> WaitAsync(WaitingWork work, TimeSpan timeout, CancellationToken cancellation)
     {
-        var arrivedAt = Now;
+        (work.ArrivedAt, work.Timeout) = (Now, timeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : timeout);
         if (!TryEnqueue(work))
         {
             return null;
@@ -117,7 +117,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         }
 
         // On a busy machine, this thread can resume long after the work was granted its turn.
-        var isLate = timeout != Timeout.InfiniteTimeSpan && Now - arrivedAt > timeout;
+        var isLate = Now - work.ArrivedAt > work.Timeout;
         if (granted is not null && !isLate && !cancellation.IsCancellationRequested)
         {
             return granted;
@@ -238,7 +238,19 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         }
         else
         {
-            Withdraw(work);
+            Expire(work);
+        }
+    }
+
+    private void Expire(WaitingWork work)
+    {
+        lock (_gate)
+        {
+            if (_queue.TryRemove(work))
+            {
+                _queue.RecordExpiry(work, Now);
+                work.SetResult(null);
+            }
         }
     }
 
@@ -269,7 +281,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
 
     private void StartWaitingWork()
     {
-        while (_queue.FindNext(_limit.Value) is { } next)
+        while (_queue.FindNext(_limit.Value, Now) is { } next)
         {
             Grant(next);
         }
@@ -286,8 +298,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     private void Start(WorkLane lane, int weight)
     {
         var now = Now;
-        _queue.AddInFlight(lane, weight);
-        _queue.GetProgress(lane).RecordStart(now);
+        _queue.RecordStart(lane, weight, now);
         _limit.RecordStart(_queue.InFlight, now);
     }
 

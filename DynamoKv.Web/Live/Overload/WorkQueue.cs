@@ -27,6 +27,11 @@ internal sealed class WaitingWork(WorkLane lane, Func<int> weigh, int bytes)
 
     public int Bytes => bytes;
 
+    public TimeSpan ArrivedAt { get; set; }
+
+    /// <summary>The longest time that the work may wait.</summary>
+    public TimeSpan Timeout { get; set; }
+
     /// <summary>True until the work has had its one chance to start as a probe.</summary>
     public bool MayProbe { get; set; }
 
@@ -35,9 +40,9 @@ internal sealed class WaitingWork(WorkLane lane, Func<int> weigh, int bytes)
 }
 
 /// <summary>
-/// Shares a limit between the lanes. Each lane is FIFO, and free capacity goes to the first lane that can use it. No
-/// lane starves, because each may always use a quarter of the limit, or run one item of any size, in addition to
-/// its stalled work. Not thread-safe.
+/// Shares a limit between the lanes. Free capacity goes to the first lane that can use it, and within a lane to the
+/// work that its <see cref="LaneOrder"/> selects. No lane starves, because each may always use a quarter of the
+/// limit, or run one item of any size, in addition to its stalled work. Not thread-safe.
 /// </summary>
 /// <param name="maxStreamWeight">The upper bound on the weight in flight in <see cref="WorkLane.Stream"/>.</param>
 internal sealed class WorkQueue(int maxStreamWeight)
@@ -46,6 +51,7 @@ internal sealed class WorkQueue(int maxStreamWeight)
 
     private readonly LinkedList<WaitingWork>[] _waiting = [new(), new(), new(), new()];
     private readonly LaneProgress[] _progress = [new(), new(), new(), new()];
+    private readonly LaneOrder[] _orders = [new(), new(), new(), new()];
 
     /// <summary>The total weight in flight.</summary>
     public int InFlight { get; private set; }
@@ -58,6 +64,22 @@ internal sealed class WorkQueue(int maxStreamWeight)
 
     /// <summary>Returns true if new work can start without overtaking any work of its lane.</summary>
     public bool CanStart(WorkLane lane, int weight, int limit) => CountWaiting(lane) == 0 && Fits(lane, weight, limit);
+
+    public void RecordStart(WorkLane lane, int weight, TimeSpan now)
+    {
+        AddInFlight(lane, weight);
+        GetProgress(lane).RecordStart(now);
+        _orders[(int)lane].RecordStart(now);
+    }
+
+    /// <summary>Records that the work waited for its whole timeout. Large puts and streams keep their order.</summary>
+    public void RecordExpiry(WaitingWork work, TimeSpan now)
+    {
+        if (work.Lane is WorkLane.Small or WorkLane.LargeGet)
+        {
+            _orders[(int)work.Lane].RecordExpiry(work.Timeout, now);
+        }
+    }
 
     public void AddInFlight(WorkLane lane, int weight)
     {
@@ -85,13 +107,19 @@ internal sealed class WorkQueue(int maxStreamWeight)
     }
 
     /// <summary>Returns the work that should start next, or null if none fits.</summary>
-    public WaitingWork? FindNext(int limit)
+    public WaitingWork? FindNext(int limit, TimeSpan now)
     {
         foreach (var lane in _waiting)
         {
-            if (lane.First?.Value is { } first && Fits(first.Lane, first.Weight, limit))
+            if (lane is not { First.Value: var oldest, Last.Value: var newest })
             {
-                return first;
+                continue;
+            }
+
+            var next = _orders[(int)oldest.Lane].StartsNewest(oldest, lane.Count, now) ? newest : oldest;
+            if (Fits(next.Lane, next.Weight, limit))
+            {
+                return next;
             }
         }
 

@@ -14,9 +14,10 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
     private readonly PriorityQueue<Action, (TimeSpan At, long Order)> _events = new();
     private readonly DeterministicRandom _random = new(seed);
     private readonly List<TimeSpan> _latencies = [];
+    private readonly List<TimeSpan> _waits = [];
     private TimeSpan _now, _serverFreeAt;
     private long _eventCount;
-    private int _timeouts;
+    private int _timeouts, _refusals;
 
     public IReadOnlyList<EntryNode> Nodes { get; } = [.. Enumerable.Range(0, nodeCount).Select(_ => new EntryNode())];
 
@@ -32,11 +33,40 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
     /// <summary>If false, every client's request starts at once.</summary>
     public bool IsLimited { get; init; } = true;
 
+    /// <summary>How long a request may wait to start before it is refused, or null for no limit.</summary>
+    public TimeSpan? WaitTimeout { get; init; }
+
+    /// <summary>If true, the nodes' queues are never told of an expiry, so they keep the order of arrival.</summary>
+    public bool KeepsArrivalOrder { get; init; }
+
+    /// <summary>Stops the cluster from finishing any work for a while.</summary>
+    public void Pause(double seconds) =>
+        _serverFreeAt = (_serverFreeAt > _now ? _serverFreeAt : _now) + TimeSpan.FromSeconds(seconds);
+
+    /// <summary>Sends requests to the first node at a fixed mean rate, regardless of the responses.</summary>
+    public Period Offer(double rate, double seconds)
+    {
+        for (var at = 0.0; at < seconds; at -= Math.Log(1 - _random.NextDouble()) / rate)
+        {
+            Schedule(TimeSpan.FromSeconds(at), () =>
+            {
+                Arrive(Nodes[0]);
+                StartRequests(Nodes[0]);
+            });
+        }
+
+        return Run(seconds);
+    }
+
     public void SetClients(int perNode)
     {
         foreach (var node in Nodes)
         {
             node.Clients = perNode;
+            while (node.Requests > perNode && node.Queue.FindNext(int.MaxValue, _now) is { } surplus)
+            {
+                node.Queue.TryRemove(surplus);
+            }
         }
     }
 
@@ -45,7 +75,8 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
     {
         var end = _now + TimeSpan.FromSeconds(seconds);
         _latencies.Clear();
-        _timeouts = 0;
+        _waits.Clear();
+        (_timeouts, _refusals) = (0, 0);
         foreach (var node in Nodes)
         {
             node.Successes = 0;
@@ -60,14 +91,51 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
 
         _now = end;
         _latencies.Sort();
-        return new Period(_latencies.Count / seconds, _timeouts, _latencies.ElementAtOrDefault(_latencies.Count / 2));
+        _waits.Sort();
+        return new Period(
+            _latencies.Count / seconds, _timeouts, _latencies.ElementAtOrDefault(_latencies.Count / 2), _refusals,
+            _waits.ElementAtOrDefault(_waits.Count / 2));
+    }
+
+    private void Arrive(EntryNode node)
+    {
+        var work = new WaitingWork(WorkLane.Small, () => 1, 0) { ArrivedAt = _now, Timeout = WaitTimeout ?? default };
+        node.Queue.Enqueue(work);
+        if (WaitTimeout is { } timeout)
+        {
+            Schedule(timeout, () => Expire(node, work));
+        }
+    }
+
+    private void Expire(EntryNode node, WaitingWork work)
+    {
+        if (!node.Queue.TryRemove(work))
+        {
+            return;
+        }
+
+        _refusals++;
+        if (!KeepsArrivalOrder)
+        {
+            node.Queue.RecordExpiry(work, _now);
+        }
+
+        StartRequests(node);
     }
 
     private void StartRequests(EntryNode node)
     {
-        while (node.InFlight < node.Clients && (!IsLimited || node.InFlight < node.Limit.Value))
+        while (node.Requests < node.Clients)
         {
-            node.Limit.RecordStart(++node.InFlight, _now);
+            Arrive(node);
+        }
+
+        while (node.Queue.FindNext(IsLimited ? node.Limit.Value : int.MaxValue, _now) is { } work)
+        {
+            node.Queue.TryRemove(work);
+            node.Queue.RecordStart(WorkLane.Small, 1, _now);
+            node.Limit.RecordStart(node.InFlight, _now);
+            _waits.Add(_now - work.ArrivedAt);
             var startedAt = _now;
             var latency = _random.NextDouble() < LostShare ? TimeSpan.MaxValue : Enqueue() + Delay;
             if (latency > FallbackAfter + Delay && latency < TimeSpan.MaxValue)
@@ -93,7 +161,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
             node.Limit.RecordTimeout(startedAt, _now, node.InFlight);
         }
 
-        node.InFlight--;
+        node.Queue.AddInFlight(WorkLane.Small, -1);
         StartRequests(node);
     }
 
@@ -114,11 +182,18 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
 
         public int Clients { get; set; }
 
-        public int InFlight { get; set; }
+        public WorkQueue Queue { get; } = new(maxStreamWeight: 0);
+
+        public int InFlight => Queue.InFlight;
+
+        /// <summary>The requests that wait or are in flight.</summary>
+        public int Requests => InFlight + Queue.CountWaiting(WorkLane.Small);
 
         public int Successes { get; set; }
     }
 
     /// <param name="Rate">The successful requests per second.</param>
-    internal sealed record Period(double Rate, int Timeouts, TimeSpan Median);
+    /// <param name="Median">The median time from the start of a successful request to its response.</param>
+    /// <param name="MedianWait">The median time that the started requests waited before their start.</param>
+    internal sealed record Period(double Rate, int Timeouts, TimeSpan Median, int Refusals, TimeSpan MedianWait);
 }
