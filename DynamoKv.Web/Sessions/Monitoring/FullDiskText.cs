@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Replicas;
+
 namespace DynamoKv.Web.Sessions.Monitoring;
 
 /// <summary>Describes the full members that refuse deletes or have stopped, and names their ways out.</summary>
@@ -7,9 +9,11 @@ namespace DynamoKv.Web.Sessions.Monitoring;
 internal sealed class FullDiskText(
     IReadOnlyDictionary<NodeId, NodeSnapshot?> statuses, Func<NodeId, FullDiskOutage> getOutage, NodeOptions options)
 {
-    private const string SmallDeletes = "deletes that free less than 4 KiB";
     private const string GrowDisk = "enlarge the volume, or move the data folder to a larger disk.";
     private const string MakeSpace = "delete large values, " + GrowDisk;
+
+    private static readonly string SmallDeletes = string.Create(
+        CultureInfo.InvariantCulture, $"deletes that free less than {DiskReserveRules.MinFreedBytes >> 10} KiB");
 
     private readonly NodeSnapshot[] _responding = [.. statuses.Values.OfType<NodeSnapshot>().OrderBy(one => one.Self)];
 
