@@ -5,7 +5,7 @@ namespace DynamoKv.Web.Live.Overload;
 /// supplies the time. It is not thread-safe.
 /// </summary>
 /// <remarks>
-/// The newest request goes first only while requests expire and the queue is too long to be served in time even at the
+/// The newest request goes first once requests expire and the queue is too long to be served in time even at the
 /// lane's best recent rate. Expiry alone is not enough. Clients that wait for each response would overtake the others
 /// forever, so the order would itself cause the expiry that keeps it in effect.
 /// </remarks>
@@ -14,18 +14,23 @@ internal sealed class LaneOrder
     // After a pause, the queue holds one timeout's worth of requests, and the oldest can still be served.
     private const double Margin = 1.25;
 
+    // Starting the newest first shortens the queue, although the overload continues. The order therefore stays for this
+    // many timeouts, unless the queue falls to half of what can be served. Then the order of arrival is tried again.
+    private const int TimeoutsToHold = 2;
+
     private static readonly TimeSpan WindowLength = TimeSpan.FromMilliseconds(500);
 
-    // The starts in each recent window. The highest count ignores a pause that is shorter than all the windows.
-    private readonly int[] _starts = new int[12];
+    // The responses in each recent window. The highest count ignores a pause that is shorter than all the windows.
+    private readonly int[] _responses = new int[12];
     private long _currentWindow;
     private TimeSpan _expiredTimeout; // The longest timeout of the requests that are expiring.
     private TimeSpan _expiresUntil;
+    private TimeSpan _startsNewestUntil;
 
-    public void RecordStart(TimeSpan now)
+    public void RecordResponse(TimeSpan now)
     {
         AdvanceWindow(now);
-        _starts[_currentWindow % _starts.Length]++;
+        _responses[_currentWindow % _responses.Length]++;
     }
 
     public void RecordExpiry(TimeSpan timeout, TimeSpan now)
@@ -46,15 +51,25 @@ internal sealed class LaneOrder
         }
 
         AdvanceWindow(now);
-        return waiting > Margin * _starts.Max() * (_expiredTimeout / WindowLength);
+        var servable = _responses.Max() * (_expiredTimeout / WindowLength);
+        if (waiting > Margin * servable)
+        {
+            _startsNewestUntil = now + (TimeoutsToHold * _expiredTimeout);
+        }
+        else if (waiting < servable / 2)
+        {
+            _startsNewestUntil = now;
+        }
+
+        return now < _startsNewestUntil;
     }
 
     private void AdvanceWindow(TimeSpan now)
     {
         var window = now.Ticks / WindowLength.Ticks;
-        for (var next = Math.Max(_currentWindow + 1, window - _starts.Length + 1); next <= window; next++)
+        for (var next = Math.Max(_currentWindow + 1, window - _responses.Length + 1); next <= window; next++)
         {
-            _starts[next % _starts.Length] = 0;
+            _responses[next % _responses.Length] = 0;
         }
 
         _currentWindow = window;

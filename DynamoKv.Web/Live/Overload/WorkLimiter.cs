@@ -125,7 +125,12 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
 
         Release(work.Lane, granted ?? 0);
         cancellation.ThrowIfCancellationRequested();
-        CountRefusal();
+        lock (_gate)
+        {
+            _queue.RecordExpiry(work, Now);
+            CountRefusal();
+        }
+
         return null;
     }
 
@@ -152,7 +157,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         lock (_gate)
         {
             var now = Now;
-            _queue.GetProgress(lane).RecordResponse(startedAt, now, isSuccess);
+            _queue.RecordResponse(lane, startedAt, now, isSuccess);
 
             // Other failures can be immediate, and then say nothing about the load.
             if (isSuccess)
@@ -238,19 +243,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         }
         else
         {
-            Expire(work);
-        }
-    }
-
-    private void Expire(WaitingWork work)
-    {
-        lock (_gate)
-        {
-            if (_queue.TryRemove(work))
-            {
-                _queue.RecordExpiry(work, Now);
-                work.SetResult(null);
-            }
+            Withdraw(work);
         }
     }
 

@@ -69,7 +69,12 @@ internal sealed class WorkQueue(int maxStreamWeight)
     {
         AddInFlight(lane, weight);
         GetProgress(lane).RecordStart(now);
-        _orders[(int)lane].RecordStart(now);
+    }
+
+    public void RecordResponse(WorkLane lane, TimeSpan startedAt, TimeSpan now, bool isSuccess)
+    {
+        GetProgress(lane).RecordResponse(startedAt, now, isSuccess);
+        _orders[(int)lane].RecordResponse(now);
     }
 
     /// <summary>Records that the work waited for its whole timeout. Large puts and streams keep their order.</summary>

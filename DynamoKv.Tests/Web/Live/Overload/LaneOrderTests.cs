@@ -9,6 +9,7 @@ public sealed class LaneOrderTests
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     [Theory]
+    [InlineData(2, 1)]
     [InlineData(3, 1)]
     [InlineData(3, 2)]
     [InlineData(10, 3)]
@@ -16,7 +17,7 @@ public sealed class LaneOrderTests
     {
         var (inArrivalOrder, actual) = Compare(seed, model =>
         {
-            model.Offer(load * Capacity, 10);
+            model.Offer(load * Capacity, 15);
             return model.Offer(load * Capacity, 10);
         });
 
@@ -70,6 +71,18 @@ public sealed class LaneOrderTests
         model.Offer(0.95 * Capacity, 2 * Timeout.TotalSeconds);
 
         Assert.Equal(0, model.Offer(0.95 * Capacity, 20).Refusals);
+    }
+
+    [Fact]
+    public void Refusals_end_when_the_waiting_clients_become_few_enough_to_be_served_in_order()
+    {
+        var model = new QueueingModel(nodeCount: 1, seed: 1) { Capacity = Capacity, WaitTimeout = Timeout };
+        model.SetClients(6_000);
+        Assert.InRange(model.Run(20).MedianWait, TimeSpan.Zero, Timeout / 4);
+        model.SetClients(1_500);
+        model.Run(3 * Timeout.TotalSeconds);
+
+        Assert.Equal(0, model.Run(20).Refusals);
     }
 
     [Fact]

@@ -161,6 +161,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
             node.Limit.RecordTimeout(startedAt, _now, node.InFlight);
         }
 
+        node.Queue.RecordResponse(WorkLane.Small, startedAt, _now, isSuccess);
         node.Queue.AddInFlight(WorkLane.Small, -1);
         StartRequests(node);
     }
