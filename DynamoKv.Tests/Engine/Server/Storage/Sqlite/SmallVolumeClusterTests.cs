@@ -68,7 +68,7 @@ public sealed class SmallVolumeClusterTests : IDisposable
             keys.AddRange(added);
         }
 
-        // Each portion takes every fourth key, so that it empties no page by itself.
+        // Each portion takes every fourth key, so that no single portion empties a page.
         for (var portion = 0; portion < 3; portion++)
         {
             foreach (var chunk in keys.Where((_, index) => index % 4 == portion).Chunk(KeysPerRound))
