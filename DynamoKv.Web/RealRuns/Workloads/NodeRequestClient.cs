@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using DynamoKv.Client;
+using DynamoKv.Client.Retries;
 using DynamoKv.Client.Transport;
 using DynamoKv.Web.Api.Data;
 
@@ -35,13 +36,16 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
         }
         catch (DynamoKvException error)
         {
+            // A write throws only if it was certainly not applied.
+            var isRetryable = RetryableErrors.AllowsFailover(error);
             return error switch
             {
-                { Details: not null } => ToResult(error.Details, [], error),
+                { Details: not null } => ToResult(error.Details, [], error, isRetryable),
                 { Error: DynamoKvError.InvalidRequest } => new SendResult(
                     new ObservedResponse(ClientOutcome.NotDone) { IsRejection = true, Error = error.Message },
                     MayHaveArrived: false),
                 { Error: DynamoKvError.Unreachable or DynamoKvError.Unavailable } => SendResult.NotAccepted,
+                _ when isRetryable && request is not ClientRequest.Get => SendResult.NotAccepted,
                 _ => SendResult.ConnectionBroken,
             };
         }
@@ -117,7 +121,8 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
             : client.DeleteAsync(context, options, cancellationToken);
     }
 
-    private static SendResult ToResult(string? header, IReadOnlyList<StoredSibling> values, DynamoKvException? error)
+    private static SendResult ToResult(
+        string? header, IReadOnlyList<StoredSibling> values, DynamoKvException? error, bool isRetryable = false)
     {
         var details = OperationDetails.Parse(header ?? throw Malformed("no details"));
         var outcome = details.Result switch
@@ -141,6 +146,7 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
             Versions = [.. versions.OrderBy(version => version.Dot)],
             IsNothingToDelete = details.Result == OperationDetails.NothingToDelete,
             IsRejection = details.Result == OperationDetails.Rejected,
+            IsRetryable = isRetryable,
             Error = error?.Message,
         });
     }

@@ -21,7 +21,6 @@ internal sealed class RealClientHost : IClientHost
     private readonly HashRing _ring;
     private readonly int _replicaCount;
     private readonly ClientLatencySampler _latency;
-    private readonly NamedClientPool _clients;
     private readonly AttemptLog _log = new();
     private readonly LatencyRecorder _lateness = new();
 
@@ -34,7 +33,7 @@ internal sealed class RealClientHost : IClientHost
         RootRandom = new DeterministicRandom(scenario.Seed);
         Nodes = new NodeTable(scenario.Members);
         _latency = new ClientLatencySampler(scenario.Network.Client, Nodes, RootRandom);
-        _clients = new NamedClientPool(this, scenario.Clients ?? new ClientOptions(), maxRecords: 0);
+        Clients = new NamedClientPool(this, scenario.Clients ?? new ClientOptions(), maxRecords: 0);
     }
 
     public Instant Now { get; private set; } = new(-1);
@@ -46,6 +45,8 @@ internal sealed class RealClientHost : IClientHost
     public EventQueue Queue { get; } = new();
 
     public bool IsTracing => true;
+
+    public NamedClientPool Clients { get; }
 
     public IReadOnlyList<ObservedAttempt> Attempts => _log.Attempts;
 
@@ -141,15 +142,15 @@ internal sealed class RealClientHost : IClientHost
     {
         if (result.Response is { } response)
         {
-            CrossLink(operation, isResponse: true, () => _clients.HandleReply(ToReply(operation, response)));
+            CrossLink(operation, isResponse: true, () => Clients.HandleReply(ToReply(operation, response)));
         }
         else if (!result.MayHaveArrived && _log.IsAwaited(operation))
         {
-            _clients.OnRequestRejected(operation, SampleClientLatency(operation.Entry));
+            Clients.OnRequestRejected(operation, SampleClientLatency(operation.Entry));
         }
         else
         {
-            _clients.BreakConnection(operation);
+            Clients.BreakConnection(operation);
         }
     }
 
@@ -190,7 +191,7 @@ internal sealed class RealClientHost : IClientHost
             return false;
         }
 
-        Schedule(end, () => _clients.BreakConnection(operation));
+        Schedule(end, () => Clients.BreakConnection(operation));
         return true;
     }
 
@@ -206,6 +207,7 @@ internal sealed class RealClientHost : IClientHost
             Siblings = isRead ? [.. response.Versions.Select(ToSibling)] : default(ImmutableArray<Sibling>),
             Written = response.Written,
             IsRejection = response.IsRejection,
+            IsRetryable = response.IsRetryable,
         };
     }
 

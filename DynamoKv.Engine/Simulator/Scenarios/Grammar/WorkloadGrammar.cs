@@ -40,7 +40,8 @@ internal static class WorkloadGrammar
             CreateMixCodec(), part => part.Mix, (part, mix) => part with { Mix = mix }),
         WorkloadFields.Define("put", "Settings for the clients' writes.", CreatePutCodec(), part => new PutSettings(part.Puts, part.ValueBytes, part.Values),
             (part, put) => part with { Puts = put.Mode, ValueBytes = put.ValueBytes, Values = put.Values }),
-        WorkloadFields.Define<ClientRetry>("retry", "Makes clients retry a request on the next node after a timeout. The outcome of the timed-out attempt remains unknown.",
+        WorkloadFields.Define<ClientRetry>("retry",
+            "Makes clients retry a failed request on the next node. The outcome of a timed-out attempt stays unknown.",
             CreateRetryCodec(), part => part.Retry!,
             (part, retry) => part with { Retry = retry }),
         WorkloadFields.Define("request", "Options for every request.", ScriptGrammar.RequestOptionsCodec, part => part.Request, (part, request) => part with { Request = request }),
@@ -112,7 +113,7 @@ internal static class WorkloadGrammar
         PutFields.Define("value_bytes", "Minimum value size in bytes.", ScalarCodecs.Integer(0, 1_000_000), part => part.ValueBytes, (part, bytes) => part with { ValueBytes = bytes }));
 
     private static MappingCodec<ClientRetry> CreateRetryCodec() => new(
-        "workload.retry", "Makes clients retry a request on the next node after a timeout.", RetryFields.Defaults,
+        "workload.retry", "Makes clients retry a failed request on the next node.", RetryFields.Defaults,
         RetryFields.Define("max", "Maximum number of retries.", ScalarCodecs.Integer(0, 1_000), retry => retry.Max, (retry, max) => retry with { Max = max }),
         RetryFields.Define("timeout", "Timeout for each attempt.", ScalarCodecs.Duration, retry => retry.Timeout, (retry, timeout) => retry with { Timeout = timeout }),
         RetryFields.Define("backoff", "Delay before the first retry. The delay doubles with each further retry.", ScalarCodecs.Duration, retry => retry.Backoff,
@@ -122,7 +123,14 @@ internal static class WorkloadGrammar
             (retry, share) => retry with { Jitter = share }),
         RetryFields.Define("budget",
             "Fraction of a retry that each operation adds to the clients' shared retry budget. The budget starts at its maximum of 10. Clients stop retrying when it is empty.",
-            ScalarCodecs.Fraction, retry => retry.Budget, (retry, share) => retry with { Budget = share }));
+            ScalarCodecs.Fraction, retry => retry.Budget, (retry, share) => retry with { Budget = share }),
+        RetryFields.DefineOptional("policy",
+            "Which failures clients retry. With `dotnet_client`, they retry what the .NET client retries: reads, and "
+            + "writes that were certainly not applied. With `timeouts`, they retry every request that got no "
+            + "response, but none that a node refused. Defaults to `timeouts`, with a warning if a node refuses one.",
+            ScalarCodecs.Choice(
+                ("timeouts", RetryPolicyKind.Timeouts), ("dotnet_client", RetryPolicyKind.DotNetClient)),
+            retry => retry.Policy, (retry, policy) => retry with { Policy = policy }));
 
     private static bool IsReadModifyWrite(PutSettings part) => part.Mode is PutMode.AddToSet or PutMode.Replace;
 

@@ -27,7 +27,7 @@ public sealed record ClientOptions
     public int MaxWaiting { get; init; } = 10_000;
 }
 
-/// <summary>Retries a timed-out request on the next node. The earlier attempt's outcome stays unknown.</summary>
+/// <summary>Retries a failed request on the next node. The outcome of a timed-out attempt stays unknown.</summary>
 /// <param name="Max">The number of retries after the first attempt.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientRetry(int Max, TimeSpan Timeout)
@@ -46,8 +46,18 @@ public sealed record ClientRetry(int Max, TimeSpan Timeout)
     /// </summary>
     public double Budget { get; init; } = 1;
 
+    /// <summary>The failures to retry. Null retries timeouts, and warns if a node refuses a request.</summary>
+    internal RetryPolicyKind? Policy { get; init; }
+
+    internal bool FollowsDotNetClient => Policy == RetryPolicyKind.DotNetClient;
+
     /// <summary>Formats the policy, for example "retry: { max: 1, timeout: 250ms }".</summary>
-    public string ToScenarioLine() => $"retry: {{ max: {FormatNumber(Max)}, timeout: {FormatDuration(Timeout)}{BackoffFields}{BudgetField} }}";
+    public string ToScenarioLine() =>
+        $"retry: {{ max: {FormatNumber(Max)}, timeout: {FormatDuration(Timeout)}"
+        + $"{BackoffFields}{BudgetField}{PolicyField} }}";
+
+    private string PolicyField =>
+        Policy is null ? "" : $", policy: {(FollowsDotNetClient ? "dotnet_client" : "timeouts")}";
 
     private string BackoffFields => Backoff == TimeSpan.Zero ? ""
         : $", backoff: {FormatDuration(Backoff)}, longest_backoff: {FormatDuration(LongestBackoff)}, jitter: {FormatNumber(Jitter)}";

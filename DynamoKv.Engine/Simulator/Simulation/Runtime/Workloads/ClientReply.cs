@@ -14,6 +14,9 @@ internal readonly record struct ClientReply(OperationId Operation, NodeId Coordi
     /// <summary>True if the node refused the request or was overloaded.</summary>
     public bool IsRejection { get; init; }
 
+    /// <summary>True if the .NET client would send the request again.</summary>
+    public bool IsRetryable { get; init; }
+
     public bool IsRead => !Siblings.IsDefault;
 
     /// <summary>Extracts the reply from a node's response.</summary>

@@ -39,6 +39,8 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
 
     public ScriptStep? CurrentStep => _currentOperation?.Step;
 
+    public bool IsReading => _inFlightRequest is ClientRequest.Get;
+
     /// <summary>Returns the context from the last read of the key, or null if the key was never read.</summary>
     public CausalContext? GetLastReadContext(Key key) => _lastReadContexts.GetValueOrDefault(key);
 
@@ -78,7 +80,11 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
             RecordRead(reply);
         }
 
-        if (_readBeforeWrite is null)
+        if (clients.RetryPolicy?.GetDelayAfterReply(_attemptNumber, reply) is { } pause)
+        {
+            ScheduleRetry(request, pause);
+        }
+        else if (_readBeforeWrite is null)
         {
             CompleteOperation(reply.Outcome, reply);
         }
@@ -144,7 +150,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
         _currentOperation!.HasUnknownWrite |= outcome == ClientOutcome.Unknown;
         clients.AttemptRecorder.RecordAbandonment(_recordIndex, outcome, outcome == ClientOutcome.NotDone ? host.Now : null);
         LogAbandoned(_currentOperation, request.Operation, GetLossReason(eventKind));
-        if (clients.RetryPolicy?.GetRetryDelay(_attemptNumber) is not { } pause)
+        if (clients.RetryPolicy?.GetDelayAfterLoss(_attemptNumber, outcome) is not { } pause)
         {
             // A rejection can be instantaneous, so pause to keep a closed-loop client from flooding the log.
             _attemptNumber = eventKind == RejectedEvent ? 0 : _attemptNumber;
@@ -156,9 +162,14 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
         }
         else
         {
-            _pendingRetry = request;
-            ScheduleEvent(RetryEvent, pause);
+            ScheduleRetry(request, pause);
         }
+    }
+
+    private void ScheduleRetry(ClientRequest request, TimeSpan delay)
+    {
+        _pendingRetry = request;
+        ScheduleEvent(RetryEvent, delay);
     }
 
     private void Retry(ClientRequest request)

@@ -88,7 +88,9 @@ internal sealed class NamedClientPool
             return false;
         }
 
-        session.HandleReply(ClientReply.From(response, needsWriteContext: session.CurrentStep is not null));
+        var reply = ClientReply.From(response, needsWriteContext: session.CurrentStep is not null);
+        var isRetryable = ClientOutcomeClassifier.IsRetryable(response, session.IsReading);
+        session.HandleReply(reply with { IsRetryable = isRetryable });
         return true;
     }
 
@@ -151,7 +153,7 @@ internal sealed class NamedClientPool
     /// <summary>Returns the context from a script step's response, or null if the step returned none.</summary>
     public CausalContext? GetStepContext(string step) => _scriptRunner.GetContext(step);
 
-    /// <summary>Returns the index of the node to send an attempt to, or null if no node is up.</summary>
+    /// <summary>Returns the index of the node to send an attempt to, or null if the client gives up.</summary>
     public int? SelectEntryNode(LogicalOperation logicalOperation, int attempt, int first)
     {
         if (attempt == 1 && logicalOperation.Step?.Via is null && Options.Coordination == Coordination.ClientDriven)
@@ -165,10 +167,12 @@ internal sealed class NamedClientPool
             }
         }
 
-        return FindFirstLiveNode(first);
+        // The .NET client also retries while every node is down, so each attempt must be refused separately.
+        return FindFirstLiveNode(first)
+            ?? (Options.Retry is { FollowsDotNetClient: true } ? first % _host.Nodes.Count : null);
     }
 
-    // A client whose node is down tries the following nodes in order, and gives up if all are down.
+    // A client whose node is down tries the following nodes in order.
     private int? FindFirstLiveNode(int first)
     {
         for (var tried = 0; tried < _host.Nodes.Count; tried++)

@@ -108,7 +108,7 @@ internal sealed class RandomScenarioGenerator
         MaybeAppendLine(() => $"  put: {PickRandom("{ context: none, value_bytes: 64 }", "{ modify: add_to_set }", "{ context: last_read }")}");
         MaybeAppendLine(
             () =>
-                $"  retry: {{ max: {NextInt(4)}, timeout: 300ms{PickRandom("", ", backoff: 100ms, jitter: 50%", ", backoff: 1s, longest_backoff: 4s, budget: 10%")} }}");
+                $"  retry: {{ max: {NextInt(4)}, timeout: 300ms{PickRandom("", ", backoff: 100ms, jitter: 50%, policy: dotnet_client", ", backoff: 1s, longest_backoff: 4s, budget: 10%")} }}");
         MaybeAppendLine(() => "  request: { r: 1, w: 1, timeout: 700ms, sloppy: true }");
         MaybeAppendLine(() => $"  coordination: {PickRandom("server_driven", "client_driven")}");
         AppendLine("  script:");
