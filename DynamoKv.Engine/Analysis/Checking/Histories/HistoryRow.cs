@@ -59,6 +59,9 @@ public sealed record HistoryRow
     /// <summary>Why the attempt did not succeed. It has no meaning for a successful attempt.</summary>
     internal FailureCause FailureCause { get; init; } = FailureCause.Other;
 
+    /// <summary>True if the client received a refusal, and another node could have served the request.</summary>
+    internal bool IsRefused { get; init; }
+
     /// <summary>The scheduled start time, or null if it equals the actual start time.</summary>
     public Instant? Intended { get; init; }
 

@@ -73,6 +73,9 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             Returned = IsResponseUndelivered ? null : _responseReceivedAt ?? ResponseSentAt,
             Outcome = GetOutcome(Response) is var outcome && IsResponseUndelivered && outcome == HistoryOutcome.Ok ? HistoryOutcome.Info : outcome,
             FailureCause = abandoned.GetValueOrDefault(request.Operation, FailureClassifier.Classify(Response)),
+            IsRefused = DeliveredResponse
+                is ClientResponse.Overloaded or ClientResponse.QuorumMissed { MayBeSeen: false }
+                or ClientResponse.Refused { Code: RejectionCode.NotInCluster },
             BeginLine = line,
             EndLine = IsResponseUndelivered ? 0 : EndLine,
             TieBreak = TieBreak.FromEvents(Client?.SentLine ?? line, EndLine),

@@ -18,6 +18,7 @@ internal static class ModelWarnings
     public const string SharedPlacement = "workload.keys.placement";
     public const string MultipliedClients = "workload.put";
     public const string FreeHotKey = "cluster.service.time";
+    public const string UnretriedRefusals = "workload.retry.policy";
 
     private const double MaxQueueFactor = 1.5;
 
@@ -39,6 +40,7 @@ internal static class ModelWarnings
             DoesPlacementMatter(file, history) ? SharedPlacement : null,
             DoAddedClientsCauseFailures(file, run) ? MultipliedClients : null,
             run.Impact is not null && IsHotKeyFree(file, history) ? FreeHotKey : null, // Only in simulations.
+            AreRefusalsNotRetried(file, history) ? UnretriedRefusals : null,
         }.OfType<string>(),
     ];
 
@@ -67,6 +69,8 @@ internal static class ModelWarnings
             + "filled a key with siblings. Set 'workload.clients' to a number, or 'workload.put: { modify: replace }'.",
         FreeHotKey => $"Unlimited capacity{where} hides the cost of a hot key. "
             + "Set 'cluster.service.time' to the time per request.",
+        UnretriedRefusals => $"Clients{where} retried only timeouts, and not the requests that a node refused. "
+            + "Set 'workload.retry.policy: dotnet_client' to retry as the .NET client does.",
         _ => $"The confidence intervals{where} hold for only one placement of the keys. "
             + "Set 'workload.keys.placement: per_seed' to vary it in simulations.",
     };
@@ -75,6 +79,11 @@ internal static class ModelWarnings
         cells.Max(cell => cell.Impact?.Impact?.Clients) is var (final, initial)
             ? string.Create(CultureInfo.InvariantCulture, $"grew from {initial:N0} to {final:N0}")
             : "multiplied";
+
+    // Background requests have no client, and ignore the retry settings.
+    private static bool AreRefusalsNotRetried(ScenarioFile file, History history) =>
+        file.Workload?.Retry is { Max: > 0, Policy: null }
+        && history.Rows.Any(row => row is { IsRefused: true, Process: not null });
 
     // Each client writes with the context of its own last read, which gets older as the clients get more numerous.
     private static bool DoAddedClientsCauseFailures(ScenarioFile file, SweepRun run) =>

@@ -8,6 +8,7 @@ namespace DynamoKv.Tests.Experiments.Sweeps;
 public sealed class ModelWarningsTests
 {
     private const string Header = "dynamokv: 1\nname: warned\nuntil: 3s\nsettle: 2s\n";
+    private const string Isolation = "for: 9s, partition: { shape: isolate, node: E }";
 
     [Fact]
     public void Latency_that_is_mostly_client_queueing_names_the_affected_cell()
@@ -54,6 +55,27 @@ public sealed class ModelWarningsTests
             """).Cells[0];
 
         Assert.Equal(isWarned, cell.Warnings.Contains(ModelWarnings.SharedPlacement));
+    }
+
+    [Theory]
+    [InlineData("max: 3", Isolation, true)]
+    [InlineData("max: 0", Isolation, false)]
+    [InlineData("max: 3, policy: timeouts", Isolation, false)]
+    [InlineData("max: 3, policy: dotnet_client", Isolation, false)]
+    [InlineData("max: 3", "for: 400ms, pause: { node: E }", false)]
+    public void Refusals_are_reported_only_if_retries_have_no_policy(string retry, string fault, bool isWarned)
+    {
+        var cell = TimelineTests.Run($$"""
+            dynamokv: 1
+            name: warned
+            until: 10s
+            settle: 2s
+            cluster: { profile: production, quorum: { sloppy: false } }
+            workload: { clients: auto, rate: { open: 20/s }, retry: { {{retry}} } }
+            faults: [ { id: out, at: 1s, {{fault}} } ]
+            """).Cells[0];
+
+        Assert.Equal(isWarned, cell.Warnings.Contains(ModelWarnings.UnretriedRefusals));
     }
 
     [Theory]
