@@ -90,7 +90,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             : setting == ExperimentSettings.Sites ? SetSites(count)
             : setting == ExperimentSettings.SiteLatency
                 ? Apply(File, [.. SiteLayout.GetLatencyPaths(File).Select(path => (path, value))])
-            : Apply(File, GetChanges(setting, value));
+            : Apply(AddedRetries.Prepare(File, setting.Path), GetChanges(setting, value));
     }
 
     /// <summary>Replaces the sweep with one over every R and W.</summary>
@@ -111,9 +111,10 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
 
         var others = SeparateAxes.Where((axis, position) => position != index && axis.Path != setting.Path).ToImmutableArray();
         var candidates = setting.Compared ?? setting.Options;
+        var prepared = AddedRetries.Prepare(AddedRetries.ReplaceSweep(File, others), setting.Path);
 
         // A field can be swept only if its section exists.
-        var (file, error) = new ScenarioTree(File with { Sweep = [] }).Set(
+        var (file, error) = new ScenarioTree(prepared with { Sweep = [] }).Set(
             setting.Path.EndsWith(".enabled", StringComparison.Ordinal) ? Get(setting) == "false" ? [(setting.Path, "true")] : []
             : setting == ExperimentSettings.Background && File.Cluster.Service is null
                 ? GetChanges(ExperimentSettings.Capacity, "2ms")
@@ -258,7 +259,10 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         : Apply(WithSweep(File, File.Sweep.SetItem(index, File.Sweep[index] with { Values = values })));
 
     private static ScenarioFile WithSweep(ScenarioFile file, ImmutableArray<SweepAxis> sweep) =>
-        file with { Sweep = sweep, AdaptsToSweep = sweep.Any(axis => DependentFields.Exist(axis.Path)) };
+        AddedRetries.ReplaceSweep(file, sweep) with
+        {
+            AdaptsToSweep = sweep.Any(axis => DependentFields.Exist(axis.Path)),
+        };
 
     // A comparison does not start with a value of N that would lower R or W.
     private static string? CheckValue(ScenarioFile file, ExperimentSetting setting, string value) =>

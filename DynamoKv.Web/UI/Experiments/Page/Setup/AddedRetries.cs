@@ -1,0 +1,38 @@
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation.Clients;
+
+namespace DynamoKv.Web.UI.Experiments.Page.Setup;
+
+/// <summary>Gives retries that the form adds the .NET client's policy. A file's own retries keep theirs.</summary>
+internal static class AddedRetries
+{
+    private const string Section = "workload.retry";
+    private const string Max = $"{Section}.max";
+
+    // Holds the policy while the number of retries is compared.
+    private static readonly ClientRetry Placeholder =
+        new(0, ScenarioAssumptions.DefaultRetryTimeout) { Policy = RetryPolicyKind.DotNetClient };
+
+    /// <summary>Returns the scenario in which to set or compare a field.</summary>
+    public static ScenarioFile Prepare(ScenarioFile file, string path) =>
+        IsRetryField(path) && !ComparesRetries(file.Sweep)
+        && file.Workload is { Retry: null or { Max: 0, Policy: null } } workload
+            ? file with { Workload = workload with { Retry = AddPolicy(workload.Retry, path) } }
+            : file;
+
+    /// <summary>Replaces the sweep. Ending a comparison of retries removes the timeout that it added.</summary>
+    public static ScenarioFile ReplaceSweep(ScenarioFile file, ImmutableArray<SweepAxis> sweep) =>
+        ComparesRetries(file.Sweep) && !ComparesRetries(sweep)
+        && file.Workload is { } workload && workload.Retry == Placeholder
+            ? file with { Sweep = sweep, Workload = workload with { Retry = null } }
+            : file with { Sweep = sweep };
+
+    // A budget needs a retry to limit.
+    private static ClientRetry AddPolicy(ClientRetry? retry, string path) => retry is null
+        ? Placeholder with { Max = path == Max ? 0 : 1 }
+        : retry with { Policy = Placeholder.Policy };
+
+    private static bool ComparesRetries(ImmutableArray<SweepAxis> sweep) => sweep.Any(axis => IsRetryField(axis.Path));
+
+    private static bool IsRetryField(string path) => path.StartsWith(Section, StringComparison.OrdinalIgnoreCase);
+}
