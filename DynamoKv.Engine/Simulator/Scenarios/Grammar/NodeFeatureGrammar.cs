@@ -15,7 +15,9 @@ internal static class NodeFeatureGrammar
 
     public static MappingCodec<HandoffOptions> Hints { get; } = new(
         "cluster.hints", "Hinted handoff (Dynamo paper, section 4.6).", HandoffFields.Defaults,
-        HandoffFields.Define("fallback_after", "How long the coordinator waits for a replica before using a fallback node.",
+        HandoffFields.Define("fallback_after",
+            "How long the coordinator waits for a replica before it sends a write to a fallback node. Applies only to "
+            + "writes. A read uses a fallback node only for a replica that is already considered down.",
             ScalarCodecs.Duration, x => x.FallbackAfter, (x, v) => x with { FallbackAfter = v }),
         HandoffFields.Define("replay_every", "Interval between attempts to deliver hints.", ScalarCodecs.Duration, x => x.DeliverEvery, (x, v) => x with { DeliverEvery = v }),
         HandoffFields.Define("ttl", "Maximum age of a hint.", ScalarCodecs.Duration, x => x.MaxAge, (x, v) => x with { MaxAge = v }),
