@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Simulation.Clients;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
@@ -7,6 +8,9 @@ namespace DynamoKv.Engine.Experiments.Conclusions;
 internal sealed class Conclusion
 {
     public const string NoDifference = "No column differs significantly between the rows.";
+
+    public const string BlindWrites =
+        "Writes without a context replace values that no client has read. This is not counted as a loss.";
 
     /// <param name="cells">The cells of one scenario. Must not be empty.</param>
     /// <param name="isComplete">True if every seed has finished.</param>
@@ -25,7 +29,10 @@ internal sealed class Conclusion
         Claims = HeadlineClaims.Select(Table);
         (Headline, Subhead) = new HeadlineWriter(Table, Names).Write(Claims);
         string?[] notes =
-            [DescribeRestarts(), UnmeasuredHarm.Describe(Table), DescribeMissingPrecondition(), DescribeSimilarRows()];
+        [
+            DescribeRestarts(), Table.Rows.Any(HasBlindWrites) ? BlindWrites : null, UnmeasuredHarm.Describe(Table),
+            DescribeMissingPrecondition(), DescribeSimilarRows(),
+        ];
         Notes = [.. notes.OfType<string>()];
         Warnings = [.. SkippedActionWarnings.Describe(Table)];
         Warnings = [.. Warnings, .. SetupWarnings.Describe([.. Table.Rows.Select(row => row.Cell)], Names)];
@@ -45,7 +52,8 @@ internal sealed class Conclusion
     public string? Subhead { get; }
 
     /// <summary>
-    /// Sentences on a restart, on what was not measured, on a missing precondition, and on rows that do not differ.
+    /// Sentences on a restart, on writes without a context, on what was not measured, on a missing precondition, and
+    /// on rows that do not differ.
     /// </summary>
     public ImmutableArray<string> Notes { get; } = [];
 
@@ -66,6 +74,16 @@ internal sealed class Conclusion
         report.Cells.Any(cell => cell.Impact is { HasWorkload: true })
             ? new(report.Cells, hasAllCells && report.Done >= report.Parts)
             : null;
+
+    // Clients that never read have no context to send. A script often omits it only from the first write of a key.
+    private static bool HasBlindWrites(ImpactRow row) => row.Cell.File.Workload switch
+    {
+        { Clients: > 0, Mix.Put: > 0 } and ({ Puts: PutMode.Blind } or { Puts: PutMode.LastRead, Mix.Get: 0 }) => true,
+        { } workload => workload.Script.Select(step => step.Ask).OfType<ScriptAsk.Put>()
+            .GroupBy(put => put.Key).SelectMany(puts => puts.Skip(1))
+            .Any(put => put is { Context: ScriptContext.None, OnlyIfAbsent: false }),
+        null => false,
+    };
 
     private string? DescribeRestarts()
     {

@@ -10,6 +10,9 @@ namespace DynamoKv.Engine.Experiments.Conclusions;
 internal sealed record HeadlineClaim(Harm Harm, ImmutableArray<int> Rows, bool IsGray, bool NamesRow)
 {
     public int Row => Rows[0];
+
+    /// <summary>True if the claim is about its worst row alone.</summary>
+    public bool SinglesOutRow => NamesRow || Rows.Length == 1;
 }
 
 /// <summary>Selects the most important cells of an impact table.</summary>
@@ -18,20 +21,36 @@ internal static class HeadlineClaims
     private const int MaxOtherMeasures = 3;
 
     /// <summary>Returns the claims in the order of the table's columns.</summary>
-    public static ImmutableArray<HeadlineClaim> Select(ImpactTable table)
+    public static ImmutableArray<HeadlineClaim> Select(ImpactTable table) =>
+        Select(table.Rows, [.. ImpactColumns.All.Where(harm => table.Rows.Any(row => row[harm].IsMarked))]);
+
+    private static ImmutableArray<HeadlineClaim> Select(ImmutableArray<ImpactRow> rows, List<Harm> marked)
     {
-        var marked = ImpactColumns.All.Where(harm => table.Rows.Any(row => row[harm].IsMarked)).ToList();
         var others = marked.Where(harm => !IsAlwaysStated(harm))
             .OrderBy(harm => (RepeatsRedP99(harm), !HasRedCell(harm), harm.IsMedian())).Take(MaxOtherMeasures);
         var stated = marked.Where(IsAlwaysStated).Concat(others).Order().ToList();
-        return [.. stated.SelectMany(harm => SelectInColumn(table.Rows, harm, stated.Count))];
+        var all = stated.SelectMany(harm => SelectInColumn(rows, harm, stated.Count)).ToList();
+        var claims = all.FindAll(claim => !all.Exists(other => IsRedundant(claim, other)));
 
-        bool HasRedCell(Harm harm) => table.Rows.Any(row => row[harm].IsRed);
+        // An unmarked row is stated only for comparison with a red one.
+        var red = claims.Where(claim => rows[claim.Row][claim.Harm].IsRed).Select(claim => claim.Harm).ToHashSet();
+        claims.RemoveAll(claim => !claim.IsGray && !red.Contains(claim.Harm));
+
+        // An omitted median must not count toward the limit.
+        var omitted = stated.Except(claims.Select(claim => claim.Harm)).ToList();
+        return omitted.Count == 0 ? [.. claims] : Select(rows, [.. marked.Except(omitted)]);
+
+        bool HasRedCell(Harm harm) => rows.Any(row => row[harm].IsRed);
 
         bool RepeatsRedP99(Harm harm) => harm.GetP99() is { } p99 && HasRedCell(p99);
     }
 
-    public static bool IsAlwaysStated(Harm harm) => harm is Harm.LostWrites or Harm.Recovery;
+    private static bool IsAlwaysStated(Harm harm) => harm is Harm.LostWrites or Harm.Recovery;
+
+    // A gray p99 does not replace a red median, which would then be missing from the first line.
+    private static bool IsRedundant(HeadlineClaim median, HeadlineClaim p99) =>
+        median.Harm.GetP99() == p99.Harm && median.Row == p99.Row && median.SinglesOutRow && p99.SinglesOutRow
+        && (median.IsGray || !p99.IsGray);
 
     private static IEnumerable<HeadlineClaim> SelectInColumn(ImmutableArray<ImpactRow> rows, Harm harm, int columnCount)
     {

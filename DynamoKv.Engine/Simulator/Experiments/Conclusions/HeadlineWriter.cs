@@ -54,7 +54,8 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
     private string Describe(HeadlineClaim claim)
     {
         var statement = claim.Harm == Harm.Recovery ? DescribeRecovery(claim) : DescribeValue(claim);
-        string[] asides = [.. new[] { DescribeBaseline(claim), DescribeOtherRows(claim) }.OfType<string>()];
+        string?[] candidates = [DescribeEarlierMedian(claim), DescribeBaseline(claim), DescribeOtherRows(claim)];
+        string[] asides = [.. candidates.OfType<string>().Distinct()];
         return asides.Length == 0 ? statement : $"{statement} ({string.Join("; ", asides)})";
     }
 
@@ -92,6 +93,21 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
             : $"{statement} in up to {FormatShare(value.UnrecoveredRuns, row.Impact.Runs)} runs";
     }
 
+    // A median is marked for its rise, so the value alone can make the fastest row look like the worst.
+    private string? DescribeEarlierMedian(HeadlineClaim claim)
+    {
+        var row = table.Rows[claim.Row];
+        var value = row[claim.Harm];
+        var change = !row.HasFaults ? "the rate changed" : row.Cell.File.Faults.Length > 1 ? "the faults" : "the fault";
+        return value switch
+        {
+            _ when !claim.Harm.IsMedian() => null,
+            { Before: { } before } => $"{value.Format(before)} before {change}",
+            { Baseline: { } baseline } => $"{value.Format(baseline)} {row.BaselineLabel}",
+            _ => "earlier value unknown",
+        };
+    }
+
     private string? DescribeBaseline(HeadlineClaim claim)
     {
         var row = table.Rows[claim.Row];
@@ -106,10 +122,16 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
     }
 
     // Naming the worst row must not suggest that the others are safe.
-    private string? DescribeOtherRows(HeadlineClaim claim) =>
-        claim is { NamesRow: true, Rows.Length: > 1 } && HeadlineClaims.IsAlwaysStated(claim.Harm)
-            ? $"{(claim.Harm == Harm.LostWrites ? "writes are lost" : "recovery is unfinished")} in {CountRows(claim)}"
-            : null;
+    private string? DescribeOtherRows(HeadlineClaim claim) => claim switch
+    {
+        { NamesRow: false } or { Rows.Length: 1 } => null,
+        { Harm: Harm.LostWrites } => $"writes are lost in {CountRows(claim)}",
+        { Harm: Harm.Recovery } => $"recovery is unfinished in {CountRows(claim)}",
+        { Harm: Harm.FailedWrites, IsGray: false } => $"writes fail in {CountRows(claim)}",
+        { Harm: Harm.FailedReads, IsGray: false } => $"reads fail in {CountRows(claim)}",
+        { Harm: Harm.StaleReads, IsGray: false } => $"reads are stale in {CountRows(claim)}",
+        _ => null,
+    };
 
     private static string FormatSize(ImpactValue value) =>
         (value.IsLowerBound ? "at least " : "") + value.Format(value.Size!.Value);

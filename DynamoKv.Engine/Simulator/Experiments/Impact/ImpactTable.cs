@@ -35,7 +35,11 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
     public bool HasWorkload => cell.File is not { Workload: null, Background: null };
 
     /// <summary>The values in the order of <see cref="ImpactColumns.All"/>.</summary>
-    public ImmutableArray<ImpactValue> Values => field.IsDefault ? field = [.. ImpactColumns.All.Select(Estimate)] : field;
+    public ImmutableArray<ImpactValue> Values
+    {
+        get => field.IsDefault ? field = [.. ImpactColumns.All.Select(Estimate)] : field;
+        init;
+    }
 
     public ImpactValue this[Harm harm] => Values[(int)harm];
 
@@ -75,10 +79,11 @@ internal sealed record ImpactTable(ImmutableArray<ImpactRow> Rows, bool IsComple
     public bool HasFaults => Rows.Any(row => row.HasFaults);
 
     /// <summary>The columns to show. Each p99 stands for a column that also has the median.</summary>
-    public ImmutableArray<Harm> Columns =>
-        ImpactColumns.All.RemoveAll(harm => harm.IsMedian() || (harm == Harm.Siblings && !ShowsSiblings));
+    public ImmutableArray<Harm> Columns => field.IsDefault
+        ? field = ImpactColumns.All.RemoveAll(harm => harm.IsMedian() || (harm == Harm.Siblings && !ShowsSiblings))
+        : field;
 
-    private bool ShowsSiblings => Rows.Any(row =>
+    private bool ShowsSiblings => RowComparer.DifferInSiblings(Rows) || Rows.Any(row =>
         row.Cell.File.Charts.Any(chart => chart == MetricCatalog.SingleVersionReads.Word || chart == MetricCatalog.MostSiblings.Word)
         || row.Cell.File.Cluster.Node.VersionMode != Rows[0].Cell.File.Cluster.Node.VersionMode);
 

@@ -66,6 +66,26 @@ public sealed class ConclusionTests
         Assert.Single(Run(Workload(keys: 2, "rate: { open: 60/s }, put: { modify: add_to_set }")).Conclude().Notes));
 
     [Theory]
+    [InlineData("put: { context: none }", true)]
+    [InlineData("mix: { put: 1 }", true)]
+    [InlineData("put: { context: last_read }", false)]
+    [InlineData("put: { context: none }, mix: { get: 1 }", false)]
+    [InlineData("put: { modify: replace }, mix: { put: 1 }", false)]
+    public void Writes_without_a_context_are_noted(string fields, bool isNoted) => Assert.Equal(
+        isNoted, Run("repeat: 1", Workload(keys: 2, fields)).Conclude().Notes.Contains(Conclusion.BlindWrites));
+
+    [Theory]
+    [InlineData("first", true)]
+    [InlineData("second", false)]
+    public void A_script_has_that_note_only_if_it_overwrites_a_key(string key, bool isNoted)
+    {
+        var script = "workload: { script: [ { at: 1s, id: a, client: ann, put: { key: first, value: x } }, "
+            + $"{{ at: 2s, id: b, client: bob, put: {{ key: {key}, value: y, context: none }} }} ] }}";
+
+        Assert.Equal(isNoted, Run("repeat: 1", script).Conclude().Notes.Contains(Conclusion.BlindWrites));
+    }
+
+    [Theory]
     [InlineData("settle: [1s, 2s]", 5, true, true)]
     [InlineData("settle: [1s, 2s]", 4, true, false)]
     [InlineData("settle: [1s, 2s]", 5, false, false)]

@@ -45,7 +45,8 @@ public sealed class HeadlineTests
             var columns = stated.Select(clause => clause.Harm).ToHashSet();
             Harm[] always = [Harm.LostWrites, Harm.Recovery];
             Assert.Equal(always.Intersect(marked), always.Intersect(columns));
-            Assert.Equal(Math.Min(3, marked.Except(always).Count()), columns.Except(always).Count());
+            Assert.InRange(
+                columns.Except(always).Count(), Math.Min(3, marked.Except(always).Count(harm => !harm.IsMedian())), 3);
             Assert.All(
                 from row in rows from p99 in ImpactColumns.All where p99.GetMedian() is not null select (row, p99),
                 cell => Assert.False(cell.row[cell.p99].Value < cell.row[cell.p99.GetMedian()!.Value].Value));
@@ -95,6 +96,19 @@ public sealed class HeadlineTests
     public void A_row_that_loses_most_does_not_hide_that_others_lose_writes_too() => Assert.Matches(
         @"^With N = 1, \S+ writes are lost per run \(writes are lost in 2 of 3 rows\)",
         Run(Cluster("n: 1, r: 1, w: 1"), LostDisks, "sweep: { cluster.quorum.n: [1, 2, 5] }").Conclude().Headline);
+
+    [Fact]
+    public void A_median_is_stated_with_its_value_before_the_fault()
+    {
+        // The period has too few requests for a p99.
+        var conclusion = Run("repeat: 1", "faults: [ { id: f, at: 1s, for: 1500ms, link: { delay: 30ms } } ]")
+            .Conclude();
+
+        var median = conclusion.Table.Rows[0][Harm.WriteMedian];
+        Assert.Contains(
+            $"median write takes {median.Amount} ({median.Format(median.Before!.Value)} before the fault)",
+            conclusion.Headline);
+    }
 
     [Theory]
     [InlineData(2)]

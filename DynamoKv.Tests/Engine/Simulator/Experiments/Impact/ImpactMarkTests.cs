@@ -90,8 +90,17 @@ public sealed class ImpactMarkTests
     [InlineData("repeat: 1", false)]
     [InlineData("charts: [reads_with_one_version]", true)]
     [InlineData("sweep: { cluster.versions.mode: [dotted, last_write_wins] }", true)]
-    public void Siblings_are_shown_only_for_a_chart_or_for_kinds_of_versions(string field, bool isShown) =>
+    public void Siblings_are_shown_for_a_chart_or_for_kinds_of_versions(string field, bool isShown) =>
         Assert.Equal(isShown, Run("repeat: 1", field).Conclude().Table.Columns.Contains(Harm.Siblings));
+
+    [Theory, Slow]
+    [InlineData("workload.put.context: [none, last_read]", 2, true)]
+    [InlineData("workload.put.context: [none, last_read]", 5, true)]
+    [InlineData("settle: [1s, 2s]", 2, false)]
+    public void Siblings_are_shown_if_the_rows_differ_in_them(string sweep, int seeds, bool isShown) => Assert.Equal(
+        isShown,
+        Run(Workload(keys: 2), $"repeat: {seeds}", $"sweep: {{ {sweep} }}").Conclude().Table.Columns
+            .Contains(Harm.Siblings));
 
     [Fact, Slow]
     public void Harm_that_the_fault_does_not_cause_is_said_to_occur_without_it_and_always_shows_its_baseline()

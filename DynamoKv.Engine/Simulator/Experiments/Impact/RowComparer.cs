@@ -1,7 +1,6 @@
-using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Statistics;
 
-namespace DynamoKv.Engine.Experiments.Conclusions;
+namespace DynamoKv.Engine.Experiments.Impact;
 
 /// <summary>
 /// Decides whether rows differ in any column, by a t-test that is paired by seed. The only claim made from it is that
@@ -18,7 +17,27 @@ internal static class RowComparer
     // A p99 of single runs is so noisy that the test can miss a difference that is plain in the table.
     private const double PlainFactor = 1.25;
 
+    // Nearly all reads can return siblings in every row, and then only their number differs.
+    private const int CountFactor = 2;
+
     public static bool Differ(IReadOnlyList<ImpactRow> rows) => ImpactColumns.All.Any(harm => Differ(rows, harm));
+
+    /// <summary>
+    /// Compares the rows that have a share of siblings. With too few seeds for a test, the shares alone decide.
+    /// </summary>
+    public static bool DifferInSiblings(IEnumerable<ImpactRow> rows)
+    {
+        var measured = rows.Where(row => row[Harm.Siblings].Value is not null).ToList();
+        var fewest = Math.Max(1, measured.Min(row => row.Impact!.MostSiblings) ?? 0);
+        if (measured.Exists(row => row.Impact!.MostSiblings > fewest * CountFactor))
+        {
+            return true;
+        }
+
+        var least = measured.Min(row => row[Harm.Siblings].Value);
+        return measured.Exists(row => row[Harm.Siblings].Value > least * MinFactor)
+            && (measured.Exists(row => row.Impact!.Runs < MinSeeds) || Differ(measured, Harm.Siblings));
+    }
 
     private static bool Differ(IReadOnlyList<ImpactRow> rows, Harm harm)
     {
