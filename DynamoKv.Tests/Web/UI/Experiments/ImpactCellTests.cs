@@ -76,6 +76,36 @@ public sealed class ImpactCellTests : ExperimentTestBase
         Assert.EndsWith(expected, new ImpactTime(row, row[Harm.FailedWrites]).Describe(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("event.node", "the node that triggered the fault was down")]
+    [InlineData("primary(cart)", "replica 1 of the key 'cart' was down")]
+    [InlineData("replica(cart, 2)", "replica 2 of the key 'cart' was down")]
+    [InlineData("random(1)", "a random node was down")]
+    [InlineData("random(2)", "2 random nodes were down")]
+    [InlineData("all_except(A, B)", "every node except A and B was down")]
+    public void The_details_name_a_selected_node_in_words(string selector, string expected)
+    {
+        var fault = $"{{ id: x, on: {{ event: request.entered }}, for: 1s, crash: {{ node: \"{selector}\" }} }}";
+
+        Assert.Equal(expected, FaultStates.Describe(ScenarioReader.Require($"{Healthy}faults: [{fault}]").Faults[0]));
+    }
+
+    [Fact]
+    [Slow]
+    public void The_page_the_terminal_and_the_report_note_blind_writes_and_show_their_siblings()
+    {
+        const string Fields = "sweep: { workload.keys.count: [1], workload.put.context: [none, last_read] }";
+        var results = Run(Fields);
+        var report = ReportPage.Render(ReportSection.Create(results, Healthy, explanation: null));
+        var page = RenderExperiment(Healthy + Fields);
+
+        Assert.All([page.Markup, ImpactReport.Format("cells", results.Conclude()), report], text =>
+        {
+            Assert.Contains(Conclusion.BlindWrites, text, StringComparison.Ordinal);
+            Assert.Contains($"up to {results.Reports[1].Impact!.Impact!.MostSiblings}", text, StringComparison.Ordinal);
+        });
+    }
+
     [Fact]
     public void A_repeating_fault_is_not_active_in_its_gaps()
     {

@@ -48,13 +48,13 @@ internal static class FaultPhrases
             clock.Node, clock.Offset < TimeSpan.Zero ? FaultLaneText.ClockBehind : clock.Offset > TimeSpan.Zero ? FaultLaneText.ClockAhead : FaultLaneText.ClockDrifts,
             FormatDuration(clock.Offset.Duration())),
         PlannedAction.Leave leave => Create(
-            leave.Node, GetNames(leave.Node).Length > 1 ? FaultLaneText.NodesLeave : FaultLaneText.Leaves),
+            leave.Node, NodeWords.IsPlural(leave.Node) ? FaultLaneText.NodesLeave : FaultLaneText.Leaves),
         PlannedAction.Do { Action: JoinAction join } =>
             Create(NodeSelector.Named(join.Node), FaultLaneText.Joins),
         _ when ForgetFault.Read(fault.What) is { } forget =>
             Create(NodeSelector.Named(forget.Node), FaultLaneText.IsDeclaredLost),
         PlannedAction.Partition partition =>
-            string.Join(" | ", partition.Groups.Select(group => string.Join(' ', GetNames(group)))),
+            string.Join(" | ", partition.Groups.Select(group => string.Join(' ', NodeWords.ListNames(group)))),
         PlannedAction.ShapedPartition => FaultLaneText.AddPartition,
         PlannedAction.Link link =>
             link is { Loss: > 0, Delay.IsZero: true } ? TextTemplate.Format(FaultLaneText.LinkLoss, link.Loss)
@@ -62,13 +62,10 @@ internal static class FaultPhrases
         _ => fault.Id,
     };
 
-    public static string JoinNames(string[] names) => names.Length < 2 ? string.Concat(names)
-        : TextTemplate.Format(FaultLaneText.ListAnd, string.Join(", ", names[..^1]), names[^1]);
-
     private static string GetCrashLabel(PlannedAction.Crash crash) => (crash.Node, crash.Loss) switch
     {
-        (NodeSelector.Several { Parts.Length: > 1 }, CrashLoss.Disk) => FaultLaneText.LoseTheirDisks,
-        (NodeSelector.Several { Parts.Length: > 1 }, _) => FaultLaneText.NodesCrash,
+        (_, CrashLoss.Disk) when NodeWords.IsPlural(crash.Node) => FaultLaneText.LoseTheirDisks,
+        _ when NodeWords.IsPlural(crash.Node) => FaultLaneText.NodesCrash,
         (NodeSelector.Rack, CrashLoss.Disk) => FaultLaneText.LosesItsDisks,
         (_, CrashLoss.Disk) => FaultLaneText.LosesItsDisk,
         _ => FaultLaneText.Crashes,
@@ -76,14 +73,7 @@ internal static class FaultPhrases
 
     private static string Create(NodeSelector target, string label, object? detail = null)
     {
-        var name = JoinNames(GetNames(target));
+        var name = NodeWords.Describe(target);
         return TextTemplate.Format(label, target is NodeSelector.All ? ValueWords.Capitalize(name) : name, detail);
     }
-
-    private static string[] GetNames(NodeSelector selector) => selector switch
-    {
-        NodeSelector.Several several => [.. several.Parts.SelectMany(GetNames)],
-        NodeSelector.All => [FaultLaneText.EveryNode],
-        _ => [selector.ToString()],
-    };
 }

@@ -25,7 +25,7 @@ internal sealed record MeasuredChange(TimeSpan Began, TimeSpan Ended, bool IsFin
         {
             null => null,
             [] => FaultLaneText.Waits,
-            var nodes => TextTemplate.Format(FaultLaneText.WaitsFor, FaultPhrases.JoinNames([.. nodes])),
+            var nodes => TextTemplate.Format(FaultLaneText.WaitsFor, NodeWords.Join([.. nodes])),
         };
         return new MeasuredChange(
             TimeSpan.FromMicroseconds(earliest.BeganAt ?? earliest.Until),

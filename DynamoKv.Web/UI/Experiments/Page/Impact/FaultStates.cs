@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Web.UI.Experiments.Page.Faults;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Impact;
 
@@ -23,12 +24,6 @@ internal static class FaultStates
         return fault.InTurn is null ? state : TextTemplate.Format(ImpactText.StateInTurn, state);
     }
 
-    private static string Describe(NodeSelector nodes, string state) => nodes switch
-    {
-        NodeSelector.Several { Parts: [_, _, ..] parts } => TextTemplate.Format(
-            ImpactText.NodesWere, string.Join(", ", parts[..^1]), parts[^1], state),
-        NodeSelector.Several { Parts: [var only] } => Describe(only, state),
-        NodeSelector.All => TextTemplate.Format(ImpactText.NodeWas, FaultLaneText.EveryNode, state),
-        _ => TextTemplate.Format(ImpactText.NodeWas, nodes, state),
-    };
+    private static string Describe(NodeSelector nodes, string state) => TextTemplate.Format(
+        NodeWords.IsPlural(nodes) ? ImpactText.NodesWere : ImpactText.NodeWas, NodeWords.Describe(nodes), state);
 }
