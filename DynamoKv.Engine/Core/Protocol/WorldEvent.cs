@@ -49,6 +49,9 @@ public abstract partial record WorldEvent : TraceEvent
         /// <summary>The effect on <see cref="Link"/>. Logs store only the description.</summary>
         internal LinkEffect? LinkEffect { get; init; }
 
+        /// <summary>The affected nodes that no other property names. Logs store only the description.</summary>
+        internal ImmutableArray<NodeId> OtherTargets { get; init; } = [];
+
         internal string DisplayDescription => LoggedText.ForDisplay(Description);
     }
 

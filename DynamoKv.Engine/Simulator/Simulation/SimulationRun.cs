@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Checking;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Engine.Simulation.Planning;
@@ -189,6 +190,8 @@ public sealed class SimulationRun : IDisposable
 
     /// <summary>Returns true if the node's process is running or paused.</summary>
     public bool IsUp(NodeId node) => GetSimulatedNode(node).IsUp;
+
+    internal NodeWork MeasureWork(NodeId node) => GetSimulatedNode(node).MeasureWork();
 
     internal bool IsAuditing(NodeId node) => GetSimulatedNode(node).IsAuditing;
 

@@ -1,5 +1,6 @@
 // Checks that docs/reference/measures.md defines every metric that the program reports.
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Web.Cli.Run;
 
 namespace DynamoKv.Tests.Documents;
@@ -17,6 +18,10 @@ public sealed class MetricListTests
     [Fact]
     public void Every_metric_is_documented() =>
         ProblemAssert.None(MetricCatalog.All.Select(metric => metric.Word).Except(DocumentedMetrics));
+
+    [Fact]
+    public void Every_metric_by_node_is_documented() => ProblemAssert.None(
+        NodeMetricCatalog.All.Select(metric => metric.Word["by_node_".Length..]).Except(DocumentedMetrics));
 
     [Fact]
     public void Every_run_metric_column_is_documented()

@@ -31,7 +31,7 @@ internal static class ReportFiles
     public static void Write(string folder, IExperiment experiment, ExperimentReport report)
     {
         var name = experiment.Name;
-        var isReserved = name is "results" or "means" or "timeline" or "periods" or "impact";
+        var isReserved = name is "results" or "means" or "timeline" or "periods" or "impact" or "nodes";
         WriteFile(isReserved ? "-report.csv" : ".csv", ReportText.ToCsv(report));
 
         // A scenario can be a JSON file, and the user's own file may be in this folder.

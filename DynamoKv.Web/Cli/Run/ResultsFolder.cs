@@ -233,6 +233,7 @@ internal sealed class ResultsFolder
         if (sweeps.Conclude() is [_, ..] conclusions)
         {
             AtomicFile.Write(Path.Combine(folder, "impact.csv"), ImpactCsv.Format(sweeps.Sweeps));
+            AtomicFile.Write(Path.Combine(folder, "nodes.csv"), NodesCsv.Format(sweeps.Sweeps));
             AtomicFile.Write(Path.Combine(folder, "conclusion.txt"), ImpactReport.FormatConclusions(conclusions));
         }
     }

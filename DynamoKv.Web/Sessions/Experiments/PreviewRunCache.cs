@@ -62,6 +62,8 @@ internal sealed class PreviewRunCache(long maxBytes)
             + run.Waits!.Values.Sum(histogram => ObjectBytes + (histogram.Length * sizeof(long)))
             + run.Verdicts.Sum(verdict => ObjectBytes + (verdict.Sentence.Length * sizeof(char)))
             + timeline.Faults.Sum(fault => ObjectBytes + (fault.What.Length * sizeof(char)))
+            + (timeline.ByNode?.Tracks ?? []).Sum(track =>
+                (ObjectBytes * (1 + (track.Spans?.Count ?? 0))) + track.Periods.Length + (track.Intervals?.Length ?? 0))
             + timeline.Intervals.Concat(timeline.Periods)
                 .Concat(run.Impact?.PlannedPeriods?.Select(period => period.Slice) ?? [])
                 .Sum(slice => ObjectBytes + slice.Gets.Buckets.Length + slice.Puts.Buckets.Length);

@@ -1,5 +1,6 @@
 // The metrics of a sweep cell over time, pooled over its seeds.
 using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 
 namespace DynamoKv.Engine.Experiments.Timelines;
 
@@ -29,6 +30,12 @@ internal sealed record CellTimeline(
 
     /// <summary>The pooled <see cref="RunTimeline.SumPeriods"/>, or null if there are no periods.</summary>
     public SliceEstimates? Total { get; init; }
+
+    /// <summary>
+    /// The runs that have values by node, in seed order. Only the first <see cref="NodeTimeline.MaxDetailedRuns"/>
+    /// have intervals.
+    /// </summary>
+    public ImmutableArray<NodeTimeline> NodeRuns { get; init; } = [];
 
     /// <summary>The <see cref="PercentileSeries"/> of each percentile.</summary>
     public Dictionary<MetricDefinition, ImmutableArray<TimedValue>> Percentiles { private get; init; } = [];

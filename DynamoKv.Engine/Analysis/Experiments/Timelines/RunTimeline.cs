@@ -1,5 +1,6 @@
 // What one run measured over time.
 using System.Text.Json.Serialization;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 
 namespace DynamoKv.Engine.Experiments.Timelines;
 
@@ -34,6 +35,10 @@ internal sealed record RunTimeline(
 {
     /// <summary>Replaces a timeline that has been pooled, to free its memory.</summary>
     public static RunTimeline Pooled { get; } = new([], [], []);
+
+    /// <summary>The values of each node. Null if they were not recorded, as in the runs of older versions.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public NodeTimeline? ByNode { get; init; }
 
     /// <summary>Returns the timeline without hints and divergent keys, for a run in which they are unreliable.</summary>
     public RunTimeline WithoutSamples() => new(
@@ -104,7 +109,7 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
 
     public long DivergentKeys { get; init; }
 
-    /// <summary>The number of nodes, or 0 if their load is unknown.</summary>
+    /// <summary>The number of nodes, summed over the samples. 0 if their load is unknown.</summary>
     public int Nodes { get; init; }
 
     public int NodesOutOfBalance { get; init; }

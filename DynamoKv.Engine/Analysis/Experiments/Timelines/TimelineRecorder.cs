@@ -45,10 +45,9 @@ internal static class TimelineRecorder
         CountReads(history, sequence);
         foreach (var group in groups)
         {
-            // A sample describes the time up to it. Earlier samples are the starting point of the nodes' load.
+            // A sample describes the time up to it.
             var pool = pools[group.Key];
-            var own = samples.Where(sample =>
-                sample.At.Microseconds <= pool.From || sequence.Find(new Instant(sample.At.Microseconds - 1)) == pool);
+            var own = samples.Where(sample => sequence.Find(new Instant(sample.At.Microseconds - 1)) == pool);
             var length = group.Sum(window => window.Until - window.From);
             yield return (group.Key, pool.ToSlice([.. own]) with { PooledLength = length });
         }
@@ -241,9 +240,7 @@ internal static class TimelineRecorder
 
         public RunSlice ToSlice(IReadOnlyList<ClusterSample> all)
         {
-            var earlier = all.LastOrDefault(sample => sample.At.Microseconds <= from);
             var samples = all.Where(sample => sample.At.Microseconds > from && sample.At.Microseconds <= until).ToList();
-            var (outOfBalance, nodes) = samples.LastOrDefault()?.MeasureImbalance(earlier) ?? default;
             return new RunSlice(from, until, PackedLatencies.Create(_gets), PackedLatencies.Create(_puts))
             {
                 Period = period,
@@ -261,8 +258,8 @@ internal static class TimelineRecorder
                 Samples = samples.Count,
                 Hints = samples.Sum(sample => (long)sample.Hints),
                 DivergentKeys = samples.Sum(sample => (long)sample.DivergentKeys),
-                Nodes = nodes,
-                NodesOutOfBalance = outOfBalance,
+                Nodes = samples.Sum(sample => sample.Imbalance.Nodes),
+                NodesOutOfBalance = samples.Sum(sample => sample.Imbalance.OutOfBalance),
             };
         }
     }

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
@@ -15,6 +16,7 @@ internal sealed class CellPool
     private readonly SlicePool?[] _periods = new SlicePool?[(int)RunPeriod.All + 1];
     private SlicePool? _total;
     private readonly ImpactPool _impact = new();
+    private readonly SortedList<ulong, NodeTimeline> _nodeRuns = [];
     private TimelineFault[]? _faults;
     private CellTimeline? _timeline;
     private bool _lacksTimeline;
@@ -36,6 +38,7 @@ internal sealed class CellPool
         [.. _faults])
     {
         Total = _total?.Estimate(),
+        NodeRuns = [.. _nodeRuns.Values],
         Percentiles = MetricCatalog.OverTime.Where(metric => metric.Quantile is not null)
             .ToDictionary(metric => metric, metric => PercentileSeries.Estimate([.. _intervals], metric)),
     };
@@ -60,6 +63,11 @@ internal sealed class CellPool
         {
             _lacksTimeline = true;
             return;
+        }
+
+        if (timeline.ByNode is { } nodes)
+        {
+            AddNodes(nodes);
         }
 
         foreach (var (index, slice) in timeline.Intervals.Index())
@@ -90,5 +98,16 @@ internal sealed class CellPool
 
         static TimelineFault GetFirst(TimelineFault one, TimelineFault other) =>
             string.CompareOrdinal(one.What, other.What) <= 0 ? one : other;
+    }
+
+    // A new run either follows the detailed runs, or displaces the last of them.
+    private void AddNodes(NodeTimeline run)
+    {
+        _nodeRuns[run.Seed] = run;
+        var index = Math.Max(NodeTimeline.MaxDetailedRuns, _nodeRuns.IndexOfKey(run.Seed));
+        if (index < _nodeRuns.Count)
+        {
+            _nodeRuns.SetValueAtIndex(index, _nodeRuns.GetValueAtIndex(index).WithoutIntervals());
+        }
     }
 }

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation.Logging;
 
@@ -18,12 +19,16 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
     private readonly List<(string What, Instant At)> _instantFaults = [];
     private readonly Dictionary<NodeId, int> _backgroundRows = [];
     private (HashRing Ring, int N)? _comparedPlacement; // Null if every key must be compared again.
+    private ImmutableArray<long> _sampledLoads = [];
     private int _nextEventIndex;
     private long _divergenceSum;
     private long _requests;
     private long _hintsKept;
 
     public TimelineGrid Grid => grid;
+
+    /// <summary>Receives the events and the samples of the intervals. Null to record no values by node.</summary>
+    public NodeRecorder? NodeRecorder { get; init; }
 
     /// <summary>The time to which the caller must advance the run before it calls <see cref="Sample"/>.</summary>
     public Instant NextSampleTime => new(Math.Min(
@@ -68,10 +73,15 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
     {
         ReadNewEvents();
         CompareReplicas();
-        var hints = PendingHints;
+        int[] hintsByNode = [.. run.Nodes.Select(node => run.Hints(node).Count)];
+        var hints = hintsByNode.Sum();
         if (_samples.Count < grid.Count && run.Now.Microseconds == grid.GetEnd(_samples.Count))
         {
-            _samples.Add(new ClusterSample(run.Now, hints, _divergentKeys.Count, Loads));
+            var loads = Loads;
+            var imbalance = ClusterSample.MeasureImbalance(loads, _sampledLoads);
+            _samples.Add(new ClusterSample(run.Now, hints, _divergentKeys.Count, imbalance));
+            _sampledLoads = loads;
+            NodeRecorder?.Sample(run.Nodes, hintsByNode);
         }
 
         if (isLast || run.Now.Microseconds % SeriesIntervalMicroseconds == 0)
@@ -107,7 +117,7 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
             metrics.Add(MetricCatalog.MessagesPerOperation.Name, (double)traffic.RequestMessages / _requests);
         }
 
-        if (new ClusterSample(run.Now, 0, 0, loads).MeasureImbalance(earlier: null) is (var outOfBalance, > 0))
+        if (ClusterSample.MeasureImbalance(loads, earlierTotals: []) is (var outOfBalance, > 0))
         {
             metrics.Add(MetricCatalog.LoadBalance.Name, (double)loads.Sum() / loads.Length / loads.Max());
             result.Shares.Add(MetricCatalog.Imbalance.Name, [outOfBalance, loads.Length]);
@@ -116,6 +126,7 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
 
     private void Count(LogEntry entry)
     {
+        NodeRecorder?.Take(entry);
         switch (entry.What)
         {
             case TraceEvent.RequestEntered: _requests++; return;

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -11,7 +12,14 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
     private const int EventsPerStep = 500;
 
     private readonly ClusterSampler _sampler =
-        new(new ObservedSimulation(runner.Run), ScenarioTimeline.CreateGrid(runner.File), runner.Run.Traffic);
+        new(new ObservedSimulation(runner.Run), ScenarioTimeline.CreateGrid(runner.File), runner.Run.Traffic)
+        {
+            NodeRecorder = new NodeRecorder(
+                runner.Run.Scenario.Members.Select(member => member.Id),
+                metric => runner.File.Cluster.Service is not null || !NodeMetricCatalog.NeedsCapacity(metric),
+                runner.Run.MeasureWork),
+        };
+
     private readonly RunLogReader _reader = new(runner.File);
     private Judging? _evaluation;
 

@@ -47,15 +47,16 @@ internal static class SweepCellRunner
         var gets = RunFigures.MeasureLatencies(outcome.History, HistoryKind.Read);
         var puts = RunFigures.MeasureLatencies(outcome.History, HistoryKind.Write, HistoryKind.Add);
         var figures = RunFigures.Create(outcome.History, gets, puts);
+        var timeline = TimelineRecorder.Record(outcome.History, sampler.Grid, sampler.IntervalSamples, [
+            .. outcome.Faults.Select(fault => (fault.What, fault.From, fault.Until)),
+            .. sampler.InstantFaults.Select(fault => (fault.What, fault.At, fault.At))]);
         var run = new SweepRun(
             outcome.IsAsExpected, RunCells.GetAveragedMetrics(figures), RunCells.GetProportions(figures),
             sampler.Series, [.. outcome.Faults.Select(ToSweepFault)], [.. outcome.Verdicts.Select(ToSweepVerdict)])
         {
             Waits = new(StringComparer.Ordinal),
             Quantiles = new(StringComparer.Ordinal),
-            Timeline = TimelineRecorder.Record(outcome.History, sampler.Grid, sampler.IntervalSamples, [
-                .. outcome.Faults.Select(fault => (fault.What, fault.From, fault.Until)),
-                .. sampler.InstantFaults.Select(fault => (fault.What, fault.At, fault.At))]),
+            Timeline = timeline with { ByNode = sampler.NodeRecorder?.Finish(outcome.Seed, outcome.History, timeline) },
         };
         sampler.AddMetrics(run);
         AddLatencies(run, "get", gets);

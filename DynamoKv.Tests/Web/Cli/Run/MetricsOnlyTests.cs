@@ -10,7 +10,7 @@ public sealed class MetricsOnlyTests : IDisposable
 {
     private static readonly string[] SharedFiles =
     [
-        "means.csv", "timeline.csv", "periods.csv", "impact.csv", "conclusion.txt", "summary.txt",
+        "means.csv", "timeline.csv", "periods.csv", "impact.csv", "nodes.csv", "conclusion.txt", "summary.txt",
         "quick-timeline-operations_done.svg",
     ];
 

@@ -26,6 +26,7 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
             Effect = action.Effect,
             Clock = GetClockReading(action),
             LinkEffect = (action as LinkAction)?.LinkEffect,
+            OtherTargets = (action as ClientCutAction)?.Nodes ?? [],
         });
         _activeFaults.Add(action.Fault, new InjectedFault(entry, action, undo));
     }

@@ -20,6 +20,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
     private QueuedNodeInput? _currentRequest;
     private bool _isCompletionDeferred; // True if the current request finished while the node was paused.
     private long _incarnation;
+    private long _busyTime, _waitingTime, _measuredUntil; // In microseconds.
 
     public bool HasCapacity => _queue.Count < (world.Scenario.Service?.MaxWaiting ?? world.Options.MaxWaitingInputs);
 
@@ -32,8 +33,16 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
     public void Enqueue(in QueuedNodeInput request)
     {
+        AddElapsedTime();
         _queue.Enqueue(request);
         ServeNext();
+    }
+
+    /// <summary>Returns the microseconds of service so far, and those that all requests together have waited.</summary>
+    public (long Busy, long Waiting) MeasureTimes()
+    {
+        AddElapsedTime();
+        return (_busyTime, _waitingTime);
     }
 
     /// <summary>Multiplies all service times, adds a delay to each request, and returns an undo action.</summary>
@@ -58,6 +67,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
     public void Resume()
     {
+        AddElapsedTime();
         if (_isCompletionDeferred)
         {
             CompleteCurrentRequest();
@@ -68,6 +78,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
     public void Clear()
     {
+        AddElapsedTime();
         _queue.Clear();
         (_currentRequest, _isCompletionDeferred, _incarnation) = (null, false, _incarnation + 1);
     }
@@ -80,12 +91,22 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
             return;
         }
 
+        AddElapsedTime();
         _isCompletionDeferred = process.IsPaused;
         if (!_isCompletionDeferred)
         {
             CompleteCurrentRequest();
             ServeNext();
         }
+    }
+
+    // Must be called before the queue or the current request changes.
+    private void AddElapsedTime()
+    {
+        var elapsed = world.Now.Microseconds - _measuredUntil;
+        _measuredUntil += elapsed;
+        _busyTime += _currentRequest is null || _isCompletionDeferred ? 0 : elapsed;
+        _waitingTime += elapsed * _queue.Count;
     }
 
     private void CompleteCurrentRequest()

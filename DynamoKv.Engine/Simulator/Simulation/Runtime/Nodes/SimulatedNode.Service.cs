@@ -1,4 +1,5 @@
 // Accepts inputs for a simulated node, queuing the requests that have a service time.
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
 
@@ -12,6 +13,12 @@ internal sealed partial class SimulatedNode
     public BackgroundRows? BackgroundRows { get; } = world.Scenario.Service?.Background is null ? null : new();
 
     public bool HasCapacityFor(object? input) => _inputQueue.Count < world.Options.MaxWaitingInputs && (!ServiceQueue.RequiresService(input) || ServiceQueue.HasCapacity);
+
+    public NodeWork MeasureWork()
+    {
+        var (busy, waiting) = _serviceQueue?.MeasureTimes() ?? default;
+        return new NodeWork(_requests.AsReplica, _requests.AsCoordinator, busy, waiting);
+    }
 
     /// <summary>Accepts an input, routing it through the service queue if necessary.</summary>
     public void Receive(NodeInput input, long cause)

@@ -13,6 +13,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private readonly DeterministicRandom _diskRandom = world.RootRandom.Stream($"disk/{id}");
     private readonly Queue<QueuedNodeInput> _inputQueue = new();
     private readonly NodeInputBatch _batch = new(world.Log.IsTracing, world.Scenario.Profile);
+    private readonly NodeRequestCounter _requests = new(id);
     private readonly bool _hasCommitLatency = !world.Scenario.Disk.CommitLatency.IsZero;
     private DynamoNode? _node;
     private SimulatedDisk? _disk;
@@ -182,6 +183,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>Logs an event for this node and returns its number, or 0 if the run has no log.</summary>
     public long Log(long cause, TraceEvent traceEvent)
     {
+        _requests.CountEvent(traceEvent);
         var number = world.Log.Add(world.Now, id, cause, traceEvent);
         if (traceEvent is TraceEvent.PlacementChanged && number > 0 && Placement is { } known
             && !world.Membership.HasOtherFounders(id))
@@ -283,6 +285,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private void AddToBatch(in QueuedNodeInput queued, Instant now)
     {
         BackgroundRows?.Remove(queued.Input);
+        _requests.CountInput(queued.Input.What);
         _isHandlingCommand = queued.Input.What is NodeCommand;
         var earlierAnswer = _isHandlingCommand ? _batch.LastAnswer : null;
         _batch.AddInput(_node!, ConvertToLocalTime(queued), now);

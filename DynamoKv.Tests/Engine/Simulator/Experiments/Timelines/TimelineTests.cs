@@ -114,6 +114,17 @@ public sealed class TimelineTests
     }
 
     [Fact]
+    public void The_balance_of_a_period_is_the_mean_of_its_intervals()
+    {
+        var cell = Run(Cluster + "workload: { clients: auto, rate: { open: 120/s }, keys: { count: 200 } }").Cells[0];
+
+        var line = cell.Timeline.Intervals.Select(slice => slice[MetricCatalog.Imbalance]?.Value).Average()!.Value;
+        Assert.InRange(line, 0.1, 1);
+        Assert.Equal(line, cell.Timeline.Find(RunPeriod.All)![MetricCatalog.Imbalance]!.Value, 9);
+        Assert.Equal(line, Assert.Single(cell.Impact!.Impact!.Periods).Estimates[MetricCatalog.Imbalance]!.Value, 9);
+    }
+
+    [Fact]
     public void Packed_latencies_keep_every_bucket() =>
         Assert.Equal([0, 1, 7, 2, 1_000_001, 2], PackedLatencies.Create([1_000_001, 7, 0, 1_000_000, 7]).ToNumbers().ToArray());
 
