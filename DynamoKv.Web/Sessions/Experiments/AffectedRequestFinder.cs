@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Service;
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 
 namespace DynamoKv.Web.Sessions.Experiments;
 
@@ -9,6 +10,9 @@ namespace DynamoKv.Web.Sessions.Experiments;
 /// <param name="Metric">A <see cref="MetricDefinition.Word"/>.</param>
 internal sealed record WatchedInterval(Instant From, Instant Until, string Metric)
 {
+    /// <summary>The name of the node whose clients' requests are preferred, if any.</summary>
+    public string? Node { get; init; }
+
     public bool Contains(Instant time) => time >= From && time < Until;
 }
 
@@ -20,10 +24,17 @@ internal static class AffectedRequestFinder
     public static HistoryRow? Find(History history, WatchedInterval interval, Func<HistoryRow, bool> hasArrived)
     {
         var operations = history.Operations.Where(operation => interval.Contains(operation.IntendedAt)).ToList();
+        if (interval.Node is { } node && operations.FindAll(
+            operation => NodeRecorder.GetFirstNode(operation).Equals(node, StringComparison.Ordinal)) is [_, ..] asked)
+        {
+            operations = asked;
+        }
+
         var metric = MetricCatalog.OverTime.FirstOrDefault(known => known.Word == interval.Metric);
         var affected = metric switch
         {
             _ when metric == MetricCatalog.SuccessRate => FindFailed(operations),
+            _ when interval.Metric == NodeMetricCatalog.FailedRequests.Word => FindFailed(operations),
             _ when metric == MetricCatalog.FailedReads => FindFailed(operations.Where(one => one.Kind == HistoryKind.Read)),
             _ when metric == MetricCatalog.FailedWrites => FindFailed(operations.Where(one => one.Kind != HistoryKind.Read)),
 

@@ -94,7 +94,7 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
         (string, string)[] tables =
         [
             (ExperimentPageText.ImpactCsv, "impact.csv"), (ExperimentPageText.TimelineCsv, "timeline.csv"),
-            (ExperimentPageText.PeriodsCsv, "periods.csv"),
+            (ExperimentPageText.PeriodsCsv, "periods.csv"), (ExperimentPageText.NodesCsv, "nodes.csv"),
         ];
         Assert.Contains(await user.Headline.InnerTextAsync(), output.ToString(), StringComparison.Ordinal);
         foreach (var (item, name) in tables)

@@ -58,7 +58,9 @@ internal sealed class ReportPage
 
     private void AppendHead(string title) => _page
         .Append(ReplayTemplate.HeadHtml)
-        .Replace("</head>", $"<style>\n{Style}{ReportImpactTable.Style}{ReportLane.Style}</style>\n</head>")
+        .Replace(
+            "</head>",
+            $"<style>\n{Style}{ReportImpactTable.Style}{ReportLane.Style}{ReportNodeCharts.Style}</style>\n</head>")
         .Replace("{{title}}", Encode(title));
 
     private void AppendIntroduction(ReportSection section)
@@ -151,12 +153,15 @@ internal sealed class ReportPage
             AppendPlots(shown);
         }
 
+        _page.Append(ReportNodeCharts.RenderNamed(section));
         if (collapsed.Length > 0)
         {
             _page.Append("<details><summary>More charts</summary>\n");
             AppendPlots(collapsed);
             _page.Append("</details>\n");
         }
+
+        _page.Append(ReportNodeCharts.RenderOthers(section));
     }
 
     private void AppendPlots(IEnumerable<Plot> plots) =>

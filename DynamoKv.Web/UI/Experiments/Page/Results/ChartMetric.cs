@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Results;
@@ -10,7 +11,9 @@ internal sealed record ChartMetric(MetricDefinition Definition)
 {
     private static readonly MetricDefinition[] Defaults = [MetricCatalog.SuccessRate, MetricCatalog.PutP99];
 
-    public static ImmutableArray<ChartMetric> All { get; } = [.. MetricCatalog.All.Select(one => new ChartMetric(one))];
+    /// <summary>The metrics in the menus. Charts by node replace the balance, which only files can choose.</summary>
+    public static ImmutableArray<ChartMetric> Offered { get; } =
+        [.. MetricCatalog.All.Remove(MetricCatalog.Imbalance).Select(one => new ChartMetric(one))];
 
     public string Word => Definition.Word;
 
@@ -21,9 +24,15 @@ internal sealed record ChartMetric(MetricDefinition Definition)
     /// <summary>The definition, or null if the metric exists only for a whole run.</summary>
     public MetricDefinition? OverTime => Definition.Window == MetricWindow.Any ? Definition : null;
 
-    /// <summary>Returns the metrics that a scenario chooses, most important first. Empty if it chooses none.</summary>
+    /// <summary>Returns the cluster's metrics that a scenario chooses, if any, most important first.</summary>
     public static ImmutableArray<ChartMetric> GetChosen(ScenarioFile file) =>
-        [.. file.Charts.Distinct().Select(word => new ChartMetric(MetricCatalog.Find(word)!))];
+    [
+        .. file.Charts.Distinct().Select(MetricCatalog.Find).OfType<MetricDefinition>()
+            .Select(one => new ChartMetric(one)),
+    ];
+
+    public static ImmutableArray<MetricDefinition> GetChosenByNode(ScenarioFile file) =>
+        [.. file.Charts.Distinct().Select(NodeMetricCatalog.Find).OfType<MetricDefinition>()];
 
     /// <summary>
     /// Returns the metrics of the marked columns that have a time series, followed by the usual ones.

@@ -19,9 +19,11 @@ public sealed class ExperimentOutcome
         SelectsRows = IsOverTime && ExperimentLines.SelectsRows(results.File);
         Conclusion = results.Conclude();
         DrawnRows = ChooseRows(selectedRows);
+        NodeMetrics = ChartMetric.GetChosenByNode(results.File);
+        var hasOneChart = reports.Length > MaxRowsWithTwoCharts || !NodeMetrics.IsEmpty;
         Metrics = ChartMetric.GetChosen(results.File) is [_, ..] chosen
             ? chosen
-            : [.. ChartMetric.Suggest(Conclusion).Take(reports.Length > MaxRowsWithTwoCharts ? 1 : 2)];
+            : [.. ChartMetric.Suggest(Conclusion).Take(hasOneChart ? 1 : 2)];
         RowNames = results.File.Sweep.IsEmpty
             ? [ResultText.AllRequests]
             : [.. results.Cells.Select((_, cell) => Conclusion.Names.GetName(cell))];
@@ -50,6 +52,12 @@ public sealed class ExperimentOutcome
     internal SweepResults Results { get; }
 
     internal ImmutableArray<ChartMetric> Metrics { get; }
+
+    /// <summary>The metrics of the charts by node, which follow the <see cref="Plots"/>.</summary>
+    internal ImmutableArray<MetricDefinition> NodeMetrics { get; }
+
+    /// <summary>The width in pixels of the first column of the values beside the charts.</summary>
+    internal double RowNameWidth => Math.Clamp(RowNames.Max(PictureFont.Bold.Measure) + 28, 66, 116);
 
     /// <summary>The periods that any line has, in time order.</summary>
     internal ImmutableArray<RunPeriod> Periods { get; }

@@ -13,6 +13,14 @@ internal static class PeriodColumns
     public static IEnumerable<RunPeriod> List(SweepCellReport row) =>
         GetPeriods(row)?.Select(GetColumn) ?? row.Timeline.Periods.Select(slice => slice.Period!.Value);
 
+    public static string GetName(RunPeriod period) => period switch
+    {
+        RunPeriod.Before => ResultText.Before,
+        RunPeriod.During => ResultText.During,
+        RunPeriod.After => ResultText.After,
+        _ => ResultText.WholeRun,
+    };
+
     /// <summary>Returns null if the row has no such period.</summary>
     public static SliceEstimates? Find(SweepCellReport row, RunPeriod column, MetricDefinition metric) =>
         GetPeriods(row) is { } periods

@@ -1,0 +1,65 @@
+using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
+using DynamoKv.Engine.Scenarios;
+
+namespace DynamoKv.Web.UI.Experiments.Page.Results;
+
+/// <summary>Writes the sentences below a chart by node.</summary>
+internal static class NodeChartWording
+{
+    /// <summary>Returns the sentence about all runs of a row, or null unless a node stands out in every run.</summary>
+    public static string? Summarize(SweepCellReport row, MetricDefinition metric)
+    {
+        var runs = row.Timeline.NodeRuns;
+        if (runs.Length < row.Runs || NodeHotSpot.Find(runs, metric) is not { } spot)
+        {
+            return null;
+        }
+
+        var (subject, noun) = GetWords(metric);
+        var (low, high) = (FormatAmount(spot.Low), FormatAmount(spot.High));
+        var range = low == high ? low : TextTemplate.Format(NodeChartText.Range, low, high);
+        var amount = spot.IsRatio
+            ? TextTemplate.Format(NodeChartText.Ratio, range, DescribePeriod(row.Timeline), noun)
+            : TextTemplate.Format(NodeChartText.Value, range, DescribePeriod(row.Timeline));
+        var template = spot.Node is not null ? NodeChartText.Named
+            : spot.Moves ? NodeChartText.Moving
+            : NodeChartText.Unnamed;
+        return TextTemplate.Format(
+            template, runs.Length, CountedNoun.Format(runs.Length, "run"), subject, amount, spot.Node);
+
+        string FormatAmount(double value) => spot.IsRatio
+            ? TextTemplate.Format(value < 100 ? "{0:0.#}" : "{0:N0}", value)
+            : new ChartMetric(metric).Format(value);
+    }
+
+    /// <summary>Explains why a run has no values for a metric.</summary>
+    public static string ExplainAbsence(ScenarioFile cell, MetricDefinition metric) =>
+        NodeMetricCatalog.NeedsCapacity(metric) && cell.Cluster.Service is null
+            ? NodeChartText.Unlimited
+            : NodeChartText.NotRecorded;
+
+    private static string DescribePeriod(CellTimeline timeline)
+    {
+        var periods = timeline.NodeRuns.Select(run => run.Periods[run.GetComparedPeriod()].Period).Distinct().ToList();
+        var faults = timeline.Faults.Length == 1 ? NodeChartText.OneFault : NodeChartText.SeveralFaults;
+        return periods switch
+        {
+            [RunPeriod.During] => " " + TextTemplate.Format(NodeChartText.During, faults),
+            [RunPeriod.After] => " " + TextTemplate.Format(NodeChartText.After, faults),
+            _ => "",
+        };
+    }
+
+    private static (string Subject, string Noun) GetWords(MetricDefinition metric) => metric switch
+    {
+        _ when metric == NodeMetricCatalog.TimeBusy => (NodeChartText.Busiest, NodeChartText.Time),
+        _ when metric == NodeMetricCatalog.QueueLength => (NodeChartText.LongestQueue, NodeChartText.QueueLength),
+        _ when metric == NodeMetricCatalog.Hints => (NodeChartText.MostHints, NodeChartText.Hints),
+        _ when metric == NodeMetricCatalog.FailedRequests => (NodeChartText.MostFailures, NodeChartText.FailureRate),
+        _ when metric == NodeMetricCatalog.CoordinatedRequests =>
+            (NodeChartText.BusiestCoordinator, NodeChartText.Requests),
+        _ => (NodeChartText.BusiestReplica, NodeChartText.Requests),
+    };
+}
