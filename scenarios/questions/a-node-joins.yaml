@@ -25,4 +25,4 @@ faults:
   - { id: join, at: 10s, join: { node: F } }
 repeat: 10
 sweep: { cluster.transfers.keys_per_second: [200, 5] }
-charts: [put_p99_ms, put_mean_ms]
+charts: [put_p99_ms, by_node_time_busy]

@@ -24,4 +24,4 @@ faults:
   - { id: slow, at: 10s, for: 3s, slow: { node: all, times: 3 } }
 repeat: 10
 sweep: { workload.retry.budget: [100%, 10%] }
-charts: [operations_done, attempts_an_operation]
+charts: [operations_done, by_node_time_busy]

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
-# The workload is mostly reads, because p99.9 needs many samples.
+# The workload is mostly reads, because their tail latency needs many samples.
 dynamokv: 1
 name: one-node-is-slow
 title: One node is slow
@@ -23,4 +23,4 @@ faults:
   - { id: slow, at: 10s, for: 10s, slow: { node: C, times: 10 } }
 repeat: 10
 sweep: { cluster.quorum.r: [1, 2, 3] }
-charts: [get_mean_ms, get_p999_ms]
+charts: [get_mean_ms, by_node_time_busy]

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Scenarios;
 using static DynamoKv.Engine.Experiments.Timelines.RunPeriod;
 using static DynamoKv.Tests.UI.Experiments.Bundled.BundledExperiment;
@@ -58,7 +59,7 @@ public sealed class BundledExperimentTests
     [Fact]
     public void A_card_that_shows_a_time_series_charts_only_metrics_over_time() => Assert.All(
         BundledExperiment.All.Where(one => one.Folder != "experiments").SelectMany(one => one.Scenario.Charts),
-        chart => Assert.NotNull(FindMetric(chart)));
+        chart => Assert.NotNull(FindMetric(chart) ?? NodeMetricCatalog.Find(chart)));
 
     [Fact]
     [Explains("a-node-crashes")]
@@ -139,6 +140,11 @@ public sealed class BundledExperimentTests
         AssertHigher(slow.Measure(2, "get_p999_ms", During), slow.Measure(0, "get_p999_ms", During));
         AssertHigher(slow.Measure(2, "get_p50_ms", During), slow.Measure(1, "get_p50_ms", During), 1);
     }
+
+    [Fact]
+    public void The_slow_node_is_the_busiest_in_every_run() => Assert.All(
+        Find("one-node-is-slow").Results.Reports,
+        row => Assert.Equal("C", NodeHotSpot.Find(row.Timeline.NodeRuns, NodeMetricCatalog.TimeBusy)?.Node));
 
     [Fact]
     [Explains("ask-every-replica")]
