@@ -19,6 +19,6 @@ internal sealed record RunMetricsRecord(
     /// <inheritdoc cref="SweepRun.Timeline"/>
     public RunTimeline? Timeline { get; init; }
 
-    /// <inheritdoc cref="SweepRun.Impact"/>
+    /// <summary>The harm in the run. Null for an interrupted real run, and in older records.</summary>
     public RunImpact? Impact { get; init; }
 }

@@ -34,6 +34,10 @@ internal sealed record RunRecord(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RealRunRecord? Real { get; init; }
 
+    /// <summary>The simulation of a real run. Null for a simulated run, and in older records.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SimulatedImpact? Simulation { get; init; }
+
     [JsonIgnore]
     public (string, string, ulong) Key => (Scenario, Cell, Seed);
 
@@ -62,6 +66,7 @@ internal sealed record RunRecord(
     public RunRecord WithoutPooledData() => this with
     {
         Waits = Waits is null ? null : [],
+        Simulation = null,
         Metrics = Metrics?.Timeline is null ? Metrics : Metrics with { Timeline = RunTimeline.Pooled, Impact = null },
     };
 
@@ -75,7 +80,7 @@ internal sealed record RunRecord(
         Quantiles = Metrics?.Quantiles,
         Unreached = Metrics?.Unreached ?? [],
         Timeline = Metrics?.Timeline,
-        Impact = Metrics?.Impact,
+        Impact = Real is null ? Metrics?.Impact : null, // See PairedImpactPool.
         Warnings = [.. Metrics?.Warnings ?? []],
     };
 

@@ -38,6 +38,13 @@ internal sealed class Conclusion
         Warnings = [.. Warnings, .. SetupWarnings.Describe([.. Table.Rows.Select(row => row.Cell)], Names)];
     }
 
+    /// <summary>Creates a conclusion whose text has already been written.</summary>
+    public Conclusion(ImpactTable table, string headline, ImmutableArray<string> notes, ImmutableArray<string> warnings)
+    {
+        (Table, Headline, Notes, Warnings) = (table, headline, notes, warnings);
+        Names = new CellNames([.. table.Rows.Select(row => row.Cell)]);
+    }
+
     public ImpactTable Table { get; }
 
     public CellNames Names { get; }

@@ -18,7 +18,7 @@ internal sealed record HeadlineClaim(Harm Harm, ImmutableArray<int> Rows, bool I
 /// <summary>Selects the most important cells of an impact table.</summary>
 internal static class HeadlineClaims
 {
-    private const int MaxOtherMeasures = 3;
+    public const int MaxOtherMeasures = 3;
 
     /// <summary>Returns the claims in the order of the table's columns.</summary>
     public static ImmutableArray<HeadlineClaim> Select(ImpactTable table) =>
@@ -45,7 +45,7 @@ internal static class HeadlineClaims
         bool RepeatsRedP99(Harm harm) => harm.GetP99() is { } p99 && HasRedCell(p99);
     }
 
-    private static bool IsAlwaysStated(Harm harm) => harm is Harm.LostWrites or Harm.Recovery;
+    public static bool IsAlwaysStated(Harm harm) => harm is Harm.LostWrites or Harm.Recovery;
 
     // A gray p99 does not replace a red median, which would then be missing from the first line.
     private static bool IsRedundant(HeadlineClaim median, HeadlineClaim p99) =>

@@ -17,6 +17,10 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
         return (headline, subhead);
     }
 
+    /// <summary>Returns the start of a sentence about one claim, with a place such as "in the simulation".</summary>
+    public string WriteOpening(HeadlineClaim claim, string place) =>
+        ValueWords.Capitalize(DescribeRows(claim) + Describe(claim, $" {place}"));
+
     private string DescribeUnmarked() => (HasFailures, table.Rows.Any(row => row[Harm.StaleReads].PerRun > 0)) switch
     {
         (true, true) => "Only a few requests failed or were stale, and no lost write was seen.",
@@ -33,7 +37,7 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
     {
         string[] sentences =
         [
-            .. claims.GroupBy(DescribeRows, Describe)
+            .. claims.GroupBy(DescribeRows, claim => Describe(claim, place: ""))
                 .Select(sentence => ValueWords.Capitalize($"{sentence.Key}{JoinClauses([.. sentence])}.")),
         ];
         return sentences.Length == 0 ? null : string.Join(' ', sentences);
@@ -51,9 +55,9 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
         ? "every row"
         : $"{FormatShare(claim.Rows.Length, table.Rows.Length)} rows";
 
-    private string Describe(HeadlineClaim claim)
+    private string Describe(HeadlineClaim claim, string place)
     {
-        var statement = claim.Harm == Harm.Recovery ? DescribeRecovery(claim) : DescribeValue(claim);
+        var statement = (claim.Harm == Harm.Recovery ? DescribeRecovery(claim) : DescribeValue(claim)) + place;
         string?[] candidates = [DescribeEarlierMedian(claim), DescribeBaseline(claim), DescribeOtherRows(claim)];
         string[] asides = [.. candidates.OfType<string>().Distinct()];
         return asides.Length == 0 ? statement : $"{statement} ({string.Join("; ", asides)})";

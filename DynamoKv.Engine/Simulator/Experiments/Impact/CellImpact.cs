@@ -49,6 +49,9 @@ internal sealed record CellImpact
     /// <summary>The run whose joins and leaves were slowest, or null if no run has recorded any.</summary>
     public RunChanges? SlowestChanges { get; init; }
 
+    /// <summary>The kinds of harm that at least one real run could not observe.</summary>
+    public ImmutableArray<Harm> Unobserved { get; init; } = [];
+
     public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
 
     /// <summary>The number of periods with a fault. Its pieces count once, also if older runs have it whole.</summary>

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Engine.Experiments.Impact;
 
 /// <summary>Turns the pooled runs of one cell into the values of its row in the impact table.</summary>
-internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
+internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool isReal = false)
 {
     // The upper end of the 95% interval of a Poisson count of zero.
     private const double UnseenEvents = 3.689;
@@ -17,6 +17,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
     /// <summary>Estimates a harm in a given period. Lost writes, siblings and recovery cover the whole run.</summary>
     public ImpactValue Estimate(Harm harm, PeriodImpact? period) => harm switch
     {
+        _ when cell.Unobserved.Contains(harm) => new ImpactValue(harm) { Note = "unknown" },
         Harm.LostWrites => EstimateLostWrites(),
         Harm.Siblings => EstimateSiblings(),
         Harm.Recovery => EstimateRecovery(),
@@ -54,7 +55,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
             Before = cell.Before?[harm]?.Value,
             P99 = FindP99(harm, period),
             P99Before = FindP99(harm, cell.Before),
-            Guarantee = isUnseen ? HarmGuarantee.ForStaleReads(file) : null,
+            Guarantee = isUnseen ? Restrict(HarmGuarantee.ForStaleReads(file)) : null,
             Causes =
             [
                 .. from one in period.Causes
@@ -64,6 +65,11 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
             ],
         };
     }
+
+    // Real runs test the guarantees, so they must not assume them.
+    private HarmGuarantee Restrict(HarmGuarantee guarantee) => isReal && guarantee.IsRuledOut
+        ? new HarmGuarantee(IsRuledOut: false, "A real run shows only what occurred, not what is possible.")
+        : guarantee;
 
     private static double? FindP99(Harm median, PeriodImpact? period) =>
         median.GetP99() is { } p99 ? period?[p99]?.Value : null;
@@ -97,7 +103,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell)
             };
         }
 
-        var guarantee = HarmGuarantee.ForLostWrites(file);
+        var guarantee = Restrict(HarmGuarantee.ForLostWrites(file));
         var high = guarantee.IsRuledOut ? 0 : UnseenEvents / cell.Runs;
         return value with { Value = 0, Interval = new Interval(0, high), Guarantee = guarantee };
     }

@@ -10,15 +10,27 @@ namespace DynamoKv.Engine.Experiments.Impact;
 internal static class ImpactRecorder
 {
     public static RunImpact Record(
-        SimulationRun run, RunEvidence evidence, RunTimeline timeline, IReadOnlyList<ClusterSample> samples)
+        SimulationRun run, RunEvidence evidence, RunTimeline timeline, IReadOnlyList<ClusterSample> samples) =>
+        Record(evidence, timeline, samples, canCountLosses: run.StopReason is null, run.TransfersEndedAt) with
+        {
+            SkippedActions = SkippedActionFinder.Find(run, evidence.File) is [_, ..] skipped ? skipped : null,
+            Changes = RunChanges.Measure(run) is [_, ..] changes ? changes : null,
+            RestartedNodes = run.NodesRestartedAtEnd is [_, ..] nodes ? [.. nodes.Select(node => node.Value)] : null,
+        };
+
+    /// <summary>Measures what simulated and real runs have in common.</summary>
+    /// <param name="transfersEndedAt">Zero if no transfer began, or null if one is still in progress.</param>
+    public static RunImpact Record(
+        RunEvidence evidence, RunTimeline timeline, IReadOnlyList<ClusterSample> samples, bool canCountLosses,
+        Instant? transfersEndedAt)
     {
-        var history = evidence.ClientHistory;
-        var periods = new PeriodRecorder(evidence.File, timeline, run.Scenario.Seed).Record(history, samples);
+        var (history, seed) = (evidence.ClientHistory, evidence.Scenario.Seed);
+        var periods = new PeriodRecorder(evidence.File, timeline, seed).Record(history, samples);
         var before = periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before)?.Slice;
         var warmUp = new Instant((before ?? timeline.Intervals.FirstOrDefault())?.Until ?? 0);
-        var lost = run.StopReason is null ? LossCounter.Count(evidence) : null;
+        var lost = canCountLosses ? LossCounter.Count(evidence) : null;
         var recoveryStart = evidence.Monitor.LastFaultTime?.Microseconds ?? FaultPeriod.GetWorkloadEnd(evidence.File);
-        return new RunImpact(run.Scenario.Seed)
+        return new RunImpact(seed)
         {
             PlannedPeriods = periods,
             LostWrites = (int?)(lost?.Kinds.Puts + lost?.Kinds.Deletes + lost?.Kinds.SetAdditions),
@@ -26,19 +38,16 @@ internal static class ImpactRecorder
             MayHideLosses = LossCounter.MayHideLosses(history),
             LastLostWriteAt = lost?.Last?.IntendedAt.Microseconds,
             MostSiblings = history.Registers.SelectMany(key => key.Reads).Max(read => (int?)read.LiveCount) ?? 0,
-            InSyncAfter = MeasureInSyncTime(run, evidence),
+            InSyncAfter = MeasureInSyncTime(evidence, transfersEndedAt),
             RecoveryLimit = Math.Max(0, evidence.EndTime.Microseconds - recoveryStart),
             InitialClients = CountClients(history.Rows.TakeWhile(row => row.Invoked < warmUp)),
             Clients = CountClients(history.Rows),
-            SkippedActions = SkippedActionFinder.Find(run, evidence.File) is [_, ..] skipped ? skipped : null,
-            Changes = RunChanges.Measure(run) is [_, ..] changes ? changes : null,
-            RestartedNodes = run.NodesRestartedAtEnd is [_, ..] nodes ? [.. nodes.Select(node => node.Value)] : null,
         };
     }
 
-    private static long? MeasureInSyncTime(SimulationRun run, RunEvidence evidence)
+    private static long? MeasureInSyncTime(RunEvidence evidence, Instant? transfersEndedAt)
     {
-        if (ConvergenceAssertions.Measure(evidence) is not { } convergence || run.TransfersEndedAt is not { } moved)
+        if (ConvergenceAssertions.Measure(evidence) is not { } convergence || transfersEndedAt is not { } moved)
         {
             return null;
         }

@@ -4,6 +4,10 @@ using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
+/// <summary>The numbers of real runs that a row does not count.</summary>
+/// <param name="Older">The runs that an older version stored without their impact.</param>
+internal readonly record struct LeftOutRuns(int Overloaded, int Interrupted, int Older);
+
 /// <summary>The harm in one cell of a sweep.</summary>
 /// <param name="impact">The pooled runs, or null if they were not measured.</param>
 internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
@@ -13,6 +17,14 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
     public SweepCell Cell => cell;
 
     public CellImpact? Impact => impact;
+
+    /// <summary>True if the runs were on real processes.</summary>
+    public bool IsReal { get; init; }
+
+    /// <summary>The word that tells the two rows of a pair apart.</summary>
+    public string Source => IsReal ? "real" : "simulated";
+
+    public LeftOutRuns LeftOut { get; init; }
 
     /// <summary>The pooled runs of the same seeds without the faults, or null if there are none.</summary>
     public CellImpact? Baseline { get; init; }
@@ -50,7 +62,7 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
             return new ImpactValue(harm) { Note = NotMeasured };
         }
 
-        var value = new ImpactEstimator(cell.File, impact).Estimate(harm);
+        var value = new ImpactEstimator(cell.File, impact, IsReal).Estimate(harm);
         if (!value.NeedsBaseline || Baseline is null)
         {
             return value;
@@ -77,6 +89,9 @@ internal sealed record ImpactTable(ImmutableArray<ImpactRow> Rows, bool IsComple
         + "A stall can add clients, whose first writes have no context.";
 
     public bool HasFaults => Rows.Any(row => row.HasFaults);
+
+    /// <summary>True if each cell has two rows: its simulation, and then its real runs.</summary>
+    public bool IsPaired => Rows.Any(row => row.IsReal);
 
     /// <summary>The columns to show. Each p99 stands for a column that also has the median.</summary>
     public ImmutableArray<Harm> Columns => field.IsDefault

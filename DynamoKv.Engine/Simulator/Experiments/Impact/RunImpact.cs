@@ -53,6 +53,14 @@ internal sealed record RunImpact(ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ChangeSpan>? Changes { get; init; }
 
+    /// <summary>True if a real run's traces do not show which versions each write superseded.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AreStaleReadsUnknown { get; init; }
+
+    /// <summary>True if a real run's traces do not show how the stored data changed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRecoveryUnknown { get; init; }
+
     /// <summary>Returns the periods that the impact table chooses from.</summary>
     public IEnumerable<PeriodSlice> ListPeriods(RunTimeline timeline) => PlannedPeriods
         ?? (Periods ?? timeline.Periods).Select(slice => new PeriodSlice(new PeriodId(slice.Period!.Value), slice));

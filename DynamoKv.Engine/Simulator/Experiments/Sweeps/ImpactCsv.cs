@@ -44,13 +44,22 @@ internal static class ImpactCsv
         (MetricCatalog.GetP50.Column, row => SweepTables.FormatNumber(row[Harm.ReadMedian].Value)),
     ];
 
-    /// <summary>Returns a table with one row per cell.</summary>
+    private static readonly (string Name, Func<ImpactRow, string> Read)[] RealRunColumns =
+    [
+        ("source", row => row.Source),
+        ("overloaded_runs", row => row.IsReal ? SweepTables.FormatNumber(row.LeftOut.Overloaded) : ""),
+        ("interrupted_runs", row => row.IsReal ? SweepTables.FormatNumber(row.LeftOut.Interrupted) : ""),
+    ];
+
+    /// <summary>Returns a table with one row per report, of which a cell with real runs has two.</summary>
     public static string Format(IReadOnlyList<(string Scenario, ImmutableArray<SweepCellReport> Cells)> sweeps)
     {
         var (parameters, cells) = SweepTables.ListCells(sweeps);
         var hasBaselines = sweeps.SelectMany(sweep => sweep.Cells)
             .Any(cell => cell.Impact?.Baseline is not null || cell.Impact?.BaselineOmission is not null);
-        var columns = Columns.Concat(hasBaselines ? BaselineColumns : []).Concat(LastColumns).ToList();
+        var hasRealRuns = cells.Any(one => one.Cell.Impact is { IsReal: true });
+        var columns = Columns.Concat(hasBaselines ? BaselineColumns : []).Concat(LastColumns)
+            .Concat(hasRealRuns ? RealRunColumns : []).ToList();
         var names = columns.Select(column => column.Name);
         var text = new StringBuilder(
             Csv.Row("\n", ["scenario", .. parameters, "runs", "during_from_s", "during_until_s", .. names]));

@@ -37,7 +37,7 @@ public sealed record SweepRun(
     [JsonInclude]
     internal RunTimeline? Timeline { get; init; }
 
-    /// <summary>The harm in the run, or null for a real run and if an older version stored the run.</summary>
+    /// <summary>The harm in the run, or null if an older version stored it. Real runs are pooled separately.</summary>
     [JsonInclude]
     internal RunImpact? Impact { get; init; }
 
