@@ -15,7 +15,10 @@ internal static class OverloadRules
 
     public const double MaxCpuShare = 0.9;
 
-    /// <summary>Adds the schedule to a record. An overloaded or interrupted run never counts as expected.</summary>
+    /// <summary>
+    /// Adds the schedule to a record. An overloaded or interrupted run never counts as expected, and keeps no values by
+    /// node.
+    /// </summary>
     public static RunRecord Apply(RunRecord record, ScenarioFile file, RealRunRecord schedule)
     {
         var real = schedule with { OverloadedBecause = DescribeOverload(schedule) };
@@ -35,6 +38,9 @@ internal static class OverloadRules
         return record with
         {
             Real = real,
+            Metrics = record.Metrics is { Timeline: { } timeline } metrics
+                ? metrics with { Timeline = timeline with { ByNode = null } }
+                : record.Metrics,
             Verdicts = verdicts,
             AsExpected = verdicts.Any(verdict => verdict.AsExpected == false) ? false : null,
         };

@@ -43,15 +43,17 @@ internal static class RealScenarioRunner
     /// zero does not throw. It ends the run, which is then marked as interrupted.
     /// </summary>
     /// <param name="file">A scenario without a sweep, in which <see cref="FindProblems"/> finds no problem.</param>
+    /// <param name="firstPort">The first of the nodes' ports, or null to search for free ones.</param>
     /// <param name="onAdvanced">Receives the scenario time many times per second.</param>
     /// <exception cref="RealRunException">The run could not start. Nothing is left running.</exception>
     public static Task<RealRunResult> RunAsync(
-        ScenarioFile file, ulong seed, Action<TimeSpan>? onAdvanced, CancellationToken cancellationToken) =>
-        RunAsync(file, seed, onAdvanced, inspect: null, cancellationToken);
+        ScenarioFile file, ulong seed, int? firstPort, Action<TimeSpan>? onAdvanced,
+        CancellationToken cancellationToken) =>
+        RunAsync(file, seed, firstPort, onAdvanced, inspect: null, cancellationToken);
 
     /// <summary>Also lets the caller read the stopped cluster's files before they are deleted.</summary>
     public static async Task<RealRunResult> RunAsync(
-        ScenarioFile file, ulong seed, Action<TimeSpan>? onAdvanced,
+        ScenarioFile file, ulong seed, int? firstPort, Action<TimeSpan>? onAdvanced,
         Action<IScenarioCluster, RealRunClock, RealRunObservations>? inspect, CancellationToken cancellationToken)
     {
         PreciseWait.RequestFineResolution();
@@ -60,8 +62,8 @@ internal static class RealScenarioRunner
         // Planning simulates the scenario, which can take long and cannot be canceled.
         var timeline = await Task.Run(() => FaultTimeline.Resolve(file, seed), cancellationToken)
             .WaitAsync(cancellationToken);
-        await using var cluster =
-            await ScenarioCluster.StartAsync(file, seed, timeline.ExpectedStarts, cancellationToken);
+        await using var cluster = await ScenarioCluster.StartAsync(
+            file, seed, timeline.ExpectedStarts, new ScenarioMachine { FirstPort = firstPort }, cancellationToken);
         var clock = new RealRunClock(TimeProvider.System);
         var faults = new RealFaultDriver(cluster, timeline, clock);
         using var workload = new RealWorkloadDriver(file, seed, cluster, timeline, clock);

@@ -89,7 +89,7 @@ internal sealed class CompareCommand : OfflineCommand
         using var signals = new StopSignals(cancellationToken);
         try
         {
-            return await LatencyCalibrator.CalibrateAsync(file, signals.Token);
+            return await LatencyCalibrator.CalibrateAsync(file, firstPort: null, signals.Token);
         }
         catch (OperationCanceledException canceled) when (signals.Token.IsCancellationRequested)
         {

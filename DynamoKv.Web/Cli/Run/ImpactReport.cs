@@ -17,7 +17,7 @@ internal static class ImpactReport
         text.WriteLine();
         WriteWrapped(text, $"Impact in {scenario}{ImpactWording.DescribePeriod(rows)}:", maxWidth);
         CreateTable(conclusion.Table).Write(text, maxWidth);
-        WriteDetails(text, rows, maxWidth);
+        WriteDetails(text, conclusion.Table, maxWidth);
         foreach (var (index, note) in ImpactWording.ListNotes(rows).Index())
         {
             text.Write(index == 0 ? "\n" : "");
@@ -35,8 +35,9 @@ internal static class ImpactReport
             WriteWrapped(text, $"Warning: {warning}", maxWidth);
         }
 
-        if (rows.Any(row => row is { HasFaults: true, Baseline: null, BaselineOmission: null }
-            && row.Values.Any(value => value.LacksEarlierLatency)))
+        if (!conclusion.Table.IsPaired
+            && rows.Any(row => row is { HasFaults: true, Baseline: null, BaselineOmission: null }
+                && row.Values.Any(value => value.LacksEarlierLatency)))
         {
             WriteWrapped(text, "To compare a latency that has no value before the faults, use 'run --baseline'.", maxWidth);
         }
@@ -54,14 +55,17 @@ internal static class ImpactReport
     private static TextTable CreateTable(ImpactTable impact)
     {
         const string Blank = " "; // The table would print an empty cell as a dash.
-        var table = new TextTable(["Cell", .. impact.Columns.Select(GetHeading)]);
+        string[] keys = impact.IsPaired ? ["Cell", "Source"] : ["Cell"];
+        var table = new TextTable([.. keys, .. impact.Columns.Select(GetHeading)]) { KeyColumns = keys.Length };
         foreach (var row in impact.Rows)
         {
             var cells = impact.Columns.Select(column => new ImpactCell(row, column).Lines).ToList();
-            table.Add([GetLabel(row), .. cells.Select(lines => lines[0].Text)]);
+            string[] labels = impact.IsPaired ? [GetLabel(row), row.Source] : [GetLabel(row)];
+            table.Add([.. labels, .. cells.Select(lines => lines[0].Text)]);
             if (cells.Exists(lines => lines.Length > 1))
             {
-                table.Add([Blank, .. cells.Select(lines => lines is [_, var second] ? second.Text : Blank)]);
+                var additions = cells.Select(lines => lines is [_, var second] ? second.Text : Blank);
+                table.Add([.. keys.Select(_ => Blank), .. additions]);
             }
         }
 
@@ -73,14 +77,14 @@ internal static class ImpactReport
 
     private static string GetLabel(ImpactRow row) => row.Cell.Values.IsEmpty ? "all runs" : row.Cell.Label;
 
-    private static void WriteDetails(TextWriter text, ImmutableArray<ImpactRow> rows, int? maxWidth)
+    private static void WriteDetails(TextWriter text, ImpactTable table, int? maxWidth)
     {
-        foreach (var row in rows)
+        foreach (var row in table.Rows)
         {
             if (ImpactWording.ListDetails(row).ToList() is [_, ..] details)
             {
                 text.WriteLine();
-                WriteWrapped(text, $"Details of {GetLabel(row)}:", maxWidth);
+                WriteWrapped(text, $"Details of {ImpactWording.AddSource(GetLabel(row), row, table)}:", maxWidth);
                 details.ForEach(detail => WriteWrapped(text, $"- {detail}", maxWidth));
             }
         }

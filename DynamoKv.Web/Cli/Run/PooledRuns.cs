@@ -11,6 +11,7 @@ internal sealed class PooledRuns
 {
     private readonly Dictionary<(string, string, ulong), RunRecord> _records = [];
     private readonly Dictionary<(string, string), CellPool> _pools = [];
+    private readonly Dictionary<(string, string), PairedImpactPool> _pairedPools = [];
     private readonly Dictionary<(string, string), ulong> _firstExpectedSeeds = [];
 
     public PooledRuns(IEnumerable<RunRecord> records) => AddRange(records);
@@ -19,6 +20,9 @@ internal sealed class PooledRuns
 
     public CellPool GetPool(string scenario, string cell) =>
         _pools.TryGetValue((scenario, cell), out var pool) ? pool : _pools[(scenario, cell)] = new CellPool();
+
+    public PairedImpactPool GetPairedPool(string scenario, string cell) =>
+        _pairedPools.TryGetValue((scenario, cell), out var pool) ? pool : _pairedPools[(scenario, cell)] = new();
 
     public bool Contains((string, string, ulong) key) => _records.ContainsKey(key);
 
@@ -32,6 +36,10 @@ internal sealed class PooledRuns
                 var summary = record.WithoutPooledData();
                 _records.Add(record.Key, MayBeQuoted(record) ? summary : WithoutExpectedSentences(summary));
                 GetPool(record.Scenario, record.Cell).Add(record.ToSweepRun());
+                if (record.Real is not null)
+                {
+                    GetPairedPool(record.Scenario, record.Cell).Add(record);
+                }
             }
         }
     }

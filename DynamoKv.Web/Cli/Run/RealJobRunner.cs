@@ -1,3 +1,5 @@
+// Executes the real runs of the 'run' command.
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.RealRuns;
@@ -5,12 +7,13 @@ using DynamoKv.Web.RealRuns.Evidence;
 
 namespace DynamoKv.Web.Cli.Run;
 
+/// <summary>Executes one run, as <see cref="RealScenarioRunner"/> does.</summary>
+internal delegate Task<RealRunResult> RealRunExecutor(
+    ScenarioFile file, ulong seed, int? firstPort, Action<TimeSpan>? onAdvanced, CancellationToken cancellationToken);
+
 /// <summary>Executes runs on real processes, one at a time, and reports their progress.</summary>
 /// <param name="isTerminal">Whether the scenario time can be shown on a line that is updated in place.</param>
-/// <param name="execute">Executes one run, as <see cref="RealScenarioRunner"/> does.</param>
-internal sealed class RealJobRunner(
-    TextWriter errors, bool isTerminal,
-    Func<ScenarioFile, ulong, Action<TimeSpan>?, CancellationToken, Task<RealRunResult>> execute)
+internal sealed class RealJobRunner(TextWriter errors, bool isTerminal, int? firstPort, RealRunExecutor execute)
 {
     /// <summary>Returns false if Ctrl+C or an error ended the batch early. The reason has then been printed.</summary>
     public async Task<bool> RunAsync(
@@ -43,11 +46,15 @@ internal sealed class RealJobRunner(
     {
         // The recording must name the placement that the nodes had, because the Lab draws its ring from the file.
         var file = job.Cell.File.WithFixedPlacement();
+        SimulatedImpact simulation;
         RealRunResult result;
         try
         {
             cancellationToken.ThrowIfCancellationRequested();
-            result = await execute(file, job.Seed, isTerminal ? ShowTime() : null, cancellationToken);
+
+            // The simulation comes first, so that canceling it cannot discard a finished real run.
+            simulation = SimulatedImpact.Measure(file, job.Seed, cancellationToken);
+            result = await execute(file, job.Seed, firstPort, isTerminal ? ShowTime() : null, cancellationToken);
         }
         catch (Exception failure) when (failure is RealRunException or OperationCanceledException)
         {
@@ -58,7 +65,7 @@ internal sealed class RealJobRunner(
             await errors.WriteAsync(isTerminal ? "\r\e[K" : "");
         }
 
-        var record = result.Record with { Scenario = job.File.Name, Cell = job.Cell.Title };
+        var record = result.Record with { Scenario = job.File.Name, Cell = job.Cell.Title, Simulation = simulation };
         records.Add(record);
         folder?.AddRealRun(record, file, result);
         if (record.Real is { OverloadedBecause: { } overload })

@@ -53,7 +53,7 @@ internal sealed class RealRunPreparation(RunArguments arguments, TextWriter erro
         try
         {
             await errors.WriteLineAsync(LatencyCalibrator.DescribeStart(source.File));
-            return Save(source, await LatencyCalibrator.CalibrateAsync(source.File, stop.Token));
+            return Save(source, await LatencyCalibrator.CalibrateAsync(source.File, arguments.FirstPort, stop.Token));
         }
         catch (Exception failure) when (failure is RealRunException or OperationCanceledException)
         {

@@ -45,7 +45,9 @@ internal static class RealRunTable
             + $"{overloaded:N0} overloaded, {interrupted:N0} interrupted."));
         if (overloaded + interrupted > 0)
         {
-            text.WriteLine("The metrics above include runs that did not complete on schedule. Do not cite them.");
+            text.WriteLine(
+                "The impact table and the values by node leave out the runs that did not complete on schedule. "
+                + "The other metrics include them, so do not cite those.");
         }
 
         return text.ToString();

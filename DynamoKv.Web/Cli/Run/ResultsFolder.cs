@@ -232,7 +232,7 @@ internal sealed class ResultsFolder
         AtomicFile.Write(Path.Combine(folder, "summary.txt"), ResultsText.FormatAll(sweeps, maxWidth: null));
         if (sweeps.Conclude() is [_, ..] conclusions)
         {
-            AtomicFile.Write(Path.Combine(folder, "impact.csv"), ImpactCsv.Format(sweeps.Sweeps));
+            AtomicFile.Write(Path.Combine(folder, "impact.csv"), ImpactCsv.Format(sweeps.ImpactRows));
             AtomicFile.Write(Path.Combine(folder, "nodes.csv"), NodesCsv.Format(sweeps.Sweeps));
             AtomicFile.Write(Path.Combine(folder, "conclusion.txt"), ImpactReport.FormatConclusions(conclusions));
         }

@@ -27,6 +27,9 @@ internal sealed record RunArguments(
     /// <summary>Whether the nodes run as real processes.</summary>
     public bool IsReal { get; init; }
 
+    /// <summary>The first port of the real nodes, or null to search for free ports.</summary>
+    public int? FirstPort { get; init; }
+
     /// <summary>Whether latencies are first measured on real processes.</summary>
     public bool Calibrates { get; init; }
 

@@ -49,6 +49,10 @@ internal sealed class RunCommand : OfflineCommand
     private readonly Option<bool> _realOption = CliOptions.CreateFlag("--real",
         "Run the nodes as real processes on this machine, one run at a time, instead of simulating them.");
 
+    private readonly Option<int?> _firstPortOption = CliOptions.Create<int?>("--first-port", "port",
+        "With --real, the first of the nodes' consecutive ports. Each node uses two. Default: any free ports.",
+        text => CliOptions.ParseInteger("--first-port", text, 1_024, 65_534));
+
     private readonly Option<bool> _calibrateOption = CliOptions.CreateFlag("--calibrate",
         "Measure network and disk latencies on real processes first, and simulate with them. "
         + "With --real, only save them in the --out folder, for 'dynamokv compare'.");
@@ -64,7 +68,8 @@ internal sealed class RunCommand : OfflineCommand
     {
         Add(_scenariosArgument);
         AddOptions(_seedOption, _repeatOption, _cellOption, _outputFolderOption, _filesToKeepOption, _logFormatOption, _resumeOption, _metricsOption, _parallelismOption, _shardOption);
-        AddOptions(_metricsOnlyOption, _baselineOption, _detailsOption, _profileOption, _realOption, _calibrateOption);
+        AddOptions(_metricsOnlyOption, _baselineOption, _detailsOption, _profileOption);
+        AddOptions(_realOption, _firstPortOption, _calibrateOption);
     }
 
     public override string HelpNotes => """
@@ -118,6 +123,7 @@ internal sealed class RunCommand : OfflineCommand
         {
             Profile = result.GetValue(_profileOption),
             IsReal = result.GetValue(_realOption),
+            FirstPort = result.GetValue(_firstPortOption),
             Calibrates = result.GetValue(_calibrateOption),
             MeasuresBaseline = result.GetValue(_baselineOption),
             PrintsDetails = result.GetValue(_detailsOption),
@@ -128,6 +134,11 @@ internal sealed class RunCommand : OfflineCommand
     private void ValidateRealOptions(ParseResult result)
     {
         var isReal = result.GetValue(_realOption);
+        if (!isReal && result.GetValue(_firstPortOption) is not null)
+        {
+            throw new SettingException("Option --first-port requires --real, because simulated nodes use no ports.");
+        }
+
         if (isReal && result.GetValue(_parallelismOption) > 1)
         {
             throw new SettingException(

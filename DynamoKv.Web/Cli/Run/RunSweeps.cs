@@ -21,12 +21,17 @@ internal sealed class RunSweeps
     public ImmutableArray<(string Scenario, ImmutableArray<SweepCellReport> Cells)> Sweeps =>
         [.. Reports.Select(one => (one.File.Name, one.Report.Cells))];
 
-    /// <summary>The impact table and conclusion of each scenario that has a workload. Real runs have none.</summary>
-    public ImmutableArray<(string Scenario, Conclusion Conclusion)> Conclude() => Records.Any(run => run.Real is not null) ? [] :
+    /// <summary>The rows of the impact tables. A cell with real runs has two: its simulation and its runs.</summary>
+    public ImmutableArray<(string Scenario, ImmutableArray<SweepCellReport> Cells)> ImpactRows =>
+        IsReal ? [.. Reports.Select(one => (one.File.Name, PairCells(one.File, one.Report)))] : Sweeps;
+
+    private bool IsReal => Records.FirstOrDefault()?.Real is not null;
+
+    /// <summary>The impact table and conclusion of each scenario that has a workload.</summary>
+    public ImmutableArray<(string Scenario, Conclusion Conclusion)> Conclude() =>
     [
         .. from one in Reports
-           let plannedCells = one.File.Sweep.Aggregate(1, (count, axis) => count * axis.Values.Length)
-           let conclusion = Conclusion.Create(one.Report, hasAllCells: one.Report.Cells.Length == plannedCells)
+           let conclusion = Conclude(one.File, one.Report)
            where conclusion is not null
            select (one.File.Name, conclusion),
     ];
@@ -112,4 +117,15 @@ internal sealed class RunSweeps
         var texts = columns?.TextsOf(values) ?? [];
         return Columns.Select(name => columns?.Names.IndexOf(name) is { } column and >= 0 ? texts[column] : "");
     }
+
+    private Conclusion? Conclude(ScenarioFile file, ExperimentReport report)
+    {
+        var hasAllCells = report.Cells.Length == file.Sweep.Aggregate(1, (count, axis) => count * axis.Values.Length);
+        return IsReal
+            ? PairedConclusion.Create(PairCells(file, report), hasAllCells && report.Done >= report.Parts)
+            : Conclusion.Create(report, hasAllCells);
+    }
+
+    private ImmutableArray<SweepCellReport> PairCells(ScenarioFile file, ExperimentReport report) =>
+        [.. report.Cells.SelectMany(cell => _pooled.GetPairedPool(file.Name, cell.Title).Estimate(cell.Impact!.Cell))];
 }

@@ -3,7 +3,6 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.RealRuns;
-using DynamoKv.Web.RealRuns.Evidence;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -19,8 +18,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
     private readonly ResultsPrinter _printer = new(context, arguments.PrintsDetails);
 
     /// <summary>Executes one run on real processes.</summary>
-    public Func<ScenarioFile, ulong, Action<TimeSpan>?, CancellationToken, Task<RealRunResult>> RunReal { get; init; } =
-        RealScenarioRunner.RunAsync;
+    public RealRunExecutor RunReal { get; init; } = RealScenarioRunner.RunAsync;
 
     private bool IsTerminal => ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
 
@@ -220,7 +218,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
     {
         if (arguments.IsReal)
         {
-            return await new RealJobRunner(context.Error, IsTerminal, RunReal)
+            return await new RealJobRunner(context.Error, IsTerminal, arguments.FirstPort, RunReal)
                 .RunAsync(jobs, folder, records, cancellationToken);
         }
 

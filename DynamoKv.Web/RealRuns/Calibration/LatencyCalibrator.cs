@@ -19,7 +19,8 @@ internal static class LatencyCalibrator
 
     /// <summary>Starts real nodes, measures them, and stops them.</summary>
     /// <exception cref="RealRunException">The scenario cannot be calibrated, or the run failed.</exception>
-    public static async Task<CalibratedScenario> CalibrateAsync(ScenarioFile file, CancellationToken cancellationToken)
+    public static async Task<CalibratedScenario> CalibrateAsync(
+        ScenarioFile file, int? firstPort, CancellationToken cancellationToken)
     {
         var probe = CalibrationProbe.Create(file);
         if (RealScenarioRunner.FindProblems(probe) is [_, ..] problems)
@@ -29,7 +30,7 @@ internal static class LatencyCalibrator
 
         CalibrationSamples? samples = null;
         var run = await RealScenarioRunner.RunAsync(
-            probe, probe.Seed, onAdvanced: null,
+            probe, probe.Seed, firstPort, onAdvanced: null,
             (cluster, clock, observed) => samples = observed.InterruptedBecause is { } reason
                 ? throw new RealRunException($"The calibration of '{file.Name}' did not finish. {reason}")
                 : CalibrationSamples.FromRun(ReadTraces(cluster), observed.Attempts, clock),

@@ -33,4 +33,14 @@ internal static class ObservedChanges
                 ? step.Phase == MemberPhase.Joined && begun.Contains(step with { Phase = MemberPhase.Joining })
                 : step.Phase == MemberPhase.Removed);
     }
+
+    /// <summary>Returns when the last transfer of ranges ended, zero if none began, or null during one.</summary>
+    public static Instant? FindTransfersEnd(IEnumerable<LogEntry> log)
+    {
+        var placements = log.Where(entry => entry.What is TraceEvent.PlacementChanged)
+            .Select(entry => (entry.At, Change: (TraceEvent.PlacementChanged)entry.What))
+            .DistinctBy(one => one.Change.Epoch).OrderBy(one => one.Change.Epoch).ToList();
+        var next = placements.FindLastIndex(one => !one.Change.Next.IsEmpty) + 1;
+        return next == 0 ? Instant.Zero : next < placements.Count ? placements[next].At : null;
+    }
 }

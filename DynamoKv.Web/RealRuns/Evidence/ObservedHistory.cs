@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using DynamoKv.Web.RealRuns.Workloads;
 
 namespace DynamoKv.Web.RealRuns.Evidence;
@@ -7,7 +8,8 @@ namespace DynamoKv.Web.RealRuns.Evidence;
 /// <summary>
 /// Builds the history of a real run with the simulator's history reader. Requests, times and results come from the
 /// clients, so a lost trace or a faulty HTTP layer cannot hide what a client saw. The traces add only what a client
-/// cannot know: the dot, causal past and siblings of a write, and the fate of a request whose response was lost.
+/// cannot know: the dot, causal past and siblings of a write, the cause of a failure, and the fate of a request whose
+/// response was lost.
 /// </summary>
 internal static class ObservedHistory
 {
@@ -67,7 +69,7 @@ internal static class ObservedHistory
             var answered = traced.Find(operation, typeof(TraceEvent.ClientAnswered));
             if (observed.Response is { } response)
             {
-                var sent = (answered?.What as TraceEvent.ClientAnswered)?.Response as ClientResponse.Stored;
+                var sent = (answered?.What as TraceEvent.ClientAnswered)?.Response;
                 yield return entered with { What = new TraceEvent.ClientAnswered(ToResponse(request, response, sent)) };
             }
             else if (answered is not null)
@@ -79,18 +81,27 @@ internal static class ObservedHistory
         var endEvent = observed.Returned is null ? typeof(WorldEvent.ClientLeft) : typeof(WorldEvent.ClientHeard);
         if (traced.Find(operation, endEvent) is { } end)
         {
+            // These tell the reader whether a node that did not accept the request was down or overloaded.
+            foreach (var change in traced.ListCrashesAndRestarts(operation.Entry, end.At))
+            {
+                yield return change;
+            }
+
             yield return end;
         }
     }
 
     // Fills in only the parts of a response that a history contains.
-    private static ClientResponse ToResponse(ClientRequest request, ObservedResponse response, ClientResponse.Stored? sent)
+    private static ClientResponse ToResponse(ClientRequest request, ObservedResponse response, ClientResponse? sent)
     {
         var (operation, none) = (request.Operation, Participation.None);
         var node = response.Coordinator ?? operation.Entry;
         var context = response.Context ?? new CausalContext(VectorClock.Empty, node);
+        var stored = sent as ClientResponse.Stored;
         return response switch
         {
+            { Outcome: not ClientOutcome.Done }
+                when sent is not null && ClientOutcomeClassifier.Classify(sent) == response.Outcome => sent,
             { Outcome: ClientOutcome.NotDone } =>
                 new ClientResponse.Refused(operation, node, none, response.Error ?? ""),
             { Outcome: ClientOutcome.Done, IsNothingToDelete: true } =>
@@ -98,7 +109,7 @@ internal static class ObservedHistory
             { Outcome: ClientOutcome.Done } when request is ClientRequest.Get => new ClientResponse.Read(
                 operation, node, none, SiblingSet.Of(response.Versions.Select(ToSibling)), context, Repaired: []),
             { Outcome: ClientOutcome.Done, Written: { } dot } => new ClientResponse.Written(
-                operation, node, none, sent?.Dot == dot ? sent.Versions : SiblingSet.Empty, dot),
+                operation, node, none, stored?.Dot == dot ? stored.Versions : SiblingSet.Empty, dot),
             _ => new ClientResponse.TimedOut(operation, node, none, request.Kind, TimeSpan.Zero),
         };
     }

@@ -1,6 +1,8 @@
 using DynamoKv.Engine.Checking;
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
@@ -40,7 +42,10 @@ internal sealed class RealRunEvaluator
     {
         var cluster = new ReplayedCluster(_scenario, _log, _final);
         var watch = new AssertionMonitor(_run.File, cluster, measuresConvergence: true);
-        var sampler = new ClusterSampler(cluster, ScenarioTimeline.CreateGrid(_run.File));
+        var sampler = new ClusterSampler(cluster, ScenarioTimeline.CreateGrid(_run.File))
+        {
+            NodeRecorder = CreateNodeRecorder(cluster, new VerdictScreen(_run, _audit, watch)),
+        };
         do
         {
             var next = sampler.NextSampleTime;
@@ -52,16 +57,52 @@ internal sealed class RealRunEvaluator
         var monitor = watch.TakeSnapshot();
         var screen = new VerdictScreen(_run, _audit, monitor);
         var plannedEnd = _run.InterruptedBecause is null ? _run.End : new Instant(long.MaxValue);
-        var checkedOutcome = new Judging(_run.File, CreateSnapshot(), monitor, plannedEnd).RunToEnd();
+        var snapshot = CreateSnapshot();
+        var evaluation = new Judging(_run.File, snapshot, monitor, plannedEnd);
+        var checkedOutcome = evaluation.RunToEnd();
         var outcome = checkedOutcome with
         {
             Verdicts = [.. _run.File.Assertions.Zip(checkedOutcome.Verdicts, screen.Apply)],
         };
         var (figures, metrics) = SweepCellRunner.Measure(outcome, sampler);
         var warnings = ModelWarnings.Detect(_run.File, outcome.History, metrics, backgroundRows: 0);
+        var impact = _run.InterruptedBecause is null
+            ? RecordImpact(evaluation.CollectEvidence(), metrics.Timeline!, sampler, screen, snapshot.PlannedChanges)
+            : null;
         var record = RunRecord.FromOutcome(_run.File.Name, cell: "", outcome, figures)
-            .WithMetrics(RemoveUnobserved(metrics with { Warnings = warnings }, screen));
+            .WithMetrics(RemoveUnobserved(metrics with { Warnings = warnings, Impact = impact }, screen));
         return new RealRunResult(outcome, record, [.. _run.Nodes.Select(node => node.Id)], _log);
+    }
+
+    // A replica does not trace its reads, and a real node has no service queue.
+    private NodeRecorder CreateNodeRecorder(ReplayedCluster cluster, VerdictScreen screen)
+    {
+        var coordinated = _log.Where(entry => entry.What is TraceEvent.Coordinating)
+            .ToLookup(entry => entry.Node, entry => entry.At);
+        return new NodeRecorder(
+            _scenario.Members.Select(member => member.Id),
+            metric => metric == NodeMetricCatalog.FailedRequests
+                || (metric == NodeMetricCatalog.CoordinatedRequests && screen.TraceProblem is null)
+                || (metric == NodeMetricCatalog.Hints && screen.StorageProblem is null),
+            node => new NodeWork { CoordinatedRequests = coordinated[node].Count(at => at <= cluster.Now) });
+    }
+
+    private RunImpact RecordImpact(
+        RunEvidence evidence, RunTimeline timeline, ClusterSampler sampler, VerdictScreen screen,
+        ImmutableArray<PlannedChange> changes)
+    {
+        var unfinished = changes
+            .Select(change => change.DescribeProblem() is var (what, why) ? new SkippedAction(what, why) : null)
+            .OfType<SkippedAction>().Distinct().ToList();
+        var impact = ImpactRecorder.Record(
+            evidence, timeline, sampler.IntervalSamples, canCountLosses: screen.LossProblem is null,
+            ObservedChanges.FindTransfersEnd(_log));
+        return impact with
+        {
+            AreStaleReadsUnknown = screen.TraceProblem is not null,
+            IsRecoveryUnknown = screen.StorageProblem is not null,
+            SkippedActions = unfinished.Count > 0 ? unfinished : null,
+        };
     }
 
     private RunSnapshot CreateSnapshot()
@@ -111,7 +152,8 @@ internal sealed class RealRunEvaluator
         {
             unobserved.AddRange([MetricCatalog.Divergence.Name, MetricCatalog.HintsKept.Name]);
             metrics.Series.Clear();
-            metrics = metrics with { Timeline = metrics.Timeline!.WithoutSamples() };
+            var timeline = metrics.Timeline!;
+            metrics = metrics with { Timeline = timeline.WithoutSamples() with { ByNode = timeline.ByNode } };
         }
 
         unobserved.ForEach(name => metrics.Figures.Remove(name));

@@ -11,6 +11,7 @@ internal sealed class TracedOperationIndex
     // A replica can commit a write before its coordinator does, so a known version may still be new here.
     private readonly HashSet<Dot> _coordinatedDots = [];
     private readonly Dictionary<Key, List<Sibling>> _unexplainedVersions;
+    private readonly List<(NodeId Node, LogEntry Entry)> _crashesAndRestarts = [];
 
     public TracedOperationIndex(
         IEnumerable<LogEntry> log, IEnumerable<DiskState> disks, IEnumerable<TracedAttempt> attempts)
@@ -32,6 +33,10 @@ internal sealed class TracedOperationIndex
 
     /// <summary>Returns an operation's first log entry with the given type of event, or null if it has none.</summary>
     public LogEntry? Find(OperationId operation, Type eventType) => _entries.GetValueOrDefault((operation, eventType));
+
+    /// <summary>Returns a node's crashes and restarts up to a time, in order.</summary>
+    public IEnumerable<LogEntry> ListCrashesAndRestarts(NodeId node, Instant until) =>
+        _crashesAndRestarts.Where(one => one.Node == node && one.Entry.At <= until).Select(one => one.Entry);
 
     /// <summary>Returns the versions that an attempt created. Call this once per attempt, in start order.</summary>
     public IReadOnlyList<Sibling> TakeCreatedVersions(TracedAttempt attempt)
@@ -77,6 +82,12 @@ internal sealed class TracedOperationIndex
                 break;
             case TraceEvent.HintKept kept:
                 AddVersions(kept.Key, kept.Versions);
+                break;
+            case WorldEvent.NodeCrashed crashed:
+                _crashesAndRestarts.Add((crashed.Node, entry));
+                break;
+            case WorldEvent.NodeRestarted restarted:
+                _crashesAndRestarts.Add((restarted.Node, entry));
                 break;
             default:
                 break;

@@ -18,6 +18,9 @@ internal sealed class VerdictScreen(RealRunObservations run, TraceAudit audit, A
     /// <summary>Explains why the log lacks events, or is null if every trace was read to its end.</summary>
     public string? TraceProblem => run.Nodes.Select(node => node.TraceProblem).OfType<string>().FirstOrDefault();
 
+    /// <summary>Explains why lost writes cannot be counted, or is null if they can.</summary>
+    public string? LossProblem => DiskProblem ?? TraceProblem;
+
     private string? DiskProblem => run.Nodes.Select(node => node.DiskProblem).OfType<string>().FirstOrDefault();
 
     public AssertionVerdict Apply(Assertion assertion, AssertionVerdict verdict)
@@ -41,7 +44,7 @@ internal sealed class VerdictScreen(RealRunObservations run, TraceAudit audit, A
     {
         Assertion.Converged or Assertion.Eventually or Assertion.HintsDrained => StorageProblem,
         Assertion.MerkleEqual or Assertion.SetComplete => DiskProblem,
-        Assertion.NoLostWrites or Assertion.NoResurrection or Assertion.Durable => DiskProblem ?? TraceProblem,
+        Assertion.NoLostWrites or Assertion.NoResurrection or Assertion.Durable => LossProblem,
         Assertion.Available or Assertion.Latency or Assertion.Recovered or Assertion.Siblings
             or Assertion.NoWorse { Figure: not ServiceFigure.StaleReads } => null,
         _ => TraceProblem, // Only the traces show suspicions, and which versions a write superseded.

@@ -42,6 +42,25 @@ public static class FreePorts
             + "Stop the programs that are using these ports.");
     }
 
+    /// <summary>Returns the consecutive ports that start at a port of the user's choice.</summary>
+    /// <exception cref="RealRunException">A port is out of range or in use.</exception>
+    internal static int[] Require(int first, int count)
+    {
+        var last = first + count - 1;
+        var need = $"The nodes need ports {first} to {last}";
+        if (last > IPEndPoint.MaxPort)
+        {
+            throw new RealRunException(
+                $"{need}, but the highest port is {IPEndPoint.MaxPort}. Choose a lower --first-port.");
+        }
+
+        int[] ports = [.. Enumerable.Range(first, count)];
+        return ports.SkipWhile(IsFree).ToArray() is [var taken, ..]
+            ? throw new RealRunException(
+                $"{need}, but port {taken} is in use. Stop the program that uses it, or choose another --first-port.")
+            : ports;
+    }
+
     private static bool IsFree(int port)
     {
         try

@@ -116,9 +116,10 @@ internal sealed class NodeProcessSupervisor : IAsyncDisposable
         if (process.RecentOutput.Contains(PortInUsePhrase, StringComparison.Ordinal))
         {
             HasLostPort = true;
+            var remedy = _machine.FirstPort is null ? "run the scenario again" : "change --first-port";
             Fail(new RealRunException(
                 $"Node {node.Node} cannot start, because another program is using port {node.Port} or "
-                + $"{node.NodePort}. Stop that program, or run the scenario again to use different ports."));
+                + $"{node.NodePort}. Stop that program, or {remedy} to use different ports."));
             return;
         }
 

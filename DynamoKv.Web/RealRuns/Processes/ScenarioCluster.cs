@@ -49,10 +49,6 @@ internal sealed class ScenarioCluster : IScenarioCluster
     /// has already loaded the program, so that the start is quick and takes little CPU time from the other nodes.
     /// </param>
     /// <exception cref="RealRunException">The cluster cannot start. No process or folder is left behind.</exception>
-    public static Task<ScenarioCluster> StartAsync(
-        ScenarioFile file, ulong seed, IReadOnlyList<NodeId> expectedStarts, CancellationToken cancellationToken) =>
-        StartAsync(file, seed, expectedStarts, new ScenarioMachine(), cancellationToken);
-
     public static async Task<ScenarioCluster> StartAsync(
         ScenarioFile file, ulong seed, IReadOnlyList<NodeId> expectedStarts, ScenarioMachine machine,
         CancellationToken cancellationToken)
@@ -181,7 +177,9 @@ internal sealed class ScenarioCluster : IScenarioCluster
     {
         try
         {
-            return _machine.FindPorts(count);
+            return _machine.FirstPort is { } first
+                ? FreePorts.Require(first + (_nodes.Count * 2), count)
+                : _machine.FindPorts(count);
         }
         catch (InvalidOperationException error)
         {

@@ -14,6 +14,9 @@ internal sealed record ScenarioMachine
 
     public Func<string, long?> GetFreeDiskBytes { get; init; } = DiskSpace.GetAvailableBytes;
 
+    /// <summary>The first of the nodes' consecutive ports, or null to use <see cref="FindPorts"/>.</summary>
+    public int? FirstPort { get; init; }
+
     public Func<int, int[]> FindPorts { get; init; } = FreePorts.FindConsecutive;
 
     public Func<ScenarioNodeArguments, Task<INodeProcess>> StartProcess { get; init; } = ChildNodeProcess.StartAsync;

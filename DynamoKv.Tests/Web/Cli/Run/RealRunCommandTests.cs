@@ -1,4 +1,7 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
@@ -8,6 +11,7 @@ using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Evidence;
+using DynamoKv.Web.RealRuns.Processes;
 using DynamoKv.Web.Sessions.Recordings;
 
 namespace DynamoKv.Tests.Cli.Run;
@@ -27,12 +31,24 @@ public sealed class RealRunCommandTests : IDisposable
 
         """;
 
+    private const string StrictScenario = """
+        dynamokv: 1
+        name: strict
+        until: 1s
+        settle: 1s
+        cluster: { nodes: 4, ring: { tokens: 4 }, quorum: { n: 3, r: 2, w: 2, sloppy: false } }
+        network: { latency: { dist: exponential, mean: 5ms } }
+        workload: { clients: 2, rate: { open: 40/s }, keys: { count: 4, placement: per_seed } }
+
+        """;
+
     private static readonly RealRunRecord OnSchedule = new(1, 0, 2, 0.3);
     private static readonly RealRunRecord Overloaded = OnSchedule with { LongestStallMs = 900 };
 
     private readonly RunCommandWorkspace _workspace = new();
     private readonly List<ulong> _executedSeeds = [];
     private readonly List<ScenarioFile> _executedFiles = [];
+    private readonly List<int?> _firstPorts = [];
 
     public void Dispose() => _workspace.Dispose();
 
@@ -58,6 +74,79 @@ public sealed class RealRunCommandTests : IDisposable
         Assert.Equal([false, false], _executedFiles.Select(file => file.IsPlacedPerSeed));
         Assert.Contains("'fixed' placement", output, StringComparison.Ordinal);
         Assert.Contains("Available cells: w = 1; w = 2.", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_terminal_the_report_and_the_csv_pair_each_real_row_with_its_simulation()
+    {
+        var (_, output) = await RunAsync("out", repeat: 1, _ => OnSchedule, StrictScenario);
+
+        Assert.Matches(@"\nall runs +simulated +ruled out ", output);
+        Assert.Matches(@"\nall runs +real +none seen (?!.*ruled out)", output);
+        Assert.Matches(
+            @">Simulated<.*Ruled out.*\n.*>Real<(?!.*Ruled out).*None seen",
+            _workspace.ReadAllFiles("out")["report.html"]);
+        Assert.Equal(
+            [("simulated", "true", "true"), ("real", "false", "false")],
+            ReadImpact("out").Select(
+                row => (row["source"], row["lost_writes_ruled_out"], row["stale_reads_ruled_out"])));
+    }
+
+    [Fact]
+    public async Task The_simulated_row_has_the_production_profile_the_fixed_placement_and_the_seeds_that_count()
+    {
+        var matching = _workspace.WriteScenario("matching.yaml", StrictScenario.Replace(
+            ", placement: per_seed", "", StringComparison.Ordinal));
+        await RunCommandWorkspace.RunAsync(
+            matching, "--profile", "production", "--seed", "2", "--out", _workspace.GetPath("simulated"));
+
+        await RunAsync("out", repeat: 2, seed => seed == 1 ? Overloaded : OnSchedule, StrictScenario);
+
+        var paired = ReadImpact("out")[0];
+        Assert.All(Assert.Single(ReadImpact("simulated")), column => Assert.Equal(column.Value, paired[column.Key]));
+    }
+
+    [Fact]
+    public async Task Overloaded_and_interrupted_runs_are_left_out_and_counted()
+    {
+        var (_, output) = await RunAsync(
+            "out", repeat: 3, seed => seed == 2 ? Overloaded : OnSchedule with { Interrupted = seed == 3 });
+
+        var real = ReadImpact("out")[1];
+        Assert.Equal(("1", "1", "1"), (real["runs"], real["overloaded_runs"], real["interrupted_runs"]));
+        Assert.Contains("leaves out 1 overloaded run and 1 interrupted run.", output, StringComparison.Ordinal);
+        Assert.Equal(["1"], ReadCsv("out", "nodes.csv").Select(row => row["seed"]).Distinct());
+    }
+
+    [Fact]
+    public async Task Without_a_run_that_counts_the_impact_is_unknown()
+    {
+        var (_, output) = await RunAsync("out", repeat: 1, _ => Overloaded);
+
+        Assert.Contains($"Conclusion: {PairedConclusion.NoRuns}", output, StringComparison.Ordinal);
+        Assert.Equal(["", ""], ReadImpact("out").Select(row => row["failed_writes_share"]));
+    }
+
+    [Fact]
+    public async Task Every_run_gets_the_first_port()
+    {
+        await RunAsync("out", repeat: 2, _ => OnSchedule, firstPort: 21_000);
+
+        Assert.Equal([21_000, 21_000], _firstPorts);
+    }
+
+    [Fact]
+    public async Task A_first_port_that_is_in_use_ends_the_command_before_a_node_starts()
+    {
+        var port = FreePorts.FindConsecutive(1)[0];
+        using var otherProgram = new TcpListener(IPAddress.Loopback, port);
+        otherProgram.Start();
+
+        var (code, _, errors) = await RunCommandWorkspace.RunAsync(
+            _workspace.WriteScenario("in.yaml", Scenario), "--real", "--first-port", $"{port}");
+
+        Assert.Equal(ExitCodes.Inconclusive, code);
+        Assert.Contains($"port {port} is in use", errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -183,6 +272,9 @@ public sealed class RealRunCommandTests : IDisposable
 
     [Theory]
     [InlineData("Remove --parallel", "--real", "--parallel", "2")]
+    [InlineData("requires --real", "--first-port", "21000")]
+    [InlineData("from 1024 to 65534", "--real", "--first-port", "80")]
+    [InlineData("from 1024 to 65534", "--real", "--first-port", "70000")]
     [InlineData("requires --out", "--real", "--calibrate")]
     [InlineData("calibrated.yaml", "--calibrate", "--shard", "1/2")]
     [InlineData("calibrated.yaml", "--calibrate", "--out", "out", "--resume")]
@@ -194,9 +286,17 @@ public sealed class RealRunCommandTests : IDisposable
     private IReadOnlyList<RunRecord> ReadRecords(string folder) =>
         ResultsFolder.ReadRecords(_workspace.GetPath(folder));
 
+    private List<Dictionary<string, string>> ReadImpact(string folder) => ReadCsv(folder, "impact.csv");
+
+    private List<Dictionary<string, string>> ReadCsv(string folder, string name)
+    {
+        var lines = _workspace.ReadAllFiles(folder)[name].TrimEnd().Split('\n');
+        return [.. lines[1..].Select(line => lines[0].Split(',').Zip(line.Split(',')).ToDictionary())];
+    }
+
     private async Task<(int Code, string Output)> RunAsync(
         string folder, int repeat, Func<ulong, RealRunRecord> scheduleOf, string scenario = Scenario,
-        bool resumes = false, ulong firstSeed = 1)
+        bool resumes = false, ulong firstSeed = 1, int? firstPort = null)
     {
         using var output = new StringWriter { NewLine = "\n" };
         var arguments = new RunArguments(
@@ -204,10 +304,11 @@ public sealed class RealRunCommandTests : IDisposable
             Cell: null, resumes, new RunOutputOptions(), SweepExperiment.UsualFigures);
         var context =
             new CommandContext { Arguments = [], GetEnvironmentVariable = _ => null, Output = output, Error = output };
-        var runner = new ScenarioBatchRunner(arguments with { IsReal = true }, context)
+        var runner = new ScenarioBatchRunner(arguments with { IsReal = true, FirstPort = firstPort }, context)
         {
-            RunReal = (file, seed, _, _) =>
+            RunReal = (file, seed, port, _, _) =>
             {
+                _firstPorts.Add(port);
                 _executedSeeds.Add(seed);
                 _executedFiles.Add(file);
                 return Task.FromResult(Simulate(file, seed, scheduleOf(seed)));

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Processes;
@@ -206,6 +208,36 @@ public sealed class ScenarioClusterTests : IDisposable
 
         Assert.Equal(9, _machine.Launched.Count);
     }
+
+    [Fact]
+    public async Task Gives_each_node_two_ports_from_the_chosen_first_port()
+    {
+        var ports = FreePorts.FindConsecutive(8);
+        var parts = _machine.Parts with { FirstPort = ports[0] };
+
+        await using var cluster = await ScenarioCluster.StartAsync(Three, 1, [], parts, Token);
+        await cluster.JoinAsync(new RingMember(D, 8), Token);
+
+        var nodes = cluster.Nodes.Select(node => _machine.GetRunning(node).Arguments);
+        Assert.Equal(ports, nodes.SelectMany(node => new[] { node.Port, node.NodePort }));
+    }
+
+    [Fact]
+    public async Task Names_the_chosen_port_that_is_in_use()
+    {
+        var ports = FreePorts.FindConsecutive(6);
+        var parts = _machine.Parts with { FirstPort = ports[0] };
+        using var otherProgram = new TcpListener(IPAddress.Loopback, ports[3]);
+        otherProgram.Start();
+
+        await AssertStartFailsAsync(
+            $"port {ports[3]} is in use", ScenarioCluster.StartAsync(Three, 1, [], parts, Token));
+    }
+
+    [Fact]
+    public Task Refuses_a_first_port_that_leaves_too_few_ports() => AssertStartFailsAsync(
+        "ports 65531 to 65536",
+        ScenarioCluster.StartAsync(Three, 1, [], _machine.Parts with { FirstPort = 65_531 }, Token));
 
     [Fact]
     public async Task Reports_that_no_ports_are_free()

@@ -17,6 +17,10 @@ internal static class ImpactWording
         return ", in the worst period of each value";
     }
 
+    /// <summary>Adds "(real)" or "(simulated)" to a row's name if the table has both kinds.</summary>
+    public static string AddSource(string name, ImpactRow row, ImpactTable table) =>
+        table.IsPaired ? $"{name} ({row.Source})" : name;
+
     /// <summary>Explains each marked value of a row, and each latency that omits most requests.</summary>
     public static IEnumerable<string> ListDetails(ImpactRow row) =>
         from value in row.Values

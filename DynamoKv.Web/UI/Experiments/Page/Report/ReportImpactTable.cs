@@ -26,19 +26,23 @@ internal static class ReportImpactTable
         .impact td>.is-ruled-out{color:light-dark(#00693e,#5fd39a)}
         .impact td>.is-baseline{color:light-dark(#555e6d,#b4bbc6)}
         .impact td>:is(.is-slight,.is-baseline,.is-ruled-out){font-weight:400}
+        .impact th.source{font-weight:400;color:light-dark(#555e6d,#b4bbc6)}
+        .impact th[rowspan]~*{border-bottom:0}
         .cell-details{font-size:.9rem}
         .cell-details dt{font-weight:700;margin-top:.4rem}
         .cell-details dd{margin:.2rem 0 .2rem 1rem}
 
         """;
 
-    /// <param name="names">The full name of each row.</param>
+    /// <param name="names">The full name of each sweep cell.</param>
     public static string Render(Conclusion conclusion, ImmutableArray<string> names)
     {
         var table = conclusion.Table;
+        names = table.IsPaired ? [.. names.SelectMany(name => Enumerable.Repeat(name, 2))] : names;
         var html = new StringBuilder("<div class=\"wide impact\" role=\"group\" tabindex=\"0\" aria-label=\"Impact\">");
         var heading = conclusion.Names.Heading;
         html.Append("<table><thead><tr>").Append(heading.Length == 0 ? "<td>" : $"<th scope=\"col\">{Encode(heading)}");
+        html.Append(table.IsPaired ? "<td>" : "");
         foreach (var column in table.Columns)
         {
             var scope = ImpactLabels.GetScope(table, column);
@@ -49,11 +53,19 @@ internal static class ReportImpactTable
         foreach (var (index, row) in table.Rows.Index())
         {
             var name = heading.Length == 0 ? names[index] : conclusion.Names.GetShortName(index);
-            html.Append($"<tr><th scope=\"row\">{Encode(name)}")
+            html.Append("<tr>").Append(RenderRowHeadings(name, row, table))
                 .AppendJoin("", table.Columns.Select(column => RenderCell(new ImpactCell(row, column)))).Append('\n');
         }
 
         return html.Append("</tbody></table></div>\n").Append(RenderDetails(table, names)).ToString();
+    }
+
+    private static string RenderRowHeadings(string name, ImpactRow row, ImpactTable table)
+    {
+        var source = $"<th scope=\"row\" class=\"source\">{ValueWords.Capitalize(row.Source)}";
+        return !table.IsPaired ? $"<th scope=\"row\">{Encode(name)}"
+            : row.IsReal ? source
+            : $"<th scope=\"row\" rowspan=\"2\">{Encode(name)}{source}";
     }
 
     private static string RenderCell(ImpactCell cell)
@@ -79,7 +91,8 @@ internal static class ReportImpactTable
             from row in table.Rows.Index()
             let details = ImpactWording.ListDetails(row.Item).Select(text => $"<dd>{Encode(text)}</dd>\n").ToList()
             where details.Count > 0
-            select $"<dt>{Encode(names[row.Index])}</dt>\n{string.Concat(details)}");
+            let name = ImpactWording.AddSource(names[row.Index], row.Item, table)
+            select $"<dt>{Encode(name)}</dt>\n{string.Concat(details)}");
         const string Summary = "<summary>Details of the marked cells</summary>";
         return rows.Length == 0 ? "" : $"<details class=\"cell-details\">{Summary}<dl>\n{rows}</dl></details>\n";
     }

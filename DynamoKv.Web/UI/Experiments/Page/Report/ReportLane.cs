@@ -28,7 +28,8 @@ internal static class ReportLane
     public static string Render(ReportSection section)
     {
         var axis = ExperimentLines.GetDuration(section.File);
-        var bars = FaultBars.LayOut(section.File, axis, Width, section.Conclusion?.Table.GetSlowestChanges());
+        var changes = section.IsReal ? null : section.Conclusion?.Table.GetSlowestChanges();
+        var bars = FaultBars.LayOut(section.File, axis, Width, changes);
         if (bars.Count == 0)
         {
             return "";

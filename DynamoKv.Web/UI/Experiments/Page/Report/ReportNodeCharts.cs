@@ -86,8 +86,8 @@ internal static class ReportNodeCharts
                 html.Append("</figure>\n");
             }
 
-            var sentence = runs.Count > 0
-                ? NodeChartWording.Summarize(row, metric)
+            var sentence = runs.Count > 0 ? NodeChartWording.Summarize(row, metric)
+                : section.IsReal ? NodeChartText.NotObserved
                 : NodeChartWording.ExplainAbsence(section.Cells[index].File, metric);
             html.Append(sentence is null ? "" : TextTemplate.Format(
                 "<figure data-row=\"{0}\"><p class=\"node-sentence\">{1}</p></figure>\n", index + 1, Encode(sentence)));

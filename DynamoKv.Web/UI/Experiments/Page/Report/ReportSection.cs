@@ -7,7 +7,7 @@ namespace DynamoKv.Web.UI.Experiments.Page.Report;
 
 /// <summary>The results of one scenario in a <see cref="ReportPage"/>.</summary>
 /// <param name="Text">The text of the scenario file.</param>
-/// <param name="Conclusion">Null for real runs, and for a scenario without a workload.</param>
+/// <param name="Conclusion">Null for a scenario without a workload.</param>
 internal sealed record ReportSection(ScenarioFile File, string Text, ExperimentReport Report, Conclusion? Conclusion)
 {
     /// <summary>The headers and rows of the table to show if there is no conclusion.</summary>
