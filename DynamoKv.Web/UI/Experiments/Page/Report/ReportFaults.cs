@@ -84,5 +84,5 @@ internal static class ReportFaults
     }
 
     private static string Name(NodeSelector? nodes) =>
-        nodes is null or NodeSelector.All ? FaultLaneText.EveryNode : nodes.ToString();
+        nodes is null ? FaultLaneText.EveryNode : NodeWords.Describe(nodes);
 }

@@ -20,7 +20,7 @@ internal static class ReportNodeCharts
         .node-lanes{flex:3 1 20rem;min-width:0;padding-right:16px}
         .node-values{flex:1 1 19rem;min-width:0}
         .node-lanes>div,.node-values>div{display:flex;align-items:center;height:28px;white-space:nowrap}
-        .node-lanes b,.node-values b{flex:none;width:68px;padding-right:6px;overflow:hidden;text-overflow:ellipsis;
+        .node-lanes b,.node-values b{flex:none;width:80px;padding-right:6px;overflow:hidden;text-overflow:ellipsis;
         text-align:right}
         .node-values span{flex:1;text-align:right}
         .node-scale{justify-content:end;gap:6px;color:var(--dim)}
@@ -35,7 +35,7 @@ internal static class ReportNodeCharts
         text-align:center;text-shadow:0 0 2px Canvas,0 0 2px Canvas;pointer-events:none}
         .node-span.fault{inset-block:-2px;border:2px solid;box-shadow:inset 0 0 0 1px Canvas;font-size:0}
         .node-span.absent{color:var(--dim)}
-        .node-axis{position:relative;margin-left:74px;color:var(--dim);font-size:12px}
+        .node-axis{position:relative;margin-left:86px;color:var(--dim);font-size:12px}
         .node-axis span{position:absolute;translate:-50%}
 
         """;

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Web.UI.Shared.Charts;
@@ -13,14 +14,14 @@ internal sealed class NodeChartLayout
     private const double MinShade = 0.08;
 
     private readonly NodeTimeline _run;
-    private readonly ChartMetric _metric;
+    private readonly MetricDefinition _metric;
     private readonly double _axisLength; // In microseconds.
     private readonly double _scale;
 
     /// <param name="minSeconds">The length of the time axis of the other charts.</param>
     public NodeChartLayout(NodeTimeline run, MetricDefinition metric, double minSeconds = 0)
     {
-        (_run, _metric, _axisLength) = (run, new ChartMetric(metric), Math.Max(run.Length, minSeconds * 1e6));
+        (_run, _metric, _axisLength) = (run, metric, Math.Max(run.Length, minSeconds * 1e6));
         Lanes = NodeLane.List(run, metric);
         _scale = metric.Unit == MetricUnit.Share ? 1 : Math.Max(1, Lanes.Max(lane => lane.Intervals.Max()) ?? 0);
     }
@@ -29,10 +30,11 @@ internal sealed class NodeChartLayout
 
     public IEnumerable<RunPeriod> Periods => _run.Periods.Select(period => period.Period);
 
-    public bool ShowsFailures => _metric.Definition == NodeMetricCatalog.FailedRequests;
+    public bool ShowsFailures => _metric == NodeMetricCatalog.FailedRequests;
 
     /// <summary>The values at the two ends of the color scale.</summary>
-    public (string Low, string High) Scale => (_metric.Format(0), _metric.Format(_scale));
+    public (string Low, string High) Scale =>
+        (ImpactNumbers.Format(_metric.Unit, 0), ImpactNumbers.Format(_metric.Unit, _scale));
 
     /// <summary>Sets the width of an interval.</summary>
     public string TrackStyle => TextTemplate.Format("--cell:{0:0.####}%", 100 * _run.Width / _axisLength);
@@ -100,7 +102,7 @@ internal sealed class NodeChartLayout
     {
         if (value is { } known)
         {
-            var text = _metric.Format(known);
+            var text = ImpactNumbers.Format(_metric.Unit, known);
             return lane.Node is null && known > 0 ? TextTemplate.Format(NodeChartText.AtMost, text) : text;
         }
 

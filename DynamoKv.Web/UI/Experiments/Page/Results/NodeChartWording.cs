@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Experiments.Timelines.ByNode;
@@ -31,7 +32,7 @@ internal static class NodeChartWording
 
         string FormatAmount(double value) => spot.IsRatio
             ? TextTemplate.Format(value < 100 ? "{0:0.#}" : "{0:N0}", value)
-            : new ChartMetric(metric).Format(value);
+            : ImpactNumbers.Format(metric.Unit, value);
     }
 
     /// <summary>Explains why a run has no values for a metric.</summary>
