@@ -26,7 +26,7 @@ internal static class ReportImpactTable
         .impact td>.is-ruled-out{color:light-dark(#00693e,#5fd39a)}
         .impact td>.is-baseline{color:light-dark(#555e6d,#b4bbc6)}
         .impact td>:is(.is-slight,.is-baseline,.is-ruled-out){font-weight:400}
-        .impact th.source{font-weight:400;color:light-dark(#555e6d,#b4bbc6)}
+        .impact tr>th.source{min-width:0;font-weight:400;color:light-dark(#555e6d,#b4bbc6)}
         .impact th[rowspan]~*{border-bottom:0}
         .cell-details{font-size:.9rem}
         .cell-details dt{font-weight:700;margin-top:.4rem}
