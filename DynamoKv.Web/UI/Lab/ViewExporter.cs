@@ -17,13 +17,9 @@ internal sealed class ViewExporter(
     /// <param name="recipe">The part of the link that recreates the run. Empty if the run cannot be encoded.</param>
     public async Task CopyLinkAsync(string recipe)
     {
-        if (await CallAsync<bool>("copyLink", recipe))
+        if (await CallAsync<bool>("copyLink", recipe, LabText.CopyManually, RunPageText.CloseCopyDialog))
         {
             tasks.ShowInfo(recipe.Length > 0 ? LabText.CopiedWithScenario : LabText.Copied);
-        }
-        else
-        {
-            tasks.ShowWarning(LabText.NotCopied);
         }
     }
 

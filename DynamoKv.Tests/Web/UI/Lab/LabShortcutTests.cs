@@ -123,9 +123,22 @@ public sealed class LabShortcutTests : ComponentTestBase
         await PressKeysAsync(page, "c");
         Assert.Contains(LabText.CopiedWithScenario, NoticeText, StringComparison.Ordinal);
         Assert.Single(module.Invocations["copyLink"]);
+    }
+
+    [Fact]
+    public async Task Without_a_clipboard_the_script_gets_the_run_to_show_and_no_copy_is_reported()
+    {
+        var module = BunitContext.JSInterop.SetupModule("./js/export.js");
         module.Setup<bool>("copyLink", _ => true).SetResult(false);
+        var page = Open("/lab/main?e=30");
+
         await PressKeysAsync(page, "c");
-        Assert.Contains(LabText.NotCopied, NoticeText, StringComparison.Ordinal);
+
+        var arguments = Assert.Single(module.Invocations["copyLink"]).Arguments;
+        Assert.Matches("(^|&)(s|file)=", (string)arguments[0]!);
+        Assert.Equal(LabText.CopyManually, arguments[1]);
+        Assert.Equal(RunPageText.CloseCopyDialog, arguments[2]);
+        Assert.DoesNotContain(LabText.Copied, NoticeText, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -8,14 +8,14 @@ internal static class TextExport
     private const string ModulePath = "./js/export.js";
 
     /// <summary>Returns true if the text was copied to the clipboard.</summary>
-    /// <param name="fallbackMessage">Shown with the text if the browser denies clipboard access.</param>
+    /// <param name="fallbackMessage">Shown with the text if the clipboard is missing or denies access.</param>
     public static async Task<bool> CopyTextAsync(this IJSRuntime browser, string text, string fallbackMessage)
     {
         var isCopied = false;
         await SafeJsInterop.TryInvokeAsync(async () =>
         {
             await using var module = await browser.InvokeAsync<IJSObjectReference>("import", ModulePath);
-            isCopied = await module.InvokeAsync<bool>("copyText", text, fallbackMessage);
+            isCopied = await module.InvokeAsync<bool>("copyText", text, fallbackMessage, RunPageText.CloseCopyDialog);
         });
         return isCopied;
     }

@@ -179,22 +179,39 @@ export async function exportView(viewId, format, name) {
 
 // Copies a link to the view. With recipe parameters, the link works anywhere, even after the run is closed.
 // Without them, the link is the current URL.
-export async function copyLink(parameters) {
-  try {
-    await navigator.clipboard.writeText(toSharedLink(parameters === '' ? location.href : withRecipe(location.href, parameters)));
-    return true;
-  } catch {
-    return false; // the browser denied clipboard access
-  }
+export function copyLink(parameters, fallbackMessage, closeLabel) {
+  return copyText(toSharedLink(parameters === '' ? location.href : withRecipe(location.href, parameters)), fallbackMessage, closeLabel);
 }
 
-// Returns true if the text was copied. Browsers deny clipboard access over plain HTTP, so the fallback shows the text.
-export async function copyText(text, fallbackMessage) {
+// Returns true if the text was copied. Browsers have no clipboard over plain HTTP, so the fallback shows the text.
+export async function copyText(text, fallbackMessage, closeLabel) {
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    prompt(fallbackMessage, text);
+    showSelectedText(text, fallbackMessage, closeLabel);
     return false;
   }
+}
+
+// Not prompt(), which shortens a long text, and blocks the page's connection to the server while it is open.
+function showSelectedText(text, message, closeLabel) {
+  const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
+  const dialog = create('dialog', { className: 'manual-copy' });
+  const close = () => dialog.close();
+  const label = create('label', { id: 'manual-copy-label', htmlFor: 'manual-copy-text', textContent: message });
+  const field = create('textarea', { id: 'manual-copy-text', value: text, readOnly: true, rows: 5 });
+  const button = create('button', { type: 'button', className: 'link-button', textContent: closeLabel, onclick: close });
+  dialog.setAttribute('aria-labelledby', label.id);
+  dialog.append(label, field, button);
+  dialog.addEventListener('keydown', event => event.stopPropagation()); // the page's shortcuts must not act behind the dialog
+  dialog.addEventListener('close', () => {
+    dialog.remove();
+    removeEventListener('popstate', close);
+  });
+  addEventListener('popstate', close);
+  document.querySelector('.manual-copy')?.remove();
+  (document.querySelector('.shell') ?? document.body).append(dialog); // the shell has the theme's colors
+  dialog.showModal();
+  field.select();
 }
