@@ -15,7 +15,7 @@ internal static class DeviceMoveDriver
     {
         await page.NavigateInAppAsync(address + "/lessons");
         await page.GetByRole(AriaRole.Link, new() { Name = DeviceText.Title }).ClickAsync();
-        await Expect(page.GetByRole(AriaRole.Img, new() { Name = DeviceText.QrCodeLabel })).ToBeVisibleAsync();
+        await Expect(page.GetByText(DeviceText.LocalLink)).ToBeVisibleAsync(); // The tests use a loopback address.
         return await page.GetByRole(AriaRole.Textbox, new() { Name = DeviceText.LinkLabel }).InputValueAsync();
     }
 

@@ -4,6 +4,9 @@ namespace DynamoKv.Web.Sessions.Hosting;
 /// <param name="AllowsRemoteClients">True if the server listens on a non-loopback address.</param>
 public sealed record HostingMode(bool AllowsRemoteClients)
 {
+    /// <summary>The command that starts a server which other devices can reach.</summary>
+    public const string ClassCommand = "dynamokv --class YOUR-ADDRESS";
+
     /// <summary>False on the static site, where everything runs in the browser.</summary>
     public bool HasServer { get; init; } = true;
 

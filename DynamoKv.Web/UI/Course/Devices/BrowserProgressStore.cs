@@ -40,33 +40,70 @@ internal sealed class BrowserProgressStore(BrowserStorage storage, LessonLibrary
         progress.Lessons.Keys.Except(ListLessons().Select(known => known.Id)).Count()
         + progress.Challenges.Keys.Count(id => challenges.Find(id) is null);
 
-    /// <summary>Returns false if the browser could not save everything. The merge can then be repeated.</summary>
-    public async Task<bool> TryMergeAsync(PortableProgress incoming)
+    /// <summary>Returns the conflicts that a merge with these choices would have to decide. Saves nothing.</summary>
+    /// <param name="choices">For each conflict that the student has decided, true to take the link's draft.</param>
+    public async Task<IReadOnlyList<DraftConflict>> FindConflictsAsync(
+        PortableProgress incoming, IReadOnlyDictionary<DraftConflict, bool> choices)
     {
-        var isSaved = true;
-        foreach (var (id, lesson) in ListLessons())
+        var conflicts = new List<DraftConflict>();
+        var drafts = new DraftMerger(conflict =>
         {
-            if (incoming.Lessons.TryGetValue(id, out var saved))
-            {
-                isSaved &= await storage.TryUpdateAsync(
-                    SavedLessonState.GetStorageKey(id), own => MergeLesson(lesson, own, saved));
-            }
+            conflicts.Add(conflict);
+            return choices.GetValueOrDefault(conflict);
+        });
+        foreach (var (key, merge) in ListMerges(incoming, drafts))
+        {
+            merge(await storage.ReadAsync(key));
         }
 
-        foreach (var (id, saved) in incoming.Challenges.Where(challenge => challenges.Find(challenge.Key) is not null))
+        return conflicts;
+    }
+
+    /// <summary>
+    /// Returns false if the browser could not save everything. The merge can then be repeated. A conflict without a
+    /// choice keeps this browser's draft.
+    /// </summary>
+    public async Task<bool> TryMergeAsync(PortableProgress incoming, IReadOnlyDictionary<DraftConflict, bool> choices)
+    {
+        var isSaved = true;
+        var drafts = new DraftMerger(conflict => choices.GetValueOrDefault(conflict));
+        foreach (var (key, merge) in ListMerges(incoming, drafts))
         {
-            isSaved &= await storage.TryUpdateAsync(
-                SavedChallengeState.GetStorageKey(id),
-                own => ProgressMerger.Merge(SavedChallengeState.Parse(own), saved).Serialize());
+            isSaved &= await storage.TryUpdateAsync(key, merge);
         }
 
         return isSaved;
     }
 
-    private static string MergeLesson(Lesson lesson, string? own, SavedLessonState incoming)
+    /// <summary>Lists each storage key that the link affects, with the function that computes its new text.</summary>
+    private IEnumerable<(string Key, Func<string?, string> Merge)> ListMerges(
+        PortableProgress incoming, DraftMerger drafts)
+    {
+        foreach (var (id, lesson) in ListLessons())
+        {
+            if (incoming.Lessons.TryGetValue(id, out var saved))
+            {
+                yield return (SavedLessonState.GetStorageKey(id), own => MergeLesson(lesson, own, saved, drafts));
+            }
+        }
+
+        foreach (var (id, saved) in incoming.Challenges)
+        {
+            if (challenges.Find(id) is { } entry)
+            {
+                var title = entry.Challenge?.Title ?? id;
+                yield return (
+                    SavedChallengeState.GetStorageKey(id),
+                    own => drafts.MergeChallenge(id, title, SavedChallengeState.Parse(own), saved).Serialize());
+            }
+        }
+    }
+
+    private static string MergeLesson(Lesson lesson, string? own, SavedLessonState incoming, DraftMerger drafts)
     {
         // Parsing also adapts the link to a lesson that has been revised since.
-        var merged = ProgressMerger.Merge(lesson, ParseLesson(own, lesson), ParseLesson(incoming.Serialize(), lesson));
+        var adapted = ParseLesson(incoming.Serialize(), lesson);
+        var merged = ProgressMerger.Merge(lesson, ParseLesson(own, lesson), adapted, drafts);
         return merged.Serialize(lesson with { QuestionSeed = merged.Seed });
     }
 

@@ -19,6 +19,9 @@ internal static class ProgressLink
 
     public const int MaxExpandedLength = 100_000;
 
+    /// <summary>The code of a longer link is too dense to scan. See docs/reference/limits.md.</summary>
+    public const int MaxQrCodeBytes = 711;
+
     // Not "#?", which fragment-query.js would turn into a query, and a reload would then send to the web host.
     private const string Marker = "#progress=";
 
@@ -33,6 +36,8 @@ internal static class ProgressLink
             ? FormattableString.Invariant($"{baseUri}{PagePath}{Marker}{Format}.{content}")
             : null;
     }
+
+    public static bool FitsQrCode(string link) => Encoding.UTF8.GetByteCount(link) <= MaxQrCodeBytes;
 
     public static bool IsLink(string address) => address.Contains(Marker, StringComparison.Ordinal);
 

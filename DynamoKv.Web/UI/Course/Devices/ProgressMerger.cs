@@ -1,7 +1,6 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Questions;
 using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Web.UI.Course.Challenges;
 using DynamoKv.Web.UI.Course.Lessons;
 
 namespace DynamoKv.Web.UI.Course.Devices;
@@ -13,7 +12,8 @@ namespace DynamoKv.Web.UI.Course.Devices;
 internal static class ProgressMerger
 {
     /// <summary>Merges two states that refer to the lesson's current steps. The result has no run.</summary>
-    public static SavedLessonState Merge(Lesson lesson, SavedLessonState own, SavedLessonState incoming)
+    public static SavedLessonState Merge(
+        Lesson lesson, SavedLessonState own, SavedLessonState incoming, DraftMerger drafts)
     {
         // A choice is an index into the options of one variant, so the choices of only one seed can be kept.
         var variedSteps = FindVariedSteps(lesson);
@@ -33,16 +33,8 @@ internal static class ProgressMerger
         return new SavedLessonState(furthest with { Marks = marks }, null, 0)
         {
             Seed = seed,
-            Moves = MergeMoves(own.Moves, incoming.Moves),
+            Moves = drafts.MergeTasks(lesson, own.Moves, incoming.Moves),
         };
-    }
-
-    /// <summary>Keeps the better score. A browser stores one answer, so the better score also decides that.</summary>
-    public static SavedChallengeState Merge(SavedChallengeState own, SavedChallengeState incoming)
-    {
-        var isIncomingBetter = incoming.Best is not null && (own.Best is null || incoming.Best < own.Best);
-        var (better, other) = isIncomingBetter ? (incoming, own) : (own, incoming);
-        return better.Answer.Length > 0 ? better : better with { Answer = other.Answer };
     }
 
     private static StepMark Merge(LessonStep step, StepMark own, StepMark incoming)
@@ -66,9 +58,6 @@ internal static class ProgressMerger
     // The last choice of a passed step is displayed as its result, so a wrong choice must not fill a gap there.
     private static int? MergeLastChoice(StepMark own, StepMark incoming) =>
         own.Choice ?? (own.IsPassed && !incoming.IsPassed ? null : incoming.Choice);
-
-    private static string? MergeMoves(string? own, string? incoming) =>
-        incoming is null ? own : TaskAttempts.Parse(own).AddMissing(TaskAttempts.Parse(incoming)).Serialize() ?? own;
 
     private static LessonStep[] FindVariedSteps(Lesson lesson) => [.. lesson.Steps.Where(StudentQuestions.Varies)];
 }

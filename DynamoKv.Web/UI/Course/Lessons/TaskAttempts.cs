@@ -26,10 +26,6 @@ internal sealed record TaskAttempts(ItemAnswer.ToLesson Solved, ItemAnswer.ToLes
     public LessonStepAnswer.Moves? Find(LessonStep step, bool isSolved) =>
         (isSolved ? Solved : Unfinished).Steps.GetValueOrDefault(step.Id) as LessonStepAnswer.Moves;
 
-    /// <summary>Adds the other attempts' moves for the tasks that have none.</summary>
-    public TaskAttempts AddMissing(TaskAttempts other) => new(
-        new(other.Solved.Steps.SetItems(Solved.Steps)), new(other.Unfinished.Steps.SetItems(Unfinished.Steps)));
-
     public TaskAttempts Finish(LessonStep step) =>
         Find(step, isSolved: false) is { } moves ? Abandon(step) with { Solved = Solved.With(step.Id, moves) } : this;
 

@@ -1,10 +1,10 @@
 using Bunit;
 using DynamoKv.Tests.UI.Course.Classes;
+using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Challenges;
-using DynamoKv.Web.UI.Course.Classes;
 using DynamoKv.Web.UI.Course.Devices;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Layout;
@@ -17,6 +17,8 @@ namespace DynamoKv.Tests.UI.Course.Devices;
 public sealed class MoveProgressPageTests : ClassroomPageTestBase
 {
     private const string Address = "/" + ProgressLink.PagePath;
+    private const string RemoteSite = "http://192.0.2.7:8080";
+    private const string Challenge = "stale-read";
 
     private NavigationManager Navigation => BunitContext.Services.GetRequiredService<NavigationManager>();
 
@@ -30,7 +32,7 @@ public sealed class MoveProgressPageTests : ClassroomPageTestBase
         var classroom = StartClassWithPrediction();
         SetUpBrowserIdentity(classroom.TeacherKey, "id-1", classroom);
 
-        var page = Open(Address);
+        var page = Open(RemoteSite + Address);
 
         var link = page.WaitForElement(".progress-offer input").GetAttribute("value")!;
         var content = LinkFragment.Unpack(link.Split("#progress=1.")[1], ProgressLink.MaxExpandedLength).Text!;
@@ -96,15 +98,62 @@ public sealed class MoveProgressPageTests : ClassroomPageTestBase
         page.WaitForAssertion(() => Assert.EndsWith(Address, Navigation.Uri, StringComparison.Ordinal));
     }
 
-    [Slow]
-    [Fact]
-    public void The_longest_link_that_fits_a_QR_code_can_be_drawn()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_link_with_a_loopback_address_has_a_warning_instead_of_a_QR_code(bool allowsRemoteClients)
     {
-        var link = new string('a', 2_331);
+        BunitContext.Services.AddSingleton(new HostingMode(allowsRemoteClients));
+        SetUpDraft("[{ crash: A }]");
 
-        Assert.True(QrCodeImage.Fits(link));
-        Assert.False(QrCodeImage.Fits(link + "a"));
-        Assert.NotEmpty(BunitContext.Render<QrCodeImage>(code => code.Add(image => image.Url, link)).FindAll("path"));
+        var page = Open(Address);
+
+        var warning = page.WaitForElement(".progress-offer [role=alert]").TextContent;
+        Assert.Contains(DeviceText.LocalLink, warning, StringComparison.Ordinal);
+        Assert.Equal(allowsRemoteClients ? 0 : 1, page.FindAll(".progress-offer .commands").Count);
+        Assert.Empty(page.FindAll(".scan-code"));
+    }
+
+    [Fact]
+    public void A_long_link_is_offered_without_a_QR_code()
+    {
+        var hashes = Enumerable.Range(0, 40).Select(index => ClassSecret.Hash(TextTemplate.Format("{0}", index)));
+        SetUpDraft($"{{ r: x{string.Concat(hashes)} }}");
+
+        var page = Open(RemoteSite + Address);
+
+        var link = page.WaitForElement(".progress-offer input").GetAttribute("value")!;
+        Assert.True(link.Length > ProgressLink.MaxQrCodeBytes);
+        Assert.Contains(DeviceText.NoQrCode, page.Markup, StringComparison.Ordinal);
+        Assert.Empty(page.FindAll(".scan-code, .progress-offer [role=alert]"));
+    }
+
+    [Theory]
+    [InlineData(0, "[{ crash: A }]")]
+    [InlineData(1, "[{ crash: B }]")]
+    public void Drafts_that_differ_are_merged_only_after_the_student_chooses(int option, string expected)
+    {
+        var storage = SetUpDraft("[{ crash: A }]");
+        var challenges = new Dictionary<string, SavedChallengeState> { [Challenge] = new(null, "[{ crash: B }]") };
+        var page = Open(ProgressLink.Create("/", new(new Dictionary<string, SavedLessonState>(), challenges, null))!);
+        page.WaitForElement(".progress-import fieldset");
+        Assert.True(page.Find(".progress-import button").HasAttribute("disabled"));
+
+        page.FindAll(".progress-import input")[option].Change("on");
+        page.WaitForElement(".progress-import button:not([disabled])").Click();
+
+        page.WaitForAssertion(() => Assert.Contains(
+            storage.Invocations["keepAs"], call => Equals(call.Arguments[1], "\n" + expected)));
+    }
+
+    private BunitJSModuleInterop SetUpDraft(string answer)
+    {
+        SetUpBrowserIdentity(null, null);
+        var storage = BunitContext.JSInterop.SetupModule("./js/settings.js");
+        storage.Mode = JSRuntimeMode.Loose;
+        storage.Setup<string?>("readKept", SavedChallengeState.GetStorageKey(Challenge))
+            .SetResult(new SavedChallengeState(null, answer).Serialize());
+        return storage;
     }
 
     private IRenderedComponent<Routes> OpenLink(Classroom classroom, string secret)

@@ -85,7 +85,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         var lessons = new Dictionary<string, SavedLessonState> { [lesson.Id] = earlier, ["retired"] = earlier };
         var progress = await phone.Store.ReadAsync() with { Lessons = lessons };
 
-        Assert.True(await laptop.Store.TryMergeAsync(progress));
+        Assert.True(await laptop.TryMergeAsync(progress));
 
         Assert.Equal(3, laptop.Load(lesson).Progress.Step);
         Assert.Single(laptop.Storage.Entries);
@@ -99,7 +99,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         phone.Save(Challenge, new SavedChallengeState(2, ""));
         laptop.Storage.IsFull = true;
 
-        Assert.False(await laptop.Store.TryMergeAsync(await phone.Store.ReadAsync()));
+        Assert.False(await laptop.TryMergeAsync(await phone.Store.ReadAsync()));
     }
 
     private static void AssertNothingIsLost(
@@ -120,7 +120,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         Assert.Equal(theirs.IsPassed || ours.IsPassed, mark.IsPassed);
         Assert.Equal(Math.Max(theirs.Tries, ours.Tries), mark.Tries);
         Assert.All([true, false], isSolved => Assert.Equal(
-            FindMoves(own, step, isSolved) ?? FindMoves(sent, step, isSolved), FindMoves(merged, step, isSolved)));
+            new[] { own, sent }.Max(state => FindMoves(state, step, isSolved)), FindMoves(merged, step, isSolved)));
     }
 
     private static long? FindMoves(SavedLessonState state, LessonStep step, bool isSolved) =>

@@ -34,6 +34,9 @@ internal sealed class StudentDevice
     public async Task<string> CreateLinkAsync() =>
         Assert.IsType<string>(ProgressLink.Create(Site, await Store.ReadAsync()));
 
+    public Task<bool> TryMergeAsync(PortableProgress progress) =>
+        Store.TryMergeAsync(progress, ImmutableDictionary<DraftConflict, bool>.Empty);
+
     public async Task OpenAsync(string link) =>
-        Assert.True(await Store.TryMergeAsync(Assert.IsType<PortableProgress>(ProgressLink.Read(link).Progress)));
+        Assert.True(await TryMergeAsync(Assert.IsType<PortableProgress>(ProgressLink.Read(link).Progress)));
 }
