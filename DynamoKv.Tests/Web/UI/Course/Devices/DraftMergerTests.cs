@@ -107,9 +107,11 @@ public sealed class DraftMergerTests
     private static DraftMerger CreateMergerThatMustNotAsk() =>
         new(conflict => throw new InvalidOperationException($"The merge asked about {conflict}."));
 
-    private static SavedChallengeState Save(int? best, string draft) => new(
-        best,
-        ChallengeAnswer.Parse($"[{string.Join(", ", draft.Select(node => $"{{ crash: {node} }}"))}]", out _)!.ToText());
+    private static SavedChallengeState Save(int? best, string draft)
+    {
+        var moves = string.Join(", ", draft.Select(node => $"{{ crash: {{ node: {node} }} }}"));
+        return new(best, ChallengeAnswer.Parse($"[{moves}]", out _)!.ToText());
+    }
 
     private static string? SaveTask(LessonStep task, string draft, bool isSolved)
     {

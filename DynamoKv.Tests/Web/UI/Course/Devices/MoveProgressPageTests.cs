@@ -104,7 +104,7 @@ public sealed class MoveProgressPageTests : ClassroomPageTestBase
     public void A_link_with_a_loopback_address_has_a_warning_instead_of_a_QR_code(bool allowsRemoteClients)
     {
         BunitContext.Services.AddSingleton(new HostingMode(allowsRemoteClients));
-        SetUpDraft("[{ crash: A }]");
+        SetUpDraft("[{ crash: { node: A } }]");
 
         var page = Open(Address);
 
@@ -129,12 +129,13 @@ public sealed class MoveProgressPageTests : ClassroomPageTestBase
     }
 
     [Theory]
-    [InlineData(0, "[{ crash: A }]")]
-    [InlineData(1, "[{ crash: B }]")]
+    [InlineData(0, "[{ crash: { node: A } }]")]
+    [InlineData(1, "[{ crash: { node: B } }]")]
     public void Drafts_that_differ_are_merged_only_after_the_student_chooses(int option, string expected)
     {
-        var storage = SetUpDraft("[{ crash: A }]");
-        var challenges = new Dictionary<string, SavedChallengeState> { [Challenge] = new(null, "[{ crash: B }]") };
+        var storage = SetUpDraft("[{ crash: { node: A } }]");
+        var linked = new SavedChallengeState(null, "[{ crash: { node: B } }]");
+        var challenges = new Dictionary<string, SavedChallengeState> { [Challenge] = linked };
         var page = Open(ProgressLink.Create("/", new(new Dictionary<string, SavedLessonState>(), challenges, null))!);
         page.WaitForElement(".progress-import fieldset");
         Assert.True(page.Find(".progress-import button").HasAttribute("disabled"));
