@@ -1,56 +1,72 @@
-using DynamoKv.Web.UI.Views.Topology;
-
 namespace DynamoKv.Web.UI.Views.Ring;
 
-/// <summary>The sides of a partition, and the links that are cut within a side.</summary>
-/// <param name="Sides">The groups between which no message passes. Empty if the network is not partitioned.</param>
-/// <param name="Cuts">The other blocked links. A link that is cut in both directions is listed once.</param>
-internal sealed record RingNetwork(
-    ImmutableArray<ImmutableArray<NodeId>> Sides, ImmutableArray<(NodeId Sender, NodeId Receiver, bool IsTwoWay)> Cuts)
+/// <summary>Selects what the ring draws of the network's sides and cuts, and describes it.</summary>
+internal sealed class RingNetwork(NetworkSides model)
 {
     public const int MaxNamesPerSide = 6;
 
-    private const int MaxListed = 5;
+    private const int MaxDrawnCuts = 12;
 
-    public static RingNetwork Connected { get; } = new([], []);
+    public static RingNetwork Connected { get; } = new(new NetworkSides([], []));
 
-    public bool IsConnected => Sides.IsEmpty && Cuts.IsEmpty;
+    /// <summary>The sides to shade. Empty if the ring draws or counts single cuts instead.</summary>
+    public ImmutableArray<NetworkSide> Sides => model.Form == NetworkForm.Sides ? model.Sides : [];
 
-    /// <summary>Names the sides and the cut links. Null if no link is blocked.</summary>
-    public string? Description => IsConnected ? null : string.Join(' ', DescribeSides().Concat(DescribeCuts()));
+    /// <summary>The cuts to draw as single links.</summary>
+    public ImmutableArray<NetworkCut> Cuts => Sides.IsEmpty && CutCount <= MaxDrawnCuts ? model.Cuts : [];
 
-    public static RingNetwork Create(ClusterSnapshot snapshot, IEnumerable<NodeId> nodes)
+    public int CutCount => model.Cuts.Length;
+
+    public bool IsConnected => model.Form == NetworkForm.Connected;
+
+    /// <summary>True if the network has too many sides to draw, so that the ring must count the cuts.</summary>
+    public bool IsCounted => model.Form == NetworkForm.Count;
+
+    /// <summary>The blocked links between sides. Empty for a clean partition, which needs no labels.</summary>
+    public ImmutableArray<(int Sender, int Receiver, bool IsTwoWay)> SideLinks => Sides.All(model.IsClean) ? [] :
+    [
+        .. from sender in Sides
+           from receiver in Sides
+           where !model.CanSend(sender, receiver)
+           let isTwoWay = !model.CanSend(receiver, sender)
+           where !isTwoWay || sender.Number < receiver.Number
+           select (sender.Number, receiver.Number, isTwoWay),
+    ];
+
+    /// <summary>Names the sides or the cut links. Null if no link is blocked.</summary>
+    public string? Description => model.Form switch
     {
-        if (snapshot.Faults.Values.All(fault => fault.Barriers.IsEmpty))
-        {
-            return Connected;
-        }
+        NetworkForm.Links => TextTemplate.Format(RingText.LeadCuts, TextTemplate.FormatList(Cuts.Select(FormatCut))),
+        NetworkForm.Sides => DescribeSides() + DescribeSideLinks(),
+        NetworkForm.Count => TextTemplate.Format(RingText.LeadManyCuts, CutCount),
+        _ => null,
+    };
 
-        var network = NetworkReachability.FromFaults(snapshot.Faults.Values);
-        var sides = network.GetConnectedComponents(nodes);
-        var cuts =
-            from side in sides
-            from sender in side
-            from receiver in side
-            where sender != receiver && network.IsCut(sender, receiver)
-            let isTwoWay = network.IsCut(receiver, sender)
-            where !isTwoWay || sender.CompareTo(receiver) < 0
-            select (sender, receiver, isTwoWay);
-        return new RingNetwork(sides.Length > 1 ? sides : [], [.. cuts]);
-    }
+    /// <summary>Returns the side with a 1-based number.</summary>
+    public NetworkSide this[int side] => Sides[side - 1];
 
-    public static string FormatCut((NodeId Sender, NodeId Receiver, bool IsTwoWay) cut) =>
-        $"{cut.Sender} {(cut.IsTwoWay ? '↔' : '→')} {cut.Receiver}";
+    public static RingNetwork Create(ClusterSnapshot snapshot, IEnumerable<NodeId> nodes) =>
+        snapshot.Faults.Values.All(fault => fault.Barriers.IsEmpty)
+            ? Connected
+            : new RingNetwork(NetworkSides.FromFaults(snapshot.Faults.Values, nodes));
 
-    /// <summary>Returns the 1-based number of a node's side, or null if the node is on none.</summary>
-    public int? GetSide(NodeId node) =>
-        Sides.TakeWhile(side => !side.Contains(node)).Count() is var index && index < Sides.Length ? index + 1 : null;
+    public static string FormatCut(NetworkCut cut) => FormatLink(cut.Sender, cut.Receiver, cut.IsTwoWay);
 
-    private string[] DescribeSides() => Sides.IsEmpty ? []
-        : Sides.Length > MaxNamesPerSide ? [TextTemplate.Format(RingText.LeadManySides, Sides.Length)]
-        : [TextTemplate.Format(RingText.LeadSides, string.Join(
-            " | ", Sides.Select(side => RingSummaryText.FormatSome(side, MaxNamesPerSide))))];
+    /// <summary>Returns the 1-based number of a node's side, or null if the node is on no shaded side.</summary>
+    public int? GetSide(NodeId node) => Sides.IsEmpty ? null : model.GetSide(node)?.Number;
 
-    private string[] DescribeCuts() => Cuts.IsEmpty ? []
-        : [TextTemplate.Format(RingText.LeadCuts, RingSummaryText.FormatSome([.. Cuts.Select(FormatCut)], MaxListed))];
+    /// <summary>Returns true if at least one direction between two sides is blocked.</summary>
+    public bool HasWall(int side, int other) =>
+        !model.CanSend(this[side], this[other]) || !model.CanSend(this[other], this[side]);
+
+    private static string FormatLink(object sender, object receiver, bool isTwoWay) =>
+        TextTemplate.Format(isTwoWay ? "{0} ↔ {1}" : "{0} → {1}", sender, receiver);
+
+    private string DescribeSides() => TextTemplate.Format(
+        RingText.LeadSides,
+        string.Join(" | ", Sides.Select(side => RingSummaryText.FormatSome(side.Nodes, MaxNamesPerSide))));
+
+    private string DescribeSideLinks() => SideLinks.IsEmpty ? "" : " " + TextTemplate.Format(
+        RingText.LeadSideLinks,
+        TextTemplate.FormatList(SideLinks.Select(link => FormatLink(link.Sender, link.Receiver, link.IsTwoWay))));
 }

@@ -256,7 +256,7 @@ class Motion {
 
   // Returns the boxes of the nodes, the insets and the labels, which messages must not cover.
   ground() {
-    return this.measure('.node, .soft, .client-card, .key-name, .walk-stop, .side-group');
+    return this.measure('.node, .soft, .client-card, .key-name, .walk-stop, .side-group, .side-link');
   }
 
   measure(selector) {

@@ -74,15 +74,15 @@ public sealed class HintPanelTests : ComponentTestBase
     }
 
     [Fact]
-    public void A_partition_is_drawn_as_a_barrier_on_the_ring()
+    public void A_cut_within_a_partition_divides_its_side_on_the_ring()
     {
         Harness.Controls.Apply(new PartitionAction("p", [[new NodeId("A")], [new NodeId("B"), new NodeId("C"), new NodeId("D"), new NodeId("E")]]));
         Harness.Controls.Apply(new CutAction("c", new NodeId("B"), [new NodeId("D")]));
         AdvanceTicks(1);
         var scene = RingLayout.Create(Harness.Main.Ring, Snapshot, null, 3);
         var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring).Add(it => it.Scene, scene));
-        Assert.Single(diagram.FindAll(".wall"));
-        Assert.Single(diagram.FindAll(".is-one-way"));
+        Assert.Equal(4, diagram.FindAll(".side-name").Count);
+        Assert.Contains("2 to 4 is blocked", diagram.FindAll(".side-link").Select(label => label.TextContent));
         Assert.Equal(["A", "B"], scene.Nodes.Single(mark => mark.View.Id.Value == "D").BlockedSenders.Select(node => node.Value));
     }
 

@@ -43,7 +43,7 @@ internal static class PaintedShapes
             ? marks.SingleOrDefault(mark => ReadAttribute(mark, "aria-label").Split(' ')[0] == node.Value)?.Children[^1]
             : Find(picture, "side-shade").SingleOrDefault(area => Contains(ReadPoints(area), center));
         return shape is null ? null
-            : marks.Length > 0 ? ReadTint(shape) + (HasClass(shape, "is-hollow") ? " hollow" : "")
+            : marks.Length > 0 ? ReadTint(shape)
             : $"{ReadTint(shape)} from {ReadPoints(shape)[0]}";
     }
 

@@ -1,8 +1,6 @@
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using CsCheck;
 using DynamoKv.Engine.Projections;
-using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Ring;
@@ -89,10 +87,9 @@ public sealed partial class ReplicaClaimPropertyTests
                 run.Nodes.Except(departed).Where(node => !run.IsUp(node)).Order(),
                 Find(picture, "node").Where(node => Find(node, "is-absent").Any())
                     .Select(node => node.Target!.Value.Node!.Value));
-            var sides = scene.Nodes.Select(node => node.View.Id).Zip(frame.Nodes)
-                .Where(node => !departed.Contains(node.First))
-                .ToDictionary(node => node.First, node => ReadSide(picture, node.First, node.Second.Center));
-            CheckNetwork(run, picture, headings, sides);
+            PaintedNetwork.Check(run, scene, frame, picture, departed);
+            Assert.All(headings, heading => Assert.Contains(
+                Find(picture, "cut-links").Select(GetLabel).SingleOrDefault(""), heading, StringComparison.Ordinal));
         }
     }
 
@@ -158,32 +155,6 @@ public sealed partial class ReplicaClaimPropertyTests
         Check(shown == (rank == 0 ? "" : $"{rank}") || role is "down" or "leaving", "role", node, role);
     }
 
-    private static void CheckNetwork(
-        SimulationRun run, Drawing picture, string[] headings, Dictionary<NodeId, string?> sides)
-    {
-        var world = GetWorld(run);
-        NodeId[] nodes = [.. sides.Keys.Order()];
-        var links = Find(picture, "is-one-way").Concat(Find(picture, "is-two-way")).Select(GetLabel).ToHashSet();
-        foreach (var (from, to) in nodes.SelectMany(one => nodes.Where(other => other != one), (a, b) => (a, b)))
-        {
-            var isShownCut = sides.GetValueOrDefault(from) != sides.GetValueOrDefault(to)
-                || links.Contains($"{from} → {to}") || links.Contains($"{from} ↔ {to}")
-                || links.Contains($"{to} ↔ {from}");
-            Check(isShownCut == world.Network.IsCut(world.Nodes[from], world.Nodes[to]), "link", from, $"to {to}");
-        }
-
-        var groups = nodes.Where(node => sides[node] is not null).GroupBy(node => sides[node]).ToArray();
-        var sentence = $"Sides: {string.Join(" | ", groups.Select(group => string.Join(", ", group)))}.";
-        Assert.All(headings, heading =>
-            Assert.Equal(groups.Length > 0, heading.Contains(sentence, StringComparison.Ordinal)));
-
-        // The nodes are on a circle, so walls can separate only arcs of neighbors. Other sides need marks.
-        var borders = nodes.Where((node, index) =>
-            sides.GetValueOrDefault(node) != sides.GetValueOrDefault(nodes[(index + 1) % nodes.Length])).Count();
-        Check(Find(picture, "wall").Any() == (borders > 0 && borders == groups.Length), "wall", nodes[0], sentence);
-        Check(Find(picture, "node-side").Any() == borders > groups.Length, "marks", nodes[0], sentence);
-    }
-
     private static void Check(bool isTrue, string claim, NodeId node, params string[] shown) =>
         Assert.True(isTrue, $"Wrong claim ({claim}) about {node}: {string.Join(" / ", shown)}");
 
@@ -196,9 +167,6 @@ public sealed partial class ReplicaClaimPropertyTests
 
     private static string[] Read(Drawing shape, string cssClass) =>
         [.. Find(shape, cssClass).Select(text => text.Content!)];
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_world")]
-    private static extern ref SimulationWorld GetWorld(SimulationRun run);
 
     [GeneratedRegex(@"^(?:replica |#)(\d)")]
     private static partial Regex RankRegex();

@@ -37,10 +37,36 @@ public sealed class RingPartitionTests : ComponentTestBase
     }
 
     [Theory]
-    [InlineData("ABCDEF|GHIJKL", "Right side|Left side", 0)]
-    [SlowData("A|BCDEFGHIJKL", "Top side|Bottom side", 0)]
-    [SlowData("ABC|DEF|GHIJKL", "A, B, C|D, E, F|G, H, I, J, K, L", 0)]
-    [SlowData("ACE|BDFGHIJKL", "A, C, E|B, D, F, G, H, I, J, K, L", 12)]
+    [InlineData(5, true)]
+    [InlineData(5, false)]
+    [SlowData(12, true)]
+    [SlowData(12, false)]
+    [SlowData(50, true)]
+    [SlowData(50, false)]
+    public void A_one_way_or_overlapping_partition_leaves_room_for_its_label_and_a_request(int count, bool isOneWay)
+    {
+        var cluster = StartCluster(count);
+        ImmutableArray<NodeId> nodes = [.. cluster.Session.Ring.Members.Select(member => member.Id).Order()];
+        Array.ForEach(isOneWay ? UncleanFaults.OneWay(nodes) : UncleanFaults.Overlapping(nodes), cluster.Apply);
+        cluster.Put("cart", "tea", cluster.ReplicasOf("cart")[0]);
+
+        var diagram = RenderDiagram(cluster);
+
+        Assert.All(Sizes, size =>
+        {
+            ProblemAssert.None(FindProblems(diagram, size));
+            var (frame, picture) = Paint(diagram, size);
+            var label = ReadBox(Assert.Single(Find(picture, "side-link")));
+            var cards = frame.Insets.Where(inset => !inset.HasSideLinks).Select(inset => inset.Box);
+            Assert.DoesNotContain(frame.Nodes.Concat(cards), box => box.Overlaps(label));
+        });
+    }
+
+    [Theory]
+    [InlineData("ABCDEF|GHIJKL", "Side 1|Side 2", 0)]
+    [SlowData("A|BCDEFGHIJKL", "Side 1|Side 2", 0)]
+    [SlowData("ABC|DEF|GHIJKL", "Side 1|Side 2|Side 3", 0)]
+    [SlowData("ACE|BDFGHIJKL", "Side 1|Side 2", 12)]
     public void Nodes_have_marks_only_if_the_sides_interleave(string sides, string headings, int marks)
     {
         var cluster = StartCluster(12);

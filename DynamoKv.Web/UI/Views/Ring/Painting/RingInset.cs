@@ -20,6 +20,9 @@ internal sealed record RingInset(Extent Size, Point Corner, Action<Drawing, Boun
 
     public bool IsLegend { get; init; }
 
+    /// <summary>True if the box labels the links between sides. It moves to the wall if it fits there.</summary>
+    public bool HasSideLinks { get; init; }
+
     /// <summary>True to keep the box out of the corners around the ring, so that a list stays in order.</summary>
     public bool IsListed { get; init; }
 

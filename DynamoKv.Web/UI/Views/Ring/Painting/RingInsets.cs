@@ -23,14 +23,21 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
         .Append(scene.Requests.Quorum is { } meter ? QuorumCard.MeasureWidth(meter) : 0).Max();
 
     /// <param name="detailWidth">The width of detailed cards, or null for brief ones.</param>
-    /// <param name="isCompact">True to leave out the legend and the headings of the sides.</param>
+    /// <param name="isCompact">True to leave out the headings of the sides, and the count of one or two cuts.</param>
     public RingInset[] Create(Extent size, double? detailWidth, bool hasCards, bool isCompact = false)
     {
         var width = detailWidth ?? (size.Width < NarrowWidth && !hasCards ? NodeCard.Small : NodeCard.Regular).Width;
         var cards = CreateCards(size, width, detailWidth is not null, hasCards);
-        return scene.Network.IsConnected ? [.. cards]
-            : isCompact ? [.. _groups.Shade(cards), NetworkLegend.HealSpace]
-            : [.. _groups.Group(cards, size, width, hasCards), NetworkLegend.Create(scene.Network)];
+        if (scene.Network.IsConnected)
+        {
+            return [.. cards];
+        }
+
+        var boxes = isCompact ? _groups.Shade(cards) : _groups.Group(cards, size, width, hasCards);
+        var legend = isCompact && !scene.Network.IsCounted ? NetworkLegend.HealSpace
+            : NetworkLegend.Create(scene.Network);
+        var labels = SideLinkLabels.CreateInsets(scene.Network, isCompact, new RingSides(scene).AreInterleaved);
+        return [.. boxes, .. labels, legend];
     }
 
     /// <summary>A card inside the ring cannot grow, so the Lab repeats it beside the ring at full width.</summary>

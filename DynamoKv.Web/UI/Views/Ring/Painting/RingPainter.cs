@@ -5,8 +5,6 @@ namespace DynamoKv.Web.UI.Views.Ring.Painting;
 /// <summary>Draws the ring picture, except for the ownership band and the messages in flight.</summary>
 internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame frame, Selection selection)
 {
-    private const int MaxCurvedCuts = 12;
-
     private readonly CurveRouter _router = new(frame);
     private readonly Dictionary<NodeId, Bounds> _boxes = scene.Nodes.Select(node => node.View.Id).Zip(frame.Nodes)
         .ToDictionary();
@@ -14,11 +12,12 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
     public Drawing Paint()
     {
         var (drawing, sides) = (new Drawing(), new SidePainter(scene, frame));
+        Bounds[] wallLabels = sides.LocateWallLabel() is { } place ? [place] : [];
         PaintCuts(drawing.Group("cuts"), sides);
         PaintArrows(drawing.Group("arrows"));
         if (scene.HasRing)
         {
-            new BandPainter(scene, ring, frame, sides.MarkBoxes).Paint(drawing.Group("band-marks"));
+            new BandPainter(scene, ring, frame, sides.MarkBoxes.Concat(wallLabels)).Paint(drawing.Group("band-marks"));
         }
 
         var nodes = drawing.Group("ring-nodes");
@@ -30,15 +29,15 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         sides.PaintMarks(drawing.Group("side-marks"));
         foreach (var inset in frame.Insets)
         {
-            inset.Paint(drawing, inset.Box);
+            inset.Paint(drawing, inset.HasSideLinks ? wallLabels.FirstOrDefault(inset.Box) : inset.Box);
         }
 
-        PaintCopy(drawing);
+        PaintCopy(drawing, wallLabels);
         return drawing;
     }
 
     /// <summary>Draws a handoff or an exchange as an arrow that carries its value.</summary>
-    private void PaintCopy(Drawing drawing)
+    private void PaintCopy(Drawing drawing, Bounds[] wallLabels)
     {
         if (scene.Copy is not { } copy
             || !_boxes.TryGetValue(copy.Source, out var from) || !_boxes.TryGetValue(copy.Target, out var to))
@@ -52,7 +51,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         var width = DrawingMarks.MeasureValue(value);
         var places = curve.Sample().OrderBy(share => Math.Abs(share - 0.5))
             .Select(share => Bounds.Around(curve.At(share), width, 20));
-        if (new FreeSpace(frame.Size, frame.Boxes).Take(places) is { } box)
+        if (new FreeSpace(frame.Size, frame.Boxes.Concat(wallLabels)).Take(places) is { } box)
         {
             arrow.Value(box.At(0, 10), value, width + 1, "");
         }
@@ -129,7 +128,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         }
     }
 
-    /// <summary>Draws the sides of a partition, and a crossed-out line along each other link that is cut.</summary>
+    /// <summary>Draws the sides of a partition, or else a crossed-out line along each link that is cut.</summary>
     private void PaintCuts(Drawing drawing, SidePainter sides)
     {
         if (scene.Network.Description is not { } label)
@@ -141,9 +140,7 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         sides.PaintAreas(cuts);
         foreach (var cut in scene.Network.Cuts)
         {
-            var (from, to) = (_boxes[cut.Sender], _boxes[cut.Receiver]);
-            var curve = scene.Network.Cuts.Length <= MaxCurvedCuts ? Route(from, to)
-                : new Curve(from.EdgeToward(to.Center), from.Center.Toward(to.Center, 0.5), to.EdgeToward(from.Center));
+            var curve = Route(_boxes[cut.Sender], _boxes[cut.Receiver]);
             var link = cuts.Group(cut.IsTwoWay ? "is-two-way" : "is-one-way", RingNetwork.FormatCut(cut));
             if (cut.IsTwoWay)
             {

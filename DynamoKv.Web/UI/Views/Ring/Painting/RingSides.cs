@@ -23,16 +23,9 @@ internal sealed class RingSides
     /// <summary>Returns the mean direction from the center of the ring to the nodes of a side.</summary>
     public Point GetDirection(int side)
     {
-        var members = _scene.Network.Sides[side - 1];
+        var members = _scene.Network[side].Nodes;
         var places = _scene.Nodes.Index().Where(node => members.Contains(node.Item.View.Id))
             .Select(node => default(Point).Orbit((double)node.Index / _scene.Nodes.Length, 1)).ToArray();
         return new Point(places.Average(place => place.X), places.Average(place => place.Y));
     }
-
-    /// <summary>Returns a name such as "Left side", or null unless one wall separates two sides.</summary>
-    public string? GetName(int side) => Runs.Length != 2 ? null : GetDirection(side) switch
-    {
-        var (x, y) when Math.Abs(x) + 1e-9 >= Math.Abs(y) => x < 0 ? RingText.SideLeft : RingText.SideRight,
-        var (_, y) => y < 0 ? RingText.SideTop : RingText.SideBottom,
-    };
 }

@@ -3,9 +3,6 @@ namespace DynamoKv.Web.UI.Views.Ring.Painting;
 /// <summary>Collects the cards beside the ring in one shaded box for each side of a partition.</summary>
 internal sealed class SideGroups(RingLayout scene)
 {
-    /// <summary>With more sides than this, only the sides that have cards get a box.</summary>
-    public const int MaxListed = 5;
-
     private const double HeadHeight = 23;
     private const double Padding = 3;
     private const double Gap = 5;
@@ -18,7 +15,7 @@ internal sealed class SideGroups(RingLayout scene)
     public IEnumerable<RingInset> Group(IEnumerable<RingInset> insets, Extent size, double cardWidth, bool hasCards)
     {
         var bySide = insets.ToLookup(GetSide);
-        var listsAll = scene.Network.Sides.Length <= MaxListed && (!hasCards || _sides.AreInterleaved);
+        var listsAll = !hasCards || _sides.AreInterleaved || !scene.Network.SideLinks.IsEmpty;
         var groups =
             from side in Enumerable.Range(1, scene.Network.Sides.Length)
             where listsAll || bySide.Contains(side)
@@ -40,11 +37,11 @@ internal sealed class SideGroups(RingLayout scene)
             Paint = (drawing, box) =>
             {
                 var group = drawing.Group("side-group");
-                group.Rect(box.Grow(Gap / 2), SideStyle.GetShadeClass(side) + " is-strong", 11);
+                group.Rect(box.Grow(Gap / 2), SideStyle.GetShadeClass(scene.Network[side]) + " is-strong", 11);
                 inset.Paint(group, box);
                 if (_sides.AreInterleaved)
                 {
-                    SideStyle.PaintMark(group, box.At(1, 1), side);
+                    SideStyle.PaintMark(group, box.At(1, 1), scene.Network[side]);
                 }
             },
         });
@@ -71,8 +68,8 @@ internal sealed class SideGroups(RingLayout scene)
         return new RingInset(extent, default, (drawing, box) =>
         {
             var group = drawing.Group("side-group");
-            group.Rect(box, SideStyle.GetShadeClass(side), 11);
-            PaintHead(group, box, side);
+            group.Rect(box, SideStyle.GetShadeClass(scene.Network[side]), 11);
+            PaintHead(group, box, scene.Network[side]);
             foreach (var (index, column) in columns.Index())
             {
                 var at = box.At(Padding + (index * (cardWidth + Gap)), HeadHeight);
@@ -87,7 +84,7 @@ internal sealed class SideGroups(RingLayout scene)
 
     private static double MeasureColumn(RingInset[] cards) => cards.Sum(card => card.Size.Height + Gap) - Gap;
 
-    private void PaintHead(Drawing group, Bounds box, int side)
+    private void PaintHead(Drawing group, Bounds box, NetworkSide side)
     {
         var (at, right) = (box.At(TextMargin, (HeadHeight / 2) - 0.5), box.Right - TextMargin);
         if (_sides.AreInterleaved)
@@ -96,14 +93,10 @@ internal sealed class SideGroups(RingLayout scene)
             at = at.Offset((2 * SideStyle.MarkRadius) + Gap, 0);
         }
 
-        var members = scene.Network.Sides[side - 1];
-        var count = members.Length == 1 ? RingText.SideOneNode
-            : TextTemplate.Format(RingText.LegendNodes, members.Length);
-        var title = _sides.GetName(side) ?? PictureFont.SmallBold.Choose(
-            right - at.X, TextTemplate.FormatList(members),
-            _sides.AreInterleaved ? count : TextTemplate.Format(RingText.SideOf, members[0]));
+        var count = side.Nodes.Length == 1 ? RingText.SideOneNode
+            : TextTemplate.Format(RingText.LegendNodes, side.Nodes.Length);
         var left = right - PictureFont.Small.Measure(count);
-        if (group.Text(at, title, PictureFont.SmallBold, "side-name") + Gap <= left && title != count)
+        if (group.Text(at, side.Name, PictureFont.SmallBold, "side-name") + Gap <= left)
         {
             group.Text(at with { X = left }, count, PictureFont.Small, "side-count ink-quiet");
         }

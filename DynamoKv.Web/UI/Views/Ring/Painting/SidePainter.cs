@@ -7,6 +7,7 @@ internal sealed class SidePainter(RingLayout scene, RingFrame frame)
     private const int ArcStepsPerTurn = 96;
     private const double Clearance = 4;
     private const double DiscMarkRadius = 4.5;
+    private const double LabelDrop = 0.6; // The label of a wall stays below the arrows that cross the middle.
 
     private readonly RingSides _sides = new(scene);
 
@@ -14,6 +15,22 @@ internal sealed class SidePainter(RingLayout scene, RingFrame frame)
     public IEnumerable<Bounds> MarkBoxes => LocateMarks().Select(mark => mark.Box);
 
     private double OuterRadius => frame.Radius - RingFrame.BandWidth + Clearance;
+
+    /// <summary>Returns a free place on the wall of a one-way partition for its label, or null.</summary>
+    public Bounds? LocateWallLabel()
+    {
+        if (frame.IsSpread || _sides.Runs.Length != 2 || scene.Network.SideLinks.IsEmpty)
+        {
+            return null;
+        }
+
+        var (ends, size) = (ListWall(SplitAreas()[0]), SideLinkLabels.Measure(scene.Network));
+        var wanted = frame.Center.Offset(0, LabelDrop * frame.Radius);
+        var wall = new Curve(ends[1], ends[1].Toward(ends[2], 0.5), ends[2]);
+        return new FreeSpace(frame.Size, frame.Boxes.Select(box => box.Grow(Clearance))).Take(wall.Sample()
+            .Select(share => Bounds.Around(wall.At(share), size.Width, size.Height))
+            .Where(box => box.ReachFrom(frame.Center) <= OuterRadius).OrderBy(box => box.Center.DistanceTo(wanted)));
+    }
 
     public void PaintAreas(Drawing drawing)
     {
@@ -28,17 +45,19 @@ internal sealed class SidePainter(RingLayout scene, RingFrame frame)
             return;
         }
 
-        var areas = SplitAlongChord() ?? SplitBetweenRuns();
+        var areas = SplitAreas();
         foreach (var area in areas)
         {
-            drawing.Path($"M{string.Join('L', ListOutline(area))}Z", SideStyle.GetShadeClass(area.Side));
+            drawing.Path($"M{string.Join('L', ListOutline(area))}Z", SideStyle.GetShadeClass(scene.Network[area.Side]));
         }
 
         if (!_sides.AreInterleaved)
         {
-            // Each area ends where the next one starts, so the wall at its end is drawn only once.
-            var walls = areas.Length == 2 ? [ListWall(areas[0])] : areas.Select(area => ListWall(area)[..^1]);
-            drawing.Path(string.Concat(walls.Select(wall => $"M{string.Join('L', wall.Distinct())}")), "wall");
+            var walls = ListWalls(areas).Select(wall => $"M{string.Join('L', wall.Distinct())}");
+            if (string.Concat(walls) is { Length: > 0 } path)
+            {
+                drawing.Path(path, "wall");
+            }
         }
     }
 
@@ -46,9 +65,9 @@ internal sealed class SidePainter(RingLayout scene, RingFrame frame)
     {
         foreach (var (node, side, box) in LocateMarks())
         {
-            var members = RingSummaryText.FormatSome(scene.Network.Sides[side - 1], RingNetwork.MaxNamesPerSide);
+            var members = RingSummaryText.FormatSome(scene.Network[side].Nodes, RingNetwork.MaxNamesPerSide);
             var mark = drawing.Group("node-side", TextTemplate.Format(RingText.SideLabel, node, members));
-            SideStyle.PaintMark(mark, box.Center, side, box.Width / 2);
+            SideStyle.PaintMark(mark, box.Center, scene.Network[side], box.Width / 2);
         }
     }
 
@@ -56,7 +75,7 @@ internal sealed class SidePainter(RingLayout scene, RingFrame frame)
         ? []
         : scene.Nodes.Zip(frame.Nodes, (node, box) =>
                 (Node: node.View.Id, Side: scene.Network.GetSide(node.View.Id) ?? 0, Box: LocateMark(box)))
-            .Where(mark => mark.Side > 0 && SideStyle.HasMark(mark.Side));
+            .Where(mark => mark.Side > 0);
 
     /// <summary>A card has its mark on the corner that its faults leave free, and a disc on its inner edge.</summary>
     private Bounds LocateMark(Bounds node)
@@ -73,17 +92,24 @@ internal sealed class SidePainter(RingLayout scene, RingFrame frame)
 
     private void PaintStrips(Drawing drawing)
     {
-        foreach (var (node, box) in scene.Nodes.Zip(frame.Nodes).DistinctBy(pair => frame.GetSideAround(pair.Second)))
+        var strips = scene.Nodes.Zip(frame.Nodes, (node, box) =>
+            (Box: frame.GetSideAround(box), Side: scene.Network.GetSide(node.View.Id) ?? 1))
+            .DistinctBy(strip => strip.Box).ToArray();
+        foreach (var (box, side) in strips)
         {
-            var side = scene.Network.GetSide(node.View.Id) ?? 1;
-            drawing.Rect(frame.GetSideAround(box).Grow(-2), SideStyle.GetShadeClass(side), 10);
+            drawing.Rect(box.Grow(-2), SideStyle.GetShadeClass(scene.Network[side]), 10);
         }
 
-        foreach (var strip in frame.Sides.Skip(1))
+        foreach (var (previous, (box, side)) in strips.Zip(strips.Skip(1)))
         {
-            drawing.Line(strip.At(0, 0), strip.X > 0 ? strip.At(0, strip.Height) : strip.At(strip.Width, 0), "wall");
+            if (scene.Network.HasWall(previous.Side, side))
+            {
+                drawing.Line(box.At(0, 0), box.X > 0 ? box.At(0, box.Height) : box.At(box.Width, 0), "wall");
+            }
         }
     }
+
+    private Area[] SplitAreas() => SplitAlongChord() ?? SplitBetweenRuns();
 
     /// <summary>Splits two sides along the straight line that leaves the most room. Null if there is none.</summary>
     private Area[]? SplitAlongChord()
@@ -135,6 +161,20 @@ internal sealed class SidePainter(RingLayout scene, RingFrame frame)
         var inner = Math.Max(0, frame.Nodes.Concat(MarkBoxes).Min(box => box.DistanceTo(frame.Center)) - Clearance);
         return [.. _sides.Runs.Select((run, index) => new Area(
             run.Side, borders[index], Wrap(borders[(index + 1) % borders.Length] - borders[index]), inner))];
+    }
+
+    /// <summary>Each area ends where the next one starts, so the wall at its end is drawn only once.</summary>
+    private IEnumerable<Point[]> ListWalls(Area[] areas)
+    {
+        if (areas.Length == 2)
+        {
+            return [ListWall(areas[0])];
+        }
+
+        // A side that reaches another side stays open toward the center.
+        var corners = scene.Network.SideLinks.IsEmpty ? 3 : 2;
+        return areas.Where((area, index) => scene.Network.HasWall(areas[index == 0 ? ^1 : index - 1].Side, area.Side))
+            .Select(area => ListWall(area)[..corners]);
     }
 
     private Point[] ListWall(Area area) =>

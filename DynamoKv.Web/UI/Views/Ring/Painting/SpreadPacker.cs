@@ -131,7 +131,16 @@ internal sealed class SpreadPacker(RingLayout scene)
             yield return quorum with { Near = meter.Coordinator };
         }
 
-        if (scene is { Network.IsConnected: false, IsSlide: false })
+        foreach (var labels in SideLinkLabels.CreateInsets(scene.Network, namesSides: true, hasMarks: false))
+        {
+            yield return labels;
+        }
+
+        if (scene.Network.IsCounted)
+        {
+            yield return NetworkLegend.Create(scene.Network);
+        }
+        else if (scene is { Network.IsConnected: false, IsSlide: false })
         {
             yield return NetworkLegend.HealSpace;
         }
