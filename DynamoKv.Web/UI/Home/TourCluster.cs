@@ -16,9 +16,12 @@ internal sealed class TourCluster(ClusterSnapshot snapshot, HashRing ring, Quoru
 
     public Quorum Quorum => quorum.LimitTo(MemberCount);
 
+    /// <summary>The key's replicas, in the order in which they follow the key on the ring.</summary>
+    public NodeId[] PreferenceList { get; } =
+        [.. ring.PreferenceListOf(Key, quorum.N).Where(snapshot.Nodes.ContainsKey)];
+
     /// <summary>The key's replicas, ordered by name, as they are drawn.</summary>
-    public NodeId[] Replicas { get; } =
-        [.. ring.PreferenceListOf(Key, quorum.N).Where(snapshot.Nodes.ContainsKey).Order()];
+    public NodeId[] Replicas => [.. PreferenceList.Order()];
 
     public NodeId[] UpReplicas => [.. Replicas.Intersect(GetNodes(NodeCondition.Up))];
 

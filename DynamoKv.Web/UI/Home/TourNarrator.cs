@@ -78,7 +78,7 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
         }
 
         return state.Response is not null ? StartText.WriteFailed : JoinSentences(
-            TextTemplate.Format(StartText.Intro, TourCluster.Key, Join(cluster.Replicas)),
+            TextTemplate.Format(StartText.Intro, TourCluster.Key, Join(cluster.PreferenceList)),
             cluster.Holders.Length == 0 ? StartText.IntroEmpty : StartText.IntroUsed);
     }
 
@@ -149,12 +149,19 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
         ? JoinSentences(StartText.Healed, DescribeStored(StartText.StoredOn, cluster.Holders), StartText.AskSiblings)
         : JoinSentences(StartText.Healed, StartText.HandingOver);
 
-    private string DescribeSiblings() => JoinSentences(DescribeReadResponse(), state.Response switch
+    // The ring has an arrow from every replica that answers, so naming only the quorum would contradict the picture.
+    private string DescribeSiblings()
     {
-        ClientResponse.Read read when TourCluster.FormatValues(read.Versions).Length > 1 => StartText.Siblings,
-        ClientResponse.Read => StartText.NoSiblings,
-        _ => StartText.TryAgain,
-    });
+        if (state.Response is not ClientResponse.Read read)
+        {
+            return JoinSentences(DescribeReadResponse(), StartText.TryAgain);
+        }
+
+        var values = TourCluster.FormatValues(read.Versions);
+        return JoinSentences(
+            TextTemplate.Format(StartText.ReadReturned, Quote(values)),
+            values.Length > 1 ? StartText.Siblings : StartText.NoSiblings);
+    }
 
     private string DescribeStored(string template, NodeId[] holders) => holders.Length == 0 ? StartText.NotStored
         : JoinSentences([.. holders.GroupBy(node => Quote(cluster.GetValues([node])))

@@ -50,6 +50,8 @@ public sealed class TourTests : HomePageTestBase
         Assert.NotEmpty(Cluster.Snapshot.Faults);
         Continue(StartText.AskSiblings);
         Continue(StartText.Siblings);
+        Assert.Matches("^Your read returned “(eggs” and “tea|tea” and “eggs)”", _page.Find(".tour-text").TextContent);
+        Assert.DoesNotMatch(@"\b[A-E]\b", _page.Find(".tour-text").TextContent);
 
         var answers = ShownRun.ReadLog(1, (int)ShownRun.LastEvent).Select(entry => entry.What)
             .OfType<TraceEvent.ClientAnswered>().Select(answer => answer.Response);
@@ -57,6 +59,15 @@ public sealed class TourTests : HomePageTestBase
         Assert.Equal(["eggs", "tea"], TourCluster.FormatValues(read.Versions).Order(StringComparer.Ordinal));
         Assert.Equal(2, read.Replicas.Required);
         Assert.NotNull(LessonLibrary.BuiltInOnly.Find(_page.Find("a.tour-next").GetAttribute("href")!.Split('/')[1]));
+    }
+
+    [Fact]
+    public void The_first_step_names_the_replicas_in_clockwise_order()
+    {
+        Open();
+
+        var order = ShownRun.PlacementAt(0).Current.PreferenceListOf(TourCluster.Key, 3).ToArray();
+        WaitForText($"clockwise from it belong to {order[0]}, {order[1]} and {order[2]}, so");
     }
 
     [Slow]
