@@ -132,11 +132,11 @@ steps:
     allow: [get, put]
     # Unlike the assertion, `reads` also counts a read that starts at the instant of the acknowledgement.
     check: { see: all, of: [ { see: answered, op: get, key: "cart:you" }, { see: reads, min_stale: 1 } ] }
-    says: "Your write was acknowledged, but your read missed it. With R + W ≤ N, the two quorums need not overlap."
+    says: "Your latest write was acknowledged, but your read reached a replica that did not have that version yet. With R + W ≤ N, the two quorums need not overlap."
     otherwise: "Start by putting `milk` in `cart:you`."
     mistakes:
       - when: { see: all, of: [ { see: answered, op: put, key: "cart:you" }, { see: answered, op: get, key: "cart:you" } ] }
-        says: "That read reached a replica that had your write. Put a new value, and get it again right away."
+        says: "That read reached a replica that had your write. Put a different value, and get it again right away."
         path:
           - { put: { key: "cart:you", value: milk } }
           - { wait: 8s }

@@ -28,6 +28,20 @@ public sealed class RequestSituationTests : LabTestBase
         Assert.Contains("stale read", flow.Find(".request-outcome.ink-bad").TextContent, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_stale_read_is_not_said_to_miss_the_value_that_it_returned()
+    {
+        var cluster = StartCluster(nodes: 5);
+        cluster.Put("cart", "jam", via: "D");
+        cluster.Partition(["A", "B"], ["C", "D", "E"]);
+        cluster.Put("cart", "jam", via: "B");
+        cluster.Get("cart", via: "D");
+
+        var summary = RenderView<RingView>(cluster, "cart").Summary();
+        Assert.Contains("“jam” was written again", summary, StringComparison.Ordinal);
+        Assert.DoesNotContain("missed “jam”", summary, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

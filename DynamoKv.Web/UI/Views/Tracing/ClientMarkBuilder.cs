@@ -23,12 +23,7 @@ internal static class ClientMarkBuilder
             .Select(client => Describe(client.Key, [.. client], numbers, now) with
             {
                 IsLatest = client.Key == recent[0],
-                StaleReadNote = findMissedWrite(client.Last()) switch
-                {
-                    null => null,
-                    ClientRequest.Put put => TextTemplate.Format(FlowText.MissedValue, FormatContent(put.Content)),
-                    _ => FlowText.MissedDelete,
-                },
+                StaleReadNote = DescribeMissedWrite(findMissedWrite(client.Last()), client.Last().Response),
             })];
     }
 
@@ -68,6 +63,20 @@ internal static class ClientMarkBuilder
             HasFailed = requests[^1].IsAbandoned
                 || (response is not null && !ClientResponseFormatter.IsSuccess(response)),
         };
+    }
+
+    private static string? DescribeMissedWrite(ClientRequest? missed, ClientResponse? response)
+    {
+        if (missed is not ClientRequest.Put put)
+        {
+            return missed is null ? null : FlowText.MissedDelete;
+        }
+
+        // A read can return an earlier write of the same value, and is still stale.
+        var isValueReturned = response is ClientResponse.Read read && read.Versions.Siblings
+            .Any(version => !version.IsTombstone && version.Value.Span.SequenceEqual(put.Content.Value.Span));
+        return TextTemplate.Format(
+            isValueReturned ? FlowText.MissedRewrite : FlowText.MissedValue, FormatContent(put.Content));
     }
 
     private static CausalContext? GetSentContext(ClientRequest request) =>
