@@ -67,7 +67,7 @@ steps:
     id: successor
     title: "It gets worse"
     text: |
-      Node A is removed from the cluster. Its whole range goes to the owner of the next token clockwise. That is D, which already had the largest range.
+      Node A leaves the cluster. Its whole range goes to the owner of the next token clockwise: D, which already had the largest range. The messages marked “?” coordinate this transfer.
 
       D now owns 58% of the ring. B and E replicate that range, so their load grows too. B now stores the most keys: 55, while C still has 25.
     play:

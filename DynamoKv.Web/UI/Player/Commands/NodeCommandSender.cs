@@ -39,7 +39,7 @@ internal sealed class NodeCommandSender(
                 pacer.PlayCommand(command);
             }
 
-            return ReportResponse(node, await pending);
+            return ReportResponse(node, command, await pending);
         }
         catch (OperationCanceledException)
         {
@@ -52,12 +52,19 @@ internal sealed class NodeCommandSender(
         }
     }
 
-    private bool ReportResponse(NodeId node, CommandAnswer response)
+    private bool ReportResponse(NodeId node, NodeCommand command, CommandAnswer response)
     {
         if (response is CommandAnswer.Refused refused)
         {
             tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, node, refused.DisplayReason));
             return false;
+        }
+
+        // The node's own message says which node stores the plan, but a page shows the plan wherever it is stored.
+        if (command is NodeCommand.StageJoin or NodeCommand.StageLeave)
+        {
+            tasks.ShowInfo(MembershipText.ReviewPlan);
+            return true;
         }
 
         var message = response switch

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Web.UI.Views.Ring.Animation;
 
 namespace DynamoKv.Tests.UI.Course.Lessons;
 
@@ -13,6 +14,14 @@ public sealed partial class LessonWordingTests
         where !line.TrimStart().StartsWith('#')
         from match in AppearanceRegex().Matches(line)
         select $"{name}.yaml: '{match.Value}' describes the picture. Name the key or node instead.");
+
+    [Fact]
+    public void The_load_lesson_explains_the_symbol_on_transfer_messages()
+    {
+        var symbol = RingMessageLabel.Create(new Message.TransferFinished(Epoch: 1, Move: 1)).Text;
+
+        Assert.Contains($"marked “{symbol}”", LessonFiles.ReadText("even-load"), StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("Start at the black dot.", true)]

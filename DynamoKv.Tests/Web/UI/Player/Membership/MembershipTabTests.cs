@@ -76,6 +76,15 @@ public sealed class MembershipTabTests : ComponentTestBase
     }
 
     [Fact]
+    public async Task A_staged_change_does_not_send_the_user_to_the_node_that_stores_the_plan()
+    {
+        await PlanLeaveAsync("A");
+
+        var notice = Assert.Single(BunitContext.Services.GetRequiredService<MudBlazor.ISnackbar>().ShownSnackbars);
+        Assert.Equal(MembershipText.ReviewPlan, notice.Message);
+    }
+
+    [Fact]
     public async Task A_plan_is_staged_on_the_selected_member()
     {
         await _page.InteractAsync(it => it.Find(".plan select").Change("D"));
