@@ -1,7 +1,6 @@
 using DynamoKv.Engine.Node.Availability;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Player.Health;
-using DynamoKv.Web.UI.Views.Topology;
 
 namespace DynamoKv.Web.UI.Cluster;
 

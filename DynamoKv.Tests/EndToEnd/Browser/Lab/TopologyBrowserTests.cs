@@ -91,6 +91,33 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
         watched.AssertNoErrors();
     }
 
+    [Theory]
+    [InlineData("topology", 1280, 720)]
+    [InlineData("topology,ring,state,log", 1280, 720)]
+    [InlineData("topology", 375, 720)]
+    public async Task Overlapping_sides_fit_their_panel(string views, int width, int height)
+    {
+        var run = fixture.Runs.Create(seed: 7);
+        run.Controls!.Apply(new PartitionAction("overlap", [[new("A"), new("B")], [new("D"), new("E")]]));
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
+        var page = watched.Page;
+        await page.SetViewportSizeAsync(width, height);
+
+        await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v={views}");
+
+        await Expect(page.Locator(".topology-view .group-area")).ToHaveCountAsync(3);
+        await page.WaitForFunctionAsync(
+            """
+            () => [...document.querySelectorAll('.topology-view :is(.group-area, .wire-word)')].every(shape => {
+              const box = shape.getBoundingClientRect();
+              return ['.board-picture', '.pane-body'].map(name => shape.closest(name).getBoundingClientRect())
+                .every(frame => box.left >= frame.left - 1 && box.right <= frame.right + 1
+                  && box.top >= frame.top - 1 && box.bottom <= frame.bottom + 1);
+            })
+            """);
+        watched.AssertNoErrors();
+    }
+
     [Fact]
     public async Task Dragging_a_node_in_an_experiment_changes_the_sides_of_its_partition()
     {

@@ -32,6 +32,10 @@ public sealed partial class Board : IAsyncDisposable
     [Parameter]
     public BoardSize? ContentSize { get; set; }
 
+    /// <summary>True to scale the content by any factor, up or down, so that it fills the board.</summary>
+    [Parameter]
+    public bool FillsBoard { get; set; }
+
     [Parameter]
     public IReadOnlyList<BoardLink> Links { get; set; } = [];
 

@@ -7,7 +7,7 @@ internal sealed record LinkCaption(string Text, string NamedText, string Ink)
 {
     public bool PointsAtFirst { get; private init; }
 
-    public bool PointsAtSecond { get; private init; }
+    public bool PointsAtSecond { get; init; }
 
     /// <param name="rule">The quality that the heading states. A direction that has it is omitted.</param>
     public static LinkCaption Create(

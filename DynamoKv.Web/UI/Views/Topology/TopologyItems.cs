@@ -46,6 +46,9 @@ internal sealed record TopologyWire(string Id, string SourceId, string TargetId,
     /// <summary>The state of a link between nodes. Null for a line between groups, which cannot be selected.</summary>
     public TopologyLinkState? State { get; init; }
 
+    /// <summary>The route of a link between sides, or null for a straight line between the two ends.</summary>
+    public WireRoute? Route { get; init; }
+
     public LinkCaption? Caption { get; init; }
 
     public bool IsSelected { get; init; }

@@ -11,23 +11,22 @@ internal sealed record TopologyLayout(Bounds[] Groups, Bounds[] Nodes)
     public const double HeaderHeight = 32;
     public const double FooterRowHeight = 24;
 
-    /// <summary>Up to this many nodes are always cards, and show all their links unless they are grouped.</summary>
+    /// <summary>Up to this many nodes show all their links unless they are grouped.</summary>
     public const int SmallCluster = 6;
 
     private const int MaxNodesInCircle = 12;
     private const int MaxCards = 24;
-    private const double MinGroupWidth = 132;
+    private const double MinGroupWidth = 120;
     private const double PreferredGroupWidth = 230;
     private const double GroupGap = 10;
 
-    /// <summary>The height that the most compact arrangement needs at this width.</summary>
-    public double MinHeight { get; private init; }
-
     public bool IsCircle => Groups.Length == 0;
 
-    private double Height => Groups.Max(group => group.Bottom);
+    /// <summary>The height of the groups and of the lanes around them.</summary>
+    private double Height { get; init; }
 
-    public static TopologyLayout Create(Extent size, Request request)
+    /// <summary>Returns the best arrangement that fits, or null if none does.</summary>
+    public static TopologyLayout? Create(Extent size, Request request)
     {
         var count = request.Groups.Sum(group => group.NodeCount);
         if (count == 0)
@@ -35,19 +34,20 @@ internal sealed record TopologyLayout(Bounds[] Groups, Bounds[] Nodes)
             return new TopologyLayout([], []);
         }
 
-        var cards = count <= MaxCards ? Arrange(size.Width, request, request.Card).ToArray() : [];
-        var dots = count > SmallCluster ? Arrange(size.Width, request, request.Dot).ToArray() : [];
-        var lowest = cards.Concat(dots).MinBy(layout => layout.Height)!;
         if (request.Groups.Length == 1 && count <= MaxNodesInCircle
             && TryCircle(size, count, request.Card) is { } circle)
         {
-            return circle with { MinHeight = count > SmallCluster ? lowest.Height : 0 };
+            return circle;
         }
 
-        var chosen = cards.Concat(dots).FirstOrDefault(layout => layout.Height <= size.Height) ?? lowest;
-        var top = Math.Floor(Math.Max(0, size.Height - chosen.Height) / 2);
-        Bounds[] Shift(Bounds[] boxes) => [.. boxes.Select(box => box with { Y = box.Y + top })];
-        return new TopologyLayout(Shift(chosen.Groups), Shift(chosen.Nodes)) { MinHeight = lowest.Height };
+        Extent[] shapes = count <= MaxCards ? [request.Card, request.Dot] : [request.Dot];
+        var chosen = shapes
+            .SelectMany(node => request.Router is { } router
+                ? ArrangeSides(size.Width, request.Groups, router, node)
+                : Arrange(size.Width, request, node))
+            .FirstOrDefault(layout =>
+                layout.Height <= size.Height && layout.Groups.All(box => box.Right <= size.Width));
+        return chosen?.Shift(0, Math.Floor((size.Height - chosen.Height) / 2));
     }
 
     private static TopologyLayout? TryCircle(Extent size, int count, Extent card)
@@ -63,10 +63,38 @@ internal sealed record TopologyLayout(Bounds[] Groups, Bounds[] Nodes)
             Math.Round((size.Height / 2) + (count < 3 ? 0 : height * (((point.Y + 1) / (bottom + 1)) - 0.5))));
         var nodes = points.Select(point => Bounds.Around(Scale(point), card.Width, card.Height)).ToArray();
         var overlaps = nodes.Where((node, index) => nodes.Skip(index + 1).Any(node.Grow(8).Overlaps)).Any();
-        return overlaps ? null : new TopologyLayout([], nodes);
+        return overlaps || !nodes.All(node => node.IsInside(size)) ? null : new TopologyLayout([], nodes);
     }
 
-    /// <summary>Lists the arrangements of the groups that fit the width, best first. There is at least one.</summary>
+    /// <summary>Lists the sides in a row and then in a column, each only if it fits the width.</summary>
+    private static IEnumerable<TopologyLayout> ArrangeSides(
+        double width, GroupRequest[] sides, SideLinkRouter router, Extent node)
+    {
+        var minWidth = Math.Max(MinGroupWidth, node.Width + (2 * Padding));
+        var (gap, before, after, breadth) = router.Measure(isRow: true);
+        var room = width - (gap * (sides.Length - 1));
+        if (room >= sides.Length * minWidth)
+        {
+            var least = Math.Clamp(room / sides.Length, minWidth, Math.Max(minWidth, PreferredGroupWidth));
+            var perNode = Math.Max(0, room - (sides.Length * least)) / sides.Sum(side => side.NodeCount);
+            var blocks = sides.Select(side => Measure(side, node, least + (perNode * side.NodeCount)))
+                .Select(block => block with { Height = Math.Max(block.Height, breadth) }).ToArray();
+            var row = PlaceGroups(width, blocks, sides.Length, new Extent(gap, 0), node, isStaggered: false);
+            yield return row.Shift(0, before) with { Height = before + row.Height + after };
+        }
+
+        (gap, before, after, breadth) = router.Measure(isRow: false);
+        room = width - before - after;
+        if (room >= Math.Max(minWidth, breadth))
+        {
+            var blocks = sides.Select(side => Measure(side, node, room)).ToArray();
+            var widest = Math.Max(breadth, blocks.Max(block => block.Width));
+            blocks = [.. blocks.Select(block => block with { Width = widest })];
+            yield return PlaceGroups(room, blocks, 1, new Extent(0, gap), node, isStaggered: false).Shift(before, 0);
+        }
+    }
+
+    /// <summary>Lists the arrangements of racks, or of one group, best first.</summary>
     private static IEnumerable<TopologyLayout> Arrange(double width, Request request, Extent node)
     {
         var count = request.Groups.Length;
@@ -135,14 +163,22 @@ internal sealed record TopologyLayout(Bounds[] Groups, Bounds[] Nodes)
             top += height + gap.Height;
         }
 
-        return new TopologyLayout([.. groups], [.. nodes]);
+        return new TopologyLayout([.. groups], [.. nodes]) { Height = top - gap.Height };
     }
 
     private static Extent GetPitch(Extent node) =>
         node.Height < CardHeight ? new(node.Width + 4, node.Height + 4) : new(node.Width + 8, node.Height + 8);
 
-    /// <param name="BridgeGap">The space between two groups that the label of their line needs.</param>
-    public sealed record Request(GroupRequest[] Groups, Extent Card, Extent Dot, Extent BridgeGap);
+    private TopologyLayout Shift(double x, double y)
+    {
+        Bounds[] Move(Bounds[] boxes) => [.. boxes.Select(box => box with { X = box.X + x, Y = box.Y + y })];
+        return this with { Groups = Move(Groups), Nodes = Move(Nodes) };
+    }
+
+    /// <param name="BridgeGap">The space between two racks that the label of their line needs.</param>
+    /// <param name="Router">The links between the groups if they are sides, or else null.</param>
+    public sealed record Request(
+        GroupRequest[] Groups, Extent Card, Extent Dot, Extent BridgeGap, SideLinkRouter? Router);
 
     /// <param name="HolderRows">The rows that list the values if the nodes are dots.</param>
     public sealed record GroupRequest(int NodeCount, int HolderRows, bool HasVerdict);

@@ -5,15 +5,14 @@ internal sealed class TopologyLinkReader
 {
     private readonly ViewContext _context;
     private readonly ClusterSnapshot _snapshot;
-    private readonly NetworkReachability _reachability;
+    private readonly NetworkSides _sides;
     private readonly LinkQualityModel _qualities;
     // Nodes that all peers report as unresponsive. Their links need no label.
     private readonly ImmutableHashSet<NodeId> _unresponsiveNodes;
 
-    public TopologyLinkReader(ViewContext context, ClusterSnapshot snapshot)
+    public TopologyLinkReader(ViewContext context, ClusterSnapshot snapshot, NetworkSides sides)
     {
-        (_context, _snapshot) = (context, snapshot);
-        _reachability = NetworkReachability.FromFaults(snapshot.Faults.Values);
+        (_context, _snapshot, _sides) = (context, snapshot, sides);
         _qualities = new LinkQualityModel(context.IsLive ? null : context.Session.Scenario, snapshot);
         _unresponsiveNodes =
             [.. snapshot.Nodes.Keys.Where(node => IsSilent(node) && GetPeerObservations(node).Distinct().Count() <= 1)];
@@ -33,7 +32,7 @@ internal sealed class TopologyLinkReader
 
         // A node that is down or mute explains why its peers receive nothing, so their reports show no cut.
         LinkQuality GetQuality(NodeId sender, NodeId receiver, bool? isReceiving) =>
-            _reachability.IsCut(sender, receiver)
+            _sides.IsCut(sender, receiver)
             || (isReceiving == false && !isMute && state != TopologyLinkState.Down)
                 ? LinkQuality.Cut
                 : _qualities.GetQuality(sender, receiver);
@@ -91,7 +90,7 @@ internal sealed class TopologyLinkReader
     /// </summary>
     private bool? IsReceiving(NodeId sender, NodeId receiver)
     {
-        if (_reachability.IsCut(sender, receiver))
+        if (_sides.IsCut(sender, receiver))
         {
             return false;
         }

@@ -1,12 +1,12 @@
 namespace DynamoKv.Web.UI.Views.Topology;
 
 /// <summary>
-/// Divides a cluster into groups, and its links into a rule, one bridge per pair of racks, and the exceptions.
+/// Divides a cluster into groups, and its links into a rule, one bridge per pair of groups, and the exceptions.
 /// </summary>
 internal sealed class TopologyNetwork
 {
     /// <summary>With more groups than this, the links between the groups would cross other groups.</summary>
-    public const int MaxBridgedGroups = 4;
+    public const int MaxBridgedGroups = NetworkSides.MaxDrawn;
 
     private readonly IClusterSession _session;
     private readonly ClusterSnapshot _snapshot;
@@ -14,32 +14,34 @@ internal sealed class TopologyNetwork
     private readonly Dictionary<NodeId, int> _groupByNode;
 
     /// <param name="snapshot">The cluster state, which may be ahead of the cursor after a user action.</param>
-    public TopologyNetwork(ViewContext context, ClusterSnapshot snapshot, ImmutableHashSet<NodeId> previousFarSide)
+    public TopologyNetwork(ViewContext context, ClusterSnapshot snapshot)
     {
         (_session, _snapshot, _ring) = (context.Session, snapshot, context.Session.PlacementAt(context.Cursor).Current);
-        var components = NetworkReachability.FromFaults(snapshot.Faults.Values)
-            .GetConnectedComponents(snapshot.Nodes.Keys);
-        FarSideNodes = PartitionSides.GetFarSideNodes(components, previousFarSide);
-        Sides = components.Length == 2 ? [.. components.OrderBy(side => FarSideNodes.Contains(side[0]))] : components;
+        Model = NetworkSides.FromFaults(snapshot.Faults.Values, snapshot.Nodes.Keys);
+        IsClean = Model.Sides.All(Model.IsClean);
+        ImmutableArray<NodeId> all = [.. snapshot.Nodes.Keys];
+        Sides = IsPartitioned ? [.. Model.Sides.Select(side => side.Nodes)] : [all];
         RackByNode = _ring.Members.Where(member => member.Rack is not null)
             .ToDictionary(member => member.Id, member => member.Rack!);
-        Groups = IsPartitioned ? Sides :
-        [
-            .. snapshot.Nodes.Keys.GroupBy(GetRackName).Select(rack => rack.ToImmutableArray()),
-        ];
+
+        // A bridge between racks would hide the cuts that are only counted.
+        Groups = IsSplit ? Sides : [.. all.GroupBy(GetRackName).Select(rack => rack.ToImmutableArray())];
         _groupByNode = Groups.SelectMany((nodes, group) => nodes.Select(node => (node, group))).ToDictionary();
-        Links = new TopologyLinkReader(context, snapshot).ReadAll();
+        Links = new TopologyLinkReader(context, snapshot, Model).ReadAll();
         Rule = FindMostCommon(Links.Where(FollowsRule).SelectMany(link => new[] { link.Forward, link.Back })
             .Where(quality => !quality.IsCut));
         Bridges = FindBridges();
         Exceptions = [.. Links.Where(IsException)];
-        Summary = TopologySummary.DescribeReachability(components, Links, snapshot);
+        Summary = TopologySummary.DescribeReachability(Model, Links, snapshot);
     }
 
-    /// <summary>The groups between which no message passes. A connected network has one.</summary>
-    public ImmutableArray<ImmutableArray<NodeId>> Sides { get; }
+    public NetworkSides Model { get; }
 
-    public ImmutableHashSet<NodeId> FarSideNodes { get; }
+    /// <summary>True if no message passes from any side to another.</summary>
+    public bool IsClean { get; }
+
+    /// <summary>The nodes of each side that is drawn, or else one list of all nodes.</summary>
+    public ImmutableArray<ImmutableArray<NodeId>> Sides { get; }
 
     /// <summary>The sides of a partition, or else the racks, or else one group of all nodes.</summary>
     public ImmutableArray<ImmutableArray<NodeId>> Groups { get; }
@@ -59,7 +61,11 @@ internal sealed class TopologyNetwork
 
     public string Summary { get; }
 
-    public bool IsPartitioned => Sides.Length > 1;
+    /// <summary>True if the groups are sides.</summary>
+    public bool IsPartitioned => Model.Form == NetworkForm.Sides;
+
+    /// <summary>True if the cuts are drawn as sides or counted, instead of being drawn one by one.</summary>
+    public bool IsSplit => Model.Form is NetworkForm.Sides or NetworkForm.Count;
 
     public bool HasRackBridges => !IsPartitioned && Groups.Length is > 1 and <= MaxBridgedGroups;
 
@@ -69,15 +75,15 @@ internal sealed class TopologyNetwork
 
     public bool IsException(TopologyLink link) => FollowsRule(link)
         ? link.Forward != Rule || link.Back != Rule
-        : !IsPartitioned && Orient(link) != Bridges[GetGroups(link)];
+        : Orient(link) != Bridges[GetGroups(link)];
 
     public LinkCaption Describe(TopologyLink link) => LinkCaption.Create(
         link.First.Value, link.Second.Value, link.Forward, link.Back, FollowsRule(link) ? Rule : null);
 
     /// <summary>Returns true if the links are unchanged. Live links change without events.</summary>
-    public bool IsCurrent(ViewContext context, ClusterSnapshot snapshot, ImmutableHashSet<NodeId> farSide) =>
+    public bool IsCurrent(ViewContext context, ClusterSnapshot snapshot) =>
         !context.IsLive && context.Session == _session && snapshot.Faults == _snapshot.Faults
-        && context.Session.PlacementAt(context.Cursor).Current == _ring && farSide.SetEquals(FarSideNodes)
+        && context.Session.PlacementAt(context.Cursor).Current == _ring
         && snapshot.Nodes.Values.Select(node => (node.Id, node.Condition))
             .SequenceEqual(_snapshot.Nodes.Values.Select(node => (node.Id, node.Condition)));
 

@@ -12,7 +12,7 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
 
     public string StatusText { get; init; } = "";
 
-    /// <summary>The node's side of the partition, such as "on this side".</summary>
+    /// <summary>The node's side of the partition, such as "on side 1".</summary>
     public string SideText { get; init; } = "";
 
     public bool IsSelected { get; init; }
@@ -38,6 +38,14 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
     /// <summary>The number of the node's cut links that neither a side nor a label shows.</summary>
     internal int UnlabeledCuts { get; init; }
 
+    internal bool IsReplica { get; init; }
+
+    internal bool IsJoining { get; init; }
+
+    /// <summary>The status, followed by whether the node is joining and which peers mark it as down.</summary>
+    internal string FullStatusText => StatusText + (IsJoining ? ", " + MemberStatusText.Joining : "")
+        + (Suspicion is null ? "" : ", " + Suspicion);
+
     internal bool IsAbsent => Condition is not (NodeCondition.Up or NodeCondition.Paused);
 
     internal bool IsInvolved => Role.Length > 0 || !Values.IsEmpty;
@@ -51,22 +59,27 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
         var values = key is null ? null
             : StoredValueLabels.Collect(snapshot, key.Value, context.Session.Options.VersionMode);
         var replicas = key is null ? [] : context.GetPreferenceList(key.Value);
+        var placement = context.Session.PlacementAt(context.Cursor);
         var prefix = GetCommonPrefixLength([.. snapshot.Nodes.Keys.Select(node => node.Value)]);
         return [.. snapshot.Nodes.Values.Select(view =>
         {
             var held = values?.GetValueOrDefault(view.Id, []) ?? [];
             var target = held.Select(value => value.HintTarget).FirstOrDefault(found => found is not null);
             var isNamed = context.Stage?.Subject?.Nodes.Contains(view.Id) == true;
+            var isJoining = placement.Next?.HasMember(view.Id) == true && !placement.Current.HasMember(view.Id);
             return new TopologyNode(view.Id)
             {
                 Style = NodeStyle.ForNode(view),
                 Condition = NodeConditionFormatter.IsStarting(view) ? NodeCondition.Up : view.Condition,
                 StatusText = NodeConditionFormatter.GetLabel(view),
-                SideText = DescribeSide(network, view.Id),
+                SideText = TextTemplate.Format(TopologyText.OnSide, network.Model.GetSide(view.Id)!.Number),
                 IsSelected = context.Selection.Node == view.Id,
                 IsNamed = isNamed,
                 Suspicion = isNamed ? DescribeSuspicion(snapshot, view.Id) : null,
-                Role = replicas.Contains(view.Id) ? FlowText.RoleReplica
+                IsReplica = replicas.Contains(view.Id),
+                IsJoining = isJoining,
+                Role = isJoining ? MemberStatusText.Joining
+                    : replicas.Contains(view.Id) ? FlowText.RoleReplica
                     : target is null ? "" : TextTemplate.Format(RingText.ValueLabelHintLine, target),
                 Values = held,
                 Rack = network.RackByNode.GetValueOrDefault(view.Id),
@@ -82,11 +95,6 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
 
     private static string Shorten(string name) =>
         DrawingMarks.FitName(name.All(char.IsAsciiDigit) ? name.TrimStart('0').PadLeft(1, '0') : name);
-
-    private static string DescribeSide(TopologyNetwork network, NodeId node) =>
-        network.Sides.Length > 2 ? TextTemplate.Format(TopologyText.OnSide, network.GetGroup(node) + 1)
-        : network.FarSideNodes.Contains(node) ? TopologyText.OtherSide
-        : TopologyText.ThisSide;
 
     private static string? DescribeSuspicion(ClusterSnapshot snapshot, NodeId node) =>
         snapshot.Nodes.Values.Where(peer => peer.MarkedDown.Contains(node)).ToArray() switch

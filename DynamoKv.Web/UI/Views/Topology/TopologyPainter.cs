@@ -53,8 +53,7 @@ internal static class TopologyPainter
 
     private static void PaintNode(Drawing drawing, Bounds box, TopologyNode node)
     {
-        var label = TextTemplate.Format(TopologyText.Node, node.Node, node.StatusText, node.SideText)
-            + (node.Suspicion is null ? "" : ", " + node.Suspicion);
+        var label = TextTemplate.Format(TopologyText.Node, node.Node, node.FullStatusText, node.SideText);
         var cssClass = string.Concat(
             "host ", node.Style.HueClass, node.IsAbsent ? " is-hollow" : "", node.IsNamed ? " is-named" : "");
         var host = drawing.Button(cssClass, label, new PictureTarget(node.Node), node.IsSelected);
@@ -131,7 +130,7 @@ internal static class TopologyPainter
         {
             var name = DrawingMarks.FitName(node.Id);
             var text = PictureFont.Small.Choose(
-                width - 66, node.Role.Length == 0 ? name : $"{name}, {node.Role}", name);
+                node.Values.IsEmpty ? width : width - 66, node.Role.Length == 0 ? name : $"{name}, {node.Role}", name);
             var end = drawing.Text(row, text, PictureFont.Small, "ink-quiet") + 8;
             PaintValues(drawing, row with { X = end }, row.X + width - end, node);
             row = row.Offset(0, TopologyLayout.FooterRowHeight);

@@ -5,13 +5,18 @@ namespace DynamoKv.Web.UI.Views.Topology;
 /// <summary>The groups and nodes of the topology diagram at one moment and size.</summary>
 internal sealed class TopologyScene
 {
-    public const int MaxHolderRows = 4;
+    public const int MaxHolderRows = 5;
 
     private const double CardWidth = 96;
     private const double WideCardWidth = 136;
     private const double ZoneWidth = 104;
     private const double ZoneHeight = 40;
     private const double MinWidthForZoneBeside = 520;
+    private const double MaxZoom = 2;
+    private const double ZoomStep = 0.95;
+
+    /// <summary>The diagram is enlarged on a board that is a multiple of this size.</summary>
+    private static readonly Extent NaturalSize = new(1100, 480);
 
     private readonly ViewContext _context;
     private readonly ClusterSnapshot _snapshot;
@@ -24,13 +29,12 @@ internal sealed class TopologyScene
         var nodes = TopologyNode.CreateAll(context, snapshot, network).ToDictionary(node => node.Node);
         var members = network.Groups.Select(group => group.Select(node => nodes[node]).ToArray()).ToArray();
         var verdicts = members.Select((_, group) => Judge(group)).ToArray();
+        Router = network.IsPartitioned ? new SideLinkRouter(network) : null;
         hasDropZone &= !network.IsPartitioned;
         var isZoneBelow = hasDropZone && size.Width < MinWidthForZoneBeside;
         var reserved = !hasDropZone ? default : isZoneBelow ? new Extent(0, ZoneHeight + 8) : new(ZoneWidth + 8, 0);
-        var layout = TopologyLayout.Create(
-            new Extent(size.Width - reserved.Width, size.Height - reserved.Height), CreateRequest(members, verdicts));
-        MinHeight = layout.MinHeight + reserved.Height;
-        Size = new Extent(size.Width, Math.Max(size.Height, MinHeight));
+        var (layout, fitted) = Fit(size, reserved, CreateRequest(members, verdicts));
+        Size = fitted;
         DropZone = !hasDropZone ? null : new TopologyDropZone(isZoneBelow
             ? new Bounds(1, Size.Height - ZoneHeight - 1, Size.Width - 2, ZoneHeight)
             : new Bounds(Size.Width - ZoneWidth - 1, 1, ZoneWidth, Size.Height - 2));
@@ -46,10 +50,11 @@ internal sealed class TopologyScene
 
     public TopologyNetwork Network { get; }
 
-    /// <summary>The size of the diagram, which is taller than the board if the nodes do not fit otherwise.</summary>
+    /// <summary>The size of the diagram in its own units. The board scales it to fit.</summary>
     public Extent Size { get; }
 
-    public double MinHeight { get; }
+    /// <summary>The links between the sides, or null if the groups are not sides.</summary>
+    public SideLinkRouter? Router { get; }
 
     public bool IsCircle { get; }
 
@@ -66,6 +71,26 @@ internal sealed class TopologyScene
         ? Groups.MinBy(group => group.Box.DistanceTo(point))!.Index
         : DropZone is { Box: var zone } && point.X >= zone.X - 8 && point.Y >= zone.Y - 8 ? 1 : 0;
 
+    /// <summary>Enlarges the diagram on a large board, and shrinks it only if no arrangement fits otherwise.</summary>
+    private static (TopologyLayout Layout, Extent Size) Fit(
+        BoardSize board, Extent reserved, TopologyLayout.Request request)
+    {
+        var (width, height) = (Math.Max(1, board.Width), Math.Max(1, board.Height));
+        var multiple = Math.Min(width / NaturalSize.Width, height / NaturalSize.Height);
+        var zoom = Math.Clamp(Math.Floor(4 * multiple) / 4, 1, MaxZoom);
+        while (true)
+        {
+            var size = new Extent(Math.Floor(width / zoom), Math.Floor(height / zoom));
+            var room = new Extent(size.Width - reserved.Width, size.Height - reserved.Height);
+            if (TopologyLayout.Create(room, request) is { } layout)
+            {
+                return (layout, size);
+            }
+
+            zoom = zoom > 1 ? zoom - 0.25 : zoom * ZoomStep;
+        }
+    }
+
     private TopologyLayout.Request CreateRequest(TopologyNode[][] members, SideVerdict?[] verdicts)
     {
         var nodes = members.SelectMany(group => group).ToArray();
@@ -81,30 +106,31 @@ internal sealed class TopologyScene
                     group.Length, Math.Min(MaxHolderRows, group.Count(node => node.IsInvolved)), verdict is not null)),
             ],
             new Extent(isWide ? WideCardWidth : CardWidth, TopologyLayout.CardHeight),
-            new Extent(dotWidth, TopologyLayout.DotHeight), gap);
+            new Extent(dotWidth, TopologyLayout.DotHeight), gap, Router);
     }
 
     private TopologyGroup CreateGroup(int index, TopologyLayout layout, TopologyNode[] members, SideVerdict? verdict)
     {
-        var title = layout.Groups.Length == 1 ? TopologyText.AllNodes
-            : !Network.IsPartitioned ? Network.GetRackName(members[0].Node)
-            : layout.Groups.Length > 2 ? TextTemplate.Format(TopologyText.Side, index + 1)
-            : layout.Groups[0].Y < layout.Groups[1].Y ? (index == 0 ? TopologyText.UpperSide : TopologyText.LowerSide)
-            : index == 0 ? TopologyText.LeftSide : TopologyText.RightSide;
-        var cssClass = !Network.IsPartitioned ? "is-rack" : HasCutInside(index) ? "is-broken" : $"is-side-{index % 2}";
+        var side = Network.IsPartitioned ? Network.Model.Sides[index] : null;
+        var title = side?.Name
+            ?? (layout.Groups.Length == 1 ? TopologyText.AllNodes : Network.GetRackName(members[0].Node));
+        var cssClass = side is null ? "is-rack" : HasCutInside(index) ? "is-broken" : "is-side " + side.TintClass;
+        var holders = members.Where(node => node.IsInvolved)
+            .OrderBy(node => !node.IsReplica).ThenBy(node => !node.IsJoining);
         return new TopologyGroup(index, layout.Groups[index], title, cssClass)
         {
             NodeCount = members.Length,
             DownCount = members.Count(node => node.Condition == NodeCondition.Down),
-            Holders = Nodes.Any(node => node.IsDot) ? [.. members.Where(node => node.IsInvolved)] : [],
+            Holders = Nodes.Any(node => node.IsDot) ? [.. holders] : [],
             Verdict = verdict,
         };
     }
 
     private bool HasCutInside(int side) =>
-        Network.Exceptions.Any(link => link.IsBlocked && Network.GetGroup(link.First) == side);
+        Network.Exceptions.Any(link => link.IsBlocked
+            && Network.GetGroup(link.First) == side && Network.GetGroup(link.Second) == side);
 
-    /// <summary>Says whether a side has quorums for the key. A cut inside makes its nodes differ.</summary>
+    /// <summary>Says whether a clean side has quorums for the key. A real node may report a cut inside.</summary>
     private SideVerdict? Judge(int side)
     {
         if (Network.IsPartitioned && HasCutInside(side))
@@ -112,7 +138,8 @@ internal sealed class TopologyScene
             return new SideVerdict(TopologyText.CutInside, TopologyText.CutInsideBrief, "ink-bad");
         }
 
-        if (!Network.IsPartitioned || _context.Selection.IsKeyHiddenForPrediction || _context.Key is not { } key)
+        if (!Network.IsPartitioned || !Network.Model.IsClean(Network.Model.Sides[side])
+            || _context.Selection.IsKeyHiddenForPrediction || _context.Key is not { } key)
         {
             return null;
         }

@@ -9,13 +9,27 @@ internal static class TopologySummary
     private const int MaxListedLinks = 3;
 
     public static string DescribeReachability(
-        ImmutableArray<ImmutableArray<NodeId>> sides, ImmutableArray<TopologyLink> links, ClusterSnapshot snapshot)
+        NetworkSides model, ImmutableArray<TopologyLink> links, ClusterSnapshot snapshot)
     {
-        if (sides.Length > 1)
+        var sides = model.Sides;
+        if (sides.Length > 1 && sides.All(model.IsClean))
         {
             return TextTemplate.Format(TopologyText.Partitioned, sides.Length > MaxListedNodes
                 ? TextTemplate.Format(TopologyText.SideCount, sides.Length)
-                : string.Join(TopologyText.PartitionSeparator, sides.Select(FormatNodes)));
+                : string.Join(TopologyText.PartitionSeparator, sides.Select(side => FormatNodes(side.Nodes))));
+        }
+
+        if (model.Form == NetworkForm.Sides)
+        {
+            var sentences =
+                from sender in sides
+                from receiver in sides
+                where !model.CanSend(sender, receiver)
+                let isOneWay = model.CanSend(receiver, sender)
+                where isOneWay || sender.Number < receiver.Number
+                select TextTemplate.Format(
+                    isOneWay ? TopologyText.SideBlocked : TopologyText.SidesApart, sender.Number, receiver.Number);
+            return string.Join(' ', sentences);
         }
 
         var broken = links.Where(link => !link.HasUnresponsiveEndpoint

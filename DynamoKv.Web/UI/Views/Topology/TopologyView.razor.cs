@@ -14,7 +14,6 @@ public sealed partial class TopologyView
     private const int MaxNodesWithAllRows = 14;
 
     private BoardSize _size = new(640, 440); // Assumed until the browser reports the size.
-    private ImmutableHashSet<NodeId> _farSideNodes = [];
     private ClusterSnapshot? _latestSnapshot;
     private IClusterState? _session;
     private TopologyNetwork? _network;
@@ -54,19 +53,18 @@ public sealed partial class TopologyView
     private TopologyLink? SelectedLink =>
         _selectedLinkId is null ? null : Network.Links.FirstOrDefault(link => link.Id == _selectedLinkId);
 
-    /// <summary>A stage cannot grow, so its board scales a diagram that is too tall.</summary>
-    private BoardSize? StageSize => Context.IsOnStage ? new BoardSize(_scene.Size.Width, _scene.Size.Height) : null;
+    private BoardSize ContentSize => new(_scene.Size.Width, _scene.Size.Height);
 
     private string Hint => _wiring.ShowsAllLinks && DisabledReason is null ? TopologyText.SelectLink
         : _wiring.ShowsAllLinks ? ""
         : Network.IsPartitioned && MoveDisabledReason is null ? $"{TopologyText.DragAcross} {TopologyText.SelectNode}"
         : TopologyText.SelectNode;
 
-    /// <summary>What each side can serve. Null if a side has cut links, because its nodes then differ.</summary>
-    private string? AvailabilitySummary => Network.Exceptions.Any(link => link.IsBlocked) ? null
+    /// <summary>What each side can serve. Null unless the sides are clean and have no cuts inside.</summary>
+    private string? AvailabilitySummary => !Network.IsClean || Network.Exceptions.Any(link => link.IsBlocked) ? null
         : new PartitionAvailability(Context, Snapshot).Describe(Network.Sides);
 
-    private TopologyAction HealPartitionAction => Restrict(TopologyAction.CreateHealAction(Network.Sides, Snapshot));
+    private TopologyAction HealPartitionAction => Restrict(TopologyAction.CreateHealAction(Snapshot));
 
     internal static string GetLinkElementId(string link) => $"link-{link}";
 
@@ -88,12 +86,11 @@ public sealed partial class TopologyView
 
     private void RebuildScene()
     {
-        if (_network?.IsCurrent(Context, Snapshot, _farSideNodes) != true)
+        if (_network?.IsCurrent(Context, Snapshot) != true)
         {
-            _network = new TopologyNetwork(Context, Snapshot, _farSideNodes);
+            _network = new TopologyNetwork(Context, Snapshot);
         }
 
-        _farSideNodes = _network.FarSideNodes;
         // Keep nodes draggable even if moving is disabled, so that a drop can show the reason.
         var isDraggable = MoveDisabledReason is null || Context.HasTools;
         _scene = new TopologyScene(Context, Snapshot, _network, _size, hasDropZone: MoveDisabledReason is null);
@@ -142,9 +139,9 @@ public sealed partial class TopologyView
 
     private async Task MoveAsync(NodeId node, int side)
     {
-        var previousSides = Network.Sides;
-        var topologyAction = TopologyAction.CreateMoveAction(node, previousSides, side, GetLatestSnapshot());
-        await ApplyActionAsync(topologyAction);
+        var before = Network;
+        ImmutableArray<NodeId> expected = side < before.Sides.Length ? before.Sides[side].Add(node).Sort() : [node];
+        await ApplyActionAsync(TopologyAction.CreateMoveAction(node, before.Sides, side, GetLatestSnapshot()));
         if (_statusMessage is { } reason)
         {
             _statusMessage = TextTemplate.Format(TopologyText.NotMovedReason, node, reason);
@@ -153,13 +150,18 @@ public sealed partial class TopologyView
         {
             return; // The action will be applied in the forked run.
         }
-        else if (Network.Sides.Select(nodes => nodes.Length).SequenceEqual(previousSides.Select(nodes => nodes.Length)))
+        else if (Network.Model.GetSide(node) is not { } actual || !actual.Nodes.SequenceEqual(expected)
+            || !Network.Model.IsClean(actual))
         {
             _statusMessage = TextTemplate.Format(TopologyText.NotMoved, node);
         }
-        else if (!Network.IsPartitioned && topologyAction.FarSideNodes?.Count == _nodes.Count)
+        else if (Network.Model.Form == NetworkForm.Connected)
         {
-            _statusMessage = TopologyText.AllOnOneSide; // Explain why all nodes jump back to the near side.
+            _statusMessage = TopologyText.AllOnOneSide;
+        }
+        else if (before.IsPartitioned && !before.IsClean)
+        {
+            _statusMessage = TextTemplate.Format(TopologyText.MovedAndSeparated, node);
         }
     }
 
@@ -176,7 +178,7 @@ public sealed partial class TopologyView
             await Context.Host.ApplyFaultActionAsync(action);
         }
 
-        (_latestSnapshot, _farSideNodes) = (GetLatestSnapshot(), topologyAction.FarSideNodes ?? _farSideNodes);
+        _latestSnapshot = GetLatestSnapshot();
         RebuildScene();
     }
 

@@ -19,9 +19,19 @@ internal sealed class TopologyWiring
         (_scene, _network) = (scene, scene.Network);
         _boxes = scene.Nodes.ToDictionary(node => node.Node, TopologyScene.GetBox);
         Bounds[] zone = scene.DropZone is null ? [] : [scene.DropZone.Box];
-        _placer = new LinkLabelPlacer(
-            scene.Size, [.. _boxes.Values, .. zone, .. scene.Groups.SelectMany(TopologyPainter.GetTextAreas)]);
-        AddBridges();
+        if (scene.Router is { } router)
+        {
+            AddSideLinks(router);
+        }
+
+        Bounds[] texts =
+            [.. scene.Groups.SelectMany(TopologyPainter.GetTextAreas), .. _labels.Select(label => label.Box)];
+        _placer = new LinkLabelPlacer(scene.Size, [.. _boxes.Values, .. zone, .. texts]);
+        if (scene.Router is null)
+        {
+            AddBridges();
+        }
+
         if (canHeal && _network.Sides.Length == 2
             && PlaceBetweenGroups(new Extent(52, 28), scene.Groups[0], scene.Groups[1]) is { } place)
         {
@@ -45,20 +55,31 @@ internal sealed class TopologyWiring
 
     public bool ShowsAllLinks => _network.Groups.Length == 1 && _boxes.Count <= TopologyLayout.SmallCluster;
 
-    /// <summary>Returns the caption of the line between two groups, or null if nothing is known about it.</summary>
+    /// <summary>Returns the caption of the line between two racks, or null if nothing is known about it.</summary>
     public static LinkCaption? DescribeBridge(TopologyNetwork network, (int First, int Second) pair)
     {
         var (forward, back) = network.Bridges[pair];
-        if (network.IsPartitioned)
-        {
-            return new LinkCaption(TopologyText.PartitionSign, TopologyText.PartitionSign, "ink-bad");
-        }
-
         string GetName(int group) => PictureFont.SmallBold.Fit(network.GetRackName(network.Groups[group][0]), 60);
         var caption = LinkCaption.Create(GetName(pair.First), GetName(pair.Second), forward, back, null);
         return forward != back || forward.IsCut || forward.Loss > 0 ? caption
             : forward == default ? null
             : caption with { Ink = "" };
+    }
+
+    private void AddSideLinks(SideLinkRouter router)
+    {
+        foreach (var (link, route, center) in router.Route([.. _scene.Groups.Select(group => group.Box)]))
+        {
+            var (from, to, caption) = (_scene.Groups[link.From], _scene.Groups[link.To], link.Caption);
+            var name = TextTemplate.Format(
+                caption.PointsAtSecond ? TopologyText.Direction : TopologyText.Link, from.Title, to.Title);
+            var description = TextTemplate.Format(TopologyText.LinkLabel, name, caption.Text);
+            var (id, size) = ($"{from.Id}:{to.Id}", LinkLabelPlacer.Measure(caption.Text));
+            var box = Bounds.Around(center, size.Width, size.Height);
+            _labels.Add(new TopologyLabel(id, box, center, caption.Text, caption.Ink));
+            _wires.Add(
+                new TopologyWire(id, from.Id, to.Id, description, caption.Ink) { Caption = caption, Route = route });
+        }
     }
 
     private void AddBridges()
@@ -90,7 +111,7 @@ internal sealed class TopologyWiring
         TopologyLink[] exceptions =
         [
             .. ownExceptions.Length <= MaxLabelsOfSelectedNode ? ownExceptions : [],
-            .. _network.Exceptions.Length <= MaxLabels ? _network.Exceptions.Except(ownExceptions) : [],
+            .. _network.Exceptions.Where(DeservesLabel).Except(ownExceptions),
         ];
         var labeled = exceptions.Where(link => TryLabel(link, _network.Describe(link), exceptions)).ToArray();
         Unlabeled = labeled.Length == 0 ? _network.Exceptions : [.. _network.Exceptions.Except(labeled)];
@@ -104,6 +125,13 @@ internal sealed class TopologyWiring
 
         _wires.AddRange(always.Union(labeled).OrderBy(_network.IsException).Select(CreateWire));
     }
+
+    private bool DeservesLabel(TopologyLink link) => (_network.Model.Form, link.IsBlocked) switch
+    {
+        (NetworkForm.Links, true) => true,
+        (NetworkForm.Count, true) => false,
+        _ => _network.Exceptions.Length <= MaxLabels,
+    };
 
     /// <summary>A label names its nodes unless it lies on its own line, clear of the other exceptions.</summary>
     private bool TryLabel(TopologyLink link, LinkCaption caption, TopologyLink[] exceptions)
@@ -141,7 +169,7 @@ internal sealed class TopologyWiring
         return new TopologyWire(link.Id, link.First.Value, link.Second.Value, description, cssClass)
         {
             State = link.State,
-            Caption = caption,
+            Caption = link.IsBlocked ? _network.Describe(link) : caption,
         };
     }
 }

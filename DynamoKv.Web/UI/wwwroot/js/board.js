@@ -32,7 +32,8 @@ export function watch(host, receiver, throttleInterval) {
   function fit(zoomFloor = minZoom) {
     const { width, height } = size;
     const bounds = host.dataset.width ? { x: 0, y: 0, width: Number(host.dataset.width), height: Number(host.dataset.height) } : pane.getBBox();
-    const zoom = Math.max(zoomFloor, Math.min(1, width / bounds.width, height / bounds.height));
+    const zoom = 'fills' in host.dataset ? Math.min(Math.round(width) / bounds.width, Math.round(height) / bounds.height)
+      : Math.max(zoomFloor, Math.min(1, width / bounds.width, height / bounds.height));
     const spareHeight = height - bounds.height * zoom;
     setView({ x: (width - bounds.width * zoom) / 2 - bounds.x * zoom, y: Math.min(spareHeight, spareHeight / 2) - bounds.y * zoom, zoom });
   }

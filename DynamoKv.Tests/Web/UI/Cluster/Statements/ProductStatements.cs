@@ -30,7 +30,7 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
         using var viewer = new RunViewer(Session, time, startAt: long.MaxValue);
         var selection = new Selection { Key = Key.Of(SettledState.ShownKey) };
         var context = new ViewContext(Session, viewer.State, selection, new RecordingViewHost());
-        var network = new TopologyNetwork(context, state.Head, []);
+        var network = new TopologyNetwork(context, state.Head);
         var groups = new TopologyScene(context, state.Head, network, new(1200, 700), hasDropZone: false).Groups;
         foreach (var (side, verdict) in network.Sides.Zip(groups, (side, group) => (side, group.Verdict?.Text ?? "")))
         {
@@ -45,7 +45,7 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
             }
         }
 
-        var summary = network.Exceptions.Any(link => link.IsBlocked) ? ""
+        var summary = !network.IsClean || network.Exceptions.Any(link => link.IsBlocked) ? ""
             : new PartitionAvailability(context, state.Head).Describe(network.Sides) ?? "";
         if (summary.Contains(TopologyText.AllSidesAvailable, StringComparison.Ordinal))
         {

@@ -72,7 +72,7 @@ public sealed class LiveTopologyStartupTests : LivePageTestBase
                 .SetItem(LiveClusterHarness.N3, known.Nodes[LiveClusterHarness.N3] with { Condition = NodeCondition.Silent }),
         };
 
-        Assert.Equal(TextTemplate.Format(TopologyText.SomeDownAndUnresponsive, "n2", "n3"), new TopologyNetwork(context, lost, []).Summary);
+        Assert.Equal(TextTemplate.Format(TopologyText.SomeDownAndUnresponsive, "n2", "n3"), new TopologyNetwork(context, lost).Summary);
     }
 
     private IRenderedComponent<TopologyView> RenderAt(long number)

@@ -12,7 +12,7 @@ public sealed class TopologyGeometryTests : ViewTestBase
 {
     private const int Rounds = 30;
 
-    private static readonly BoardSize[] Sizes = [new(1230, 400), new(600, 240), new(329, 420)];
+    private static readonly BoardSize[] Sizes = [new(1230, 400), new(600, 240), new(329, 420), new(1870, 760)];
 
     [Theory]
     [InlineData(5, false)]
@@ -24,7 +24,7 @@ public sealed class TopologyGeometryTests : ViewTestBase
     {
         foreach (var context in InjectRandomFaults(count, hasRacks))
         {
-            var network = new TopologyNetwork(context, context.Snapshot, []);
+            var network = new TopologyNetwork(context, context.Snapshot);
             foreach (var size in Sizes)
             {
                 var scene = new TopologyScene(context, context.Snapshot, network, size, hasDropZone: true);
@@ -32,6 +32,7 @@ public sealed class TopologyGeometryTests : ViewTestBase
                 BoardItem?[] controls = [scene.DropZone, wiring.HealButton];
                 BoardItem[] solids = [.. scene.Nodes, .. wiring.Labels, .. controls.OfType<BoardItem>()];
 
+                Assert.Equal(size.Width / size.Height, scene.Size.Width / scene.Size.Height, tolerance: 0.02);
                 AssertApart([.. solids.Select(item => (item.Id, TopologyScene.GetBox(item)))], scene.Size);
                 AssertApart([.. scene.Groups.Select(group => (group.Id, group.Box))], scene.Size);
                 AssertApart(
@@ -58,9 +59,9 @@ public sealed class TopologyGeometryTests : ViewTestBase
         var (cleanSides, cutLabels) = (0, 0);
         foreach (var context in InjectRandomFaults(count, hasRacks))
         {
-            var (cluster, network) = (context.Snapshot, new TopologyNetwork(context, context.Snapshot, []));
+            var (cluster, network) = (context.Snapshot, new TopologyNetwork(context, context.Snapshot));
             var scene = new TopologyScene(context, cluster, network, Sizes[0], hasDropZone: true);
-            foreach (var group in scene.Groups.Where(group => group.CssClass is "is-side-0" or "is-side-1"))
+            foreach (var group in scene.Groups.Where(group => group.Verdict is not null))
             {
                 var side = network.Groups[group.Index];
                 Assert.DoesNotContain(side, one => cluster.Nodes.Keys.Any(other => other != one
@@ -85,6 +86,53 @@ public sealed class TopologyGeometryTests : ViewTestBase
         Assert.True(cleanSides > 0 && cutLabels > 0, $"The faults gave {cleanSides} sides and {cutLabels} cut labels.");
     }
 
+    [Theory]
+    [InlineData(5)]
+    [SlowData(12)]
+    [SlowData(50)]
+    public void Links_between_sides_agree_with_the_engine_and_cross_no_side_or_other_label(int count)
+    {
+        var (arrows, detours) = (0, 0);
+        foreach (var context in InjectRandomFaults(count, hasRacks: false))
+        {
+            var (cluster, network) = (context.Snapshot, new TopologyNetwork(context, context.Snapshot));
+            foreach (var size in Sizes.Where(_ => network.IsPartitioned))
+            {
+                var scene = new TopologyScene(context, cluster, network, size, hasDropZone: true);
+                var wiring = new TopologyWiring(scene, showsLinks: false, canHeal: true);
+                var sides = scene.Groups.ToDictionary(group => group.Id, group => network.Groups[group.Index]);
+                var directions = 0;
+                foreach (var wire in wiring.Wires)
+                {
+                    var label = wiring.Labels.Single(one => one.WireId == wire.Id);
+                    var (isBlocked, isOneWay) = (label.Text.StartsWith('✕'), wire.Caption!.PointsAtSecond);
+                    Assert.DoesNotContain(sides[wire.SourceId], one => sides[wire.TargetId].Any(other =>
+                        cluster.IsCut(one, other) != isBlocked
+                        || (!isOneWay && cluster.IsCut(other, one) != isBlocked)));
+                    AssertRouteIsClear(wire, scene, wiring);
+                    directions += isOneWay ? 1 : 2;
+                    arrows += isOneWay ? 1 : 0;
+                    detours += wire.Route!.FirstBend == wire.Route.LastBend ? 0 : 1;
+                }
+
+                Assert.Equal(sides.Count * (sides.Count - 1), directions);
+            }
+        }
+
+        Assert.True(arrows > 0 && detours > 0, $"The faults gave {arrows} arrows and {detours} detours.");
+    }
+
+    [Fact]
+    public void The_diagram_is_enlarged_on_a_large_board()
+    {
+        var context = GetLatestContext();
+        var network = new TopologyNetwork(context, context.Snapshot);
+
+        var scene = new TopologyScene(context, context.Snapshot, network, Sizes[^1], hasDropZone: true);
+
+        Assert.True(scene.Size.Width < Sizes[^1].Width);
+    }
+
     [Slow]
     [Theory]
     [InlineData(5, false)]
@@ -95,7 +143,7 @@ public sealed class TopologyGeometryTests : ViewTestBase
         var latencies = new HashSet<double?>();
         foreach (var context in InjectRandomFaults(count, hasRacks))
         {
-            var network = new TopologyNetwork(context, context.Snapshot, []);
+            var network = new TopologyNetwork(context, context.Snapshot);
             var links = network.Links.ToDictionary(link => (link.First, link.Second));
             foreach (var entry in context.Session.ReadLog(context.Cursor + 1, int.MaxValue - 1))
             {
@@ -111,6 +159,24 @@ public sealed class TopologyGeometryTests : ViewTestBase
         }
 
         Assert.True(latencies.Count > 2, "Too few different latencies occurred.");
+    }
+
+    private static void AssertRouteIsClear(TopologyWire wire, TopologyScene scene, TopologyWiring wiring)
+    {
+        var route = wire.Route!;
+        Point[] points = [route.Start, route.FirstBend, route.LastBend, route.End];
+        Bounds[] obstacles =
+        [
+            .. scene.Groups.Select(group => group.Box),
+            .. wiring.Labels.Where(label => label.WireId != wire.Id).Select(label => label.Box),
+        ];
+        Assert.True(scene.Groups.Single(group => group.Id == wire.SourceId).Box.DistanceTo(route.Start) < 1);
+        Assert.True(scene.Groups.Single(group => group.Id == wire.TargetId).Box.DistanceTo(route.End) < 1);
+        foreach (var (from, to) in points.Zip(points.Skip(1)))
+        {
+            var line = Bounds.Around(from.Toward(to, 0.5), Math.Abs(to.X - from.X), Math.Abs(to.Y - from.Y));
+            Assert.DoesNotContain(obstacles, box => box.Grow(-0.5).Overlaps(line));
+        }
     }
 
     private static void AssertApart((string Name, Bounds Box)[] parts, Extent size)
@@ -157,6 +223,19 @@ public sealed class TopologyGeometryTests : ViewTestBase
         };
     }
 
+    /// <summary>Returns a one-way partition, an overlapping one, a clean one, and a single cut.</summary>
+    private static ScenarioAction[][] CreateShapes(ImmutableArray<NodeId> nodes)
+    {
+        var half = nodes.Length / 2;
+        return
+        [
+            [.. nodes[..half].Select(node => new CutAction($"from-{node}", node, nodes[half..]))],
+            [new PartitionAction("overlap", [nodes[..half], nodes[(half + 1)..]])],
+            [new PartitionAction("clean", [nodes[..^1], [nodes[^1]]])],
+            [new CutAction("single", nodes[0], [nodes[1]])],
+        ];
+    }
+
     /// <summary>Yields one moment per combination of faults. Traffic follows each moment.</summary>
     private IEnumerable<ViewContext> InjectRandomFaults(int count, bool hasRacks)
     {
@@ -180,11 +259,13 @@ public sealed class TopologyGeometryTests : ViewTestBase
             controls.AdvanceTo(now += TimeSpan.FromMilliseconds(200), TestContext.Current.CancellationToken);
         Advance();
         var key = run.SnapshotAt(long.MaxValue).Nodes.Values.SelectMany(node => node.Rows.Keys).First();
+        var shapes = CreateShapes([.. nodes]);
         for (var round = 0; round < Rounds; round++)
         {
             // The names descend, so that their order differs from the order of injection.
             var ids = Enumerable.Range(0, random.NextInt32(4)).Select(index => $"f{round}-{9 - index}").ToList();
-            ids.ForEach(id => controls.Apply(CreateFault(id, nodes, random)));
+            var faults = round < shapes.Length ? shapes[round] : [.. ids.Select(id => CreateFault(id, nodes, random))];
+            Array.ForEach(faults, fault => controls.Apply(fault));
             if (round == Rounds / 2)
             {
                 controls.Apply(new CrashAction(nodes[0], CrashLoss.Memory));
@@ -194,8 +275,12 @@ public sealed class TopologyGeometryTests : ViewTestBase
             Advance();
             using var viewer = new RunViewer(run, Harness.Time, cursor);
             var selection = new Selection { Key = key, Node = round % 3 == 0 ? nodes[random.NextInt32(count)] : null };
+            var active = run.SnapshotAt(long.MaxValue).Faults.Values;
             yield return new ViewContext(run, viewer.State, selection, Host);
-            ids.ForEach(id => controls.Apply(new HealAction(id)));
+            foreach (var fault in active.Where(fault => !fault.Barriers.IsEmpty || fault.Link is not null))
+            {
+                controls.Apply(new HealAction(fault.Id));
+            }
         }
     }
 }

@@ -28,7 +28,7 @@ public sealed class TopologyViewTests : ViewTestBase
         var fault = Assert.Single(GetLatestSnapshot().Faults.Values);
         Assert.Equal("a network partition between A, B, D, E and C", fault.Description);
         Assert.Contains(Session.ReadLog(1, int.MaxValue - 1), entry => entry.What is WorldEvent.FaultInjected injected && injected.Fault == fault.Id);
-        Assert.Equal(["Left side", "Right side"], view.FindAll(".group-name").Select(name => name.TextContent));
+        Assert.Equal(["Side 1", "Side 2"], view.FindAll(".group-name").Select(name => name.TextContent));
         Assert.Empty(view.FindAll(".wire"));
 
         await DropAsync(view, "C", 100, 300);
@@ -37,16 +37,42 @@ public sealed class TopologyViewTests : ViewTestBase
     }
 
     [Fact]
-    public async Task Dragging_every_node_to_the_other_side_heals_the_partition()
+    public async Task Dragging_the_last_node_of_a_side_away_heals_the_partition()
     {
         Host.FaultHandler = Harness.Controls.Apply;
+        Harness.Controls.Apply(new PartitionAction("split", [[.. Nodes[..4]], [Nodes[4]]]));
         var view = RenderView();
-        foreach (var node in new[] { "A", "B", "C", "D", "E" })
-        {
-            await DropAsync(view, node, 520, 200);
-        }
 
-        Assert.StartsWith($"{AllConnectedText} {TopologyText.AllOnOneSide}", GetStatusText(view), StringComparison.Ordinal);
+        await DropOnAsync(view, "E", "A");
+
+        Assert.Equal($"{AllConnectedText} {TopologyText.AllOnOneSide}", GetStatusText(view));
+    }
+
+    [Fact]
+    public async Task A_move_that_leaves_the_sizes_of_the_sides_unchanged_is_not_reported_as_refused()
+    {
+        Host.FaultHandler = Harness.Controls.Apply;
+        Harness.Controls.Apply(new PartitionAction("split", [[.. Nodes[..2]], [Nodes[2]], [.. Nodes[3..]]]));
+        var view = RenderView();
+
+        await DropOnAsync(view, "A", "C");
+
+        Assert.Equal(TextTemplate.Format(TopologyText.Partitioned, "A, C | B | D, E"), GetStatusText(view));
+    }
+
+    [Fact]
+    public async Task A_move_between_overlapping_sides_says_that_it_separated_them()
+    {
+        Host.FaultHandler = Harness.Controls.Apply;
+        Harness.Controls.Apply(new PartitionAction("split", [[.. Nodes[..2]], [.. Nodes[3..]]]));
+        var view = RenderView();
+        Assert.Equal("Sides 1 and 3 cannot reach each other.", GetStatusText(view));
+
+        await DropOnAsync(view, "B", "C");
+
+        Assert.EndsWith(
+            "A | B, C | D, E. " + TextTemplate.Format(TopologyText.MovedAndSeparated, "B"), GetStatusText(view),
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -123,7 +149,7 @@ public sealed class TopologyViewTests : ViewTestBase
     }
 
     [Fact]
-    public void A_one_way_partition_has_no_sides_and_too_many_exceptions_are_counted()
+    public void With_more_than_four_sides_the_cuts_are_counted()
     {
         foreach (var (index, sender) in Nodes[..4].Index())
         {
@@ -175,10 +201,12 @@ public sealed class TopologyViewTests : ViewTestBase
         {
             var node = Nodes[random.NextInt32(Nodes.Length)];
             view.Find($"tr[data-node={node}] button").Click();
-            var beyond = view.FindAll("tr[data-node]").Where(row => row.TextContent.Contains(TopologyText.OtherSide, StringComparison.Ordinal))
-                .Select(row => new NodeId(row.GetAttribute("data-node")!)).ToHashSet();
+            var sides = view.FindAll("tr[data-node]")
+                .ToDictionary(row => new NodeId(row.GetAttribute("data-node")!), row => row.Children[2].TextContent);
             var head = GetLatestSnapshot();
-            Assert.All(Nodes, one => Assert.All(Nodes.Where(other => other != one), other => Assert.Equal(beyond.Contains(one) != beyond.Contains(other), head.IsCut(one, other))));
+            Assert.All(Nodes, one => Assert.All(
+                Nodes.Where(other => other != one),
+                other => Assert.Equal(sides[one] != sides[other], head.IsCut(one, other))));
             Assert.InRange(head.Faults.Count, 0, 1);
         }
     }
@@ -277,6 +305,12 @@ public sealed class TopologyViewTests : ViewTestBase
 
     private static Task DropAsync(IRenderedComponent<TopologyView> view, string node, double x, double y) =>
         view.InvokeAsync(() => view.FindComponent<Web.UI.Shared.Board.Board>().Instance.Drop(node, x, y));
+
+    private static Task DropOnAsync(IRenderedComponent<TopologyView> view, string node, string other)
+    {
+        var target = view.FindComponent<Web.UI.Shared.Board.Board>().Instance.Items.First(item => item.Id == other);
+        return DropAsync(view, node, target.X, target.Y);
+    }
 
     private Engine.Projections.ClusterSnapshot GetLatestSnapshot() => Session.SnapshotAt(long.MaxValue);
 

@@ -1,4 +1,4 @@
-namespace DynamoKv.Web.UI.Views.Topology;
+namespace DynamoKv.Web.UI.Cluster;
 
 /// <summary>Determines which links the active network faults cut, regardless of whether the nodes are up.</summary>
 internal sealed class NetworkReachability
