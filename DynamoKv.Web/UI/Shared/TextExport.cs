@@ -1,6 +1,7 @@
+using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
 
-namespace DynamoKv.Web.UI.Shared.Interop;
+namespace DynamoKv.Web.UI.Shared;
 
 /// <summary>Copies or downloads text in the user's browser. Does nothing if the browser has disconnected.</summary>
 internal static class TextExport
