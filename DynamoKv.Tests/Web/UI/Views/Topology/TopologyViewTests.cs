@@ -32,7 +32,7 @@ public sealed class TopologyViewTests : ViewTestBase
         Assert.Empty(view.FindAll(".wire"));
 
         await DropAsync(view, "C", 100, 300);
-        Assert.Equal(AllConnectedText, GetStatusText(view));
+        Assert.Equal($"{AllConnectedText} {TopologyText.AllOnOneSide}", GetStatusText(view));
         Assert.Empty(GetLatestSnapshot().Faults);
     }
 
