@@ -12,6 +12,10 @@ internal static class PictureGeometry
           const [width, height] = (surface.dataset.size ?? '').split('x').map(Number);
           const fitsWidth = width <= surface.clientWidth + 1 && width >= surface.offsetWidth - 16; // a scrollbar may have come and gone
           return !surface.checkVisibility() || fitsWidth && Math.abs(height - surface.clientHeight) <= 1;
+        }) && [...document.querySelectorAll('.board[data-fills]')].every(board => {
+          const [width, height] = (board.dataset.size ?? '').split('x').map(Number);
+          const picture = board.querySelector('.board-picture');
+          return !picture.checkVisibility() || Math.abs(width - picture.clientWidth) <= 1 && Math.abs(height - picture.clientHeight) <= 1;
         }) && !document.querySelector('.chart-stack:not([data-ready])')
         """;
 

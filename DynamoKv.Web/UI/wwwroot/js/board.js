@@ -156,6 +156,7 @@ export function watch(host, receiver, throttleInterval) {
     if (!width || !height) return;
     await invoke('Resize', Math.round(width), Math.round(height));
     host.dataset.ready = ''; // the layout is complete, so nodes can be dragged
+    requestAnimationFrame(() => { host.dataset.size = `${width}x${height}`; }); // the size that the drawn layout is for
   });
   const heightWatcher = watchRoom(diagram);
   resizeObserver.observe(diagram);
