@@ -75,7 +75,11 @@ public sealed partial class ReplicaClaimPropertyTests
             // The heading of a large cluster names only some of the nodes.
             string[] headings = extraNodes > 0 ? []
                 : [RingSummaryText.Format(scene)!, RingSummaryText.FormatBrief(scene)!];
-            Assert.Equal(extraNodes == 0, frame.HasCards);
+
+            // The labels of a network can leave no space for cards inside a small ring. The cards are then beside it.
+            var hasLabels = scene.Network.IsCounted || !scene.Network.SideLinks.IsEmpty;
+            var hasCardsBeside = hasLabels && Find(picture, "node-details").Any();
+            Assert.True(extraNodes == 0 ? frame.HasCards || hasCardsBeside : !frame.HasCards, "Cards are misplaced.");
             ProblemAssert.None(FindTextProblems(picture, frame.Size));
             foreach (var card in Find(picture, frame.HasCards ? "node" : "node-details"))
             {
