@@ -30,6 +30,9 @@ internal sealed class MutantCompiler
         "DynamoKv.Engine/Core/DataApi",
     ];
 
+    // Simulated clients use this file to decide whether to retry.
+    private const string RetryRulesFile = "DynamoKv.Engine/Core/DataApi/FailedResponses.cs";
+
     private readonly IReadOnlyList<Mutant> _mutants;
     private readonly Func<ulong, string, int, string?> _runSeed;
 
@@ -42,7 +45,7 @@ internal sealed class MutantCompiler
         _mutants = mutants;
         var mutantsByFile = mutants.Select((mutant, index) => (Number: index + 1, Mutant: mutant)).ToLookup(one => $"DynamoKv.Engine/{one.Mutant.File}");
         var sources = Repository.Sources.Where(source => source.Extension == ".cs" && SimulationFolders.Any(folder => source.IsIn($"DynamoKv.Engine/{folder}")))
-            .Where(source => !InputReaderFolders.Any(source.IsIn));
+            .Where(source => source.Path == RetryRulesFile || !InputReaderFolders.Any(source.IsIn));
         var trees = sources.Select(source => Parse(MutantWeaver.Weave(string.Join('\n', source.Lines), mutantsByFile[source.Path]), source.Path));
         _runSeed = EmitAndLoad(CSharpCompilation.Create(
             "DynamoKv.Engine.Mutant",
