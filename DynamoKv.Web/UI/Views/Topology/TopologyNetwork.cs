@@ -64,7 +64,7 @@ internal sealed class TopologyNetwork
     /// <summary>True if the groups are sides.</summary>
     public bool IsPartitioned => Model.Form == NetworkForm.Sides;
 
-    /// <summary>True if the cuts are drawn as sides or counted, instead of being drawn one by one.</summary>
+    /// <summary>True if the cuts are drawn as sides or counted, instead of being drawn as separate links.</summary>
     public bool IsSplit => Model.Form is NetworkForm.Sides or NetworkForm.Count;
 
     public bool HasRackBridges => !IsPartitioned && Groups.Length is > 1 and <= MaxBridgedGroups;

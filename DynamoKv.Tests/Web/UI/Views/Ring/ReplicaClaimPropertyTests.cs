@@ -76,7 +76,7 @@ public sealed partial class ReplicaClaimPropertyTests
             string[] headings = extraNodes > 0 ? []
                 : [RingSummaryText.Format(scene)!, RingSummaryText.FormatBrief(scene)!];
 
-            // The labels of a network can leave no space for cards inside a small ring. The cards are then beside it.
+            // If network labels leave a small ring no space for cards, the cards are drawn outside the ring.
             var hasLabels = scene.Network.IsCounted || !scene.Network.SideLinks.IsEmpty;
             var hasCardsBeside = hasLabels && Find(picture, "node-details").Any();
             Assert.True(extraNodes == 0 ? frame.HasCards || hasCardsBeside : !frame.HasCards, "Cards are misplaced.");
