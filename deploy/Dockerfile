@@ -14,7 +14,8 @@ COPY DynamoKv.Engine/ DynamoKv.Engine/
 COPY DynamoKv.Web/ DynamoKv.Web/
 # To record the source commit in the image, pass --build-arg COMMIT=$(git rev-parse HEAD)
 ARG COMMIT=
-RUN dotnet publish DynamoKv.Web --configuration Release -p:SourceRevisionId=$COMMIT --output /app
+# ReadyToRun precompiles for the SDK image's architecture and C library, which the runtime image must share.
+RUN dotnet publish DynamoKv.Web --configuration Release --use-current-runtime --no-self-contained -p:PublishReadyToRun=true -p:SourceRevisionId=$COMMIT --output /app
 
 FROM $RUNTIME_IMAGE AS run
 WORKDIR /app

@@ -56,7 +56,8 @@ stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 
 publish() { # publish <runtime> <folder>
-  dotnet publish "$root/DynamoKv.Web" --configuration Release --runtime "$1" --self-contained --nologo --verbosity quiet --output "$2"
+  dotnet publish "$root/DynamoKv.Web" --configuration Release --runtime "$1" --self-contained \
+    -p:PublishReadyToRun=true --nologo --verbosity quiet --output "$2"
 }
 
 assemble() { # assemble <part> <folder>
