@@ -16,7 +16,7 @@ public sealed class DeployScriptTests : IDisposable
         #!/usr/bin/env bash
         case $1 in
           msbuild) echo 9.9.9 ;;
-          publish) mkdir -p "${!#}" && echo program > "${!#}/DynamoKv.Web" && chmod 700 "${!#}/DynamoKv.Web" ;;
+          publish) mkdir -p "${!#}" && echo "$*" > "${!#}/DynamoKv.Web" && chmod 700 "${!#}/DynamoKv.Web" ;;
           *) printf '%s\n' "$@" ;;
         esac
         """;
@@ -77,13 +77,40 @@ public sealed class DeployScriptTests : IDisposable
         Assert.Contains("win-x64", output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Release_archive_is_precompiled()
+    {
+        await RunAsync("release.sh", "--out", Output, "linux-x64");
+
+        // The fake program contains the arguments that published it.
+        var entries = ReadEntries(Path.Combine(Output, "dynamokv-9.9.9-linux-x64.tar.gz"));
+        using var program = new StreamReader(entries["dynamokv-9.9.9-linux-x64/app/DynamoKv.Web"].DataStream!);
+        var arguments = await program.ReadToEndAsync(TestContext.Current.CancellationToken);
+        Assert.Contains("-p:PublishReadyToRun=true", arguments, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "does not include .NET")]
+    [InlineData("damage", "does not list the archive's checksum")]
+    public async Task Smoke_test_rejects_an_incomplete_or_damaged_archive(string appended, string message)
+    {
+        await RunAsync("release.sh", "--out", Output, "linux-x64");
+        var archive = Path.Combine(Output, "dynamokv-9.9.9-linux-x64.tar.gz");
+        await File.AppendAllTextAsync(archive, appended, TestContext.Current.CancellationToken);
+
+        var (code, output) = await RunAsync("smoke-test.sh", archive);
+
+        Assert.Equal(1, code);
+        Assert.Contains(message, output, StringComparison.Ordinal);
+    }
+
     private static Dictionary<string, TarEntry> ReadEntries(string archive)
     {
         using var file = File.OpenRead(archive);
         using var content = new GZipStream(file, CompressionMode.Decompress);
         using var reader = new TarReader(content);
         var entries = new Dictionary<string, TarEntry>();
-        while (reader.GetNextEntry() is { } entry)
+        while (reader.GetNextEntry(copyData: true) is { } entry)
         {
             entries.Add(entry.Name, entry);
         }

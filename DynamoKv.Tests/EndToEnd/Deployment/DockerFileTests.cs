@@ -29,6 +29,16 @@ public sealed class DockerFileTests
         Regex.Matches(File.ReadAllText(Repository.GetPath($"{project}/{project}.csproj")), """Include="\.\.\\([^"]+)""").Select(match => match.Groups[1].Value.Replace('\\', '/'));
 
     [Fact]
+    public void Image_is_precompiled_for_the_platform_that_builds_it()
+    {
+        var publish = Assert.Single(
+            GetArguments("RUN"), command => command.StartsWith("dotnet publish", StringComparison.Ordinal));
+
+        Assert.Contains(
+            "--use-current-runtime --no-self-contained -p:PublishReadyToRun=true", publish, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Image_runs_as_non_root_with_the_expected_ports_and_data_volume()
     {
         Assert.Equal("$APP_UID", GetArguments("USER").Last());
