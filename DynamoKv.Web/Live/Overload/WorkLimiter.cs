@@ -272,9 +272,10 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         }
     }
 
+    // Runs after every request and every line of a batch, so it reads the clock only if work is waiting.
     private void StartWaitingWork()
     {
-        while (_queue.FindNext(_limit.Value, Now) is { } next)
+        while (!_queue.IsEmpty && _queue.FindNext(_limit.Value, Now) is { } next)
         {
             Grant(next);
         }

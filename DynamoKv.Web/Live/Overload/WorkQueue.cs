@@ -52,11 +52,14 @@ internal sealed class WorkQueue(int maxStreamWeight)
     private readonly LinkedList<WaitingWork>[] _waiting = [new(), new(), new(), new()];
     private readonly LaneProgress[] _progress = [new(), new(), new(), new()];
     private readonly LaneOrder[] _orders = [new(), new(), new(), new()];
+    private int _waitingCount;
 
     /// <summary>The total weight in flight.</summary>
     public int InFlight { get; private set; }
 
     public long QueuedBytes { get; private set; }
+
+    public bool IsEmpty => _waitingCount == 0;
 
     public int CountWaiting(WorkLane lane) => _waiting[(int)lane].Count;
 
@@ -96,6 +99,7 @@ internal sealed class WorkQueue(int maxStreamWeight)
     {
         work.Position = _waiting[(int)work.Lane].AddLast(work);
         QueuedBytes += work.Bytes;
+        _waitingCount++;
     }
 
     /// <summary>Returns false if the work has already left the queue.</summary>
@@ -108,6 +112,7 @@ internal sealed class WorkQueue(int maxStreamWeight)
 
         _waiting[(int)work.Lane].Remove(position);
         (work.Position, QueuedBytes) = (null, QueuedBytes - work.Bytes);
+        _waitingCount--;
         return true;
     }
 

@@ -23,7 +23,12 @@ internal sealed class SqliteSpaceMeter(
     {
         get
         {
-            MeasureIfDue();
+            // Every write asks for the level, so only the first write of a transaction reads the clock.
+            if (_uncommittedBytes == 0 || _bytesUntilMeasurement <= 0)
+            {
+                MeasureIfDue();
+            }
+
             return reserve.ReserveLevel;
         }
     }
