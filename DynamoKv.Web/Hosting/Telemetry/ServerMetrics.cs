@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Runtime;
 using DynamoKv.Web.Api.Events;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Registry;
@@ -19,6 +20,9 @@ internal sealed class ServerMetrics
             "Start time of the server, in seconds since the Unix epoch.");
         meter.CreateObservableCounter("dynamokv.process.cpu", () => Environment.CpuUsage.TotalTime.TotalSeconds, MetricConventions.SecondsUnit,
             "Total CPU time used by this process.");
+        meter.CreateObservableCounter(
+            "dynamokv.process.jit", () => JitInfo.GetCompilationTime().TotalSeconds, MetricConventions.SecondsUnit,
+            "Total time that .NET has spent compiling code in this process. It levels off when the process is warm.");
         meter.CreateObservableGauge("dynamokv.process.memory", () => Environment.WorkingSet, MetricConventions.BytesUnit,
             "Resident memory (working set) of this process.");
         meter.CreateObservableGauge("dynamokv.process.heap", () => GC.GetTotalMemory(false), MetricConventions.BytesUnit,

@@ -64,6 +64,7 @@ public sealed class MetricsEndpointTests : IDisposable
         Assert.Equal(metrics["dynamokv_commit_duration_seconds_count"], metrics["dynamokv_host_wait_seconds_count"]);
         Assert.True(metrics["dynamokv_host_handover_seconds_count"] >= 3);
         Assert.True(metrics["dynamokv_process_gc_pause_seconds_total"] >= 0);
+        Assert.True(metrics["dynamokv_process_jit_seconds_total"] > 0);
         await WithTimeout(app.StopAsync(Cancellation));
     }
 
