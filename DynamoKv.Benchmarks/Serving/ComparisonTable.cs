@@ -1,11 +1,17 @@
 // Compares two systems by measuring them in alternating rounds.
+using DynamoKv.Benchmarks.Processes;
+
 namespace DynamoKv.Benchmarks.Serving;
 
 /// <summary>
 /// A named system under test and the function that measures one round. Each subject gets the full warm-up only once,
 /// even if it appears in several rows.
 /// </summary>
-internal sealed record BenchmarkSubject(string Name, Func<TimeSpan, Task<LoadRoundResult>> RunRoundAsync);
+/// <param name="Name">The name in the results.</param>
+/// <param name="Nodes">The nodes that must be warm before a measurement. Empty for another kind of server.</param>
+/// <param name="RunRoundAsync">Applies the load for a duration.</param>
+internal sealed record BenchmarkSubject(
+    string Name, IReadOnlyList<RealNode> Nodes, Func<TimeSpan, Task<LoadRoundResult>> RunRoundAsync);
 
 /// <summary>The throughput ratios that a comparison is checked against.</summary>
 /// <param name="Target">The desired ratio.</param>
@@ -16,7 +22,7 @@ internal sealed record RatioGoal(double Target, double Minimum);
 /// Measures two systems in alternating rounds, so that background load affects both equally, and prints the results as
 /// a Markdown table.
 /// </summary>
-internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan roundDuration, TimeSpan warmUp)
+internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan roundDuration, ClusterWarmUp warmUp)
 {
     private readonly List<string> _rowsBelowMinimum = [];
     private readonly HashSet<BenchmarkSubject> _warmedUpSubjects = [];
@@ -53,7 +59,7 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
     /// <summary>Measures both systems and writes a row with the ratio of their throughputs.</summary>
     public async Task MeasureRowAsync(string row, BenchmarkSubject subject, BenchmarkSubject baseline, RatioGoal? goal)
     {
-        var (subjectRounds, baselineRounds) = await RunAlternatingRoundsAsync(subject, baseline);
+        var (subjectRounds, baselineRounds) = await RunAlternatingRoundsAsync(row, subject, baseline);
         var ratios = subjectRounds.Zip(baselineRounds, (left, right) => left.Throughput / right.Throughput).Order().ToList();
         var ratio = ratios[ratios.Count / 2];
         if (ratio < goal?.Minimum)
@@ -84,12 +90,12 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
     public void WriteRow(string row, string result) => WriteLine($"| {row} | {result} | | | | | |");
 
     /// <summary>Measures one system and writes a row without a target.</summary>
-    public async Task MeasureRowAsync(string row, BenchmarkSubject subject) => WriteRow(row, FormatRounds(subject, await RunRoundsAsync(subject)));
+    public async Task MeasureRowAsync(string row, BenchmarkSubject subject) => WriteRow(row, FormatRounds(subject, await RunRoundsAsync(row, subject)));
 
     /// <summary>Measures one system and evaluates the result against an absolute target.</summary>
     public async Task MeasureRowAsync(string row, BenchmarkSubject subject, Func<LoadRoundResult, (string Text, bool MeetsTarget, bool MeetsMinimum)> evaluate, string target)
     {
-        var (text, meetsTarget, meetsMinimum) = evaluate(LoadRoundResult.GetMedianByThroughput(await RunRoundsAsync(subject)));
+        var (text, meetsTarget, meetsMinimum) = evaluate(LoadRoundResult.GetMedianByThroughput(await RunRoundsAsync(row, subject)));
         WriteRow(row, text, target, meetsTarget, meetsMinimum);
     }
 
@@ -99,7 +105,7 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
     /// </param>
     public async Task MeasureTailLatencyAsync(string row, BenchmarkSubject subject, BenchmarkSubject control, double maxMilliseconds)
     {
-        var (subjectRounds, baselineRounds) = await RunAlternatingRoundsAsync(subject, control);
+        var (subjectRounds, baselineRounds) = await RunAlternatingRoundsAsync(row, subject, control);
         var (tail, text) = SummarizeTailLatency(subjectRounds);
         var verdict = tail < maxMilliseconds ? "target met" : "target missed";
         WriteLine($"| {row} | {text} | {control.Name}: {SummarizeTailLatency(baselineRounds).Text} | | "
@@ -130,10 +136,11 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
         static double GetP99(LoadRoundResult round) => round.GetLatencyMilliseconds(0.99);
     }
 
-    private async Task<(List<LoadRoundResult> SubjectRounds, List<LoadRoundResult> BaselineRounds)> RunAlternatingRoundsAsync(BenchmarkSubject subject, BenchmarkSubject baseline)
+    private async Task<(List<LoadRoundResult> SubjectRounds, List<LoadRoundResult> BaselineRounds)> RunAlternatingRoundsAsync(
+        string row, BenchmarkSubject subject, BenchmarkSubject baseline)
     {
-        await WarmUpAsync(subject);
-        await WarmUpAsync(baseline);
+        await WarmUpAsync(row, subject);
+        await WarmUpAsync(row, baseline);
         var (subjectRounds, baselineRounds) = (new List<LoadRoundResult>(), new List<LoadRoundResult>());
         for (var round = 0; round < rounds; round++)
         {
@@ -144,9 +151,9 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
         return (subjectRounds, baselineRounds);
     }
 
-    private async Task<List<LoadRoundResult>> RunRoundsAsync(BenchmarkSubject subject)
+    private async Task<List<LoadRoundResult>> RunRoundsAsync(string row, BenchmarkSubject subject)
     {
-        await WarmUpAsync(subject);
+        await WarmUpAsync(row, subject);
         var results = new List<LoadRoundResult>();
         for (var round = 0; round < rounds; round++)
         {
@@ -156,8 +163,9 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
         return results;
     }
 
-    private Task<LoadRoundResult> WarmUpAsync(BenchmarkSubject subject) =>
-        subject.RunRoundAsync(_warmedUpSubjects.Add(subject) ? warmUp : roundDuration);
+    private Task WarmUpAsync(string row, BenchmarkSubject subject) => _warmedUpSubjects.Add(subject)
+        ? warmUp.RunAsync(subject.Name, row, subject.Nodes, subject.RunRoundAsync)
+        : subject.RunRoundAsync(roundDuration);
 
     private static string FormatRounds(BenchmarkSubject subject, List<LoadRoundResult> rounds)
     {

@@ -4,7 +4,7 @@ using DynamoKv.Benchmarks.Serving.Overload;
 namespace DynamoKv.Benchmarks.Serving;
 
 /// <summary>Measures how the cost of one operation grows with the number of durable nodes.</summary>
-internal sealed class CpuPerOperationBenchmark(TextWriter writer, ServeOptions options)
+internal sealed class CpuPerOperationBenchmark(TextWriter writer, ServeOptions options, ClusterWarmUp warmUp)
 {
     // The same total for every size, which divides evenly among 3, 5 and 9 nodes.
     public const int DefaultConnections = 90;
@@ -41,7 +41,9 @@ internal sealed class CpuPerOperationBenchmark(TextWriter writer, ServeOptions o
     {
         var generator = new ClusterLoadGenerator(cluster, load);
         await load.PrepareAsync(cluster);
-        await generator.RunAsync(Connections, options.WarmUp);
+        await warmUp.RunAsync(
+            $"{cluster.Nodes.Count} nodes", load.Name, cluster.Nodes,
+            duration => generator.RunAsync(Connections, duration));
         var before = await ClusterMetrics.ScrapeAsync(cluster);
         var (total, seconds, costs) = (default(OutcomeCounts), 0.0, new List<double>());
         for (var round = 0; round < options.Rounds; round++)

@@ -51,7 +51,7 @@ internal static class CpuScalingBenchmark
 
     private static BenchmarkSubject CreateSubjectForAllNodes(
         RealCluster cluster, Func<int, TimeSpan, Task<LoadRoundResult>> runLoad) =>
-        new($"{cluster.Nodes.Count}", async duration =>
+        new($"{cluster.Nodes.Count}", cluster.Nodes, async duration =>
     {
         var times = ProcessCpuUsage.StartMeasuring([.. cluster.Nodes.Select(node => node.ProcessId)]);
         var results = await Task.WhenAll(cluster.Nodes.Select(node => runLoad(node.ClientAddress.Port, duration)));

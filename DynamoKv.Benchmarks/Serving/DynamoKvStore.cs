@@ -22,6 +22,8 @@ internal sealed class DynamoKvStore(string name, string program, int nodeCount, 
 
     public string Name => name;
 
+    public IReadOnlyList<RealNode> Nodes => Cluster.Nodes;
+
     public IEnumerable<int> ProcessIds => Cluster.Nodes.Select(node => node.ProcessId);
 
     private RealCluster Cluster => _cluster ?? throw new InvalidOperationException($"{name} has not been started.");
@@ -41,14 +43,15 @@ internal sealed class DynamoKvStore(string name, string program, int nodeCount, 
 
     public LoadGenerator CreateGenerator(Workload workload, KeySequence keys)
     {
-        var isBatch = workload == Workload.Batches;
-        var requests = isBatch ? LoadRequests.CreateBatchFactory(keys, workload.OperationsPerRequest)
+        var lines = workload.OperationsPerRequest;
+        var requests = workload == Workload.Batches ? LoadRequests.CreateBatchFactory(keys, lines)
+            : workload == Workload.BatchedGets ? LoadRequests.CreateGetBatchFactory(keys, lines)
             : workload == Workload.Gets ? LoadRequests.CreateGetFactory(keys)
             : LoadRequests.CreatePutFactory(keys);
         return new LoadGenerator(Cluster.Nodes[0].ClientAddress.Port, requests)
         {
             Workload = workload,
-            ReadResponse = isBatch ? HttpResponses.ReadBatch : HttpResponses.ReadSingle,
+            ReadResponse = lines > 1 ? HttpResponses.ReadBatch : HttpResponses.ReadSingle,
         };
     }
 

@@ -11,8 +11,9 @@ internal static class ExpiryBenchmark
     private const int TtlSeconds = 10;
 
     private static readonly TimeSpan BaselineDuration = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PeakRateDuration = TimeSpan.FromSeconds(15);
 
-    public static async Task RunAsync(TextWriter writer, ServeOptions options, string folder)
+    public static async Task RunAsync(TextWriter writer, ServeOptions options, ClusterWarmUp warmUp, string folder)
     {
         using var cluster = await StartClusterAsync(3, folder, "expiry", ["--tombstone-grace=10s"]);
         var (port, live) = (GetFirstNodePort(cluster), new KeySequence(options.Keys));
@@ -22,8 +23,8 @@ internal static class ExpiryBenchmark
             ReadResponse = HttpResponses.ReadBatch,
         }.PreloadAsync(options.Keys);
         var overwrites = new LoadGenerator(port, LoadRequests.CreatePutFactory(live with { IsRandom = true }));
-        await overwrites.RunAsync(options.WarmUpAfterLoad);
-        var rate = (await overwrites.RunAsync(options.WarmUpAfterLoad)).Throughput / 4;
+        await warmUp.RunAsync("three nodes", "puts", cluster.Nodes, duration => overwrites.RunAsync(duration));
+        var rate = (await overwrites.RunAsync(PeakRateDuration)).Throughput / 4;
         writer.WriteLine($"{options.Keys:N0} live keys, {rate:N0} puts/s, TTL {TtlSeconds} s, grace period 10 s");
         var baseline = await MeasureAsync("no TTL", "", BaselineDuration);
         var rounds = new List<LoadRoundResult>();

@@ -20,8 +20,8 @@ internal static class HintedHandoffBenchmark
         {
             await table.MeasureRowAsync(
                 "durable: put with one of 4 nodes killed vs. all 4 healthy",
-                CreateSubject("killed", GetFirstNodePort(four), LoadRequests.CreatePutFactory(Keys)),
-                CreateSubject("healthy", GetFirstNodePort(healthy), LoadRequests.CreatePutFactory(Keys)),
+                CreateSubject("killed", four, LoadRequests.CreatePutFactory(Keys)),
+                CreateSubject("healthy", healthy, LoadRequests.CreatePutFactory(Keys)),
                 new RatioGoal(0.8, 0.5));
         }
 

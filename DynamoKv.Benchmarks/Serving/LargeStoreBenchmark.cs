@@ -7,7 +7,7 @@ namespace DynamoKv.Benchmarks.Serving;
 /// Compares three durable nodes with one baseline after another, on uniformly random keys of a store that is too large
 /// for the memtable. The nodes are loaded once and keep running.
 /// </summary>
-internal sealed class LargeStoreBenchmark(TextWriter writer, ServeOptions options)
+internal sealed class LargeStoreBenchmark(TextWriter writer, ServeOptions options, ClusterWarmUp warmUp)
 {
     public async Task RunAsync(string folder)
     {
@@ -77,7 +77,7 @@ internal sealed class LargeStoreBenchmark(TextWriter writer, ServeOptions option
                 continue;
             }
 
-            await WorkloadRun.MeasureAsync(runs, options, WriteRound);
+            await WorkloadRun.MeasureAsync(runs, options, warmUp, WriteRound);
             runs.ForEach(run => writer.WriteLine($"  total, {run.Store.Name}: {run.Total.Describe()}"));
             if (runs is [var subject, var baseline])
             {

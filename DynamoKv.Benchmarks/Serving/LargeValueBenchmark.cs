@@ -16,10 +16,10 @@ internal static class LargeValueBenchmark
             var label = $"{bytes:N0} B, {keys:N0} keys";
             await table.MeasureRowAsync(
                 $"durable: put of {label}",
-                CreateSubject("three", GetFirstNodePort(three), LoadRequests.CreatePutFactory(sequence, bytes)));
+                CreateSubject("three", three, LoadRequests.CreatePutFactory(sequence, bytes)));
             await table.MeasureRowAsync(
                 $"durable: get of {label}",
-                CreateSubject("three", GetFirstNodePort(three), LoadRequests.CreateGetFactory(sequence)));
+                CreateSubject("three", three, LoadRequests.CreateGetFactory(sequence)));
         }
     }
 }

@@ -15,7 +15,7 @@ internal static class LatencyBreakdownBenchmark
     private static readonly double[] LoadFractions = [0.05, 0.5, 1];
     private static readonly TimeSpan RoundDuration = TimeSpan.FromSeconds(5);
 
-    public static async Task RunAsync(TimeSpan warmUp, string folder)
+    public static async Task RunAsync(ClusterWarmUp warmUp, string folder)
     {
         Console.WriteLine();
         Console.WriteLine(
@@ -34,11 +34,13 @@ internal static class LatencyBreakdownBenchmark
         Console.WriteLine();
     }
 
-    private static async Task MeasureAllLoadsAsync(string kind, RealCluster cluster, TimeSpan warmUp)
+    private static async Task MeasureAllLoadsAsync(string kind, RealCluster cluster, ClusterWarmUp warmUp)
     {
         var baselinePort = FreePorts.FindConsecutive(1)[0];
         using var server = await BaselineProcess.StartKestrelAsync(baselinePort);
-        var full = await CreatePutSubject("three", cluster).RunRoundAsync(warmUp);
+        var puts = CreatePutSubject("three", cluster);
+        await warmUp.RunAsync(kind, "puts", cluster.Nodes, puts.RunRoundAsync);
+        var full = await puts.RunRoundAsync(RoundDuration);
         await CreateSubject("bare", baselinePort, LoadRequests.BuildPut).RunRoundAsync(RoundDuration);
         foreach (var share in LoadFractions)
         {

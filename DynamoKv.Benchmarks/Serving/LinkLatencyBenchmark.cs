@@ -45,7 +45,7 @@ internal static class LinkLatencyBenchmark
             Workload = Batches,
             ReadResponse = HttpResponses.ReadBatch,
         };
-        return new BenchmarkSubject(name, async duration =>
+        return new BenchmarkSubject(name, cluster.Nodes, async duration =>
         {
             var results = new List<LoadRoundResult>();
             for (var left = duration; left > TimeSpan.Zero; left -= MaxInterval)

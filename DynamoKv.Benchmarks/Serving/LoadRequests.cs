@@ -30,6 +30,10 @@ internal static class LoadRequests
     public static LoadRequestFactory CreateBatchFactory(KeySequence keys, int puts) => BatchLine.CreateFactory(
         FormatHead("POST /api/v1/data:batch", "application/x-ndjson", puts * BatchLine.Length), puts, "", keys);
 
+    public static LoadRequestFactory CreateGetBatchFactory(KeySequence keys, int gets) => number => BuildBatch(
+        "", Enumerable.Range(0, gets).Select(
+            line => $"{{\"op\":\"get\",\"key\":\"{FormatKey(keys.GetIndex((number * gets) + line))}\"}}\n"));
+
     public static byte[] BuildJsonRequest(string methodAndPath, string body) =>
         BuildRequest(methodAndPath, "application/json", body);
 

@@ -14,7 +14,9 @@ internal static class NodeFootprintBenchmark
     private static readonly TimeSpan IdleDuration = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan LoadAfterRestart = TimeSpan.FromSeconds(10);
 
-    public static async Task RunAsync(ComparisonTable table, ServeOptions options, string folder)
+    public static IReadOnlyList<Workload> Workloads { get; } = [.. Workload.All, Workload.BatchedGets];
+
+    public static async Task RunAsync(ComparisonTable table, ServeOptions options, ClusterWarmUp warmUp, string folder)
     {
         using var store =
             new DynamoKvStore("one", RealNode.DefaultAssemblyPath, 1, ServeBenchmarkHelpers.SingleReplicaSettings);
@@ -27,10 +29,10 @@ internal static class NodeFootprintBenchmark
         WriteMemoryRow("memory after the load");
         await Task.Delay(IdleDuration);
         WriteMemoryRow($"memory {IdleDuration.TotalSeconds:0} s after the last write");
-        foreach (var workload in options.Workloads)
+        foreach (var workload in options.Select(Workloads, workload => workload.Name))
         {
             var run = new WorkloadRun(store, store.CreateGenerator(workload, keys));
-            await WorkloadRun.MeasureAsync([run], options);
+            await WorkloadRun.MeasureAsync([run], options, warmUp);
             table.WriteRow($"{workload}", run.Total.Describe());
         }
 

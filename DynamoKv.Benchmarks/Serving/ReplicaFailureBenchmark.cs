@@ -35,16 +35,16 @@ internal static class ReplicaFailureBenchmark
         RealCluster cluster, string namePrefix)
     {
         var (load, last) = (new LoadGenerator(GetFirstNodePort(cluster), LoadRequests.BuildPut), cluster.Nodes[^1]);
-        return (CreateFaultSubject($"{namePrefix}paused", load, last.PauseAsync, last.ResumeAsync),
-            CreateFaultSubject($"{namePrefix}killed", load, last.KillAsync, last.StartAsync));
-    }
+        return (Create("paused", last.PauseAsync, last.ResumeAsync), Create("killed", last.KillAsync, last.StartAsync));
 
-    private static BenchmarkSubject CreateFaultSubject(
-        string name, LoadGenerator load, Func<Task> injectFault, Func<Task> recover) => new(name, async duration =>
-    {
-        await injectFault();
-        var result = await load.RunAsync(duration);
-        await recover();
-        return result;
-    });
+        // The last node is down during the rounds, so only the others need to be warm.
+        BenchmarkSubject Create(string name, Func<Task> injectFault, Func<Task> recover) =>
+            new(namePrefix + name, [.. cluster.Nodes.SkipLast(1)], async duration =>
+            {
+                await injectFault();
+                var result = await load.RunAsync(duration);
+                await recover();
+                return result;
+            });
+    }
 }

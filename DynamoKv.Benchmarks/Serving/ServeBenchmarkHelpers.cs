@@ -14,16 +14,20 @@ internal static class ServeBenchmarkHelpers
     public static Func<LoadRoundResult, (string, bool, bool)> CreateRateEvaluator(double target, double minimum) =>
         result => ($"{result.Throughput:N0} keys/s, {result.Failed} failed", result.Throughput >= target, result.Throughput >= minimum);
 
-    public static BenchmarkSubject CreatePutSubject(string name, RealCluster cluster) => CreateSubject(name, GetFirstNodePort(cluster), LoadRequests.BuildPut);
+    public static BenchmarkSubject CreatePutSubject(string name, RealCluster cluster) => CreateSubject(name, cluster, LoadRequests.BuildPut);
 
-    public static BenchmarkSubject CreateGetSubject(string name, RealCluster cluster) => CreateSubject(name, GetFirstNodePort(cluster), LoadRequests.BuildGet);
+    public static BenchmarkSubject CreateGetSubject(string name, RealCluster cluster) => CreateSubject(name, cluster, LoadRequests.BuildGet);
 
-    public static BenchmarkSubject CreateBatchSubject(RealCluster cluster) => new("three", duration => PipelinedLoadGenerator.RunBatchAsync(GetFirstNodePort(cluster), duration));
+    public static BenchmarkSubject CreateBatchSubject(RealCluster cluster) =>
+        new("three", cluster.Nodes, duration => PipelinedLoadGenerator.RunBatchAsync(GetFirstNodePort(cluster), duration));
+
+    public static BenchmarkSubject CreateSubject(string name, RealCluster cluster, LoadRequestFactory requests) =>
+        CreateSubject(name, GetFirstNodePort(cluster), requests) with { Nodes = cluster.Nodes };
 
     public static BenchmarkSubject CreateSubject(string name, int port, LoadRequestFactory requests)
     {
         var load = new LoadGenerator(port, requests);
-        return new BenchmarkSubject(name, duration => load.RunAsync(duration));
+        return new BenchmarkSubject(name, [], duration => load.RunAsync(duration));
     }
 
     public static Task PreloadAsync(RealCluster cluster) =>

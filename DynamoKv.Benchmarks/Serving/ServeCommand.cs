@@ -62,7 +62,9 @@ internal static class ServeCommand
 
     private static async Task<bool> RunPartsAsync(ServeOptions options)
     {
-        var table = new ComparisonTable(Console.Out, options.Rounds, options.RoundDuration, options.WarmUp);
+        // Warm-ups are reported on standard error, because they would interrupt the tables.
+        var warmUp = new ClusterWarmUp(Console.Error, options.WarmUp);
+        var table = new ComparisonTable(Console.Out, options.Rounds, options.RoundDuration, warmUp);
         table.WriteIntroduction();
         var folder = Directory.CreateTempSubdirectory("dynamokv-serve-");
         try
@@ -71,20 +73,20 @@ internal static class ServeCommand
             {
                 await (part switch
                 {
-                    "large" => new LargeStoreBenchmark(Console.Out, options).RunAsync(folder.FullName),
-                    "expiry" => ExpiryBenchmark.RunAsync(Console.Out, options, folder.FullName),
+                    "large" => new LargeStoreBenchmark(Console.Out, options, warmUp).RunAsync(folder.FullName),
+                    "expiry" => ExpiryBenchmark.RunAsync(Console.Out, options, warmUp, folder.FullName),
                     "memory" => MeasureInMemoryAsync(table, folder.FullName),
                     "durable" => MeasureDurableAsync(table, folder.FullName),
                     "batch" => MeasureBatchAsync(table, folder.FullName),
                     "trouble" => ReplicaFailureBenchmark.RunAsync(table, options, folder.FullName),
                     "latency" => LinkLatencyBenchmark.RunAsync(table, options, folder.FullName),
-                    "overload" => new OverloadBenchmark(Console.Out, options).RunAsync(table, folder.FullName),
-                    "cpu" => new CpuPerOperationBenchmark(Console.Out, options).RunAsync(folder.FullName),
+                    "overload" => new OverloadBenchmark(Console.Out, options, warmUp).RunAsync(table, folder.FullName),
+                    "cpu" => new CpuPerOperationBenchmark(Console.Out, options, warmUp).RunAsync(folder.FullName),
                     "hints" => HintedHandoffBenchmark.RunAsync(table, folder.FullName),
                     "values" => LargeValueBenchmark.RunAsync(table, folder.FullName),
                     "pinned" => CpuScalingBenchmark.RunAsync(table, folder.FullName),
-                    "tail" => LatencyBreakdownBenchmark.RunAsync(options.WarmUp, folder.FullName),
-                    _ => NodeFootprintBenchmark.RunAsync(table, options, folder.FullName),
+                    "tail" => LatencyBreakdownBenchmark.RunAsync(warmUp, folder.FullName),
+                    _ => NodeFootprintBenchmark.RunAsync(table, options, warmUp, folder.FullName),
                 });
             }
         }
@@ -126,16 +128,17 @@ internal static class ServeCommand
     {
         var full = await CreatePutSubject("three", cluster).RunRoundAsync(TimeSpan.FromSeconds(3));
         await table.MeasureTailLatencyAsync(
-            $"{kind}: p99 put latency at half load", CreateRateLimitedSubject("three", GetFirstNodePort(cluster)),
-            CreateRateLimitedSubject("bare", baselinePort), milliseconds);
+            $"{kind}: p99 put latency at half load",
+            CreateRateLimitedSubject("three", cluster.Nodes, GetFirstNodePort(cluster)),
+            CreateRateLimitedSubject("bare", [], baselinePort), milliseconds);
 
-        BenchmarkSubject CreateRateLimitedSubject(string name, int port)
+        BenchmarkSubject CreateRateLimitedSubject(string name, IReadOnlyList<RealNode> nodes, int port)
         {
             var load = new LoadGenerator(port, LoadRequests.BuildPut)
             {
                 RampUpDuration = TimeSpan.FromMilliseconds(200),
             };
-            return new BenchmarkSubject(name, length => load.RunAsync(length, full.Throughput / 2));
+            return new BenchmarkSubject(name, nodes, length => load.RunAsync(length, full.Throughput / 2));
         }
     }
 

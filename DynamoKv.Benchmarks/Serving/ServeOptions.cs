@@ -12,7 +12,6 @@ public sealed record ServeOptions
     private const int MinKeys = 1_000; // A batch or an etcd transaction must not wrap around the key space.
     private const int MaxRounds = 10_000;
     private const int MaxSeconds = 3_600;
-    private const int MaxDefaultWarmUpSeconds = 15;
     private const int MinNodes = 3; // Every key has three replicas.
     private const int MaxNodes = 32;
 
@@ -32,10 +31,11 @@ public sealed record ServeOptions
           --rounds N       Rounds per system, or per load for overload (default: 5)
           --seconds N      Seconds per round (default: 5)
           --quick          Changes the defaults to 3 rounds of 2 seconds
-          --warm-up N      Seconds of warm-up per system and workload (default: 45; for large, size and overload,
-                           three rounds but at most {MaxDefaultWarmUpSeconds})
+          --warm-up N      Seconds of warm-up per system and workload (default: until compilation takes less than
+                           {100 * ClusterWarmUp.MaxShare}% of the nodes' CPU time, but at most {ClusterWarmUp.MaxSeconds})
           --keys N         Number of keys for large, size and expiry (default: 1000000)
-          --workloads A,B  Workloads (default: all). For large and size: puts, gets, batches. For cpu: puts, gets.
+          --workloads A,B  Workloads (default: all). For cpu: puts, gets. For large, also batches.
+                           For size, also {Workload.BatchedGets.Name}.
                            For overload: {string.Join(", ", OverloadBenchmark.WorkloadNames)}
           --against A,B    Baselines for large: valkey, etcd, none, or the path of another build of DynamoKv, which is
                            a .dll, an executable or a script that ends with exec (default: valkey and etcd, if they
@@ -55,15 +55,8 @@ public sealed record ServeOptions
 
     public TimeSpan RoundDuration { get; private init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>
-    /// How long a new system runs before its first measurement. A system is slower until tiered compilation finishes,
-    /// and after 30 seconds the JIT can still use 10% of the CPU time.
-    /// </summary>
-    public TimeSpan WarmUp => SpecifiedWarmUp ?? TimeSpan.FromSeconds(45);
-
-    /// <summary>The warm-up per workload for a store that loading the keys has already warmed up in part.</summary>
-    public TimeSpan WarmUpAfterLoad =>
-        SpecifiedWarmUp ?? TimeSpan.FromSeconds(Math.Min(3 * RoundDuration.TotalSeconds, MaxDefaultWarmUpSeconds));
+    /// <summary>The duration of each warm-up, or null to warm up until the nodes have compiled their code.</summary>
+    public TimeSpan? WarmUp { get; private init; }
 
     public int Keys { get; private init; } = 1_000_000;
 
@@ -86,8 +79,6 @@ public sealed record ServeOptions
     public IReadOnlyList<int> ClusterSizes { get; private init; } = [3, 5, 9];
 
     public int SoakMinutes { get; private init; } = DefaultSoakMinutes;
-
-    private TimeSpan? SpecifiedWarmUp { get; init; }
 
     private IReadOnlyList<string>? WorkloadNames { get; init; }
 
@@ -148,7 +139,7 @@ public sealed record ServeOptions
         {
             "--rounds" => this with { Rounds = TakeNumber(1, MaxRounds) },
             "--seconds" => this with { RoundDuration = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
-            "--warm-up" => this with { SpecifiedWarmUp = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
+            "--warm-up" => this with { WarmUp = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
             "--keys" => this with { Keys = TakeNumber(MinKeys, KeySequence.MaxCount) },
             "--workloads" => this with { WorkloadNames = [.. TakeList().Distinct()] },
             "--against" => this with { Baselines = [.. TakeList().Where(name => name != "none")] },
@@ -210,7 +201,8 @@ public sealed record ServeOptions
 
     private static IReadOnlyList<string> GetWorkloadNames(string part) => part switch
     {
-        "large" or "size" => [.. Workload.All.Select(workload => workload.Name)],
+        "large" => [.. Workload.All.Select(workload => workload.Name)],
+        "size" => [.. NodeFootprintBenchmark.Workloads.Select(workload => workload.Name)],
         "overload" => OverloadBenchmark.WorkloadNames,
         "cpu" => [.. CpuPerOperationBenchmark.Loads.Select(load => load.Name)],
         _ => [],

@@ -12,10 +12,13 @@ public sealed record Workload(string Name, int Connections, int OperationsPerReq
 
     public static Workload Batches { get; } = new("batches", 8, 200);
 
+    public static Workload BatchedGets { get; } = Batches with { Name = "batched-gets" };
+
+    /// <summary>The workloads that are compared with other stores.</summary>
     public static IReadOnlyList<Workload> All { get; } = [Puts, Gets, Batches];
 
     /// <inheritdoc/>
     public override string ToString() => OperationsPerRequest == 1
         ? $"single {Name}, {Connections} connections"
-        : $"{Name} of {OperationsPerRequest} puts, {Connections} connections";
+        : $"batches of {OperationsPerRequest} {(this == BatchedGets ? "gets" : "puts")}, {Connections} connections";
 }

@@ -19,11 +19,11 @@ internal sealed class WorkloadRun(IBenchmarkStore store, LoadGenerator generator
     /// </summary>
     /// <param name="onRound">Called after each round of a store.</param>
     public static async Task MeasureAsync(
-        IReadOnlyList<WorkloadRun> runs, ServeOptions options, Action<WorkloadRun>? onRound = null)
+        IReadOnlyList<WorkloadRun> runs, ServeOptions options, ClusterWarmUp warmUp, Action<WorkloadRun>? onRound = null)
     {
-        foreach (var run in runs.Reverse())
+        foreach (var run in runs)
         {
-            await run.SendLoadAsync(options.WarmUpAfterLoad);
+            await run.WarmUpAsync(warmUp);
         }
 
         var meters = runs.Select(run => run.StartMeasuringCpu()).ToList();
@@ -41,6 +41,9 @@ internal sealed class WorkloadRun(IBenchmarkStore store, LoadGenerator generator
             run._cpuSeconds = meter?.Invoke().CpuSeconds;
         }
     }
+
+    private Task WarmUpAsync(ClusterWarmUp warmUp) =>
+        warmUp.RunAsync(store.Name, generator.Workload.Name, (store as DynamoKvStore)?.Nodes ?? [], SendLoadAsync);
 
     private Task<LoadRoundResult> SendLoadAsync(TimeSpan duration) => generator.RunAsync(duration);
 

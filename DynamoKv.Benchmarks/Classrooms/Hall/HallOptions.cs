@@ -26,6 +26,24 @@ internal sealed record HallOptions
           --quick             Shortens every pause to a tenth, to check that the lecture works
           --DynamoKv:KEY=V    A setting for the server, such as --DynamoKv:Limits:MaxClassMembers=500
           --followers N       Measures only the lag of N students (1 to 150) who follow a run
+
+        The server is a separate process. The teacher and the students use its pages over real, compressed
+        connections from one address, with 11 screen sizes, but do not draw them. Every lecture begins with arrival.
+          arrival    Within 20 s, each student loads the styles and scripts over six connections, and joins.
+                     The delay lasts until the student has joined.
+          slides     The teacher presses Next every 2 s, through six slides.
+                     The delay lasts until a student's page has the new slide.
+          vote       All students vote within 5 s. The delay lasts until the page confirms the vote.
+          lab        The class follows the Lab's four default pictures for 15 s. No delay is measured.
+          reconnect  The server is killed and restarted, and all pages reload at once.
+                     The delay lasts until the student is back in the class.
+          lessons    100 students open a lesson and take two steps, one every 10 s, while the teacher watches Teach.
+                     The delay lasts until the page has the next step.
+
+        An update is a render that changes a student's page. CPU time and memory are those of the server process,
+        and memory is the resident size at the end of a phase. A student is turned away if a request is refused, the
+        page loses its connection, or a response takes more than 60 s. A vote is lost unless the page confirms it and
+        the archive contains it, also after the restart. In either case, the command exits with 1.
         """;
 
     private const int MaxStudents = 1_000;

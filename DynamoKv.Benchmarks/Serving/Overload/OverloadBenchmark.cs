@@ -6,7 +6,7 @@ namespace DynamoKv.Benchmarks.Serving.Overload;
 /// Offers five durable nodes 1, 3 and 10 times the load that saturates them. Another build runs afterward with the
 /// same numbers of connections, and only this build gets verdicts.
 /// </summary>
-internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options)
+internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options, ClusterWarmUp warmUp)
 {
     private const int NodeCount = 5;
 
@@ -66,7 +66,7 @@ internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options)
             using var cluster = await ServeBenchmarkHelpers.StartBuildAsync(program, NodeCount, data, ConnectionLimit);
             foreach (var load in options.Select(ClusterLoads.All, load => load.Name))
             {
-                var generator = await WarmUpAsync(cluster, load);
+                var generator = await WarmUpAsync(cluster, name, load);
                 foreach (var cores in options.Cores)
                 {
                     Begin(cluster, name, load.Name, cores);
@@ -76,7 +76,7 @@ internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options)
 
             if (options.Select([OverloadLedger.Name], ledger => ledger).Count > 0)
             {
-                await WarmUpAsync(cluster, ClusterLoads.Puts);
+                await WarmUpAsync(cluster, name, ClusterLoads.Puts);
                 foreach (var cores in options.Cores)
                 {
                     Begin(cluster, name, OverloadLedger.Name, cores);
@@ -95,12 +95,14 @@ internal sealed class OverloadBenchmark(TextWriter writer, ServeOptions options)
         return (curves, ledgers);
     }
 
-    private async Task<ClusterLoadGenerator> WarmUpAsync(RealCluster cluster, ClusterLoad load)
+    private async Task<ClusterLoadGenerator> WarmUpAsync(RealCluster cluster, string build, ClusterLoad load)
     {
         Pin(cluster, cores: 2);
         await (load == ClusterLoads.Batches ? ClusterLoads.Gets : load).PrepareAsync(cluster); // For the side client.
         var generator = new ClusterLoadGenerator(cluster, load);
-        await RunAsync(cluster, load, generator, load.InitialConnections, options.WarmUpAfterLoad);
+        await warmUp.RunAsync(
+            build, load.Name, cluster.Nodes,
+            duration => RunAsync(cluster, load, generator, load.InitialConnections, duration));
         return generator;
     }
 

@@ -35,6 +35,10 @@ public sealed class ServeOptionsTests
     }
 
     [Fact]
+    public void Batched_gets_select_only_the_single_node() =>
+        Assert.Equal(["size"], Parse("large size --workloads batched-gets").Parts);
+
+    [Fact]
     public void Overload_accepts_its_options()
     {
         var options = Parse("overload --cores 1 --connections 40 --chart load.svg --against old/DynamoKv.Web.dll");
