@@ -1,3 +1,4 @@
+using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.RealRuns.Processes;
 

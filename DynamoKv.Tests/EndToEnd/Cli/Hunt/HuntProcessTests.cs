@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using DynamoKv.Tests.Cli.Run;
-using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Cli;
 
 namespace DynamoKv.Tests.Cli.Hunt;
 
@@ -42,7 +42,7 @@ public sealed class HuntProcessTests
     public async Task The_process_gets_the_settings_for_simulations_unless_the_user_tunes_the_runtime(
         string? variable, bool expected)
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "The test reads /proc.");
+        Requires.Linux("the /proc file system");
         using var workspace = new RunCommandWorkspace();
         using var process = StartHunt(workspace, variable);
         try

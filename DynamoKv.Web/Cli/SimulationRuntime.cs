@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.RealRuns.Processes;
 
-namespace DynamoKv.Web.Hosting;
+namespace DynamoKv.Web.Cli;
 
 /// <summary>Restarts the commands that only simulate, with runtime settings that suit them (docs/adr/0036).</summary>
 /// <remarks>

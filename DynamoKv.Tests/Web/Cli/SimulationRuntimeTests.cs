@@ -1,6 +1,6 @@
-using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Cli;
 
-namespace DynamoKv.Tests.Hosting;
+namespace DynamoKv.Tests.Cli;
 
 /// <summary>Tests which commands restart with the runtime settings for simulations, and with which values.</summary>
 public sealed class SimulationRuntimeTests
