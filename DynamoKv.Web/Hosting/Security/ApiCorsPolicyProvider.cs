@@ -53,7 +53,8 @@ internal sealed partial class ApiCorsPolicyProvider(IReadOnlyList<string> origin
             .SetPreflightMaxAge(PreflightLifetime)
             .Build();
 
-    // Matches the start of a key's path, or the whole path of a route without a key.
-    [GeneratedRegex(@"^/api/v1(/runs/[^/]+)?/((?<route>data/)|(?<route>[^/]+)/?\z)")]
+    // Matches the start of a key's path, or the whole path of a route without a key. A page must also be able to read
+    // the error for extra slashes at the start.
+    [GeneratedRegex(@"^/+api/v1(/runs/[^/]+)?/((?<route>data/)|(?<route>[^/]+)/?\z)")]
     private static partial Regex RouteRegex();
 }

@@ -250,6 +250,17 @@ public sealed class ClusterEndpointTests(SharedServer server)
     public async Task An_invalid_request_returns_problem_details(string path, int status, string expectedError) =>
         (await server.GetAsync(path)).AssertProblem(status, expectedError);
 
+    [Theory]
+    [InlineData("GET", "//api/v1/data/cart")]
+    [InlineData("PUT", "//api/v1/data/cart")]
+    [InlineData("GET", "///health/ready")]
+    public async Task Extra_slashes_before_an_API_path_return_400(string method, string path)
+    {
+        var address = server.Client.BaseAddress!.GetLeftPart(UriPartial.Authority) + path;
+
+        (await server.SendAsync(new HttpMethod(method), address, null)).AssertProblem(400, "more than one slash");
+    }
+
     [Fact]
     public async Task An_unsupported_method_returns_405_with_the_allowed_methods() =>
         (await server.PostAsync("/api/v1/ring", new { })).AssertProblem(405, "POST", "methods: GET");

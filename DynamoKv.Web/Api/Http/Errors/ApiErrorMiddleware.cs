@@ -17,7 +17,18 @@ internal sealed class ApiErrorMiddleware(RequestDelegate next, TimeProvider time
 
     public static bool IsApiPath(PathString path) => Array.Exists(ApiPathPrefixes, root => path.StartsWithSegments(root));
 
-    public Task InvokeAsync(HttpContext context) => IsApiPath(context.Request.Path) ? RunWithErrorHandlingAsync(context, ServeAsync) : next(context);
+    public Task InvokeAsync(HttpContext context)
+    {
+        var path = context.Request.Path;
+        if (path.Value is ['/', '/', ..] && IsApiPath(new PathString("/" + path.Value.TrimStart('/'))))
+        {
+            // A client would take 404 to mean that the key has no value.
+            return WriteErrorAsync(context, StatusCodes.Status400BadRequest,
+                "The path starts with more than one slash. Remove the slash at the end of the server's address.");
+        }
+
+        return IsApiPath(path) ? RunWithErrorHandlingAsync(context, ServeAsync) : next(context);
+    }
 
     /// <inheritdoc/>
     protected override (int Status, string Words) GetStatusAndMessage(Exception exception) => MapException(exception);
