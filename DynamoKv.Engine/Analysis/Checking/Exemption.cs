@@ -18,7 +18,7 @@ internal sealed record Exemption(string Title)
         new("A node that loses its disk needs a correct clock or a running peer.");
 
     /// <summary>Never applies to the production profile.</summary>
-    public static Exemption UnsafeHints { get; } = new("Older releases and the plain profile can lose hints.");
+    public static Exemption UnsafeHints { get; } = new("The plain profile can lose hints.");
 
     /// <summary>Real nodes have none of these settings.</summary>
     public static Exemption SimulatorSettings { get; } = new("Some simulator settings give up the guarantees.");
