@@ -7,6 +7,7 @@ FROM $SDK_IMAGE AS build
 WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/ docs/
+COPY examples/cart.py examples/
 COPY scenarios/ scenarios/
 COPY exercises/ exercises/
 COPY DynamoKv.Client/ DynamoKv.Client/

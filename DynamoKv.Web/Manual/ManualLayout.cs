@@ -8,6 +8,15 @@ internal sealed class ManualLayout(ImmutableArray<ManualSection> sections)
 {
     private const string Name = "DynamoKv manual";
 
+    /// <summary>manual.js reveals the box, which does not work without scripts.</summary>
+    private const string SearchBox = """
+        <form class="manual-search" role="search" hidden>
+        <input type="search" aria-label="Search the manual" placeholder="Search" aria-keyshortcuts="Control+K Meta+K"
+         autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go"><kbd aria-hidden="true"></kbd>
+        <div class="manual-results" tabindex="-1"><p role="status"></p><ol></ol></div>
+        </form>
+        """;
+
     public static string Encode(string text) => HtmlEncoder.Default.Encode(text);
 
     /// <param name="folder">The address of the manual's folder as seen from the page: empty, or ending in '/'.</param>
@@ -42,6 +51,7 @@ internal sealed class ManualLayout(ImmutableArray<ManualSection> sections)
             </details>
             <a class="manual-name" href="{manual}{ManualPaths.Index}">
             <img src="{application}favicon.svg" alt="" width="28" height="28"><b>DynamoKv</b> <span>Manual</span></a>
+            {SearchBox}
             <span class="manual-version">Version {Encode(BuildInfo.Current.Version)}</span>
             <a class="link-button" href="{application}">Open DynamoKv</a>
             </header>

@@ -11,6 +11,9 @@ internal sealed class ManualLinkResolver(IReadOnlySet<string> sources)
 
     private const string SourceFolder = "docs/";
 
+    /// <summary>The shipped programs from this folder of the repository keep their paths in the manual.</summary>
+    private const string ProgramFolder = "examples/";
+
     /// <summary>Stands for the repository's root when relative links are resolved. It is never requested.</summary>
     private static readonly Uri Repository = new("https://repository.invalid/");
 
@@ -20,9 +23,10 @@ internal sealed class ManualLinkResolver(IReadOnlySet<string> sources)
     /// <param name="source">The path of the Markdown file that contains the link.</param>
     public ManualLinkTarget Resolve(string source, string link)
     {
-        if (link.StartsWith(DefaultAddress, StringComparison.Ordinal))
+        if ((link + "/").StartsWith(DefaultAddress, StringComparison.Ordinal))
         {
-            return new ManualLinkTarget.Application(StaticSite.FormatSharedLink(link[DefaultAddress.Length..]));
+            var address = link[Math.Min(link.Length, DefaultAddress.Length)..];
+            return new ManualLinkTarget.Application(StaticSite.FormatSharedLink(address));
         }
 
         var target = new Uri(new Uri(Repository, SourceFolder + source), link);
@@ -32,8 +36,13 @@ internal sealed class ManualLinkResolver(IReadOnlySet<string> sources)
         }
 
         var path = Uri.UnescapeDataString(target.AbsolutePath[1..]);
-        return path.StartsWith(SourceFolder, StringComparison.Ordinal) && sources.Contains(path[SourceFolder.Length..])
-            ? new ManualLinkTarget.Shipped(ManualPaths.GetPublishedPath(path[SourceFolder.Length..]), target.Fragment)
+        return GetSourcePath(path) is { } shipped && sources.Contains(shipped)
+            ? new ManualLinkTarget.Shipped(ManualPaths.GetPublishedPath(shipped), target.Fragment)
             : new ManualLinkTarget.Unshipped(path);
     }
+
+    private static string? GetSourcePath(string repositoryPath) =>
+        repositoryPath.StartsWith(SourceFolder, StringComparison.Ordinal) ? repositoryPath[SourceFolder.Length..]
+        : repositoryPath.StartsWith(ProgramFolder, StringComparison.Ordinal) ? repositoryPath
+        : null;
 }

@@ -12,7 +12,15 @@ internal sealed record ManualPage(string Path, string Title, string Html)
 
     /// <summary>The links to whole files of the manual, in order.</summary>
     public ImmutableArray<ManualReference> References { get; init; } = [];
+
+    /// <summary>The page's text for the search, divided at its headings.</summary>
+    public ImmutableArray<ManualPassage> Passages { get; init; } = [];
 }
+
+/// <summary>The text from one heading to the next.</summary>
+/// <param name="Heading">The heading, or null for the page's introduction.</param>
+/// <param name="Lines">The plain text of each paragraph, table row and line of code.</param>
+internal sealed record ManualPassage(ManualHeading? Heading, ImmutableArray<string> Lines);
 
 /// <summary>A heading's anchor and plain text.</summary>
 internal sealed record ManualHeading(string Anchor, string Text);

@@ -20,9 +20,13 @@ internal sealed class ManualSite
         var pages = sources.Where(source => ManualPaths.IsMarkdown(source.Key))
             .Select(source => MarkdownPageRenderer.Render(source.Key, Encoding.UTF8.GetString(source.Value), links))
             .ToDictionary(page => page.Path);
+        PagePaths = [.. pages.Keys.Order(StringComparer.Ordinal)];
         _layout = new ManualLayout(ManualSection.FromIndex(pages));
         Files = sources.Where(source => !ManualPaths.IsMarkdown(source.Key))
             .Concat(pages.Values.Select(page => KeyValuePair.Create(page.Path, Render(page))))
+            .Concat(ManualRedirects.Targets.Keys
+                .Select(path => KeyValuePair.Create(path, Encoding.UTF8.GetBytes(ManualRedirects.Render(path)))))
+            .Append(KeyValuePair.Create(ManualSearchIndex.Path, ManualSearchIndex.Serialize(pages.Values)))
             .ToImmutableSortedDictionary(StringComparer.Ordinal);
     }
 
@@ -31,6 +35,9 @@ internal sealed class ManualSite
 
     /// <summary>The contents of each file, by its path in the manual's folder.</summary>
     public ImmutableSortedDictionary<string, byte[]> Files { get; }
+
+    /// <summary>The paths of the files that were rendered from Markdown.</summary>
+    public ImmutableArray<string> PagePaths { get; }
 
     /// <summary>Renders the page for an unknown address.</summary>
     /// <param name="folder">The absolute path of the manual's folder on the server, with a trailing slash.</param>

@@ -14,6 +14,9 @@ internal static class MarkdownExtensions
     {
         LiteralInline literal => literal.Content.ToString(),
         CodeInline code => code.Content,
+        AutolinkInline link => link.Url,
+        HtmlEntityInline entity => entity.Transcoded.ToString(),
+        LineBreakInline => " ",
         _ => "",
     };
 }

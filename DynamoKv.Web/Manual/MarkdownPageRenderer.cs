@@ -16,6 +16,7 @@ internal static class MarkdownPageRenderer
     public static ManualPage Render(string source, string markdown, ManualLinkResolver links)
     {
         var document = Markdown.Parse(markdown, Pipeline);
+        ExpandApplicationAutolinks(document, source, links);
         var title = document.OfType<HeadingBlock>().FirstOrDefault(heading => heading.Level == 1);
         var headings = ImmutableArray.CreateBuilder<ManualHeading>();
         var references = ImmutableArray.CreateBuilder<ManualReference>();
@@ -36,13 +37,28 @@ internal static class MarkdownPageRenderer
             }
         }
 
+        var passages = ManualSearchIndex.Split(document);
         ManualReadingAids.Annotate(document);
         var html = ManualReadingAids.FitWideContent(document.ToHtml(Pipeline));
         return new ManualPage(ManualPaths.GetPublishedPath(source), title?.GetPlainText() ?? source, html)
         {
             Headings = headings.ToImmutable(),
             References = references.ToImmutable(),
+            Passages = passages,
         };
+    }
+
+    // An autolink shows its address, whose host and port are wrong on most servers, so only the path remains.
+    private static void ExpandApplicationAutolinks(MarkdownDocument document, string source, ManualLinkResolver links)
+    {
+        foreach (var autolink in document.Descendants<AutolinkInline>().Where(link => !link.IsEmail).ToList())
+        {
+            if (links.Resolve(source, autolink.Url) is ManualLinkTarget.Application page)
+            {
+                var text = page.Address.Length == 0 ? "the start page" : new Uri(autolink.Url).PathAndQuery;
+                autolink.ReplaceBy(new LinkInline(autolink.Url, title: "").AppendChild(new LiteralInline(text)));
+            }
+        }
     }
 
     private static void Rewrite(LinkInline link, ManualLinkTarget target, string root)

@@ -45,7 +45,7 @@ public sealed class ManualBrowserTests(BrowserFixture fixture) : BrowserTest
         await AccessibilityAudit.AssertNoSeriousViolationsAsync(watched.Page);
 
         var problems = new List<string>();
-        foreach (var path in ManualSite.BuiltIn.Files.Keys.Where(path => Path.GetExtension(path) == ".html"))
+        foreach (var path in ManualSite.BuiltIn.PagePaths)
         {
             await watched.Page.GotoAsync($"{fixture.Address}/{ManualAddress.Folder}{path}");
             var found = await watched.Page.EvaluateAsync<string[]>(FindLayoutProblemsScript);

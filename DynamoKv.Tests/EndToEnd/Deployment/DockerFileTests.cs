@@ -20,7 +20,7 @@ public sealed class DockerFileTests
         ProblemAssert.None(copied.Where(path => !File.Exists(Repository.GetPath(path)) && !Directory.Exists(Repository.GetPath(path))));
         string[] needed = ["Directory.Build.props", "Directory.Packages.props", "DynamoKv.Client/", "DynamoKv.Engine/", "DynamoKv.Web/",
             .. GetExternalIncludes("DynamoKv.Engine"), .. GetExternalIncludes("DynamoKv.Web"),
-            "docs/"]; // DynamoKv.Web/Manual embeds the whole folder.
+            "docs/", "examples/cart.py"]; // DynamoKv.Web/Manual embeds these.
         ProblemAssert.None(needed.Where(path => !copied.Any(from => path == from || (from.EndsWith('/') && path.StartsWith(from, StringComparison.Ordinal)))));
     }
 

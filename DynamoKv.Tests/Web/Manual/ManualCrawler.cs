@@ -1,5 +1,7 @@
+using System.Net;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
+using DynamoKv.Web.Manual;
 using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Tests.Manual;
@@ -10,6 +12,13 @@ internal sealed class ManualCrawler(HttpClient client, Uri application)
 {
     private static readonly string[] AddressAttributes = ["href", "src", "srcset"];
 
+    /// <summary>The files that scripts load, and those that a server's pages do not need.</summary>
+    private static readonly string[] UnlinkedFiles =
+    [
+        "search-box.js", "search.js", "search-index.json", "lib/minisearch.js", "lib/minisearch-license.txt",
+        "redirect.js",
+    ];
+
     private readonly Uri _folder = new(application, ManualAddress.Folder);
     private readonly Dictionary<string, IHtmlDocument?> _pages = [];
 
@@ -18,7 +27,13 @@ internal sealed class ManualCrawler(HttpClient client, Uri application)
 
     public List<string> Problems { get; } = [];
 
-    public Task CrawlAsync() => VisitAsync(new Uri(_folder, "index.html"), "the start");
+    public async Task CrawlAsync()
+    {
+        foreach (var path in UnlinkedFiles.Concat(ManualRedirects.Targets.Keys).Prepend(ManualPaths.Index))
+        {
+            await VisitAsync(new Uri(_folder, path), "the start");
+        }
+    }
 
     private async Task VisitAsync(Uri target, string referrer)
     {
@@ -44,6 +59,13 @@ internal sealed class ManualCrawler(HttpClient client, Uri application)
     private async Task LoadAsync(string address, string referrer)
     {
         using var response = await client.GetAsync(address);
+        if (response is { StatusCode: HttpStatusCode.MovedPermanently, Headers.Location: { } location })
+        {
+            Files.Add(address[_folder.AbsoluteUri.Length..]);
+            await VisitAsync(new Uri(new Uri(address), location), address);
+            return;
+        }
+
         if (!response.IsSuccessStatusCode)
         {
             Problems.Add($"{referrer}: {address} returned {(int)response.StatusCode}");

@@ -41,6 +41,25 @@ public sealed class ManualServerTests(SharedServer server)
         Assert.Equal("/help/manual/index.html", (await server.GetAsync(path)).Headers["Location"]);
 
     [Theory]
+    [InlineData("operate/older-releases.html", "operate/upgrade.html")]
+    [InlineData("experiment/compare-real-runs.html", "experiment/real-runs.html")]
+    public async Task A_merged_page_redirects(string former, string current)
+    {
+        var response = await server.GetAsync($"/help/manual/{former}");
+
+        Assert.Equal((301, $"/help/manual/{current}"), (response.Status, response.Headers["Location"]));
+    }
+
+    [Fact]
+    public async Task The_Python_cart_is_served_as_text()
+    {
+        var response = await server.GetAsync("/help/manual/examples/cart.py");
+
+        Assert.Equal(File.ReadAllText(Repository.GetPath("examples/cart.py")), response.Text);
+        Assert.StartsWith("text/plain", response.Headers["Content-Type"], StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("operate/gone.html")]
     [InlineData("operate/install.html/")]
     [InlineData("adr/0004-dependencies.html")]

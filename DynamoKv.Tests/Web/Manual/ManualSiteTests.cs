@@ -1,3 +1,4 @@
+using System.Text.Json;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 using DynamoKv.Web.Manual;
@@ -26,9 +27,8 @@ public sealed class ManualSiteTests
         ("a blockquote br code div em h1 h2 h3 h4 hr img li ol p picture pre source span strong table tbody td th "
             + "thead tr ul").Split(' ');
 
-    private static readonly Lazy<Dictionary<string, IHtmlDocument>> Pages = new(() => ManualSite.BuiltIn.Files
-        .Where(file => Path.GetExtension(file.Key) == ".html")
-        .ToDictionary(file => file.Key, file => Parse(file.Value)));
+    private static readonly Lazy<Dictionary<string, IHtmlDocument>> Pages = new(() => ManualSite.BuiltIn.PagePaths
+        .ToDictionary(path => path, path => Parse(ManualSite.BuiltIn.Files[path])));
 
     [Fact]
     public void The_manual_has_exactly_the_pages_for_users()
@@ -74,9 +74,66 @@ public sealed class ManualSiteTests
     [InlineData("../example.yaml", "../example.yaml")]
     [InlineData("http://localhost:8080/lessons/gossip", "../../../lessons/gossip")]
     [InlineData("http://localhost:8080/lab/main?demo=join", "../../../lab/main#?demo=join")]
+    [InlineData("http://localhost:8080", "../../../")]
+    [InlineData("http://localhost:8081/lab", "http://localhost:8081/lab")]
+    [InlineData("../../examples/cart.py", "../examples/cart.py")]
     [InlineData("https://example.org/a.md", "https://example.org/a.md")]
     public void A_link_is_rewritten_to_its_published_target(string link, string expected) =>
         Assert.Equal(expected, Render($"[text]({link})").QuerySelector("main a")!.GetAttribute("href"));
+
+    [Theory]
+    [InlineData("http://localhost:8080/lab/main?k=a", "../../../lab/main#?k=a", "/lab/main?k=a")]
+    [InlineData("http://localhost:8080", "../../../", "the start page")]
+    [InlineData("https://example.org/a", "https://example.org/a", "https://example.org/a")]
+    public void An_autolink_to_the_application_names_no_host(string address, string target, string text)
+    {
+        var link = Render($"Open <{address}> now.").QuerySelector("main a")!;
+
+        Assert.Equal((target, $"Open {text} now."), (link.GetAttribute("href"), link.Parent!.TextContent));
+        Assert.Equal(text, link.TextContent);
+    }
+
+    [Fact]
+    public void No_link_names_a_local_server() => ProblemAssert.None(
+        from page in Pages.Value
+        from link in page.Value.QuerySelectorAll("a[href*='//localhost'], a[href*='//127.0.0.1']")
+        select $"{page.Key}: {link.OuterHtml}");
+
+    [Fact]
+    public void The_search_index_has_each_section_with_its_paragraphs_rows_and_code()
+    {
+        var site = CreateSite("""
+            First `--a`.
+
+            ## Ports &amp; hosts
+
+            - One
+              - Two
+
+            | Name | Value |
+            |---|---|
+            | Port | <b>80</b> |
+
+            ### Example
+
+                a --b
+                c
+            """);
+
+        var entries = JsonElement.Parse(site.Files[ManualSearchIndex.Path]).EnumerateArray().Select(entry =>
+            $"{entry.GetProperty("address")} ({entry.GetProperty("page")}, {entry.GetProperty("heading")}): "
+            + string.Join('/', entry.GetProperty("lines").EnumerateArray()));
+
+        Assert.Equal(
+            [
+                "run/install.html (Install, ): First --a.",
+                "run/install.html#ports--hosts (Install, Ports & hosts): One/Two/Name · Value/Port · 80",
+                "run/install.html#example (Install, Example): a --b/c",
+                "run/stop.html (Stop a <node>, ): ",
+                "start.html (Start, ): ",
+            ],
+            entries);
+    }
 
     [Theory]
     [InlineData("../adr/README.md#list")]
@@ -137,18 +194,20 @@ public sealed class ManualSiteTests
         }
     }
 
-    private static IHtmlDocument Render(string markdown)
+    private static IHtmlDocument Render(string markdown) => Parse(CreateSite(markdown).Files["run/install.html"]);
+
+    private static ManualSite CreateSite(string markdown)
     {
         var sources = new Dictionary<string, string>
         {
             ["README.md"] = Index,
             ["start.md"] = "# Start",
             ["example.yaml"] = "",
+            ["examples/cart.py"] = "",
             ["run/stop.md"] = "# Stop a `<node>`",
             ["run/install.md"] = $"# Install\n\n{markdown}",
         };
-        var site = new ManualSite(sources.ToDictionary(file => file.Key, file => Encoding.UTF8.GetBytes(file.Value)));
-        return Parse(site.Files["run/install.html"]);
+        return new ManualSite(sources.ToDictionary(file => file.Key, file => Encoding.UTF8.GetBytes(file.Value)));
     }
 
     private static IHtmlDocument Parse(byte[] html) => new HtmlParser().ParseDocument(Encoding.UTF8.GetString(html));

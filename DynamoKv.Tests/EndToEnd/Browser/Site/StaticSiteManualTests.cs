@@ -53,6 +53,23 @@ public sealed class StaticSiteManualTests(StaticSiteFixture fixture) : BrowserTe
         watched.AssertNoErrors();
     }
 
+    [Fact]
+    public async Task A_merged_page_redirects_to_its_section_and_the_search_works()
+    {
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture.Browser, fixture.Address);
+        var page = watched.Page;
+        string GetAddress(string path, string section) => $"{fixture.Address}/{ManualAddress.Of(path, section)}";
+
+        await page.GotoAsync(
+            GetAddress("operate/older-releases", "from-030"), new() { WaitUntil = WaitUntilState.Commit });
+
+        await Expect(page).ToHaveURLAsync(GetAddress("operate/upgrade", "from-030"));
+        await page.GetByRole(AriaRole.Searchbox).FillAsync("disk is full");
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(page).ToHaveURLAsync(GetAddress("operate/troubleshoot", "a-full-disk"));
+        watched.AssertNoErrors();
+    }
+
     private byte[] ReadManualFile(string path) =>
         File.ReadAllBytes(Path.Combine(fixture.Folder, ManualAddress.Folder, path));
 }
