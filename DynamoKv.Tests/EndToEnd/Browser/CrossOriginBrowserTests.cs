@@ -33,6 +33,17 @@ public sealed class CrossOriginBrowserTests(BrowserFixture fixture) : BrowserTes
     public Task Example_reports_an_invalid_request() => RunExampleAsync(example => example.CheckErrorAsync());
 
     [Fact]
+    public Task Example_keeps_the_latest_expiry() => RunExampleAsync(example => example.CheckExpiryAsync());
+
+    [Fact]
+    public Task Example_accepts_an_address_that_ends_in_a_slash() =>
+        RunExampleAsync(example => example.CheckTrailingSlashAsync());
+
+    [Fact]
+    public Task A_page_can_read_the_error_for_an_extra_slash() => OpenPageAsync(async (server, page) => Assert.Equal(
+        "400", await page.EvaluateAsync<string>(GetStatus, new[] { $"{server.Address}//api/v1/data/a", "{}" })));
+
+    [Fact]
     public Task Browser_allows_a_token_and_blocks_cookies_admin_routes_and_other_origins() =>
         OpenPageAsync(async (server, page) =>
         {
@@ -75,7 +86,7 @@ public sealed class CrossOriginBrowserTests(BrowserFixture fixture) : BrowserTes
         });
 
     private Task RunExampleAsync(Func<TagExample, Task> check) => OpenPageAsync((server, page) => check(new(
-        server, (key, tag) => page.EvaluateAsync<string>(CallExample, new[] { server.Address, key, tag }))));
+        server, (node, key, tag) => page.EvaluateAsync<string>(CallExample, new[] { node, key, tag }))));
 
     private async Task OpenPageAsync(Func<InterceptingServer, IPage, Task> test)
     {

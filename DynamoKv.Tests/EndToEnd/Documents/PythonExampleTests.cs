@@ -14,7 +14,7 @@ public sealed class PythonExampleTests : IDisposable
     private readonly InterceptingServer _server = new();
 
     private TagExample Example => new(
-        _server, (key, tag) => PythonProcess.RunAsync(TagExample.ReadCode("python") + Call, _server.Address, key, tag));
+        _server, (node, key, tag) => PythonProcess.RunAsync(TagExample.ReadCode("python") + Call, node, key, tag));
 
     [Fact]
     public Task Example_merges_siblings_and_ignores_a_tombstone() => Example.CheckSiblingsAsync();
@@ -27,6 +27,12 @@ public sealed class PythonExampleTests : IDisposable
 
     [Fact]
     public Task Example_reports_an_invalid_request() => Example.CheckErrorAsync();
+
+    [Fact]
+    public Task Example_keeps_the_latest_expiry() => Example.CheckExpiryAsync();
+
+    [Fact]
+    public Task Example_accepts_an_address_that_ends_in_a_slash() => Example.CheckTrailingSlashAsync();
 
     public void Dispose() => _server.Dispose();
 }

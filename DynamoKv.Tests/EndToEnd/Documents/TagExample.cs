@@ -5,8 +5,8 @@ namespace DynamoKv.Tests.Documents;
 
 /// <summary>What the manual promises about its function that adds a tag, in any language.</summary>
 /// <param name="server">The server that the example calls.</param>
-/// <param name="addTag">Calls the example with a key and a tag. Returns the joined tags, or the error message.</param>
-internal sealed class TagExample(InterceptingServer server, Func<string, string, Task<string>> addTag)
+/// <param name="call">Calls it with an address, a key and a tag. Returns the joined tags, or the error message.</param>
+internal sealed class TagExample(InterceptingServer server, Func<string, string, string, Task<string>> call)
 {
     private const string Key = "tags/50% ü?";
 
@@ -29,7 +29,7 @@ internal sealed class TagExample(InterceptingServer server, Func<string, string,
         await server.PutAsync(KeyPath + "?w=3", new { value = """["café","sun"]""", context = emptyContext });
         Assert.Equal(3, (await server.GetAsync(KeyPath))["siblings"].GetArrayLength());
 
-        Assert.Equal("café,dune,sea,sun", await addTag(Key, "dune"));
+        Assert.Equal("café,dune,sea,sun", await AddTagAsync(Key, "dune"));
 
         Assert.Equal(["café,dune,sea,sun"], await ReadSiblingsAsync());
     }
@@ -38,19 +38,19 @@ internal sealed class TagExample(InterceptingServer server, Func<string, string,
     {
         server.BeforeNextPut(() => server.PutAsync(KeyPath + "?w=3", new { value = """["sun"]""" }));
 
-        Assert.Equal("dune", await addTag(Key, "dune"));
+        Assert.Equal("dune", await AddTagAsync(Key, "dune"));
 
         Assert.Equal(["dune", "sun"], await ReadSiblingsAsync());
     }
 
     public async Task CheckTimeoutAsync()
     {
-        await addTag(Key, "sun");
+        await AddTagAsync(Key, "sun");
         string[]? beforeRetry = null;
         await server.TimeOutNextPutAsync(
             Key, afterward: () => server.BeforeNextPut(async () => beforeRetry = await ReadSiblingsAsync()));
 
-        Assert.Equal("dune,sun", await addTag(Key, "dune"));
+        Assert.Equal("dune,sun", await AddTagAsync(Key, "dune"));
 
         Assert.Equal([504], server.TimeoutStatuses);
         Assert.NotNull(beforeRetry);
@@ -63,8 +63,38 @@ internal sealed class TagExample(InterceptingServer server, Func<string, string,
         var longKey = new string('k', 2_000);
         var refusal = (await server.GetAsync(InterceptingServer.GetPath(longKey))).AssertProblem(400);
 
-        Assert.Equal(refusal["error"].GetString(), await addTag(longKey, "dune"));
+        Assert.Equal(refusal["error"].GetString(), await AddTagAsync(longKey, "dune"));
     }
+
+    public async Task CheckExpiryAsync()
+    {
+        var context = (await server.GetAsync(KeyPath)).Headers["X-Dynamo-Context"];
+        await server.PutAsync(KeyPath + "?w=3", new { value = """["sea"]""", context, ttl_seconds = 900 });
+        await server.PutAsync(KeyPath + "?w=3", new { value = """["sun"]""", context, ttl_seconds = 600 });
+        var expiries = await ReadExpiriesAsync();
+        Assert.Equal(2, expiries.OfType<double>().Distinct().Count());
+
+        await AddTagAsync(Key, "dune");
+
+        Assert.Equal(expiries.Max()!.Value, Assert.Single(await ReadExpiriesAsync())!.Value, tolerance: 0.001);
+
+        await server.PutAsync(KeyPath + "?w=3", new { value = """["forever"]""", context });
+        await AddTagAsync(Key, "dune");
+
+        Assert.Null(Assert.Single(await ReadExpiriesAsync()));
+    }
+
+    public async Task CheckTrailingSlashAsync() => Assert.Equal("dune", await call(server.Address + "/", Key, "dune"));
+
+    private Task<string> AddTagAsync(string key, string tag) => call(server.Address, key, tag);
+
+    private async Task<double?[]> ReadExpiriesAsync() =>
+    [
+        .. (await server.GetAsync(KeyPath + "?r=3"))["siblings"].EnumerateArray().Select(double? (sibling) =>
+            sibling.TryGetProperty("expires_at", out var time) && time.ValueKind == JsonValueKind.Number
+                ? time.GetDouble()
+                : null),
+    ];
 
     private async Task<string[]> ReadSiblingsAsync() =>
     [
