@@ -13,6 +13,19 @@ internal static class AnnotatedLabPicture
             element.style.cssText = style;
             return parent.appendChild(element);
           };
+          const findLabel = (pane, text) => {
+            const label = [...pane.querySelectorAll('svg text')].find(one => one.textContent.trim() === text);
+            if (!label) throw new Error(`The picture has no label "${text}".`);
+            const box = label.getBoundingClientRect();
+            return { x: box.left + box.width * .7, y: isTop ? box.top - 7 : box.bottom + 7 };
+          };
+          const findArc = (pane, box) => {
+            const distance = point => Math.hypot(point.x - box.left - box.width / 2, point.y - box.top);
+            return [...pane.querySelectorAll('path.band')]
+              .flatMap(path => Array.from({ length: 200 }, (_, step) =>
+                path.getPointAtLength(path.getTotalLength() * step / 200).matrixTransform(path.getScreenCTM())))
+              .reduce((best, point) => distance(point) < distance(best) ? point : best);
+          };
           const shell = document.querySelector('.shell');
           const [ink, paper] = shell.matches('.is-dark') ? ['#7fd8e0', '#0d1117'] : ['#00616b', '#fff'];
           const panes = [...document.querySelectorAll('.pane')].map(pane => pane.getBoundingClientRect());
@@ -23,11 +36,9 @@ internal static class AnnotatedLabPicture
             border-radius: 8px; padding: 0 6px; color: ${ink}; font-size: 16px; font-weight: 600; line-height: 1.25;
             text-align: center`, note.text));
           notes.forEach((note, index) => {
-            const label = [...document.querySelectorAll('.pane')[note.pane].querySelectorAll('svg text')]
-              .find(text => text.textContent.trim() === note.label);
-            if (!label) throw new Error(`Picture ${note.pane} has no label "${note.label}".`);
-            const [from, to] = [boxes[index].getBoundingClientRect(), label.getBoundingClientRect()];
-            const [x, y] = [to.left + to.width * .7, isTop ? to.top - 7 : to.bottom + 7];
+            const pane = document.querySelectorAll('.pane')[note.pane];
+            const from = boxes[index].getBoundingClientRect();
+            const { x, y } = note.label ? findLabel(pane, note.label) : findArc(pane, from);
             const dx = Math.min(Math.max(x, from.left + 12), from.right - 12) - x;
             const dy = (isTop ? from.bottom : from.top) - y;
             const mark = `position: fixed; z-index: 9001; left: ${x}px; top: ${y}px; background: ${ink}`;
@@ -38,19 +49,22 @@ internal static class AnnotatedLabPicture
         }
         """;
 
+    /// <summary>Replaces the label of a note that points at the ring's arcs, which have no text.</summary>
+    private const string NearestArc = "";
+
     private static readonly (Pane Pane, string Label, string Text)[] TopNotes =
     [
         (Pane.Ring, "3", "The first N nodes clockwise from the key are its replicas."),
         (Pane.Ring, "replica 3", "Yellow values are current. Gray ones are out of date."),
         (Pane.Ring, "Bob", "The selected request, here and on the right."),
         (Pane.Flow, "lost: receiver down", "Time runs to the right. A lost message ends in a cross."),
-        (Pane.Flow, "✓ OK after W = 2 acknowledgements", "The green numbers count responses toward W or R."),
+        (Pane.Flow, "2", "The green numbers count responses toward W or R."),
     ];
 
     private static readonly (Pane Pane, string Label, string Text)[] BottomNotes =
     [
         (Pane.Ring, "✓ W = 2 reached", "A and D formed the quorum. B did not respond."),
-        (Pane.Ring, "not a replica", "Each node owns the arcs that have its color."),
+        (Pane.Ring, NearestArc, "Each node owns the arcs that have its color."),
         (Pane.Clocks, "(D,2)", "An entry is filled where it is ahead of the sibling's."),
         (Pane.Merkle, "= 14 keys", "Where two replicas' hashes match, keys are skipped."),
         (Pane.Merkle, "B: milk", "Red hashes differ, and lead down to the key."),
