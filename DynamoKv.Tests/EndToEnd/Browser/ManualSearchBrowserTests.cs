@@ -102,9 +102,9 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
         await page.GetByRole(AriaRole.Searchbox).FillAsync("qqqqzzzz ((( \\ [*");
         await Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("No section matches");
 
-        await page.GetByRole(AriaRole.Searchbox).FillAsync("<iframe src");
-        await Expect(GetResults(page).First).ToContainTextAsync("<iframe");
-        await Expect(page.Locator("iframe")).ToHaveCountAsync(0);
+        await page.GetByRole(AriaRole.Searchbox).FillAsync("<folder> compact --id");
+        await Expect(page.Locator(".manual-results")).ToContainTextAsync("<folder>");
+        await Expect(page.Locator("folder")).ToHaveCountAsync(0);
         watched.AssertNoErrors();
     }
 

@@ -3,7 +3,7 @@ import MiniSearch from './lib/minisearch.js';
 
 const maxResults = 10;
 const maxQueryLength = 500;
-const rerankedResults = 50;
+const rerankedResults = 100;
 const excerptLength = 170;
 const excerptLead = 40;
 
