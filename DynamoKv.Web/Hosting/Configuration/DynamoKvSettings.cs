@@ -152,7 +152,8 @@ internal sealed class StorageSection
     [Range(1_000, 1_000_000)] public int? MemtableRows { get; init; }
 
     /// <summary>
-    /// A real node's memory, from 256MiB, effective until 2GiB. In a container, 75% of its limit counts as available.
+    /// A real node's memory budget, from 256MiB. More than 2GiB has no further effect. In a container, 75% of its
+    /// limit counts as available.
     /// Default: an eighth of the available memory, from 384MiB to 1GiB.
     /// </summary>
     public string? Memory { get; init; }
