@@ -156,7 +156,8 @@ export function watch(host, receiver, throttleInterval) {
     if (!width || !height) return;
     await invoke('Resize', Math.round(width), Math.round(height));
     host.dataset.ready = ''; // the layout is complete, so nodes can be dragged
-    requestAnimationFrame(() => { host.dataset.size = `${width}x${height}`; }); // the size that the drawn layout is for
+    // Records the size that the drawn layout is for. The call for an earlier size can return after that for a later one.
+    requestAnimationFrame(() => { if (width === size.width && height === size.height) host.dataset.size = `${width}x${height}`; });
   });
   const heightWatcher = watchRoom(diagram);
   resizeObserver.observe(diagram);
