@@ -19,9 +19,11 @@ internal static class TeacherTestActions
 
     public static async Task SelectDemoAsync(IPage page)
     {
-        await page.GetByRole(AriaRole.Combobox, new() { Name = ClassroomText.TopicLabel }).ClickAsync();
+        var topic = page.GetByRole(AriaRole.Combobox, new() { Name = ClassroomText.TopicLabel });
+        await topic.ClickAsync();
         await page.GetByRole(AriaRole.Option, new() { Name = ClassroomText.DemoTitle, Exact = true }).ClickAsync();
         await Expect(page.GetByRole(AriaRole.Listbox)).ToHaveCountAsync(0);
+        await Expect(topic).ToBeFocusedAsync(); // Otherwise, the returning focus could take the caller's next key.
     }
 
     public static async Task PresentDemoAsync(IPage page)
