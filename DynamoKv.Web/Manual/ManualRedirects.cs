@@ -1,6 +1,6 @@
 namespace DynamoKv.Web.Manual;
 
-/// <summary>Keeps the addresses of pages that were merged into others. The merged pages keep their headings.</summary>
+/// <summary>Keeps the addresses of pages that were merged into others.</summary>
 internal static class ManualRedirects
 {
     /// <summary>The current path of each former page, in the manual's folder.</summary>
