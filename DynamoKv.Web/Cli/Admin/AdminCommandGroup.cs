@@ -46,7 +46,7 @@ internal sealed class AdminCommandGroup : Command
 
     public static AdminCommand CreateRestoreCommand() => new("restore",
         "Merge a backup into a stopped node (--id, --data), or import an export into a running cluster (--url).",
-        BackupCommands.RestoreAsync,
+        RestoreCommand.RunAsync,
         CliOptions.CreateString("--file", "file", "Backup or export file to read, or - for standard input. Required."),
         CreateTextOption("--id", "Name of the stopped node. Required for a node backup."),
         CliOptions.CreateString("--data", "folder",

@@ -33,6 +33,9 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
 
     public bool WasRebuilding { get; private set; }
 
+    /// <summary>The node's <see cref="BackupOrigin.Cluster"/>, or null if the header does not state it.</summary>
+    public string? Cluster { get; private set; }
+
     /// <summary>The node's <see cref="BackupOrigin.Ring"/>, or null if the header does not state it.</summary>
     public string? Ring { get; private set; }
 
@@ -119,11 +122,15 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
             throw CreateLineError($"the backup belongs to node '{source}', not '{expected}'");
         }
 
-        if (cluster is not null && header.TryGetProperty(BackupLineFormatter.ClusterField, out _)
-            && ReadStringField(header, BackupLineFormatter.ClusterField) is var origin && origin != cluster)
+        if (header.TryGetProperty(BackupLineFormatter.ClusterField, out _))
+        {
+            Cluster = ReadStringField(header, BackupLineFormatter.ClusterField);
+        }
+
+        if (cluster is not null && Cluster is not null && Cluster != cluster)
         {
             throw CreateLineError(
-                $"the backup is from cluster {origin}, but this node belongs to cluster {cluster}. Check the file and "
+                $"the backup is from cluster {Cluster}, but this node belongs to cluster {cluster}. Check the file and "
                 + "the data folder. To merge the data of both clusters permanently, use --accept-other-cluster");
         }
 

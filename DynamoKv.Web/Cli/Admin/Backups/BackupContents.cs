@@ -18,12 +18,23 @@ internal readonly record struct BackupContents(long Rows, bool MayLackWrites)
     /// <inheritdoc cref="BackupReader.HasRingChanged"/>
     public bool HasRingChanged { get; init; }
 
+    /// <inheritdoc cref="BackupReader.CreatedAt"/>
+    public Instant? CreatedAt { get; init; }
+
+    /// <inheritdoc cref="BackupReader.Cluster"/>
+    public string? Cluster { get; init; }
+
+    public bool IsSetAside { get; init; }
+
     public static BackupContents From(BackupReader reader, long rows) =>
         new(rows, reader.WasRebuilding || HasSkippedRows(reader, rows))
         {
             Ring = reader.Ring,
             ReplicationFactor = reader.ReplicationFactor,
             HasRingChanged = reader.HasRingChanged,
+            CreatedAt = reader.CreatedAt,
+            Cluster = reader.Cluster,
+            IsSetAside = reader.IsSetAside,
         };
 
     /// <summary>Returns true if the file lacks rows that the node had.</summary>

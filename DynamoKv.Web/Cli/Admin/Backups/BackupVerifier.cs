@@ -17,7 +17,7 @@ internal static class BackupVerifier
         {
             return call.HasOption("export")
                 ? throw new SettingException($"{path} is a folder, not an export. Omit --export.")
-                : await VerifyFolderAsync(call, Path.GetFullPath(path));
+                : await CheckFolderAsync(call, Path.GetFullPath(path));
         }
 
         using var input = await BackupInput.OpenAsync(call, path);
@@ -44,9 +44,17 @@ internal static class BackupVerifier
         });
     }
 
-    private static async Task<int> VerifyFolderAsync(AdminCommandContext call, string folder)
+    private static async Task<int> CheckFolderAsync(AdminCommandContext call, string folder)
     {
-        var manifest = BackupManifest.Read(folder);
+        var files = await VerifyFolderAsync(call, folder, BackupManifest.Read(folder));
+        return await ClusterBackup.PrintSummaryAsync(call, "whole", [.. files.Select(file => file.Rows)], folder);
+    }
+
+    /// <summary>Verifies the files that a manifest lists, and returns their contents in the same order.</summary>
+    /// <exception cref="RequestRejectedException">A file is damaged, or writes may be missing.</exception>
+    public static async Task<List<BackupContents>> VerifyFolderAsync(
+        AdminCommandContext call, string folder, BackupManifest manifest)
+    {
         var (files, problems, incomplete) = (new List<BackupContents>(), new List<string>(), new List<string>());
         foreach (var part in manifest.Members)
         {
@@ -75,7 +83,7 @@ internal static class BackupVerifier
 
         await call.WarnAsync(coverage.Describe());
         return problems.Count == 0
-            ? await ClusterBackup.PrintSummaryAsync(call, "whole", [.. files.Select(file => file.Rows)], folder)
+            ? files
             : throw new RequestRejectedException(string.Join(
                 Environment.NewLine, [.. problems,
                     $"Intact files: {files.Count} of {files.Count + problems.Count}. "
@@ -105,7 +113,9 @@ internal static class BackupVerifier
         : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, LineFile.Read(file))
         : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
-    private static BackupContents Verify(AdminCommandContext call, string file, IEnumerable<string> lines)
+    /// <summary>Verifies a node's backup, and warns if it is incomplete.</summary>
+    /// <exception cref="RequestRejectedException">The file is damaged, or lacks rows.</exception>
+    public static BackupContents Verify(AdminCommandContext call, string file, IEnumerable<string> lines)
     {
         try
         {
