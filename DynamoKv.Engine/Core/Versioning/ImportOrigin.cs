@@ -12,11 +12,14 @@ internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot
     private const string Prefix = "DynamoKv-Import: ";
 
     /// <summary>Returns null if the version has no origin.</summary>
-    public static ImportOrigin? Read(Sibling version)
+    public static ImportOrigin? Read(Sibling version) => Read(version.Metadata);
+
+    /// <summary>Returns null if the metadata has no origin.</summary>
+    public static ImportOrigin? Read(string metadata)
     {
-        var length = MeasureLine(version.Metadata);
+        var length = MeasureLine(metadata);
         return length > 0
-            && version.Metadata[Prefix.Length..(length - 1)].Split(' ') is [var written, var current, var dotText]
+            && metadata[Prefix.Length..(length - 1)].Split(' ') is [var written, var current, var dotText]
             && double.TryParse(written, CultureInfo.InvariantCulture, out var writtenAt)
             && double.TryParse(current, CultureInfo.InvariantCulture, out var currentAt)
             ? new ImportOrigin(writtenAt, currentAt, Versioning.Dot.TryParse(dotText, out var dot) ? dot : null)
@@ -25,6 +28,16 @@ internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot
 
     /// <summary>Returns the metadata as the client wrote it.</summary>
     public static string RemoveFrom(string metadata) => metadata[MeasureLine(metadata)..];
+
+    /// <summary>Returns true if a live version has the given content, apart from origins and expiry.</summary>
+    public static bool HasSameContent(Sibling version, WriteContent content) =>
+        !version.IsTombstone && version.ContentType == content.ContentType
+        && RemoveFrom(version.Metadata) == RemoveFrom(content.Metadata)
+        && version.Value.Span.SequenceEqual(content.Value.Span);
+
+    /// <summary>Returns true if a stored version was imported as another sibling of the same exported key.</summary>
+    public bool IsSiblingOf(Sibling version) =>
+        Read(version) is { } other && other.CurrentAt == CurrentAt && other != this;
 
     /// <summary>Adds the origin, unless the metadata would then exceed its size limit.</summary>
     public WriteContent AddTo(WriteContent content)

@@ -202,7 +202,7 @@ internal sealed class Coordinator
     private void Write(CoordinatedOperation operation, WriteIntent write)
     {
         if (operation.Request.Options.OnlyIfUnchanged
-            && _hintManager.MergeWithHints(_localReplica.Read(operation.Key) ?? SiblingSet.Empty, operation.Key) is var held && !held.IsCoveredBy(write.Context))
+            && _hintManager.MergeWithHints(_localReplica.Read(operation.Key) ?? SiblingSet.Empty, operation.Key) is var held && !IsUnchanged(held, write))
         {
             var notContacted = Participation.NotAsked(operation.Replicas.Nodes, operation.Quorum.W);
             _responseRouter.Complete(operation, new ClientResponse.Changed(operation.Id, _scope.Self, notContacted, new CausalContext(held.Context, _scope.Self)));
@@ -212,6 +212,11 @@ internal sealed class Coordinator
         // The ring may have changed during a preceding read.
         _writeCoordinator.Start(_replicaSelector.IsOutdated(operation) ? _replicaSelector.ReselectReplicas(operation) : operation, write);
     }
+
+    // An import writes a key's siblings one at a time with the same context, so its own writes are not a change.
+    private static bool IsUnchanged(SiblingSet held, WriteIntent write) => held.IsCoveredBy(write.Context)
+        || (ImportOrigin.Read(write.Content.Metadata) is { } origin
+            && SiblingSet.Of(held.Siblings.Where(version => !origin.IsSiblingOf(version))).IsCoveredBy(write.Context));
 
     // A concurrent put-if-absent may have stored a value during this operation's read.
     private bool HasLocalLiveValue(Key key) => _localReplica.Read(key)?.AsOf(_scope.WallTime).HasLiveValue == true;
