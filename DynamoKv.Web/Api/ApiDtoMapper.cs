@@ -9,6 +9,8 @@ internal static class ApiDtoMapper
 {
     public static double ToSeconds(Instant instant) => instant.Microseconds / 1_000_000.0;
 
+    public static Instant FromSeconds(double seconds) => new((long)Math.Round(seconds * 1_000_000));
+
     /// <summary>
     /// Converts a vector clock to a map of counters. A node's newest incarnation is keyed by the node name, and older
     /// incarnations by "node/incarnation".

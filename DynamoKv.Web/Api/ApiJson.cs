@@ -60,6 +60,7 @@ namespace DynamoKv.Web.Api;
 [JsonSerializable(typeof(ClockComparisonAnswer))]
 [JsonSerializable(typeof(ExportedKey))]
 [JsonSerializable(typeof(ExportErrorLine))]
+[JsonSerializable(typeof(ImportChange))]
 [JsonSerializable(typeof(ImportProblem))]
 [JsonSerializable(typeof(ImportSummary))]
 [JsonSerializable(typeof(Dictionary<string, string>))]

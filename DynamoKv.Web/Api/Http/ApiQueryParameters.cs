@@ -44,9 +44,6 @@ internal static class ApiQueryParameters
         "Returns only keys that start with this prefix (case-sensitive).");
     public static readonly QueryParameter AllowPartial = new("partial", ApiValueKind.Flag,
         "If true, returns the readable data, even if members do not respond or rows are corrupt.");
-    public static readonly QueryParameter Overwrite = new(
-        "overwrite", ApiValueKind.Flag,
-        "Whether the import overwrites keys that have been updated or deleted since the export. Default: true.");
     public static readonly QueryParameter Limit = new("limit", ApiValueKind.Number,
         "The maximum number of entries to return (1 to 1000). Default: 100.");
     public static readonly QueryParameter Cursor = new("cursor", ApiValueKind.Text,

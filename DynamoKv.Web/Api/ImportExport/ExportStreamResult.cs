@@ -19,10 +19,6 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
 
     private const int PageRows = 2_000;
 
-    // JSON escaping can expand one byte to six. Above this total size, a key's values are exported as base64 so that
-    // the line stays within the import limit.
-    private const int MaxTextBytes = ImportLine.MaxBytes / 8;
-
     public static IResult Create(ApiRequestContext call)
     {
         var coverage = new ExportCoverage(call.Session, call.LatestSnapshot);
@@ -84,7 +80,8 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
             if (pending is { } row)
             {
                 var position = new ExportPosition(++count, isLast);
-                lines.Write(ToExportedKey(row.Key, row.Versions, position), ApiJson.Default.ExportedKey);
+                var line = ExportLineFactory.Create(row.Key, row.Versions, session.Now, position);
+                lines.Write(line, ApiJson.Default.ExportedKey);
             }
 
             if (lines.NeedsFlush)
@@ -162,27 +159,5 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
         lines.Write(new ExportErrorLine(message), ApiJson.Default.ExportErrorLine);
         await lines.FlushAsync(http.RequestAborted);
         throw new ResponseAbortedException(message);
-    }
-
-    private ExportedKey ToExportedKey(Key key, SiblingSet versions, ExportPosition position)
-    {
-        var clock = versions.Context;
-        var mayBeText = versions.Siblings.Sum(sibling => (long)sibling.Value.Length) <= MaxTextBytes;
-        return new ExportedKey(key.Text, [.. versions.Siblings.Where(sibling => !sibling.IsTombstone).Select(sibling => ToExportedValue(sibling, mayBeText))])
-        {
-            Context = position.ToContext(clock.Count <= CausalContext.MaxEntries ? clock : VectorClock.Empty).Encode(),
-            ExportedAt = ApiDtoMapper.ToSeconds(session.Now),
-        };
-    }
-
-    private static ExportedValue ToExportedValue(Sibling sibling, bool mayBeText)
-    {
-        var (value, encoding) = mayBeText ? ApiDtoMapper.EncodeValue(sibling.Value) : ApiDtoMapper.EncodeAsBase64(sibling.Value);
-        return new ExportedValue(value, encoding, sibling.ContentType, ImportComparison.GetOriginalWriteTime(sibling))
-        {
-            Dot = sibling.Dot.ToString(),
-            Metadata = ImportOrigin.RemoveFrom(sibling.Metadata) is { Length: > 0 } metadata ? metadata : null,
-            ExpiresAt = sibling.ExpiresAt is { } due ? ApiDtoMapper.ToSeconds(due) : null,
-        };
     }
 }

@@ -119,7 +119,5 @@ internal static class ImportComparison
         stored.HasLiveValue ? ImportComparisonResult.Older : ImportComparisonResult.Deleted;
 
     private static bool HasSameContent(Sibling sibling, ImportedVersion version) =>
-        !sibling.IsTombstone && sibling.ContentType == version.Content.ContentType
-        && ImportOrigin.RemoveFrom(sibling.Metadata) == version.Content.Metadata
-        && sibling.Value.Span.SequenceEqual(version.Content.Value.Span);
+        ImportOrigin.HasSameContent(sibling, version.Content);
 }

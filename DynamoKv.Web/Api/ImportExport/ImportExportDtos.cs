@@ -54,6 +54,19 @@ internal sealed record ExportErrorLine(string Error)
 /// <summary>A line that could not be imported, and the reason.</summary>
 internal sealed record ImportProblem(long Line, string? Key, int Status, string Error);
 
+/// <summary>A key that an import would change, as listed by a dry run.</summary>
+[Description(
+    "The 'state' field says what has happened to the key in the cluster: 'overwritten', 'deleted' (or expired), "
+    + "'missing' if it has no tombstone either, or 'outdated' if an import with overwrite=false would update it. "
+    + "changed_at is the time of its latest version, in seconds on the cluster's clock.")]
+internal sealed record ImportChange(string Key, string State, double? ChangedAt)
+{
+    public const string Overwritten = "overwritten";
+    public const string Deleted = "deleted";
+    public const string Missing = "missing";
+    public const string Outdated = "outdated";
+}
+
 /// <summary>The summary line at the end of an import response.</summary>
 [Description(
     "The 'expired' field is the number of lines that were skipped because all their versions had expired. "
@@ -61,7 +74,7 @@ internal sealed record ImportProblem(long Line, string? Key, int Status, string 
     + "The 'skipped' field counts the lines that were not written because of overwrite=false.")]
 internal sealed record ImportSummary(bool Done, long Lines, long Imported, long Expired, long Failed, long ErrorsLeftOut, double Timestamp)
 {
-    /// <summary>Counts of lines that overwrote newer or possibly newer data. Omitted with overwrite=false.</summary>
+    /// <summary>Counts of lines that overwrote newer or possibly newer data, in a plain import.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportReplacements? Replaced { get; init; }
 
@@ -69,9 +82,13 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportSkips? Skipped { get; init; }
 
+    /// <summary>Counts of the lines that the period did not select. Present only with changed_from.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImportUnselected? Unselected { get; init; }
+
     /// <summary>
     /// The number of imported keys that may have been deleted after the export was taken. Present only with
-    /// overwrite=false.
+    /// overwrite=false or changed_from.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Description(
@@ -79,7 +96,26 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
         + "is older than the tombstone grace period, the cluster may no longer have a record of those deletes, so "
         + "every imported key that it has no record of is counted.")]
     public long? MaybeDeleted { get; init; }
+
+    /// <summary>True if nothing was written. Present only with dry_run=true.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? DryRun { get; init; }
+
+    /// <summary>The number of keys beyond the first 10,000 that a dry run would change but does not list.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? ChangesLeftOut { get; init; }
+
+    /// <summary>The identity of a real cluster, as in its backups. Present only with dry_run=true.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Cluster { get; init; }
 }
+
+/// <summary>Counts of lines that an import with changed_from did not write, by reason.</summary>
+[Description(
+    "'same' means that the cluster already has the values. 'before' means that the key has a version from before the "
+    + "period. 'after' means that the key was written or deleted after the period. 'missing' means that the key has "
+    + "neither a value nor a tombstone, so the time of its deletion is unknown.")]
+internal sealed record ImportUnselected(long Same, long Before, long After, long Missing);
 
 /// <summary>Counts of imported lines that overwrote data missing from the export.</summary>
 [Description(

@@ -33,15 +33,20 @@ internal static class ImportExportEndpoints
                 + "X-Dynamo-Complete reports whether they are enough. The X-Dynamo-Hints header reports the number of "
                 + "undelivered hints.", 400, 404, 503, 504)
             .WithMetadata(new AlternativeResponseSchemas(typeof(ExportErrorLine)));
-        routes.MapApi("POST", "/import", call => new ImportStreamResult(call), ApiQueryParameters.Overwrite)
+        routes.MapApi(
+                "POST", "/import", call => new ImportStreamResult(call), ImportParameters.Overwrite,
+                ImportParameters.DryRun, ImportParameters.ChangedFrom, ImportParameters.ChangedUntil,
+                ImportParameters.DeletedKeysMayReturn)
             .DescribeNdjson<ImportSummary>(ApiTag.Backup, "importData", "Import data",
                 "Imports lines in the export format. By default, every line is written, even if the key has been "
                 + "updated or deleted since the export. The 'replaced' field of the summary counts those keys. With "
                 + "overwrite=false, a line is skipped if the cluster already has its value, or if the key was updated "
                 + "or deleted after the exported value was written. An invalid line does not affect the others. The "
-                + "response has one line per error, followed by a summary line.", 400, 404, 409, 415, 503)
+                + "response has one line per error, then in a dry run one line per key that would change, and then a "
+                + "summary line.", 400, 404, 409, 415, 503)
             .WithMetadata(
-                SkipsSnapshotRefresh.Instance, new AlternativeResponseSchemas(typeof(ImportProblem)),
+                SkipsSnapshotRefresh.Instance,
+                new AlternativeResponseSchemas(typeof(ImportProblem), typeof(ImportChange)),
                 new RequestBodyMetadata(IsRequired: true, NdjsonContentType, ImportLineSchema.Create))
             .RequireAuthorization(AccessPolicies.Write);
     }

@@ -14,6 +14,9 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>The export time in seconds on the source cluster's clock, or null if not specified.</summary>
     public double? ExportedAt { get; init; }
 
+    /// <summary>The latest write or export time in the line, or null if it has none.</summary>
+    public double? CurrentAt => Versions[0].CurrentAt;
+
     public const int MaxSiblings = 100;
 
     /// <summary>The maximum size of a line, which must hold all siblings of a key.</summary>
@@ -52,6 +55,10 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         line.RejectUnknownFields([.. LineFields, "siblings"]);
         return Create(key, ReadVersions(siblings), line);
     }
+
+    /// <summary>Returns the unexpired versions, each with its origin and its remaining time to live.</summary>
+    public List<WriteContent> GetContentsAt(Instant now) =>
+        [.. Versions.Select(version => version.GetContentAt(now)).OfType<WriteContent>()];
 
     private static ImportLine Create(Key key, IReadOnlyList<ImportedVersion> versions, JsonElement line)
     {

@@ -1,5 +1,5 @@
-using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Live.Overload;
@@ -13,12 +13,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
     /// <summary>The maximum number of errors listed in the response. Further errors are only counted.</summary>
     public const int MaxListedErrors = 1_000;
 
-    // Null if the import overwrites existing data unconditionally.
-    private readonly ConditionalImport? _conditionalImport = call.Query.GetOptionalFlag(ApiQueryParameters.Overwrite.Name) == false ? new ConditionalImport(call) : null;
-
-    // Overwrites can be counted only with dotted version vectors, which distinguish a write from the versions that it
-    // replaced.
-    private readonly ImportOverwriteCounter? _overwriteCounter = call.Session.Options.VersionMode == VersionMode.Dotted ? new ImportOverwriteCounter() : null;
+    private readonly ImportTarget _target = new(call);
     private readonly CurrentAccess _access = new(call.Http);
     private readonly List<ImportProblem> _errors = [];
     private long _lineCount;
@@ -29,6 +24,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
+        var mode = ImportParameters.SelectMode(call.Query, _target);
         ImportExportEndpoints.RequireNdjsonBody(httpContext.Request);
         var body = new NdjsonLineReader(IdleTimeoutBodyStream.Open(httpContext, call.Time), ImportLine.MaxBytes);
         var window = new ImportWindow(RecordOutcomeAsync);
@@ -39,7 +35,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             {
                 _lineCount++;
                 _access.Require(AccessScope.Write);
-                await StartLineAsync(window, body.LineNumber, line, stop.Token);
+                await StartLineAsync(mode, window, body.LineNumber, line, stop.Token);
             }
 
             await window.DrainAsync();
@@ -64,17 +60,18 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             await window.WaitForRemainingAsync();
         }
 
-        await WriteResponseAsync(httpContext);
+        await WriteResponseAsync(httpContext, mode);
     }
 
-    private Task StartLineAsync(ImportWindow window, long number, ReadOnlyMemory<byte>? bytes, CancellationToken stop)
+    private Task StartLineAsync(
+        IImportMode mode, ImportWindow window, long number, ReadOnlyMemory<byte>? bytes, CancellationToken stop)
     {
         try
         {
             var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLine.TooLongMessage);
             var line = ImportLine.Parse(text);
             return window.StartAsync(
-                new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(line, text.Length, stop));
+                new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(mode, line, text.Length, stop));
         }
         catch (ApiException problem)
         {
@@ -82,14 +79,14 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         }
     }
 
-    private async Task<ImportOutcome> ImportAsync(ImportLine line, int bytes, CancellationToken stop)
+    private async Task<ImportOutcome> ImportAsync(IImportMode mode, ImportLine line, int bytes, CancellationToken stop)
     {
         var (limiter, weight) = (call.StreamLimiter, WorkWeights.FromBytes(bytes));
         await (limiter?.AcquireForStreamAsync(weight, stop) ?? Task.CompletedTask);
         try
         {
             _access.Require(AccessScope.Write); // The token may have been revoked while the line waited.
-            return await (_conditionalImport?.ImportLineAsync(line) ?? PutAsync(line));
+            return await mode.ImportLineAsync(line);
         }
         finally
         {
@@ -112,34 +109,6 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         }
     }
 
-    /// <summary>
-    /// Writes all versions in a line. The first write has no context. Later writes use an empty context, so that they
-    /// become siblings of the first.
-    /// </summary>
-    private async Task<ImportOutcome> PutAsync(ImportLine line)
-    {
-        var isFirst = true;
-        foreach (var content in line.Versions.Select(version => version.GetContentAt(call.Session.Now)).OfType<WriteContent>())
-        {
-            var context = isFirst ? null : new CausalContext(VectorClock.Empty, null);
-            var response = await call.StreamClient.SubmitAsync(
-                new ClientRequest.Put(default, line.Key, RequestOptions.None, content, context, OnlyIfAbsent: false), call.CancellationToken);
-            if (response is not ClientResponse.Written written)
-            {
-                var (status, error) = FailedResponses.Describe(response);
-                throw new ApiException(status, error);
-            }
-
-            if (isFirst)
-            {
-                _overwriteCounter?.RecordWrite(line, written);
-                isFirst = false;
-            }
-        }
-
-        return isFirst ? ImportOutcome.Expired : ImportOutcome.Imported;
-    }
-
     private void RecordError(ImportProblem problem)
     {
         _failedCount++;
@@ -149,19 +118,27 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         }
     }
 
-    private async Task WriteResponseAsync(HttpContext http)
+    private async Task WriteResponseAsync(HttpContext http, IImportMode mode)
     {
+        var cluster = _target.IsDryRun && http.RequestServices.GetService<INodeHost>() is { } host
+            ? await host.LookAsync(node => BackupOrigin.FromNode(node).Cluster, http.RequestAborted)
+            : null;
         http.Response.ContentType = ImportExportEndpoints.NdjsonContentType;
         http.Response.Headers.CacheControl = "no-store";
         using var lines = new NdjsonWriter(http.Response.BodyWriter);
         _errors.ForEach(problem => lines.Write(problem, ApiJson.Default.ImportProblem));
+        foreach (var change in _target.Changes)
+        {
+            lines.Write(change, ApiJson.Default.ImportChange);
+        }
+
         var summary = new ImportSummary(_failedCount == 0, _lineCount, _importedCount, _expiredCount, _failedCount, _failedCount - _errors.Count, call.UnixTimeNow)
         {
-            Replaced = _conditionalImport is null ? _overwriteCounter?.Counts : null,
-            Skipped = _conditionalImport?.SkipCounts,
-            MaybeDeleted = _conditionalImport?.MaybeDeletedCount,
+            DryRun = _target.IsDryRun ? true : null,
+            ChangesLeftOut = _target.IsDryRun ? _target.ChangesLeftOut : null,
+            Cluster = cluster,
         };
-        lines.Write(summary, ApiJson.Default.ImportSummary);
+        lines.Write(mode.AddCounts(summary), ApiJson.Default.ImportSummary);
         await lines.FlushAsync(http.RequestAborted);
     }
 }

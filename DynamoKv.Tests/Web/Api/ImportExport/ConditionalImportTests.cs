@@ -28,6 +28,32 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
         Assert.Empty(await ReadValuesAsync(run, "my/gone"));
     }
 
+    [Theory]
+    [InlineData("changed_from=0&overwrite=false", "omit 'overwrite=false'")]
+    [InlineData("changed_until=0", "requires 'changed_from'")]
+    [InlineData("deleted_keys_may_return=true", "requires 'changed_from'")]
+    [InlineData("changed_from=0&changed_until=99999999999", "current time")]
+    [InlineData("changed_from=NaN", "number of seconds")]
+    public async Task An_invalid_period_is_rejected(string query, string expected)
+    {
+        var line = ServerFixture.CreateTextContent("""{"key":"a","value":"b"}""", NdjsonMediaType);
+
+        var response = await server.SendAsync(HttpMethod.Post, $"{server.CreateIsolatedRun()}/import?{query}", line);
+
+        response.AssertProblem(400, expected);
+    }
+
+    [Fact]
+    public async Task A_line_that_was_exported_after_the_period_began_is_rejected()
+    {
+        var run = server.CreateIsolatedRun();
+        var export = ServerFixture.CreateTextContent(await ExportThenChangeAsync(run), NdjsonMediaType);
+
+        var summary = ParseLastLine(await server.SendAsync(HttpMethod.Post, run + "/import?changed_from=0", export));
+
+        Assert.Equal((0, 4), (GetCount(summary, "imported"), GetCount(summary, "failed")));
+    }
+
     [Fact]
     public async Task Import_falls_back_to_timestamps_when_the_export_has_no_version_metadata()
     {

@@ -1,0 +1,67 @@
+using DynamoKv.Engine.DataApi;
+
+namespace DynamoKv.Web.Api.ImportExport;
+
+/// <summary>Defines the query parameters of an import, and selects its mode from them.</summary>
+internal static class ImportParameters
+{
+    public static readonly QueryParameter Overwrite = new(
+        "overwrite", ApiValueKind.Flag,
+        "Whether the import overwrites keys that have been updated or deleted since the export. Default: true.");
+    public static readonly QueryParameter DryRun = new(
+        "dry_run", ApiValueKind.Flag,
+        "If true, the import writes nothing. It lists the keys that it would change, and returns the same counts.");
+    public static readonly QueryParameter ChangedFrom = new(
+        "changed_from", ApiValueKind.Decimal,
+        "Imports only the keys whose current versions, including tombstones, were all written from this time until "
+        + "changed_until. The time is in seconds on the cluster's clock.");
+    public static readonly QueryParameter ChangedUntil = new(
+        "changed_until", ApiValueKind.Decimal,
+        "The end of the period, in seconds on the cluster's clock. Default and maximum: the start of the request.");
+    public static readonly QueryParameter DeletedKeysMayReturn = new(
+        "deleted_keys_may_return", ApiValueKind.Flag,
+        "With changed_from, also imports the keys that have no tombstone, and whose time of deletion is unknown.");
+
+    public static IImportMode SelectMode(IQueryCollection query, ImportTarget target)
+    {
+        var overwrites = query.GetOptionalFlag(Overwrite.Name) ?? true;
+        var restoresMissingKeys = query.GetFlag(DeletedKeysMayReturn.Name);
+        var until = GetTime(query, ChangedUntil, target.Now);
+        if (GetTime(query, ChangedFrom, target.Now) is not { } from)
+        {
+            return until is not null || restoresMissingKeys
+                ? throw ApiException.BadRequest(
+                    $"The query parameter '{(until is null ? DeletedKeysMayReturn : ChangedUntil).Name}' requires "
+                    + $"'{ChangedFrom.Name}'.")
+                : overwrites ? new OverwritingImport(target) : new ConditionalImport(target);
+        }
+
+        if (!overwrites)
+        {
+            throw ApiException.BadRequest(
+                $"The query parameter '{ChangedFrom.Name}' replaces newer values, so omit '{Overwrite.Name}=false'.");
+        }
+
+        return from > until
+            ? throw ApiException.BadRequest($"'{ChangedFrom.Name}' must not be later than '{ChangedUntil.Name}'.")
+            : new UndoImport(target, new UndoRules(from, until ?? target.Now, restoresMissingKeys));
+    }
+
+    // A period that reached into the future would select the writes that clients make during the import.
+    private static Instant? GetTime(IQueryCollection query, QueryParameter parameter, Instant now)
+    {
+        if (query.GetText(parameter.Name) is not { } text)
+        {
+            return null;
+        }
+
+        var latest = ApiDtoMapper.ToSeconds(now);
+        return double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
+            && seconds >= 0 && seconds <= latest
+                ? ApiDtoMapper.FromSeconds(seconds)
+                : throw ApiException.BadRequest(string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The query parameter '{parameter.Name}' must be a number of seconds from 0 to the cluster's "
+                    + $"current time ({latest}), not '{InputExcerpt.Truncate(text)}'."));
+    }
+}

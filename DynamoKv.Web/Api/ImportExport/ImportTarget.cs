@@ -1,0 +1,74 @@
+using DynamoKv.Engine.DataApi;
+
+namespace DynamoKv.Web.Api.ImportExport;
+
+/// <summary>The cluster that an import reads and writes. A dry run lists the changes instead of writing them.</summary>
+internal sealed class ImportTarget(ApiRequestContext call)
+{
+    /// <summary>The maximum number of changes that a dry run lists. Further changes are only counted.</summary>
+    public const int MaxListedChanges = 10_000;
+
+    private readonly List<ImportChange> _changes = [];
+
+    public bool IsDryRun { get; } = call.Query.GetFlag(ImportParameters.DryRun.Name);
+
+    public Instant Now => call.Session.Now;
+
+    public NodeOptions Options => call.Session.Options;
+
+    public IEnumerable<ImportChange> Changes => _changes.OrderBy(change => Key.Of(change.Key), Utf8KeyOrder.Instance);
+
+    public long ChangesLeftOut { get; private set; }
+
+    /// <summary>Reads a key with a quorum that overlaps every write quorum.</summary>
+    /// <param name="isSloppy">Whether fallback nodes may respond, or null for the cluster's setting.</param>
+    public async Task<ClientResponse.Read> ReadAsync(Key key, bool? isSloppy = null)
+    {
+        var quorum = Options.Quorum;
+        var overlapping = Math.Min(quorum.N - quorum.W + 1, call.Client.Ring.Members.Length);
+        var options = new RequestOptions(Read: overlapping > quorum.R ? overlapping : null, IsSloppy: isSloppy);
+        var response = await call.StreamClient.SubmitAsync(
+            new ClientRequest.Get(default, key, options), call.CancellationToken);
+        return response as ClientResponse.Read ?? throw CreateError(response);
+    }
+
+    /// <summary>Sends a write. Returns null if the key does not satisfy the write's condition.</summary>
+    public async Task<ClientResponse.Written?> PutAsync(ClientRequest.Put put)
+    {
+        CoreInvariant.Assert(!IsDryRun, "a dry run must not write", put.Key);
+        return await call.StreamClient.SubmitAsync(put, call.CancellationToken) switch
+        {
+            ClientResponse.Written written => written,
+            ClientResponse.AlreadyExists or ClientResponse.Changed => null,
+            var failure => throw CreateError(failure),
+        };
+    }
+
+    /// <summary>Records a key that the import would change. Thread-safe.</summary>
+    /// <param name="liveState">The state to report if the key has a live value.</param>
+    public void ListChange(Key key, SiblingSet stored, string liveState = ImportChange.Overwritten)
+    {
+        var change = stored.IsEmpty
+            ? new ImportChange(key.Text, ImportChange.Missing, null)
+            : new ImportChange(
+                key.Text, stored.HasLiveValue ? liveState : ImportChange.Deleted,
+                ApiDtoMapper.ToSeconds(stored.Siblings.Max(version => version.WrittenAt)));
+        lock (_changes)
+        {
+            if (_changes.Count < MaxListedChanges)
+            {
+                _changes.Add(change);
+            }
+            else
+            {
+                ChangesLeftOut++;
+            }
+        }
+    }
+
+    private static ApiException CreateError(ClientResponse response)
+    {
+        var (status, error) = FailedResponses.Describe(response);
+        return new ApiException(status, error);
+    }
+}

@@ -1,0 +1,88 @@
+using DynamoKv.Engine.DataApi;
+
+namespace DynamoKv.Web.Api.ImportExport;
+
+/// <summary>Imports only the keys that were changed in a period, as selected by <see cref="UndoRules"/>.</summary>
+internal sealed class UndoImport(ImportTarget target, UndoRules rules) : IImportMode
+{
+    // A failed condition usually means a later write, which the next read shows. It can also mean that the coordinator
+    // has a version from the period that the read missed.
+    private const int MaxAttempts = 3;
+
+    private readonly long[] _skipCounts = new long[Enum.GetValues<UndoDecision>().Length];
+    private long _missingRestoredCount;
+
+    public ImportSummary AddCounts(ImportSummary summary) => summary with
+    {
+        Unselected = new(
+            _skipCounts[(int)UndoDecision.Same], _skipCounts[(int)UndoDecision.BeforePeriod],
+            _skipCounts[(int)UndoDecision.AfterPeriod], _skipCounts[(int)UndoDecision.Missing]),
+        MaybeDeleted = _missingRestoredCount,
+    };
+
+    public async Task<ImportOutcome> ImportLineAsync(ImportLine line)
+    {
+        if (line.CurrentAt >= ApiDtoMapper.ToSeconds(rules.From))
+        {
+            throw ApiException.BadRequest(
+                "The line was exported after the period began, so it may contain the mistake. Use an earlier export.");
+        }
+
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            if (await TryImportAsync(line) is { } outcome)
+            {
+                return outcome;
+            }
+        }
+
+        throw new ApiException(
+            StatusCodes.Status409Conflict,
+            "The key was not fully restored, because its replicas disagree, or because it has siblings and a replica "
+            + "runs a release before 0.10.0. Run the import again with the same period when every member is upgraded "
+            + "and has caught up.");
+    }
+
+    // Returns null if the key changed after the read.
+    private async Task<ImportOutcome?> TryImportAsync(ImportLine line)
+    {
+        var read = await target.ReadAsync(line.Key, isSloppy: false);
+        var now = target.Now;
+        var contents = line.GetContentsAt(now);
+        if (contents.Count == 0)
+        {
+            return ImportOutcome.Expired;
+        }
+
+        if (rules.Decide(read.Versions, contents, now) is not UndoDecision.Restore and var reason)
+        {
+            Interlocked.Increment(ref _skipCounts[(int)reason]);
+            return ImportOutcome.Skipped;
+        }
+
+        if (target.IsDryRun)
+        {
+            target.ListChange(line.Key, read.Versions);
+        }
+        else if (!await WriteAllAsync(UndoRules.CreateWrites(line.Key, contents, read.Context)))
+        {
+            return null;
+        }
+
+        Interlocked.Add(ref _missingRestoredCount, read.Versions.IsEmpty ? 1 : 0);
+        return ImportOutcome.Imported;
+    }
+
+    private async Task<bool> WriteAllAsync(IEnumerable<ClientRequest.Put> writes)
+    {
+        foreach (var write in writes)
+        {
+            if (await target.PutAsync(write) is null)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+}
