@@ -141,13 +141,21 @@ public sealed class ReleasedDataTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Exports))]
-    public async Task Imports_an_export_written_by_a_released_version(string commit)
+    public Task Imports_an_export_written_by_a_released_version(string commit) => AssertImportAsync(commit, "export");
+
+    [Slow]
+    [Theory]
+    [MemberData(nameof(Backups))]
+    public Task Imports_a_backup_written_by_a_released_version(string commit) =>
+        AssertImportAsync(commit, "backup", "--partial", "--accept-other-cluster");
+
+    private async Task AssertImportAsync(string commit, string kind, params string[] options)
     {
-        var file = ReleasedFiles.Unpack(commit, "export", _folder.Path);
+        var file = ReleasedFiles.Unpack(commit, kind, _folder.Path);
         await using var node = new AdminCommandFixture();
         await node.InitializeAsync();
 
-        var imported = await node.RunAsAdminAsync("restore", "--file", file, "--overwrite");
+        var imported = await node.RunAsAdminAsync(["restore", "--file", file, "--overwrite", .. options]);
 
         Assert.True(imported.Code == 0, imported.Errors);
         var rows = await WithTimeout(node.Host.LookAsync(replica => replica.Disk.Scan(null, 100), CancellationToken.None));

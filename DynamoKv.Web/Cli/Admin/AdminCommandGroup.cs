@@ -45,20 +45,29 @@ internal sealed class AdminCommandGroup : Command
             + "With --check, accept a backup that is intact but incomplete."));
 
     public static AdminCommand CreateRestoreCommand() => new("restore",
-        "Merge a backup into a stopped node (--id, --data), or import an export into a running cluster (--url).",
+        "Import a backup or an export into a running cluster (--url), or merge a backup into a stopped node (--id, "
+        + "--data).",
         RestoreCommand.RunAsync,
-        CliOptions.CreateString("--file", "file", "Backup or export file to read, or - for standard input. Required."),
-        CreateTextOption("--id", "Name of the stopped node. Required for a node backup."),
+        CliOptions.CreateString("--file", "path",
+            "Backup folder, backup file or export to read, or - for standard input. Required."),
+        CreateTextOption("--id", "Name of the stopped node."),
         CliOptions.CreateString("--data", "folder",
-            "Data folder of the stopped node. The database is <folder>/<id>/replica.db. Required for a node backup."),
-        CliOptions.CreateFlag(RestoreMessages.OverrideOption,
-            "Restore the backup even if doing so may bring back deleted keys "
-            + "whose tombstones have already been reaped."),
-        CliOptions.CreateFlag("--accept-other-cluster",
-            "Merge a node backup even if it is from another cluster than the node. This cannot be undone."),
+            "Data folder of the stopped node. The database is <folder>/<id>/replica.db."),
         CliOptions.CreateFlag("--overwrite",
-            "Import every key, even if it was updated or deleted after the export. "
-            + "By default, such keys are skipped."));
+            "Import keys even if they were updated or deleted after the file was written. "
+            + "By default, such keys are skipped."),
+        CliOptions.CreateString("--changed-from", "time",
+            "Import only the keys whose current versions were all written from this time on, such as "
+            + "2027-01-04T09:10Z. Requires --overwrite."),
+        CliOptions.CreateString("--changed-until", "time",
+            "End of the period. Default and maximum: the start of the command on the server's clock."),
+        CreateTextOption("--prefix", "Import only the keys that start with this text."),
+        CliOptions.CreateFlag("--dry-run", "List the keys that an import would change, and write nothing."),
+        CliOptions.CreateFlag("--partial", "Import a backup even if it may lack acknowledged writes."),
+        CliOptions.CreateFlag(RestoreMessages.OverrideOption,
+            "With --changed-from or a stopped node, also restore deleted keys whose tombstones have been reaped."),
+        CliOptions.CreateFlag("--accept-other-cluster",
+            "With --overwrite or a stopped node, accept a backup of another cluster."));
 
     // The common options are listed in the group's help, but they are accepted only after a subcommand.
     public override IEnumerable<CompletionItem> GetCompletions(CompletionContext context) =>

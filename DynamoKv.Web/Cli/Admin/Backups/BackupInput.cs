@@ -17,7 +17,8 @@ internal sealed class BackupInput(string name, string path, Stream? pipe, Tempor
 
     public BackupKind Kind => pipe is null ? BackupFileReader.DetectKind(path) : BackupKind.Node;
 
-    public static async Task<BackupInput> OpenAsync(AdminCommandContext call, string path)
+    /// <param name="isReadTwice">True to copy a piped node backup to a temporary file too.</param>
+    public static async Task<BackupInput> OpenAsync(AdminCommandContext call, string path, bool isReadTwice = false)
     {
         var name = path == "-" ? "(standard input)" : System.IO.Path.GetFullPath(path);
         var source = path == "-" ? call.Streams.OpenInput() : File.OpenRead(name);
@@ -31,7 +32,7 @@ internal sealed class BackupInput(string name, string path, Stream? pipe, Tempor
         var start = (await reader.ReadAtLeastAsync(BackupFileReader.HeaderPrefix.Length)).Buffer;
         var isNodeBackup = Encoding.UTF8.GetString(start).StartsWith(BackupFileReader.HeaderPrefix, StringComparison.Ordinal);
         reader.AdvanceTo(start.Start);
-        return isNodeBackup
+        return isNodeBackup && !isReadTwice
             ? new BackupInput(name, name, reader.AsStream())
             : await SpoolAsync(name, reader.AsStream(), call.GetOption("data") ?? call.DefaultDataFolder);
     }

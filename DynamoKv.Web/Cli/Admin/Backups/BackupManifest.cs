@@ -9,6 +9,9 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>The manifest entry for one member's backup file.</summary>
 internal sealed record BackupManifestEntry(string Node, string Address, string File, long Rows, string Sha256)
 {
+    /// <summary>Returns the path of the file, which is never outside the backup's folder.</summary>
+    public string GetPath(string folder) => Path.Combine(folder, Path.GetFileName(File));
+
     /// <summary>Returns a file's SHA-256 hash in lowercase hexadecimal.</summary>
     public static string ComputeSha256(string file)
     {

@@ -53,14 +53,14 @@ internal static class BackupVerifier
     /// <summary>Verifies the files that a manifest lists, and returns their contents in the same order.</summary>
     /// <exception cref="RequestRejectedException">A file is damaged, or writes may be missing.</exception>
     public static async Task<List<BackupContents>> VerifyFolderAsync(
-        AdminCommandContext call, string folder, BackupManifest manifest)
+        AdminCommandContext call, string folder, BackupManifest manifest, Action<SiblingSet>? inspectRow = null)
     {
         var (files, problems, incomplete) = (new List<BackupContents>(), new List<string>(), new List<string>());
         foreach (var part in manifest.Members)
         {
             try
             {
-                var contents = Verify(call, Path.Combine(folder, Path.GetFileName(part.File)), part.Sha256);
+                var contents = Verify(call, part.GetPath(folder), part.Sha256, inspectRow);
                 files.Add(contents);
                 if (contents.MayLackWrites)
                 {
@@ -92,7 +92,7 @@ internal static class BackupVerifier
 
     private static async Task<int> VerifyExportAsync(AdminCommandContext call, BackupInput input)
     {
-        var lines = await ClusterImport.ValidateFileAsync(input, errorSuffix: "");
+        var lines = await ExportImportSource.ValidateFileAsync(input, errorSuffix: "");
         if (lines.DescribeGap(input.Name) is { } gap)
         {
             throw new RequestRejectedException($"{gap} Export again, or use 'restore' to import the remaining lines.");
@@ -108,19 +108,27 @@ internal static class BackupVerifier
         return await ClusterBackup.PrintSummaryAsync(call, "readable", [lines.Count], input.Name);
     }
 
-    private static BackupContents Verify(AdminCommandContext call, string file, string sha256) =>
+    private static BackupContents Verify(
+        AdminCommandContext call, string file, string sha256, Action<SiblingSet>? inspectRow) =>
         !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
-        : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, LineFile.Read(file))
+        : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, LineFile.Read(file), inspectRow)
         : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
     /// <summary>Verifies a node's backup, and warns if it is incomplete.</summary>
     /// <exception cref="RequestRejectedException">The file is damaged, or lacks rows.</exception>
-    public static BackupContents Verify(AdminCommandContext call, string file, IEnumerable<string> lines)
+    public static BackupContents Verify(
+        AdminCommandContext call, string file, IEnumerable<string> lines, Action<SiblingSet>? inspectRow = null)
     {
         try
         {
             var reader = new BackupReader(node: null);
-            var rows = reader.ReadRows(lines).LongCount();
+            var rows = 0L;
+            foreach (var row in reader.ReadRows(lines))
+            {
+                inspectRow?.Invoke(row.Value);
+                rows++;
+            }
+
             if (RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows) is { } shortfall)
             {
                 var message = $"{Path.GetFileName(file)}: {shortfall}";

@@ -1,51 +1,137 @@
 using System.Net;
-using System.Net.Http.Headers;
-using DynamoKv.Web.Api.Http.Bodies;
+using System.Text.Json;
+using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
-/// <summary>Imports an export file into a running cluster.</summary>
+/// <summary>Imports a backup or an export into a running cluster.</summary>
 internal static class ClusterImport
 {
-    public static async Task<int> RunAsync(AdminCommandContext call, BackupInput input)
+    private const string ImportPath = "/api/v1/import";
+
+    /// <param name="needsClusterIdentity">True to refuse files from another cluster.</param>
+    /// <param name="open">Validates the files, which can take long, so the period's end is fixed first.</param>
+    public static async Task<int> RunAsync(
+        AdminCommandContext call, UndoPeriod? period, bool needsClusterIdentity, Func<Task<IImportSource>> open)
     {
-        var lines = await ValidateFileAsync(input, errorSuffix: " Nothing was imported."); // Validate all lines before sending any.
-
-        // Undoing a mistake imports chosen lines with --overwrite, and those look the same as a truncated export.
-        if (!call.HasOption("overwrite") && lines.DescribeGap(input.Name) is { } gap)
+        if (period is null && call.HasOption("deleted-keys-may-return"))
         {
-            await call.WarnAsync($"{gap} Importing the remaining lines.");
+            throw new SettingException(
+                $"An import uses {RestoreMessages.OverrideOption} only with --changed-from. Without a period, it "
+                + "always writes the keys that the cluster has no record of, so omit the option.");
         }
 
-        await using var source = BackupFileReader.Open(input.Path);
-        using var body = new StreamContent(source) { Headers = { ContentType = new MediaTypeHeaderValue(ImportExportEndpoints.NdjsonContentType) } };
-        using var response = await UploadAsync(call, body);
-        var responseLines = (await response.Content.ReadAsStringAsync()).TrimEnd('\n').Split('\n');
-        using var summary = System.Text.Json.JsonDocument.Parse(responseLines[^1]);
-        foreach (var problem in responseLines[..^1])
+        var needsServerState = period is not null || needsClusterIdentity || call.HasOption("dry-run");
+        var server = needsServerState ? await QueryServerAsync(call, period) : null;
+        period = period is null ? null : period with { Until = period.GetEnd(ApiDtoMapper.FromSeconds(server!.Timestamp)) };
+        var source = await open();
+        if (needsClusterIdentity)
         {
-            await call.Output.WriteLineAsync(problem);
+            await EnsureSameClusterAsync(call, source.Clusters, server!.Cluster);
         }
 
-        await ImportReport.PrintAsync(call, summary.RootElement);
-        var (processed, failed) = (summary.RootElement.GetProperty("lines").GetInt64(), summary.RootElement.GetProperty("failed").GetInt64());
-        return processed == lines.Count && failed == 0 ? ExitCodes.Success : ExitCodes.Failure;
+        var report = new ImportReport(call, source.Noun);
+        await report.PrintPeriodAsync(period);
+        var (summary, sent) = await SendAsync(call, source, CreateQuery(call, period), report);
+        var refused = source.RefusedKeyCount;
+        await report.PrintSummaryAsync(summary with
+        {
+            Done = summary.Done && refused == 0,
+            Lines = summary.Lines + refused,
+            Failed = summary.Failed + refused,
+        });
+        return summary.Lines == sent && summary.Failed + refused == 0 ? ExitCodes.Success : ExitCodes.Failure;
     }
 
-    private static async Task<HttpResponseMessage> UploadAsync(AdminCommandContext call, HttpContent body)
+    // An empty dry run reports the server's time and cluster. An older server rejects its query parameter.
+    private static async Task<ImportSummary> QueryServerAsync(AdminCommandContext call, UndoPeriod? period)
     {
-        const string ImportPath = "/api/v1/import";
-        if (call.HasOption("overwrite"))
-        {
-            return await call.Client.SendStreamingAsync(HttpMethod.Post, ImportPath, body);
-        }
-
         try
         {
-            return await call.Client.SendStreamingAsync(HttpMethod.Post, ImportPath + "?overwrite=false", body);
+            using var empty = new StringContent("", Encoding.UTF8, ImportExportEndpoints.NdjsonContentType);
+            var query = QueryString.Create(ImportParameters.DryRun.Name, "true");
+            return ReadSummary(call, (await PostAsync(call, query, empty))[^1]);
         }
         catch (RequestRejectedException rejection) when (rejection.Status == HttpStatusCode.BadRequest)
+        {
+            var (ability, alternative) = period is not null ? ("select keys by time", "")
+                : call.HasOption("dry-run") ? ("make a dry run", "")
+                : ("report which cluster it belongs to", ", or add --accept-other-cluster to skip that check");
+            throw new RequestRejectedException(
+                $"Nothing was imported, because {call.Client.Url} runs a release before 0.10.0, which cannot "
+                + $"{ability}. Upgrade the cluster{alternative}.");
+        }
+    }
+
+    private static Task EnsureSameClusterAsync(
+        AdminCommandContext call, IReadOnlyList<string?> sources, string? target) =>
+        sources.FirstOrDefault(cluster => cluster is not null && cluster != target) is { } other
+            ? throw new RestoreRefusedException(
+                $"The backup is from cluster {other}, but {call.Client.Url} belongs to "
+                + $"{(target is null ? "a cluster without an identity" : $"cluster {target}")}. Nothing was imported. "
+                + "Check --file and --url. To overwrite this cluster's values anyway, add --accept-other-cluster.")
+            : call.WarnAsync(sources.All(cluster => cluster is null)
+                ? "The backup does not state its cluster, so it cannot be checked against this one."
+                : null);
+
+    private static QueryString CreateQuery(AdminCommandContext call, UndoPeriod? period)
+    {
+        (QueryParameter Parameter, string? Value)[] values =
+        [
+            (ImportParameters.Overwrite, call.HasOption("overwrite") ? null : "false"),
+            (ImportParameters.DryRun, call.HasOption("dry-run") ? "true" : null),
+            (ImportParameters.ChangedFrom, FormatSeconds(period?.From)),
+            (ImportParameters.ChangedUntil, FormatSeconds(period?.Until)),
+            (ImportParameters.DeletedKeysMayReturn, call.HasOption("deleted-keys-may-return") ? "true" : null),
+        ];
+        return QueryString.Create(
+            values.Where(one => one.Value is not null).Select(one => KeyValuePair.Create(one.Parameter.Name, one.Value)));
+
+        static string? FormatSeconds(Instant? time) =>
+            time is { } instant ? ApiDtoMapper.ToSeconds(instant).ToString("F6", CultureInfo.InvariantCulture) : null;
+    }
+
+    private static async Task<(ImportSummary Summary, long Sent)> SendAsync(
+        AdminCommandContext call, IImportSource source, QueryString query, ImportReport report)
+    {
+        var prefix = call.GetOption("prefix") ?? "";
+        using var lines = source.ReadLines(prefix).GetEnumerator();
+        if (!lines.MoveNext())
+        {
+            throw new RestoreRefusedException(prefix.Length == 0 || source.RefusedKeyCount > 0
+                ? $"The {source.Noun} has no live key that can be imported, so nothing was imported."
+                : $"No key in the {source.Noun} starts with '{prefix}', so nothing was imported. "
+                    + "The prefix is matched literally and does not support wildcards.");
+        }
+
+        // A response lists a limited number of changes, so a dry run takes several requests.
+        var maxLines = call.HasOption("dry-run") ? ImportTarget.MaxListedChanges : long.MaxValue;
+        ImportSummary? total = null;
+        for (var (lastNumber, sent) = (0L, 0L); ;)
+        {
+            using var body = new ImportRequestBody(lines, lastNumber, maxLines);
+            var response = await UploadAsync(call, query, body);
+            await report.PrintLinesAsync(response[..^1], lastNumber);
+            var summary = ReadSummary(call, response[^1]);
+            total = total is null ? summary : ImportSummarySum.Add(total, summary);
+            (lastNumber, sent) = (body.LastNumber, sent + body.SentCount);
+            if (!body.HasMoreLines || summary.Lines != body.SentCount)
+            {
+                return (total, body.HasMoreLines ? sent + 1 : sent);
+            }
+        }
+    }
+
+    private static async Task<string[]> UploadAsync(AdminCommandContext call, QueryString query, HttpContent body)
+    {
+        try
+        {
+            return await PostAsync(call, query, body);
+        }
+        catch (RequestRejectedException rejection)
+            when (rejection.Status == HttpStatusCode.BadRequest && !call.HasOption("overwrite"))
         {
             // Invalid lines are reported in the body of a 200 response, so 400 means that the query was rejected.
             throw new RequestRejectedException(
@@ -55,25 +141,16 @@ internal static class ClusterImport
         }
     }
 
-    /// <summary>Validates and counts the lines of an export file.</summary>
-    public static async Task<ExportLineCounter> ValidateFileAsync(BackupInput input, string errorSuffix)
+    private static async Task<string[]> PostAsync(AdminCommandContext call, QueryString query, HttpContent body)
     {
-        var lines = new ExportLineCounter();
-        await using var source = BackupFileReader.Open(input.Path);
-        var reader = new NdjsonLineReader(source, ImportLine.MaxBytes) { ReportsLongLineAtOnce = true };
-        await foreach (var line in reader.ReadAsync(CancellationToken.None))
-        {
-            try
-            {
-                lines.Add(ImportLine.Parse(line ?? throw ApiException.BadRequest(ImportLine.TooLongMessage)));
-            }
-            catch (ApiException error)
-            {
-                throw new RestoreRefusedException(
-                    $"Line {reader.LineNumber} of {Path.GetFileName(input.Name)}: {error.Message}{errorSuffix}");
-            }
-        }
-
-        return lines;
+        using var response = await call.Client.SendStreamingAsync(HttpMethod.Post, ImportPath + query.Value, body);
+        return (await response.Content.ReadAsStringAsync()).TrimEnd('\n').Split('\n');
     }
+
+    private static ImportSummary ReadSummary(AdminCommandContext call, string line) =>
+        BackupFileReader.ReadField(line, "imported") is not null
+            ? JsonSerializer.Deserialize(line, ApiJson.Default.ImportSummary)!
+            : throw new RequestRejectedException(
+                $"The response from {call.Client.Url} is not the summary of an import. Check that the URL points to "
+                + "a DynamoKv server.");
 }

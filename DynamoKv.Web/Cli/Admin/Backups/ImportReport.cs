@@ -1,71 +1,105 @@
 using System.Text.Json;
+using DynamoKv.Web.Api;
+using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
-/// <summary>Prints how many rows an import wrote, replaced or skipped, and why.</summary>
-internal static class ImportReport
+/// <summary>Prints what an import wrote, replaced or skipped, and why.</summary>
+/// <param name="noun">The word for the imported file, such as "backup".</param>
+internal sealed class ImportReport(AdminCommandContext call, string noun)
 {
     private const string OverwriteAdvice = "Use --overwrite to replace the cluster's values.";
+    private const string SameData = "skipped because the cluster already has the same data.";
 
-    private static readonly (string Reason, string Sentence)[] SkipReasons =
-    [
-        ("same", "skipped because the cluster already has the same data."),
-        ("newer", "skipped because the cluster has a newer value, or an imported value of unknown age. "
-            + OverwriteAdvice),
-        ("deleted", "skipped because the key was deleted after the export."),
-        ("unknown", "skipped because the key already exists, and the export has no timestamp to show which value is "
-            + "newer. " + OverwriteAdvice),
-    ];
+    private bool IsDryRun => call.HasOption("dry-run");
 
-    private static readonly (string Reason, string Sentence)[] ReplacementReasons =
-    [
-        ("newer", "imported even though the key was updated or deleted after the export."),
-        ("unknown", "imported, replacing a different value that may have been newer."),
-    ];
+    /// <summary>Formats a key as a JSON string, so that its characters cannot break a line.</summary>
+    public static string Quote(string key) => $"\"{JsonEncodedText.Encode(key, ApiJson.RelaxedWriterOptions.Encoder)}\"";
 
-    public static async Task PrintAsync(AdminCommandContext call, JsonElement summary)
+    /// <summary>States the period before the import starts, so that an interrupted command can be repeated.</summary>
+    public Task PrintPeriodAsync(UndoPeriod? period) => call.WarnAsync(period is not { Until: { } until } ? null
+        : $"The period is from {UndoPeriod.FormatTime(period.From)} until {UndoPeriod.FormatTime(until)}. Every "
+            + $"change in the period {(IsDryRun ? "would be" : "is")} undone, whoever made it."
+            + (call.HasOption("changed-until")
+                ? ""
+                : $" To use the same period again, add --changed-until {UndoPeriod.FormatTime(until)}."));
+
+    /// <summary>Prints the errors and the changes in a response.</summary>
+    /// <param name="lineOffset">The number of lines in the earlier requests.</param>
+    public async Task PrintLinesAsync(IEnumerable<string> lines, long lineOffset)
+    {
+        foreach (var line in lines)
+        {
+            if (BackupFileReader.ReadField(line, "error") is not null)
+            {
+                var problem = JsonSerializer.Deserialize(line, ApiJson.Default.ImportProblem)!;
+                await PrintJsonAsync(problem with { Line = problem.Line + lineOffset });
+            }
+            else
+            {
+                await call.Output.WriteLineAsync(
+                    call.IsJsonOutput ? line : Format(JsonSerializer.Deserialize(line, ApiJson.Default.ImportChange)!));
+            }
+        }
+    }
+
+    public async Task PrintSummaryAsync(ImportSummary summary)
     {
         if (call.IsJsonOutput)
         {
-            await call.Output.WriteLineAsync(summary.GetRawText());
+            await PrintJsonAsync(summary);
             return;
         }
 
-        await call.Output.WriteLineAsync(FormatLine(summary, "imported", $"imported into {call.Client.Url}"));
-        if (GetCount(summary, "expired") > 0)
+        await call.Output.WriteLineAsync(Format(summary.Imported, $"imported into {call.Client.Url}"));
+        foreach (var (count, outcome) in ListOutcomes(summary))
         {
-            await call.Output.WriteLineAsync(FormatLine(summary, "expired", "skipped because the time to live had expired."));
+            if (count > 0)
+            {
+                await call.Output.WriteLineAsync(Format(count.Value, outcome));
+            }
         }
 
-        await PrintReasonsAsync(call, summary, "replaced", ReplacementReasons);
-        await PrintReasonsAsync(call, summary, "skipped", SkipReasons);
-        if (summary.TryGetProperty("maybe_deleted", out _) && GetCount(summary, "maybe_deleted") > 0)
-        {
-            await call.ErrorOutput.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"The cluster had no record of {GetCount(summary, "maybe_deleted")} of the "
-                + $"imported keys, and it may have reaped tombstones since the export. ")
-                + "If any of those keys had been deleted, they have now reappeared.");
-        }
+        await call.WarnAsync(summary.MaybeDeleted is not > 0 ? null : string.Create(
+            CultureInfo.InvariantCulture,
+            $"The cluster had no record of {summary.MaybeDeleted} of the imported keys, and it may have reaped "
+            + $"tombstones since the {noun}. If any of those keys had been deleted, they "
+            + $"{(IsDryRun ? "would reappear" : "have now reappeared")}."));
+        await call.WarnAsync(summary.Failed == 0 ? null : Format(summary.Failed, "left out because of the errors above."));
     }
 
-    /// <summary>Prints one line for each skip or overwrite reason whose reported count is nonzero.</summary>
-    private static async Task PrintReasonsAsync(
-        AdminCommandContext call, JsonElement summary, string name, (string Reason, string Sentence)[] reasons)
+    private static string Format(ImportChange change)
     {
-        if (!summary.TryGetProperty(name, out var counts))
-        {
-            return;
-        }
-
-        foreach (var (reason, message) in reasons.Where(one => GetCount(counts, one.Reason) > 0))
-        {
-            await call.Output.WriteLineAsync(FormatLine(counts, reason, message));
-        }
+        var time = change.ChangedAt is { } seconds ? UndoPeriod.FormatTime(ApiDtoMapper.FromSeconds(seconds)) : "-";
+        return $"{time,-27}  {change.State,-11}  {Quote(change.Key)}";
     }
 
-    private static string FormatLine(JsonElement counts, string name, string message) =>
-        $"{RowCountFormatter.FormatWithVerb(GetCount(counts, name))} {message}";
+    private string Format(long rows, string outcome) => IsDryRun
+        ? string.Create(CultureInfo.InvariantCulture, $"{rows} {(rows == 1 ? "row" : "rows")} would be {outcome}")
+        : $"{RowCountFormatter.FormatWithVerb(rows)} {outcome}";
 
-    private static long GetCount(JsonElement counts, string name) => counts.GetProperty(name).GetInt64();
+    private (long? Count, string Outcome)[] ListOutcomes(ImportSummary summary) =>
+    [
+        (summary.Expired, "skipped because the time to live had expired."),
+        (summary.Replaced?.Newer, $"imported even though the key was updated or deleted after the {noun}."),
+        (summary.Replaced?.Unknown, "imported, replacing a different value that may have been newer."),
+        (summary.Skipped?.Same, SameData),
+        (summary.Skipped?.Newer,
+            $"skipped because the cluster has a newer value, or an imported value of unknown age. {OverwriteAdvice}"),
+        (summary.Skipped?.Deleted,
+            $"skipped because the key was deleted after the {noun}. To undo a mistake, use --overwrite with "
+            + "--changed-from."),
+        (summary.Skipped?.Unknown,
+            $"skipped because the key already exists, and the {noun} has no timestamp to show which value is newer. "
+            + OverwriteAdvice),
+        (summary.Unselected?.Same, SameData),
+        (summary.Unselected?.Before, "skipped because the key has a version that was written before the period."),
+        (summary.Unselected?.After, "skipped because the key was written or deleted after the period."),
+        (summary.Unselected?.Missing,
+            "skipped because the key is missing and has no tombstone, so the time of its deletion is unknown. To "
+            + $"restore every such key, add {RestoreMessages.OverrideOption}."),
+    ];
+
+    private Task PrintJsonAsync<T>(T line) =>
+        call.Output.WriteLineAsync(Encoding.UTF8.GetString(ApiJson.SerializeToUtf8Bytes(line)));
 }

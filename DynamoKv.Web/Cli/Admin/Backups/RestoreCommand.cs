@@ -2,66 +2,98 @@ using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
-/// <summary>Implements the 'restore' command.</summary>
+/// <summary>
+/// Implements the 'restore' command. It imports a backup or an export into a running cluster through the API, or
+/// merges one member's backup into that member's database.
+/// </summary>
 internal static class RestoreCommand
 {
-    /// <summary>
-    /// Runs the 'restore' command. A node backup is merged into the database of a stopped node. An export is imported
-    /// into a running cluster through the API.
-    /// </summary>
+    private static readonly string[] ImportOptions =
+        ["overwrite", "prefix", "dry-run", "changed-from", "changed-until", "partial"];
+
     public static async Task<int> RunAsync(AdminCommandContext call)
     {
         BackupCommands.RejectEmptyValues(call, "file", "data", "url");
         var file = call.GetOption("file") ?? throw new SettingException(
             $"The 'restore' command requires --file <file>. {SpellingSuggestions.FormatHelpHint("restore")}");
-        if (Directory.Exists(file))
+        if (call.GetOption("prefix") is "")
+        {
+            throw new SettingException("The value of --prefix is empty. To select every key, omit the option.");
+        }
+
+        var period = UndoPeriod.Parse(call);
+        if (file != "-" && Directory.Exists(file))
+        {
+            return SelectsRunningCluster(call)
+                ? await ImportBackupAsync(call, period, () => BackupImportSource.OpenFolderAsync(call, file, period))
+                : throw new SettingException(
+                    $"{file} is a folder. To import it into a running cluster, specify --url, and omit --id and "
+                    + "--data. To restore a stopped node, specify that member's file, such as "
+                    + $"{Path.Combine(file, "node-1.backup")}.");
+        }
+
+        using var input = await BackupInput.OpenAsync(call, file, isReadTwice: SelectsRunningCluster(call));
+        return await (input.Kind switch
+        {
+            BackupKind.Node when SelectsRunningCluster(call) =>
+                ImportBackupAsync(call, period, () => Task.FromResult(BackupImportSource.OpenFile(call, input, period))),
+            BackupKind.Node => RestoreStoppedNodeAsync(call, input),
+            BackupKind.Empty or BackupKind.Other when call.HasOption("id") || call.SelectedUrl is null =>
+                throw new SettingException(
+                    $"The file {input.Name} "
+                    + (input.Kind == BackupKind.Empty ? "is empty" : "is not a backup or an export")
+                    + ". Specify a different file."),
+            BackupKind.Empty => throw new RestoreRefusedException(
+                $"The file {input.Name} is empty, so nothing was imported. Check the command that wrote it."),
+            BackupKind.Export or BackupKind.Other or _ => ImportExportAsync(call, input, period),
+        });
+    }
+
+    // The environment's URL does not count, because a forgotten --id would then write to a running cluster.
+    private static bool SelectsRunningCluster(AdminCommandContext call) =>
+        call.HasOption("url") && !call.HasOption("id") && !call.HasOption("data");
+
+    private static Task<int> ImportBackupAsync(
+        AdminCommandContext call, UndoPeriod? period, Func<Task<BackupImportSource>> open) => ClusterImport.RunAsync(
+            call, period, needsClusterIdentity: call.HasOption("overwrite") && !call.HasOption("accept-other-cluster"),
+            async () => await open());
+
+    private static Task<int> ImportExportAsync(AdminCommandContext call, BackupInput input, UndoPeriod? period)
+    {
+        if (call.SelectedUrl is null || call.HasOption("id"))
         {
             throw new SettingException(
-                $"{file} is a folder. Specify one member's backup file, such as {Path.Combine(file, "node-1.backup")}.");
+                $"{input.Name} is a cluster export, not a node backup. Specify the cluster with --url, and omit --id.");
         }
 
-        using var input = await BackupInput.OpenAsync(call, file);
-        (var kind, file) = (input.Kind, input.Name);
-        if (kind is BackupKind.Empty or BackupKind.Other && (call.HasOption("id") || call.SelectedUrl is null))
-        {
-            throw new SettingException(
-                $"The file {file} {(kind == BackupKind.Empty ? "is empty" : "is not a backup or an export")}. "
-                + "Specify a different file.");
-        }
+        return call.HasOption("partial")
+            ? throw new SettingException($"--partial applies only to backups, but {input.Name} is a cluster export.")
+            : ClusterImport.RunAsync(
+                call, period, needsClusterIdentity: false,
+                async () => await ExportImportSource.OpenAsync(call, input, period));
+    }
 
-        if (kind == BackupKind.Empty)
-        {
-            throw new RestoreRefusedException(
-                $"The file {file} is empty, so nothing was imported. Check the command that wrote it.");
-        }
-
-        var isBackup = kind == BackupKind.Node;
-        if (call.HasOption(isBackup ? "overwrite" : "deleted-keys-may-return"))
-        {
-            throw new SettingException(isBackup
-                ? $"--overwrite applies only to exports. {file} is a node backup, which is always merged with the existing data."
-                : $"{RestoreMessages.OverrideOption} applies only to node backups, but {file} is a cluster export.");
-        }
-
-        if (!isBackup)
-        {
-            return call.SelectedUrl is null || call.HasOption("id")
-                ? throw new SettingException(
-                    $"{file} is a cluster export, not a node backup. Specify the cluster with --url, and omit --id.")
-                : await ClusterImport.RunAsync(call, input);
-        }
-
+    private static Task<int> RestoreStoppedNodeAsync(AdminCommandContext call, BackupInput input)
+    {
         if (call.HasOption("url") || call.GetOption("data") is not { } folder
             || !NodeId.TryParse(call.GetOption("id"), out var node))
         {
             throw new SettingException(
-                $"{file} is a node backup. Stop the node, then specify it with --id and --data, and omit --url.");
+                $"{input.Name} is a node backup. To restore a stopped node, specify --id and --data, and omit --url. "
+                + "To import it into a running cluster, specify only --url, on the command line.");
+        }
+
+        if (Array.Find(ImportOptions, call.HasOption) is { } option)
+        {
+            throw new SettingException(
+                $"--{option} applies only to an import into a running cluster, which --url selects. A stopped node "
+                + "always merges the whole backup with its data.");
         }
 
         return File.Exists(Path.Combine(folder, "replica.db"))
             ? throw new SettingException(
                 $"{folder} is the folder of a single node. Set --data to "
                 + "its parent folder, as you do when starting the node.")
-            : await NodeRestore.RunAsync(call, input, node, folder);
+            : NodeRestore.RunAsync(call, input, node, folder);
     }
 }

@@ -1,0 +1,22 @@
+// The validated files that the 'restore' command sends to a running cluster.
+namespace DynamoKv.Web.Cli.Admin.Backups;
+
+/// <summary>A line in the export format.</summary>
+/// <param name="Number">The number by which an error identifies the line. Numbers increase, but may have gaps.</param>
+internal readonly record struct SourceLine(long Number, ReadOnlyMemory<byte> Bytes);
+
+/// <summary>A backup or an export that has been validated, and can be read as the lines of an import.</summary>
+internal interface IImportSource
+{
+    /// <summary>The word for the source in messages, such as "backup".</summary>
+    string Noun { get; }
+
+    /// <summary>The cluster that each file came from, or null for a file that does not state it.</summary>
+    IReadOnlyList<string?> Clusters { get; }
+
+    /// <summary>The number of selected keys that were left out because an import would refuse them.</summary>
+    long RefusedKeyCount { get; }
+
+    /// <summary>Reads the lines of the keys that start with a prefix. Enumerate them only once.</summary>
+    IEnumerable<SourceLine> ReadLines(string prefix);
+}
