@@ -4,6 +4,8 @@ using System.Text.Json;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.Storage.Released;
@@ -121,5 +123,22 @@ public sealed class ReleasedArchiveTests
         Assert.Equal(
             [join, join with { Until = 2_601_358 }],
             cell.Runs.Select(one => Assert.Single(one.Run.Impact!.Changes!)));
+    }
+
+    [Fact]
+    public void Reads_the_metrics_by_node_written_by_a_released_version()
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack("dc5180256", "archive.db", folder.Path);
+        var released = File.ReadAllText(ReleasedFiles.Unpack("dc5180256", "nodes.csv", folder.Path));
+        using var archive = ArchiveDatabase.Open(folder.Path);
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
+
+        var cell = Assert.Single(scheduler.GetResults(scheduler.Find(2)!)!.Cells);
+
+        Assert.Equal(released, NodesCsv.Format([("by-node", [cell.Report])]));
+        Assert.All(cell.Report.Timeline.NodeRuns, run => Assert.Equal(
+            [NodeSpanKind.Fault, NodeSpanKind.Down, NodeSpanKind.Absent],
+            run.Tracks.SelectMany(track => track.Spans ?? []).Select(span => span.Kind).Distinct().Order()));
     }
 }

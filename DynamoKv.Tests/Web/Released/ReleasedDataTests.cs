@@ -18,6 +18,8 @@ public sealed class ReleasedDataTests : IDisposable
 
     public static TheoryData<string> Databases => ReleasedFiles.GetCommitsWithFile("replica.db");
 
+    public static TheoryData<string> GivenUpDatabases => ReleasedFiles.GetCommitsWithFile("given-up.db");
+
     public static TheoryData<string> Backups => ReleasedFiles.GetCommitsWithFile("backup");
 
     public static TheoryData<string> Exports => ReleasedFiles.GetTieredCommitsWithFile("export");
@@ -73,11 +75,12 @@ public sealed class ReleasedDataTests : IDisposable
         Assert.False(horizon.MayHaveReaped(next));
     }
 
-    [Fact]
-    public async Task Reads_the_given_up_members_written_by_a_released_version()
+    [Theory]
+    [MemberData(nameof(GivenUpDatabases))]
+    public async Task Reads_the_given_up_members_written_by_a_released_version(string commit)
     {
         var folder = Path.Combine(_folder.Path, "node-1");
-        File.Move(ReleasedFiles.Unpack("2e7332cee", "given-up.db", folder), Path.Combine(folder, "replica.db"));
+        File.Move(ReleasedFiles.Unpack(commit, "given-up.db", folder), Path.Combine(folder, "replica.db"));
 
         using var disks = new SqliteStoreFactory(_folder.Path);
         using var host = CreateHost(disks, FastOptions with { Quorum = new Quorum(3, 2, 2) }, NodeHostOptions.Default);
@@ -87,6 +90,22 @@ public sealed class ReleasedDataTests : IDisposable
         Assert.NotNull(wait);
         Assert.Equal(["node-3"], wait.Forgotten.Select(node => node.Value));
         Assert.Equal(["node-3", "node-4"], wait.HintsGivenUp.Select(node => node.Value));
+        await WithTimeout(host.StopAsync());
+    }
+
+    [Fact]
+    public async Task Reads_the_plan_written_by_a_released_version()
+    {
+        ReleasedFiles.Unpack("dc5180256", "replica.db", Path.Combine(_folder.Path, "node-1"));
+
+        using var disks = new SqliteStoreFactory(_folder.Path);
+        using var host = CreateHost(disks, FastOptions with { Quorum = new Quorum(3, 2, 2) }, NodeHostOptions.Default);
+        await WithTimeout(host.StartAsync(new InProcessNetwork().Connect(host)));
+        var plan = await WithTimeout(host.LookAsync(node => node.Snapshot().Membership.Plan, CancellationToken.None));
+
+        Assert.NotNull(plan);
+        Assert.Equal(["node-4"], plan.Joining.Select(node => node.Value));
+        Assert.Equal(new Quorum(3, 1, 3), plan.Quorum);
         await WithTimeout(host.StopAsync());
     }
 

@@ -11,7 +11,8 @@ namespace DynamoKv.Tests.Storage.Released;
 /// <item>The <c>replica.db</c> and a <c>backup</c> of <c>node-1</c>, and an <c>export</c>, all from a three-node
 /// cluster. The cluster must contain <c>key-0</c> to <c>key-9</c>, a <c>cart</c> with two siblings, a deleted key
 /// <c>gone</c>, and a 100,000-byte value <c>large</c>. It must also have reaped one tombstone. <c>ReleasedDataTests</c>
-/// lists the values and a context of <c>cart</c>.</item>
+/// lists the values and a context of <c>cart</c>. The database also holds an uncommitted plan, with the join of
+/// <c>node-4</c> and a change to N=3, R=1 and W=3.</item>
 /// <item><c>given-up.db</c>, the database of <c>node-1</c> in a four-node cluster whose other members are stopped. The
 /// operator has committed the leave of <c>node-4</c>, and then run <c>admin forget</c> for <c>node-3</c>. The change
 /// must still be pending, because its completion deletes these decisions.</item>
@@ -20,7 +21,8 @@ namespace DynamoKv.Tests.Storage.Released;
 /// <item><c>archive.db</c> from a simulator with a <c>cart</c>, a fault <c>x</c>, a finished run of
 /// <c>figure-three</c>, the experiment <c>figure-3</c>, a second experiment that loses puts and deletes under two
 /// overlapping faults, and a class whose downloaded results are <c>class.csv</c>. The second experiment also needs a
-/// rate change, a crash without a duration, a refused command, a fault that never starts and a join.</item>
+/// rate change, a crash without a duration, a refused command, a fault that never starts and a join. It sets
+/// <c>cluster.service</c> and <c>retry.policy</c>, and <c>nodes.csv</c> is from a run of the same file.</item>
 /// <item><c>recording.jsonl</c> from a real run with one passing assertion, in which the clock of node B is 250 ms
 /// behind.</item>
 /// <item>An <c>assignment.yaml</c> with every kind of item, a <c>submission.yaml</c>, and their
@@ -31,7 +33,7 @@ namespace DynamoKv.Tests.Storage.Released;
 /// </remarks>
 internal static class ReleasedFiles
 {
-    private const string QuickTierCommit = "9576bd0d8";
+    private const string QuickTierCommit = "dc5180256";
 
     private static readonly string Folder = Repository.GetPath("DynamoKv.Tests/Engine/Server/Storage/Released");
 
