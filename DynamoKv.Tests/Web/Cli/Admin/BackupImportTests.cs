@@ -30,7 +30,7 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
     public async Task A_risky_backup_needs_an_option(
         string? cluster, string? ring, string mode, string reason, string option)
     {
-        WriteBackup(new(TestRows.NodeA, 1) { Origin = new(cluster, ring) }, (_key, TestRows.CreateValue("milk")));
+        WriteBackup(new BackupText(TestRows.NodeA, 1) { Origin = new(cluster, ring) }, (_key, TestRows.CreateValue("milk")));
         var options = mode.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
         var refused = await RestoreAsync(options);
@@ -45,7 +45,7 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
     [Fact]
     public async Task Values_that_were_set_aside_are_refused()
     {
-        WriteBackup(new(TestRows.NodeA, 1) { IsSetAside = true }, (_key, TestRows.CreateValue("milk")));
+        WriteBackup(new BackupText(TestRows.NodeA, 1) { IsSetAside = true }, (_key, TestRows.CreateValue("milk")));
 
         var result = await RestoreAsync("--partial");
 
