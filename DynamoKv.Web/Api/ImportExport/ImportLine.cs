@@ -26,6 +26,9 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         "The line exceeds the 16 MiB limit. Remove the line from the file, and write each of the key's values in a "
         + "separate request.";
 
+    // As seconds, this is the year 5138. As milliseconds, it is 1973.
+    private const double ExpiryLimitSeconds = 1e11;
+
     private static readonly string[] VersionFields = ["value", "encoding", "content_type", "metadata", "timestamp", "dot", "expires_at", "ttl_seconds"];
     private static readonly string[] LineFields = ["key", "context", "exported_at"];
 
@@ -93,7 +96,7 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         return [.. siblings.EnumerateArray().Select(ReadVersion)];
     }
 
-    private static ImportedVersion ReadVersion(JsonElement sibling) => new(ReadContent(sibling), ReadSeconds(sibling, "expires_at"))
+    private static ImportedVersion ReadVersion(JsonElement sibling) => new(ReadContent(sibling), ReadExpiry(sibling))
     {
         WrittenAt = ReadSeconds(sibling, "timestamp"),
         Dot = sibling.GetOptionalString("dot") is not { } text ? null
@@ -101,6 +104,15 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
             : throw ApiException.BadRequest(
                 $"Invalid dot '{InputExcerpt.Truncate(text)}'. Use the export's format, node/incarnation:counter."),
     };
+
+    private static double? ReadExpiry(JsonElement sibling)
+    {
+        var seconds = ReadSeconds(sibling, "expires_at");
+        return seconds >= ExpiryLimitSeconds
+            ? throw ApiException.BadRequest(
+                "The field 'expires_at' is 10^11 or more, so it is probably in milliseconds. Specify Unix seconds.")
+            : seconds;
+    }
 
     private static WriteContent ReadContent(JsonElement sibling)
     {

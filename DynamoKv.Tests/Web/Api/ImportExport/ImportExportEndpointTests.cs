@@ -96,6 +96,21 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         Assert.Equal(404, (await server.GetAsync(run + "/data/mortal")).Status);
     }
 
+    [Theory]
+    [InlineData("""{"key":"late","value":"v","expires_at":100000000000}""")]
+    [InlineData("""{"key":"late","siblings":[{"value":"v"},{"value":"w","expires_at":1.8e12}]}""")]
+    public async Task Import_refuses_an_expiry_in_milliseconds(string line)
+    {
+        var run = server.CreateIsolatedRun();
+
+        var results = ParseLines(
+            await ImportAsync(run, line + "\n" + """{"key":"limit","value":"v","expires_at":99999999999}"""));
+
+        Assert.Equal((400, 1), (GetCount(results[0], "status"), GetCount(results[1], "imported")));
+        Assert.Contains("milliseconds", results[0].GetRawText(), StringComparison.Ordinal);
+        Assert.Equal(404, (await server.GetAsync(run + "/data/late")).Status);
+    }
+
     [Fact]
     public async Task Import_preserves_the_ttl_of_a_value()
     {
