@@ -74,12 +74,15 @@ public static class NodeBackup
         (store as IBulkLoadStore)?.BeginBulkLoad();
         var wasEmpty = store.Statistics.Keys == 0;
         var reader = new BackupReader(node, terms.AcceptsOtherCluster ? null : BackupOrigin.FromStore(store).Cluster);
-        var (rows, returning, maxIncarnation) = (0L, 0L, 0L);
+        var (rows, added, superseded, returning, maxIncarnation) = (0L, 0L, 0L, 0L, 0L);
         foreach (var (key, versions) in reader.ReadRows(lines))
         {
             var existing = store.Read(key).Versions;
             var merged = rules.Merge(existing, versions);
             store.Write(key, merged);
+            var isAdded = !merged.Equals(existing);
+            added += isAdded ? 1 : 0;
+            superseded += !isAdded && !versions.Siblings.All(merged.Siblings.Contains) ? 1 : 0;
             returning += HasNewLiveVersion(existing, merged.AsOf(terms.Now)) ? 1 : 0;
             maxIncarnation = Math.Max(maxIncarnation, GetMaxIncarnation(versions, node));
             rows++;
@@ -104,6 +107,8 @@ public static class NodeBackup
         return new RestoreReport(isRestored, rows, returning, wasEmpty, age, hasReapedSinceBackup)
         {
             Grace = reader.Grace,
+            AddedRows = added,
+            SupersededRows = superseded,
             MissingRows = reader.MissingRows,
             CorruptRows = reader.CorruptRows,
             IsSetAside = reader.IsSetAside,

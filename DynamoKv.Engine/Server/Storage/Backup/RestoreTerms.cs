@@ -26,6 +26,15 @@ public sealed record RestoreReport(bool IsRestored, long Rows, long Returning, b
     /// <summary>The tombstone grace period that the backup states, which replaces the one in the terms.</summary>
     internal TimeSpan? Grace { get; init; }
 
+    /// <summary>The number of rows that gave the store a version that it lacked.</summary>
+    internal long AddedRows { get; init; }
+
+    /// <summary>The number of rows that changed nothing, because a newer write or delete replaced a version.</summary>
+    internal long SupersededRows { get; init; }
+
+    /// <summary>The number of rows whose versions the store already had.</summary>
+    internal long PresentRows => Rows - AddedRows - SupersededRows;
+
     internal long MissingRows { get; init; }
 
     internal long CorruptRows { get; init; }

@@ -38,6 +38,27 @@ public sealed class BackupFileTests : IAsyncLifetime
         Assert.True(store.Incarnation > 1, "A restore must start a new incarnation.");
     }
 
+    [Fact]
+    public async Task Restore_counts_added_present_and_superseded_rows()
+    {
+        await WithTimeout(_fixture.Host.PutAsync("door", "open"));
+        await _fixture.RunAsAdminAsync("backup", "--out", BackupPath);
+        var change = Path.Combine(_fixture.Folder.Path, "change");
+        await File.WriteAllTextAsync(change, """{"key":"cart","value":"x"}""", TestContext.Current.CancellationToken);
+        await _fixture.RunAsAdminAsync("restore", "--file", change, "--overwrite");
+        await _fixture.RunAsAdminAsync("delete", "door");
+        await _fixture.StopAsync();
+        string[] restore = ["restore", "--file", BackupPath, "--id", "node-1", "--data"];
+
+        var text = await AdminCommandFixture.RunAsync(null, [.. restore, _fixture.DataFolder]);
+        var json = await AdminCommandFixture.RunAsync(null, [.. restore, change + ".data", "--json"]);
+
+        Assert.Equal(0, text.Code);
+        Assert.Matches(@"0 rows were added.\s+1 row was already there.\s+2 rows were superseded", text.Output);
+        Assert.Contains("--overwrite --changed-from", text.Errors, StringComparison.Ordinal);
+        Assert.Equal(("""{"merged":3,"added":3,"present":0,"superseded":0}""", ""), (json.Output.Trim(), json.Errors));
+    }
+
     [Slow]
     [Fact]
     public async Task Cluster_backup_can_be_verified_and_used_to_start_a_new_cluster()

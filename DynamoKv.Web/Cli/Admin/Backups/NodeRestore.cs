@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Web.Hosting;
@@ -7,6 +8,10 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Merges a node's backup into the database of that node while it is stopped.</summary>
 internal static class NodeRestore
 {
+    private const string SupersededAdvice =
+        "The superseded rows were not restored. To undo the newer writes and deletes, start the node, and run "
+        + "'dynamokv restore --file <backup folder> --url <url> --overwrite --changed-from <time> --dry-run'.";
+
     public static async Task<int> RunAsync(AdminCommandContext call, BackupInput input, NodeId node, string folder)
     {
         var nodeFolder = Path.Combine(folder, node.Value);
@@ -29,10 +34,26 @@ internal static class NodeRestore
             throw new RestoreRefusedException(RestoreMessages.FormatRejection(report, grace));
         }
 
-        var code = await BackupCommands.PrintSummaryAsync(call, "merged", report.Rows, nodeFolder);
+        await call.Output.WriteLineAsync(call.IsJsonOutput ? FormatJson(report) : FormatText(report, nodeFolder));
+        await call.WarnAsync(report.SupersededRows == 0 ? null : SupersededAdvice);
         await call.WarnAsync(RestoreMessages.FormatWarning(report, grace));
         await call.WarnAsync(RestoreMessages.FormatShortfall(report.Rows, report.MissingRows, report.CorruptRows));
         await call.WarnAsync(RestoreMessages.FormatRebuildWarning(report.WasRebuilding, input.Name));
-        return code;
+        return ExitCodes.Success;
     }
+
+    private static string FormatJson(RestoreReport report) => new JsonObject
+    {
+        ["merged"] = report.Rows,
+        ["added"] = report.AddedRows,
+        ["present"] = report.PresentRows,
+        ["superseded"] = report.SupersededRows,
+    }.ToJsonString();
+
+    private static string FormatText(RestoreReport report, string nodeFolder) => string.Join(
+        Environment.NewLine,
+        $"{RowCountFormatter.FormatWithVerb(report.Rows)} merged: {nodeFolder}",
+        $"{RowCountFormatter.FormatWithVerb(report.AddedRows)} added.",
+        $"{RowCountFormatter.FormatWithVerb(report.PresentRows)} already there.",
+        $"{RowCountFormatter.FormatWithVerb(report.SupersededRows)} superseded by a newer write or delete.");
 }
