@@ -3,6 +3,10 @@ namespace DynamoKv.Web.Cli;
 /// <summary>Compares paths by the location that they refer to, following symbolic links.</summary>
 internal static class RealPath
 {
+    private const int MaxLinks = 40; // The limit of Linux.
+
+    private static readonly char[] Separators = [Path.DirectorySeparatorChar, Path.AltDirectorySeparatorChar];
+
     private static readonly StringComparison Comparison =
         OperatingSystem.IsLinux() ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
 
@@ -16,17 +20,28 @@ internal static class RealPath
         Path.EndsInDirectorySeparator(path) ? path : path + Path.DirectorySeparatorChar;
 
     /// <summary>Returns the full path of a file or folder, with every symbolic link resolved.</summary>
+    /// <remarks>
+    /// <see cref="File.ResolveLinkTarget"/> removes ".." from the text of a path, which names another file if the
+    /// folder before it is a link.
+    /// </remarks>
     public static string Resolve(string path)
     {
-        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        if (Path.GetDirectoryName(full) is not { } parent)
-        {
-            return full;
-        }
+        var links = 0;
+        return Follow("", Path.GetFullPath(path));
 
-        var entry = new FileInfo(Path.Combine(Resolve(parent), Path.GetFileName(full)));
-        return entry.LinkTarget is null
-            ? entry.FullName
-            : Resolve(entry.ResolveLinkTarget(returnFinalTarget: true)!.FullName);
+        string Follow(string folder, string rest)
+        {
+            var root = Path.GetPathRoot(rest) ?? "";
+            var current = root.Length > 0 ? root : folder;
+            foreach (var part in rest[root.Length..].Split(Separators, StringSplitOptions.RemoveEmptyEntries))
+            {
+                var next = Path.GetFullPath(Path.Combine(current, part));
+                current = new FileInfo(next).LinkTarget is not { } target ? next
+                    : ++links <= MaxLinks ? Follow(current, target)
+                    : throw new IOException($"The path '{path}' has too many levels of symbolic links.");
+            }
+
+            return current;
+        }
     }
 }
