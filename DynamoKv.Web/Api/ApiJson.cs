@@ -58,6 +58,7 @@ namespace DynamoKv.Web.Api;
 [JsonSerializable(typeof(GossipStatusAnswer))]
 [JsonSerializable(typeof(RumorsAnswer))]
 [JsonSerializable(typeof(ClockComparisonAnswer))]
+[JsonSerializable(typeof(BackupConfirmedAnswer))]
 [JsonSerializable(typeof(ExportedKey))]
 [JsonSerializable(typeof(ExportErrorLine))]
 [JsonSerializable(typeof(ImportChange))]

@@ -1,4 +1,4 @@
-// The endpoint that streams a backup of the rows on a real node.
+// The endpoints that stream a backup of the rows on a real node, and record that it was saved.
 using System.Text.Json;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
@@ -8,10 +8,25 @@ using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
-/// <summary>Maps GET /backup.</summary>
+/// <summary>Maps GET /backup and POST /backup/confirm.</summary>
 internal static class BackupEndpoints
 {
-    public static void Map(IEndpointRouteBuilder routes) => routes
+    private static readonly QueryParameter ConfirmedNode =
+        new("node", ApiValueKind.Text, "The node that sent the backup. Required.");
+
+    public static void Map(IEndpointRouteBuilder routes)
+    {
+        MapDownload(routes);
+        routes.MapApi("POST", "/backup/confirm", HandleConfirmation, ConfirmedNode)
+            .Describe<BackupConfirmedAnswer>(ApiTag.Backup, "confirmBackup", "Confirm that a backup was saved",
+                "Resets the metric dynamokv_backup_age_seconds. Send this request after you have saved a backup that "
+                + $"you requested with the {BackupConfirmationHeader.Name} header. Any other node than the specified "
+                + "one responds with 409.", 400, 409)
+            .WithMetadata(SkipsSnapshotRefresh.Instance)
+            .RequireAuthorization(AccessPolicies.Admin);
+    }
+
+    private static void MapDownload(IEndpointRouteBuilder routes) => routes
         .MapApi("GET", "/backup", HandleBackup, ApiQueryParameters.AllowPartial)
         .DescribeNdjson<BackupHeader>(ApiTag.Backup, "backUpNode", "Back up this node",
             "Streams the node's stored data, including versions and tombstones. The first line is a header with a "
@@ -19,16 +34,37 @@ internal static class BackupEndpoints
             + "the row count and a digest. Hints are not included, although a hint can be the only copy of a "
             + "write. If the node has corrupt rows, the backup ends with an error line. With "
             + "partial=true, the last line counts them in corrupt_rows instead.", 400, 409, 503)
-        .WithMetadata(SkipsSnapshotRefresh.Instance)
+        .WithMetadata(SkipsSnapshotRefresh.Instance, BackupConfirmationHeader.Instance)
         .WithMetadata(new AlternativeResponseSchemas(typeof(BackupRowLine), typeof(BackupFooterLine), typeof(ExportErrorLine)))
         .RequireAuthorization(AccessPolicies.Admin);
 
-    private static BackupStreamResult HandleBackup(ApiRequestContext call) => new(
+    private static BackupStreamResult HandleBackup(ApiRequestContext call) =>
+        new(GetHost(call), call.Time, call.Http.RequestServices.GetService<IBackupObserver>());
+
+    private static JsonBodyResult HandleConfirmation(ApiRequestContext call)
+    {
+        var self = GetHost(call).Id.Value;
+        var node = call.Query.GetText(ConfirmedNode.Name) ?? throw ApiException.BadRequest(
+            "The query parameter 'node' is missing. Specify the node that sent the backup.");
+        if (node != self)
+        {
+            throw new ApiException(StatusCodes.Status409Conflict,
+                $"This node is {self}, not '{InputExcerpt.Truncate(node)}'. Confirm the backup at the node that sent "
+                + "it, without a load balancer.");
+        }
+
+        call.Http.RequestServices.GetService<IBackupObserver>()?.OnBackupCompleted(call.Time.GetUtcNow());
+        return JsonBodyResult.Create(new BackupConfirmedAnswer(self));
+    }
+
+    private static INodeHost GetHost(ApiRequestContext call) =>
         call.Http.RequestServices.GetService<INodeHost>()
         ?? throw new ApiException(StatusCodes.Status409Conflict,
-            "Simulated nodes cannot be backed up. Use GET /api/v1/export to export the run's live data."),
-        call.Time, call.Http.RequestServices.GetService<IBackupObserver>());
+            "Simulated nodes cannot be backed up. Use GET /api/v1/export to export the run's live data.");
 }
+
+/// <summary>The response to the confirmation of a backup.</summary>
+internal sealed record BackupConfirmedAnswer(string Node);
 
 /// <summary>The header line of a backup.</summary>
 internal sealed record BackupHeader(int DynamokvBackup, string Node, long Incarnation, long Keys, long Timestamp)
@@ -66,6 +102,7 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         var (response, cancellation) = (httpContext.Response, httpContext.RequestAborted);
+        var awaitsConfirmation = BackupConfirmationHeader.IsSet(httpContext.Request);
         var createdAt = Instant.Zero + (time.GetUtcNow() - DateTimeOffset.UnixEpoch);
         var (incarnation, keys, origin, placement) = await ReadHeaderFieldsAsync(cancellation);
         response.ContentType = ImportExportEndpoints.NdjsonContentType;
@@ -77,6 +114,11 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
             Origin = origin,
             IsComplete = !httpContext.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name),
         };
+        if (text.IsComplete && awaitsConfirmation)
+        {
+            response.Headers[BackupConfirmationHeader.NodeName] = host.Id.Value;
+        }
+
         await WriteLineAsync(response, text.Header(keys, createdAt), cancellation);
         try
         {
@@ -90,7 +132,7 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
         }
 
         await WriteLineAsync(response, text.Footer(), cancellation);
-        if (text.IsComplete)
+        if (text.IsComplete && !awaitsConfirmation)
         {
             observer?.OnBackupCompleted(time.GetUtcNow());
         }

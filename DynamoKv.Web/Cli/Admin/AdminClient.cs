@@ -91,10 +91,12 @@ internal sealed class AdminClient : IDisposable
         HttpMethod.Post, path, body is null ? null : new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json"));
 
     /// <summary>Sends a request without buffering the response body. The caller must dispose the response.</summary>
-    public async Task<HttpResponseMessage> SendStreamingAsync(HttpMethod method, string path, HttpContent? body)
+    public async Task<HttpResponseMessage> SendStreamingAsync(
+        HttpMethod method, string path, HttpContent? body, params (string Name, string Value)[] headers)
     {
         await SelectServerAsync();
         using var request = new HttpRequestMessage(method, BuildUri(path)) { Content = body };
+        Array.ForEach(headers, header => request.Headers.Add(header.Name, header.Value));
         var response = await TranslateNetworkErrorsAsync(() => _httpClient.SendAsync(request, HttpCompletionOption.ResponseHeadersRead));
         if (response.IsSuccessStatusCode)
         {

@@ -3,6 +3,6 @@ namespace DynamoKv.Web.Sessions.Monitoring;
 /// <summary>Receives a notification when a node backup completes.</summary>
 public interface IBackupObserver
 {
-    /// <summary>Called after the entire backup has been sent to the client.</summary>
+    /// <summary>Called when the client confirms a backup, or has received one that it will not confirm.</summary>
     void OnBackupCompleted(DateTimeOffset now);
 }

@@ -19,7 +19,7 @@ public sealed class OpenApiDocumentTests(SharedServer server)
         getRun getRunLog getRunVerdicts getServerInfo getStorageStatistics getValue getVectorClock healFault
         importData injectFault listEvents listExperiments listFaults listGossipMembers listGossipRumors listHints
         listKeys listResources listRuns planJoin planLeave planQuorumChange putValue runBatch startExperiment startRun
-        syncNodes
+        syncNodes confirmBackup
         """;
 
     private static string? _document;

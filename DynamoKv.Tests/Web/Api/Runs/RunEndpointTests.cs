@@ -154,7 +154,7 @@ public sealed class RunEndpointTests(ServerFixture server) : IClassFixture<Serve
             .. shared.Select(route => "/api/v1" + route), .. shared.Select(route => "/api/v1/runs/{run}" + route),
             .. gossip, .. gossip.Select(route => "/api/v1/runs/{run}" + route),
             "/api/v1/runs", "/api/v1/runs/{run}", "/api/v1/runs/{run}/control", "/api/v1/runs/{run}/log", "/api/v1/runs/{run}/verdicts",
-            "/api/v1/runs/{run}/export/{format}", "/api/v1/backup", "/api/v1/resources", "/api/v1/compare", "/api/v1/experiments", "/api/v1/experiments/{number}",
+            "/api/v1/runs/{run}/export/{format}", "/api/v1/backup", "/api/v1/backup/confirm", "/api/v1/resources", "/api/v1/compare", "/api/v1/experiments", "/api/v1/experiments/{number}",
             "/api/v1/experiments/{number}/control", "/api/v1/experiments/{number}/result", "/api/v1/experiments/{number}/export/{kind}", "/health/live", "/health/ready",
         ];
 

@@ -23,6 +23,8 @@ public sealed class AdminCommandFixture : IAsyncLifetime
 
     public INodeHost Host => _app.Services.GetRequiredService<INodeHost>();
 
+    public IServiceProvider Services => _app.Services;
+
     public string DataFolder => Path.Combine(Folder.Path, "data");
 
     public async ValueTask InitializeAsync()

@@ -1,4 +1,5 @@
 // Tests how "backup --check" and "restore" report files that are not complete backups.
+using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -11,6 +12,21 @@ public sealed class BackupVerifierTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task Backup_check_prints_the_time_and_the_cluster()
+    {
+        var backup = new BackupText(TestRows.NodeA, 1) { Origin = new BackupOrigin("00c0ffee", null) };
+        var header = backup.Header(0, Engine.Primitives.Instant.Zero + TimeSpan.FromHours(37));
+        var file = WriteFile("file", $"{header}\n{backup.Footer()}\n");
+
+        var text = await AdminCommandFixture.RunAsync(null, "backup", "--check", file);
+        var json = await AdminCommandFixture.RunAsync(null, "backup", "--check", file, "--json");
+
+        Assert.Matches(@"Time: 1970-01-02T13:00:00Z\s+Cluster: 00c0ffee", text.Output);
+        Assert.Equal(
+            """{"whole":0,"files":1,"made_at":"1970-01-02T13:00:00Z","cluster":"00c0ffee"}""", json.Output.Trim());
+    }
 
     [Fact]
     public async Task Checking_a_handwritten_export_warns_that_truncation_is_undetectable()
@@ -26,6 +42,7 @@ public sealed class BackupVerifierTests : IDisposable
     [InlineData("\n", "file is empty")]
     [InlineData("my diary", "file is not a backup or an export")]
     [InlineData("""{"key":"a","siblings":3}""", "Line 1 of file: ")]
+    [InlineData("""{"key":"a","value":"v","expires_at":1800000000000}""", "in milliseconds")]
     [InlineData(ExportLine + """{"key":"sh""", "Line 2 of file: The line is not valid JSON")]
     [InlineData("""{"dynamokv_backup":1,"no""", "file cannot be restored. Line 1: the line is not valid JSON")]
     public async Task Backup_check_explains_why_a_file_is_invalid(string text, string expected)

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.Http.Bodies;
+using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.Sessions.Hosting;
 using Microsoft.AspNetCore.OpenApi;
@@ -96,6 +97,12 @@ internal static partial class OpenApiDocumentSetup
         if (metadata.OfType<ShortPagesHeader>().Any())
         {
             operation.Parameters.Add(CreateHeaderParameter(ShortPagesHeader.Name, ShortPagesHeader.Description));
+        }
+
+        if (metadata.OfType<BackupConfirmationHeader>().Any())
+        {
+            operation.Parameters.Add(
+                CreateHeaderParameter(BackupConfirmationHeader.Name, BackupConfirmationHeader.Description));
         }
 
         if (metadata.OfType<RequestBodyMetadata>().FirstOrDefault() is { } body)

@@ -27,6 +27,7 @@ internal static class BackupCommands
 
         var target = call.GetOption("out") ?? throw new SettingException(
             $"The 'backup' command requires --out <file>. {SpellingSuggestions.FormatHelpHint("backup")}");
+        BackupWriteErrors.SurviveFileSizeLimit();
         if (call.HasOption("all"))
         {
             return isExport
@@ -36,12 +37,14 @@ internal static class BackupCommands
         }
 
         using var output = BackupOutput.Open(call, target);
+        var confirmations = new List<BackupConfirmation>();
         long rows;
         try
         {
             rows = isExport
                 ? await ClusterExport.WriteAsync(call, output)
-                : (await DownloadNodeBackupAsync(call, call.Client, output, call.HasOption("partial"))).Rows;
+                : (await DownloadNodeBackupAsync(call, call.Client, output, confirmations, call.HasOption("partial")))
+                    .Rows;
         }
         catch (Exception error)
         {
@@ -49,21 +52,38 @@ internal static class BackupCommands
             throw;
         }
 
+        await ConfirmAsync(call, confirmations);
         return await PrintSummaryAsync(call, "written", rows, output.Name, output.IsStandardOutput ? call.ErrorOutput : null);
     }
 
     /// <summary>Downloads a node's backup, and verifies it.</summary>
+    /// <param name="confirmations">Receives the confirmation to send once the whole command has succeeded.</param>
     /// <param name="isPartial">True to skip corrupt rows instead of failing.</param>
     public static async Task<BackupContents> DownloadNodeBackupAsync(
-        AdminCommandContext call, AdminClient client, BackupOutput output, bool isPartial, NodeId? expectedNode = null)
+        AdminCommandContext call, AdminClient client, BackupOutput output, List<BackupConfirmation> confirmations,
+        bool isPartial, NodeId? expectedNode = null)
     {
         var query = isPartial ? $"?{ExportStreamResult.AllowPartialQuery}" : "";
-        using var response = await client.SendStreamingAsync(HttpMethod.Get, "/api/v1/backup" + query, null);
+        using var response = await client.SendStreamingAsync(
+            HttpMethod.Get, "/api/v1/backup" + query, null, (BackupConfirmationHeader.Name, "true"));
         var reader = new BackupReader(expectedNode);
         var rows = await output.SaveAsync(call, client, response, lines => reader.ReadRows(lines).LongCount());
         await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows));
         await call.WarnAsync(RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, output.Name));
+        if (BackupConfirmation.From(client, response) is { } confirmation)
+        {
+            confirmations.Add(confirmation);
+        }
+
         return BackupContents.From(reader, rows);
+    }
+
+    public static async Task ConfirmAsync(AdminCommandContext call, List<BackupConfirmation> confirmations)
+    {
+        foreach (var confirmation in confirmations)
+        {
+            await confirmation.SendAsync(call);
+        }
     }
 
     // An unset shell variable must not select the current folder or the default server.

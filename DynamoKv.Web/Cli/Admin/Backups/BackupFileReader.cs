@@ -25,13 +25,23 @@ internal static class BackupFileReader
 {
     public const string HeaderPrefix = "{\"dynamokv_backup\":";
 
-    /// <summary>Opens a file so that an interrupted command can still delete it on Windows.</summary>
-    public static FileStream Open(string file) =>
-        new(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+    /// <summary>Opens a file's content for asynchronous reads, and decompresses it if it is gzip data.</summary>
+    public static Stream Open(string file)
+    {
+        // An interrupted command must still be able to delete the file on Windows.
+        var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+        return stream.CanSeek && GzipInput.IsCompressed(stream) ? new GzipInput(stream) : stream;
+    }
+
+    public static bool IsCompressed(string file)
+    {
+        using var content = Open(file);
+        return content is GzipInput;
+    }
 
     /// <summary>Returns the first nonblank line, which is never longer than a line of an export, or null.</summary>
     public static string? ReadFirstLine(string file, string name) =>
-        LineFile.Read(File.OpenRead(file), name, ImportLine.MaxBytes).FirstOrDefault();
+        LineFile.Read(Open(file), name, ImportLine.MaxBytes).FirstOrDefault();
 
     public static BackupKind DetectKind(string file)
     {
@@ -80,14 +90,14 @@ internal static class BackupFileReader
 
     // A node backup has a header line and a trailer line, which are not rows.
     private static bool HasRows(string file) =>
-        LineFile.Read(file).Skip(DetectKind(file) == BackupKind.Node ? 2 : 0).Any();
+        LineFile.Read(Open(file), file).Skip(DetectKind(file) == BackupKind.Node ? 2 : 0).Any();
 
     private static string DescribeOrigin(string file) => DetectKind(file) == BackupKind.Node
         ? $"a backup of {ReadHeaderField(file, BackupLineFormatter.NodeField)?.ToString() ?? "an unknown node"}"
         : "an export";
 
     private static JsonElement? ReadHeaderField(string file, string name) =>
-        ReadField(LineFile.Read(file).First(), name);
+        ReadField(LineFile.Read(Open(file), file).First(), name);
 
     private static bool IsExportLine(string line)
     {

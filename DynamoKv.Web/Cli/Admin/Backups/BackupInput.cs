@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.IO.Pipelines;
 using DynamoKv.Engine.Storage.Files;
 
@@ -5,14 +6,17 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>
 /// A backup or export in a file, a pipe or standard input. A piped node backup is read once, as it arrives. A piped
-/// export is copied to a temporary file, because it is validated completely before it is imported.
+/// export is copied to a temporary file, because it is validated completely before it is imported. The copy of gzip
+/// data stays compressed, so that a small input cannot fill the disk.
 /// </summary>
 internal sealed class BackupInput(string name, string path, Stream? pipe, TemporaryFileGuard? copy = null) : IDisposable
 {
+    private const int BufferBytes = 64 << 10;
+
     /// <summary>The name to use in messages.</summary>
     public string Name => name;
 
-    /// <summary>The file with the content, unless this is a piped node backup.</summary>
+    /// <summary>The file to read with <see cref="BackupFileReader.Open"/>, unless this is a piped backup.</summary>
     public string Path => path;
 
     public BackupKind Kind => pipe is null ? BackupFileReader.DetectKind(path) : BackupKind.Node;
@@ -28,22 +32,38 @@ internal sealed class BackupInput(string name, string path, Stream? pipe, Tempor
             return new BackupInput(name, name, null);
         }
 
-        var reader = PipeReader.Create(source, new StreamPipeReaderOptions(bufferSize: 64 << 10));
-        var start = (await reader.ReadAtLeastAsync(BackupFileReader.HeaderPrefix.Length)).Buffer;
-        var isNodeBackup = Encoding.UTF8.GetString(start).StartsWith(BackupFileReader.HeaderPrefix, StringComparison.Ordinal);
-        reader.AdvanceTo(start.Start);
-        return isNodeBackup && !isReadTwice
-            ? new BackupInput(name, name, reader.AsStream())
+        var reader = PipeReader.Create(source, new StreamPipeReaderOptions(bufferSize: BufferBytes));
+        var start = await PeekAsync(reader, BackupFileReader.HeaderPrefix.Length);
+        var isCompressed = start.AsSpan().StartsWith(GzipInput.Signature);
+        start = isCompressed ? await DecompressStartAsync(await PeekAsync(reader, BufferBytes)) : start;
+        return !isReadTwice
+            && Encoding.UTF8.GetString(start).StartsWith(BackupFileReader.HeaderPrefix, StringComparison.Ordinal)
+            ? new BackupInput(name, name, isCompressed ? new GzipInput(reader.AsStream()) : reader.AsStream())
             : await SpoolAsync(name, reader.AsStream(), call.GetOption("data") ?? call.DefaultDataFolder);
     }
 
     /// <summary>Returns the lines that are not blank. Enumerate them only once.</summary>
-    public IEnumerable<string> ReadLines() => LineFile.Read(pipe ?? File.OpenRead(path), name);
+    public IEnumerable<string> ReadLines() => LineFile.Read(pipe ?? BackupFileReader.Open(path), name);
 
     public void Dispose()
     {
         pipe?.Dispose();
         copy?.Dispose();
+    }
+
+    private static async Task<byte[]> PeekAsync(PipeReader reader, int minBytes)
+    {
+        var buffer = (await reader.ReadAtLeastAsync(minBytes)).Buffer;
+        var bytes = buffer.ToArray();
+        reader.AdvanceTo(buffer.Start);
+        return bytes;
+    }
+
+    private static async Task<byte[]> DecompressStartAsync(byte[] compressed)
+    {
+        await using var content = new GzipInput(new MemoryStream(compressed));
+        var start = new byte[BackupFileReader.HeaderPrefix.Length];
+        return start[..await content.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false)];
     }
 
     private static async Task<BackupInput> SpoolAsync(string name, Stream content, string dataFolder)

@@ -77,6 +77,13 @@ internal sealed record BackupManifest(
     {
         var file = Path.Combine(folder, FileName);
         using var guard = new TemporaryFileGuard(file + AtomicFile.UnfinishedSuffix);
-        AtomicFile.Write(file, JsonSerializer.Serialize(this, JsonOptions) + "\n");
+        try
+        {
+            AtomicFile.Write(file, JsonSerializer.Serialize(this, JsonOptions) + "\n");
+        }
+        catch (Exception error) when (BackupWriteErrors.IsWriteFailure(error))
+        {
+            throw BackupWriteErrors.Explain(file, error);
+        }
     }
 }

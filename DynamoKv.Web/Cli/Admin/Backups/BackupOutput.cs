@@ -22,6 +22,9 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
     /// <summary>A sentence for error messages that describes the output after a failure.</summary>
     public string FailureConsequence => pipe is null ? "Nothing was written." : "The output is incomplete.";
 
+    private bool IsPipe => pipe is not null;
+
+    /// <summary>Opens a file, a pipe or standard output. A symbolic link stands for its target.</summary>
     /// <exception cref="SettingException">The target is a folder or some other file, or is not writable.</exception>
     public static BackupOutput Open(AdminCommandContext call, string target)
     {
@@ -37,15 +40,29 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
                 $"{file} is a folder. Specify a file, or use --all to back up every member into the folder.");
         }
 
-        if (OpenIfPipe(file) is { } stream)
+        try
         {
-            return new BackupOutput(file, stream);
+            return OpenIfPipe(file) is { } stream
+                ? new BackupOutput(file, stream)
+                : OpenFile(new FileInfo(file).LinkTarget is null ? file : RealPath.Resolve(file));
+        }
+        catch (Exception error) when (BackupWriteErrors.IsWriteFailure(error))
+        {
+            throw BackupWriteErrors.Explain(file, error);
+        }
+    }
+
+    /// <summary>Opens a member's file in a backup folder. The manifest's checksum needs a regular file.</summary>
+    public static BackupOutput OpenMemberFile(AdminCommandContext call, string file)
+    {
+        var output = new FileInfo(file).LinkTarget is null ? new BackupOutput(file) : Open(call, file);
+        if (!output.IsPipe)
+        {
+            return output;
         }
 
-        WritableFolder.EnsureWritable(Path.GetDirectoryName(file) ?? file, "--out");
-        return File.Exists(file) && BackupFileReader.DetectKind(file) == BackupKind.Other
-            ? throw new SettingException($"The file {file} already exists and is not a backup. Specify a different file.")
-            : new BackupOutput(file);
+        output.Dispose();
+        throw new IOException($"The link {file} does not name a regular file. Remove it, or use a different folder.");
     }
 
     /// <summary>Downloads and verifies a response, and returns the number of rows.</summary>
@@ -68,6 +85,10 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
             throw new ServerUnreachableException(
                 $"The connection to {client.Url} was lost during the download. {FailureConsequence} {error.Message}");
         }
+        catch (Exception error) when (BackupWriteErrors.IsWriteFailure(error))
+        {
+            throw BackupWriteErrors.Explain(path, error);
+        }
     }
 
     /// <summary>Ends a pipe with an error line, so that a restore at the other end rejects the input.</summary>
@@ -78,13 +99,25 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
             var line = JsonSerializer.Serialize(new ExportErrorLine(message), ApiJson.Default.ExportErrorLine);
             await (pipe ?? Stream.Null).WriteAsync(Encoding.UTF8.GetBytes(line + "\n"));
         }
-        catch (IOException)
+        catch (Exception error) when (BackupWriteErrors.IsWriteFailure(error))
         {
-            // The reader has already closed the pipe.
+            // The reader has already closed the pipe, or the output is full.
         }
     }
 
     public void Dispose() => pipe?.Dispose();
+
+    private static BackupOutput OpenFile(string file)
+    {
+        WritableFolder.EnsureWritable(Path.GetDirectoryName(file) ?? file, "--out");
+        return !File.Exists(file) ? new BackupOutput(file)
+            : BackupFileReader.IsCompressed(file) ? throw new SettingException(
+                $"The file {file} already exists and is compressed, but the command writes uncompressed data. "
+                + "Specify a different file, or pipe '--out -' into gzip.")
+            : BackupFileReader.DetectKind(file) == BackupKind.Other ? throw new SettingException(
+                $"The file {file} already exists and is not a backup. Specify a different file.")
+            : new BackupOutput(file);
+    }
 
     private long SaveFile(
         IEnumerable<string> lines, Func<IEnumerable<string>, long> verifyAndCountRows, TextWriter warnings)
@@ -147,8 +180,18 @@ internal sealed class BackupOutput(string path, Stream? pipe = null) : IDisposab
             return null;
         }
 
-        var stream = new FileStream(file, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
-        if (!stream.CanSeek || Path.GetDirectoryName(file) == "/dev")
+        FileStream stream;
+        try
+        {
+            stream = new FileStream(file, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        }
+        catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null; // The link's target does not exist yet.
+        }
+
+        if (!stream.CanSeek || Path.GetDirectoryName(file) == "/dev"
+            || Path.GetDirectoryName(RealPath.Resolve(file)) == "/dev")
         {
             return stream;
         }

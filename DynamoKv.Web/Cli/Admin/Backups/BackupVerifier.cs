@@ -30,13 +30,13 @@ internal static class BackupVerifier
 
         return await (input.Kind switch
         {
-            BackupKind.Node => ClusterBackup.PrintSummaryAsync(
-                call, "whole", [Verify(call, input.Name, input.ReadLines()).Rows], input.Name),
+            BackupKind.Node => BackupCheckReport.PrintAsync(
+                call, [Verify(call, input.Name, input.ReadLines())], input.Name),
             BackupKind.Export => VerifyExportAsync(call, input),
 
             // The first line of an edited export may be the invalid one.
-            BackupKind.Other when BackupFileReader.ReadFirstLine(input.Path, input.Name)!
-                .Contains("\"siblings\"", StringComparison.Ordinal) => VerifyExportAsync(call, input),
+            BackupKind.Other when HasExportField(BackupFileReader.ReadFirstLine(input.Path, input.Name)!) =>
+                VerifyExportAsync(call, input),
             BackupKind.Empty => throw new RequestRejectedException(
                 $"The file {input.Name} is empty, so there is nothing to restore."),
             BackupKind.Other or _ => throw new RequestRejectedException(
@@ -44,10 +44,13 @@ internal static class BackupVerifier
         });
     }
 
+    private static bool HasExportField(string line) => line.Contains("\"siblings\"", StringComparison.Ordinal)
+        || line.Contains("\"expires_at\"", StringComparison.Ordinal);
+
     private static async Task<int> CheckFolderAsync(AdminCommandContext call, string folder)
     {
         var files = await VerifyFolderAsync(call, folder, BackupManifest.Read(folder));
-        return await ClusterBackup.PrintSummaryAsync(call, "whole", [.. files.Select(file => file.Rows)], folder);
+        return await BackupCheckReport.PrintAsync(call, files, folder);
     }
 
     /// <summary>Verifies the files that a manifest lists, and returns their contents in the same order.</summary>
@@ -111,7 +114,8 @@ internal static class BackupVerifier
     private static BackupContents Verify(
         AdminCommandContext call, string file, string sha256, Action<SiblingSet>? inspectRow) =>
         !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
-        : BackupManifestEntry.ComputeSha256(file) == sha256 ? Verify(call, file, LineFile.Read(file), inspectRow)
+        : BackupManifestEntry.ComputeSha256(file) == sha256
+            ? Verify(call, file, LineFile.Read(BackupFileReader.Open(file), file), inspectRow)
         : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
     /// <summary>Verifies a node's backup, and warns if it is incomplete.</summary>

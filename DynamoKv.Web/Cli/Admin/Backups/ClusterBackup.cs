@@ -21,7 +21,7 @@ internal static class ClusterBackup
         WritableFolder.Prepare(folder, "--out");
         // Every server version has this endpoint.
         var quorum = (await call.Client.GetAsync("/api/v1/status")).GetProperty("replication");
-        var (parts, files, missing, incomplete, hintTargets) = await SaveMembersAsync(call, folder);
+        var (parts, files, missing, incomplete, hintTargets, confirmations) = await SaveMembersAsync(call, folder);
         if (parts.Count == 0)
         {
             throw new RequestRejectedException(
@@ -45,6 +45,7 @@ internal static class ClusterBackup
                 + "(see 'admin status'), or add --partial to accept an incomplete backup.");
         }
 
+        await BackupCommands.ConfirmAsync(call, confirmations);
         await call.WarnAsync(coverage.Describe());
         return await PrintSummaryAsync(call, "written", [.. parts.Select(part => part.Rows)], folder);
     }
@@ -53,7 +54,7 @@ internal static class ClusterBackup
     {
         var (rows, files) = (rowsByFile.Sum(), rowsByFile.Length);
         // The outcome doubles as a JSON field name, so text output maps it to a verb.
-        var verb = outcome switch { "whole" => "verified", "readable" => "read", _ => outcome };
+        var verb = outcome == "readable" ? "read" : outcome;
         await call.Output.WriteLineAsync(call.IsJsonOutput
             ? string.Create(CultureInfo.InvariantCulture, $"{{\"{outcome}\":{rows},\"files\":{files}}}")
             : string.Create(CultureInfo.InvariantCulture,
@@ -67,15 +68,15 @@ internal static class ClusterBackup
 
         // Hints are listed first, because a hint that is delivered later may reach a member that is already saved.
         var hints = await PendingHintQuery.FindTargetsAsync(call, members);
-        var saved = new SavedMembers(
-            [], [], [], [], [.. hints.SelectMany(targets => targets ?? []).Distinct().Order(StringComparer.Ordinal)]);
+        var hintTargets = hints.SelectMany(targets => targets ?? []).Distinct().Order(StringComparer.Ordinal);
+        var saved = new SavedMembers([], [], [], [], [.. hintTargets], []);
         foreach (var (index, (node, url)) in members.Index())
         {
             var file = Path.Combine(folder, $"{node}.backup");
             try
             {
                 using var client = call.Client.WithUrl(url);
-                var contents = await DownloadAsync(call, client, new NodeId(node), file);
+                var contents = await DownloadAsync(call, client, new NodeId(node), file, saved.Confirmations);
                 var rows = contents.Rows;
                 await call.ErrorOutput.WriteLineAsync($"{node}: {RowCountFormatter.FormatWithVerb(rows)} written");
                 var sha256 = BackupManifestEntry.ComputeSha256(file);
@@ -115,21 +116,23 @@ internal static class ClusterBackup
 
     // A complete backup is requested first even with --partial, because only that resets the member's backup age.
     private static async Task<BackupContents> DownloadAsync(
-        AdminCommandContext call, AdminClient client, NodeId node, string file)
+        AdminCommandContext call, AdminClient client, NodeId node, string file, List<BackupConfirmation> confirmations)
     {
-        using var output = new BackupOutput(file);
+        using var output = BackupOutput.OpenMemberFile(call, file);
         try
         {
-            return await BackupCommands.DownloadNodeBackupAsync(call, client, output, isPartial: false, node);
+            return await BackupCommands.DownloadNodeBackupAsync(
+                call, client, output, confirmations, isPartial: false, node);
         }
         catch (RequestRejectedException error)
             when (error.Status == HttpStatusCode.ServiceUnavailable && call.HasOption("partial"))
         {
-            return await BackupCommands.DownloadNodeBackupAsync(call, client, output, isPartial: true, node);
+            return await BackupCommands.DownloadNodeBackupAsync(
+                call, client, output, confirmations, isPartial: true, node);
         }
     }
 
     private sealed record SavedMembers(
         List<BackupManifestEntry> Parts, List<BackupContents> Files, List<string> Missing, List<string> Incomplete,
-        List<string> HintTargets);
+        List<string> HintTargets, List<BackupConfirmation> Confirmations);
 }
