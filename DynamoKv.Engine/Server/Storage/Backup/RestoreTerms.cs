@@ -42,4 +42,13 @@ public sealed record RestoreReport(bool IsRestored, long Rows, long Returning, b
     internal bool IsSetAside { get; init; }
 
     internal bool WasRebuilding { get; init; }
+
+    /// <summary>Compares only the public members, so that a report equals one that a caller has constructed.</summary>
+    public bool Equals(RestoreReport? other) => other is not null && PublicMembers == other.PublicMembers;
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => PublicMembers.GetHashCode();
+
+    private (bool, long, long, bool, TimeSpan?, bool) PublicMembers =>
+        (IsRestored, Rows, Returning, WasEmpty, Age, HasForgotten);
 }
