@@ -1,6 +1,7 @@
 namespace DynamoKv.Client;
 
 /// <summary>An error from DynamoKv or from the network. If a write throws it, the write was not applied.</summary>
+/// <remarks>A call to a <see cref="DynamoKvCache"/> can make several writes, so it may still take effect.</remarks>
 /// <param name="error">The cause.</param>
 /// <param name="message">What failed, why, and what to do next.</param>
 /// <param name="innerException">The underlying exception, if any.</param>

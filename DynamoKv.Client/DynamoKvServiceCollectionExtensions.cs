@@ -1,12 +1,13 @@
 using DynamoKv.Client.Retries;
 using DynamoKv.Client.Transport;
+using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
 namespace DynamoKv.Client;
 
-/// <summary>Registers the client for dependency injection.</summary>
+/// <summary>Registers the client and the cache for dependency injection.</summary>
 public static class DynamoKvServiceCollectionExtensions
 {
     private const string HttpClientName = "DynamoKv";
@@ -44,6 +45,25 @@ public static class DynamoKvServiceCollectionExtensions
             .ConfigureAdditionalHttpMessageHandlers(RemoveResilienceHandlers)
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
             .RemoveAllLoggers();
+    }
+
+    /// <summary>
+    /// Registers a <see cref="DynamoKvCache"/> as the <see cref="IDistributedCache"/>, in place of any earlier one. It
+    /// uses the container's <see cref="IDynamoKvClient"/>, and its <see cref="TimeProvider"/> if there is one.
+    /// </summary>
+    /// <param name="services">The service collection.</param>
+    /// <param name="configure">Changes the default options.</param>
+    /// <returns>The same service collection.</returns>
+    public static IServiceCollection AddDynamoKvCache(
+        this IServiceCollection services, Action<DynamoKvCacheOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        services.AddOptions<DynamoKvCacheOptions>().Configure(options => configure?.Invoke(options));
+        return services.AddSingleton<IDistributedCache>(provider => new DynamoKvCache(
+            provider.GetService<IDynamoKvClient>() ?? throw new InvalidOperationException(
+                "The cache needs an IDynamoKvClient, but none is registered. Call AddDynamoKvClient too."),
+            provider.GetService<TimeProvider>(),
+            provider.GetRequiredService<IOptions<DynamoKvCacheOptions>>().Value));
     }
 
     // Defaults run first, so this removes only inherited handlers. Matching by name avoids a dependency on Polly.

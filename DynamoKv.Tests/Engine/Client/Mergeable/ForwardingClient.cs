@@ -8,7 +8,7 @@ internal class ForwardingClient(IDynamoKvClient inner) : IDynamoKvClient
     public virtual Task<GetResult> GetAsync(string key, GetOptions? options, CancellationToken cancellationToken) =>
         inner.GetAsync(key, options, cancellationToken);
 
-    public Task<WriteResponse> PutAsync(
+    public virtual Task<WriteResponse> PutAsync(
         KeyContext context, BinaryData value, WriteOptions? options, CancellationToken cancellationToken) =>
         inner.PutAsync(context, value, options, cancellationToken);
 
