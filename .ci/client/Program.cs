@@ -3,9 +3,11 @@
 using System.Runtime.InteropServices;
 using ClientCheck;
 
-if (args is not [var tool, var killsText, var cartService] || !int.TryParse(killsText, out var kills) || kills < 1)
+if (args is not [var tool, var killsText, var cartService, var sessionService]
+    || !int.TryParse(killsText, out var kills) || kills < 1)
 {
-    Console.Error.WriteLine("Usage: ClientCheck <path of dynamokv> <number of kills, at least 1> <path of CartService.dll>");
+    Console.Error.WriteLine(
+        "Usage: ClientCheck <dynamokv> <number of kills, at least 1> <CartService.dll> <SessionService.dll>");
     return 2;
 }
 
@@ -27,6 +29,7 @@ try
     }
 
     await new CommandLineCheck(tool, cluster.Addresses).RunAsync(interrupted.Token);
+    await SessionServiceCheck.RunAsync(sessionService, cluster, interrupted.Token);
     await CartServiceCheck.RunAsync(cartService, cluster, interrupted.Token);
     return 0;
 }
