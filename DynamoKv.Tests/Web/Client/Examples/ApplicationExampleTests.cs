@@ -13,6 +13,7 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
 
     [Theory]
     [InlineData(ManualCodeBlocks.ManualPage)]
+    [InlineData(ManualCodeBlocks.SessionsPage)]
     [InlineData(ManualCodeBlocks.PackagePage)]
     public void Every_CSharp_block_is_in_the_compiled_examples(string page)
     {
@@ -20,6 +21,7 @@ public sealed class ApplicationExampleTests(ExampleServer server) : IClassFixtur
             .Replace("\n        ", "\n", StringComparison.Ordinal)
             + File.ReadAllText(Repository.GetPath("DynamoKv.Tests/Engine/Client/Examples/MigrationExample.cs"))
                 .Replace("\n    ", "\n", StringComparison.Ordinal)
+            + File.ReadAllText(Repository.GetPath("examples/sessions/Program.cs"))
             + string.Concat(Directory.GetFiles(Repository.GetPath("examples/cart"), "*.cs").Select(File.ReadAllText));
         var blocks = ManualCodeBlocks.Read(page, "csharp");
 

@@ -6,6 +6,7 @@ namespace DynamoKv.Tests.Client.Examples;
 internal static partial class ManualCodeBlocks
 {
     public const string ManualPage = "docs/build/writing-an-application.md";
+    public const string SessionsPage = "docs/build/sessions.md";
     public const string PackagePage = "DynamoKv.Client/README.md";
 
     public static string[] Read(string page, string language) =>
