@@ -16,6 +16,10 @@ internal sealed class ActorCounts
 
     public Int128 Sum => _counts.Values.Aggregate(Int128.Zero, (sum, count) => sum + count);
 
+    /// <summary>The size of the entries as JSON, without escapes. Each has two quotes, a colon and a comma.</summary>
+    public int JsonLength =>
+        _counts.Sum(entry => entry.Key.Length + entry.Value.ToString(CultureInfo.InvariantCulture).Length + 4);
+
     public long this[string actor] => _counts.GetValueOrDefault(actor);
 
     public static ActorCounts Read(JsonElement json) => json.EnumerateObject().Aggregate(

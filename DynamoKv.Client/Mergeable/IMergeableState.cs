@@ -3,6 +3,9 @@ namespace DynamoKv.Client.Mergeable;
 /// <summary>An immutable state whose merge is commutative, associative and idempotent.</summary>
 internal interface IMergeableState<TSelf>
 {
+    /// <summary>The approximate size in bytes of the actors' entries, which no change can remove.</summary>
+    int ActorBytes => 0;
+
     TSelf Merge(TSelf other);
 
     BinaryData ToJson();

@@ -25,6 +25,8 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
     /// <summary>The elements, in ordinal order.</summary>
     public IReadOnlySet<string> Elements => field ??= _dots.Keys.ToImmutableSortedSet(StringComparer.Ordinal);
 
+    int IMergeableState<ObservedRemoveSet>.ActorBytes => _seen.JsonLength;
+
     /// <summary>Parses the JSON that <see cref="ToJson"/> returns.</summary>
     /// <exception cref="InvalidDataException">The data is not a set.</exception>
     public static ObservedRemoveSet FromJson(BinaryData json) =>

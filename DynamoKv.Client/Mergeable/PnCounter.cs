@@ -19,6 +19,8 @@ public sealed class PnCounter : IMergeableState<PnCounter>
     /// <exception cref="OverflowException">Concurrent changes moved the sum out of the 64-bit range.</exception>
     public long Value => checked((long)Sum);
 
+    int IMergeableState<PnCounter>.ActorBytes => _increments.JsonLength + _decrements.JsonLength;
+
     private Int128 Sum => _increments.Sum - _decrements.Sum;
 
     /// <summary>Parses the JSON that <see cref="ToJson"/> returns.</summary>

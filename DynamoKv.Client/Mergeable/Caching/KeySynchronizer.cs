@@ -142,7 +142,7 @@ internal sealed class KeySynchronizer<TState>(
         var json = state.ToJson();
         if (write.Proposed is null)
         {
-            RequireValidSize(json);
+            RequireValidSize(state, json);
         }
 
         (write.Proposed, Length) = (state, Math.Max(json.Length, stored?.Length ?? 0));
@@ -195,14 +195,18 @@ internal sealed class KeySynchronizer<TState>(
     }
 
     // If the server's refusal were lost, the oversized state would stay pending and block every later change.
-    private void RequireValidSize(BinaryData json)
+    private void RequireValidSize(TState state, BinaryData json)
     {
         if (json.Length > MaxValueBytes)
         {
+            var advice = state.ActorBytes > json.Length / 2
+                ? "Most of the value is the entries of past writers (actors), which cannot be removed. "
+                    + "Continue in a new key, or use one key per period, such as a month."
+                : "Remove data, or split it between keys.";
             throw new DynamoKvException(DynamoKvError.InvalidRequest, string.Create(
                 CultureInfo.InvariantCulture,
                 $"Cannot change the key '{key}', because its value would be {json.Length:N0} bytes long. "
-                + $"The limit is {MaxValueBytes:N0} bytes (1 MiB). Remove data, or split it between keys."));
+                + $"The limit is {MaxValueBytes:N0} bytes (1 MiB). {advice}"));
         }
     }
 
