@@ -198,13 +198,9 @@ internal static class DataEndpoints
             return ttl;
         }
 
-        var now = call.Session.Now;
-        var latest = (now + WriteContent.MaxTimeToLive + TimeSpan.FromMinutes(1)).Microseconds / 1_000; // Clocks differ.
-        return ttl is not null ? throw ApiException.BadRequest("Specify either ttl_seconds or expires_at_ms, not both.")
-            : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var due) && due <= latest
-                ? WriteLimits.GetTimeToLive(due, now)
-            : throw ApiException.BadRequest(
-                $"The query parameter 'expires_at_ms' must be an integer time at most ten years ahead, not '{text}'.");
+        return ttl is null
+            ? ExpiryParameter.Parse(text, call.Session)
+            : throw ApiException.BadRequest("Specify either ttl_seconds or expires_at_ms, not both.");
     }
 
     private static TimeSpan? ResolveTimeToLive(TimeSpan? fromBody, TimeSpan? fromQuery) =>

@@ -7,7 +7,7 @@ internal static class ExpiryWarning
 {
     private const string AlreadyExpired =
         "The value expired at once, because expires_at_ms is not later than the cluster's current time. Any value that "
-        + "it replaced is gone. A read reports expires_at in seconds, so multiply that time by 1000.";
+        + "it replaced is gone. A read reports expires_at in seconds, so multiply that time by 1,000.";
 
     private const string EmptyValue =
         "An empty value was stored, and any value that it replaced is gone. A put cannot change only the TTL. To "

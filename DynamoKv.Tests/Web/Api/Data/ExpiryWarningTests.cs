@@ -20,7 +20,7 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
         var everywhere = $"{path}?w={(isReal ? 2 : 3)}"; // Writing to all N replicas prevents siblings.
         await server.PutAsync(everywhere, new { value = "old", ttl_seconds = 86_400 });
         var seconds = (long)(await server.GetAsync(path))["siblings"][0].GetProperty("expires_at").GetDouble();
-        var past = isReal ? seconds : 0; // A simulation starts at time 0.
+        var past = isReal ? (seconds - 172_800) * 1_000 : 0; // A simulation starts at time 0.
 
         var kept = await server.PutAsync($"{everywhere}&expires_at_ms={seconds * 1_000}", new { value = "kept" });
         var lost = await server.PutAsync($"{everywhere}&expires_at_ms={past}", new { value = "lost" });
@@ -69,6 +69,48 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
         Assert.StartsWith(Empty, GetMessage(lines[0]), StringComparison.Ordinal);
         Assert.All(lines.Skip(1), line => Assert.Null(GetMessage(line)));
         Assert.Contains("only the TTL", lines[3].GetProperty("error").GetString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(999, false)]
+    [InlineData(1_000, true)]
+    [InlineData(3_600_000, true)]
+    [InlineData(1_800_000_000, true)]
+    [InlineData(100_000_000_000, true)]
+    [InlineData(100_000_000_001, false)]
+    public async Task Only_a_real_node_refuses_seconds_and_durations(long time, bool isRefused)
+    {
+        var path = $"/data/unit-{time}";
+        await node.PutAsync($"/api/v1{path}?w=2", new { value = "old" });
+
+        var real = await node.PutAsync($"/api/v1{path}?w=2&expires_at_ms={time}", new { value = "new" });
+        var simulated = await simulator.PutAsync(
+            $"{simulator.CreateIsolatedRun()}{path}?expires_at_ms={time}", new { value = "new" });
+
+        Assert.Equal((isRefused ? 400 : 200, 200), (real.Status, simulated.Status));
+        Assert.Equal(isRefused ? 200 : 404, (await node.GetAsync($"/api/v1{path}")).Status);
+        if (isRefused)
+        {
+            Assert.Matches("in seconds, multiply it by 1,000.*duration", real["error"].GetString());
+        }
+    }
+
+    [Theory]
+    [InlineData("/k?expires_at=1800000000", """{"value":"v"}""")]
+    [InlineData("/k?expires_at_ms=1800000000.25", """{"value":"v"}""")]
+    [InlineData("/k", """{"value":"v","expires_at":1800000000}""")]
+    [InlineData("/k", """{"value":"v","expires_at_ms":1800000000}""")]
+    [InlineData(":batch", """{"op":"put","key":"k","value":"v","expires_at":1800000000}""")]
+    public async Task An_error_about_an_expiry_time_says_to_multiply(string suffix, string json)
+    {
+        var (method, type) = suffix == ":batch"
+            ? (HttpMethod.Post, "application/x-ndjson")
+            : (HttpMethod.Put, "application/json");
+        using var body = ServerFixture.CreateTextContent(json, type);
+
+        var response = await node.SendAsync(method, $"/api/v1/data{suffix}", body);
+
+        Assert.Matches("multiply .* by 1,000", JsonElement.Parse(response.Text).GetProperty("error").GetString());
     }
 
     [Fact]
