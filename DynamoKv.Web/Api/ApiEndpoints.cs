@@ -24,14 +24,15 @@ public static class ApiEndpoints
     private const string RunPattern = "/runs/{run}";
 
     internal static void AddApi(
-        this IServiceCollection services, int maxWebSocketReaders, TimeSpan idleTimeout, SpoolSpace spool)
+        this IServiceCollection services, int maxConnections, int maxWebSocketReaders, TimeSpan idleTimeout,
+        SpoolSpace spool)
     {
         services.AddSingleton(new StreamLimits(idleTimeout));
         services.AddSingleton(spool);
         services.AddOpenApi("v1", options =>
         {
             OpenApiOperationNames.Configure(options);
-            OpenApiDocumentSetup.Configure(options);
+            OpenApiDocumentSetup.Configure(options, maxConnections, maxWebSocketReaders);
             OpenApiSecurity.Configure(options);
         });
         services.ConfigureHttpJsonOptions(options => options.SerializerOptions.TypeInfoResolverChain.Insert(0, ApiJson.Default));

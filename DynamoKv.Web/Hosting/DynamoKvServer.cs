@@ -202,7 +202,7 @@ public static class DynamoKvServer
         services.AddStableLogCategories();
         var limits = options.Limits;
         var spool = new SpoolSpace(options.Node?.NodeFolder ?? Path.GetTempPath(), limits.BatchSpoolBytes);
-        services.AddApi(limits.MaxWebSocketReaders, limits.BatchIdleTimeout, spool);
+        services.AddApi(limits.MaxConnections, limits.MaxWebSocketReaders, limits.BatchIdleTimeout, spool);
         services.AddReverseProxySupport(options.Proxy);
         services.AddLab();
         // X-Frame-Options cannot name other sites, so it would contradict the Content Security Policy.

@@ -84,7 +84,8 @@ internal static class ScenarioNodeApplication
         services.AddSingleton<NodeSnapshotCache>();
         services.AddRouting();
         services.AddApi(
-            limits.MaxWebSocketReaders, limits.BatchIdleTimeout, new SpoolSpace(dataFolder, limits.BatchSpoolBytes));
+            limits.MaxConnections, limits.MaxWebSocketReaders,
+            limits.BatchIdleTimeout, new SpoolSpace(dataFolder, limits.BatchSpoolBytes));
         services.AddAccessControl(options.Tokens);
 
         // Authentication registers a service that would create data protection keys in the user's home folder.

@@ -15,7 +15,7 @@ namespace DynamoKv.Web.Api.Http.OpenApi;
 /// <summary>Configures the OpenAPI document to include manually parsed parameters and request bodies.</summary>
 internal static partial class OpenApiDocumentSetup
 {
-    private const string DocumentDescription =
+    private static string DescribeDocument(int maxConnections, int maxWebSocketReaders) =>
         "A Dynamo-style key-value cluster. On a real node, routes under /api/v1 apply to the node's cluster. In the "
         + "simulator, they apply to the shared run 'main'. To address another run, use the same routes under "
         + "/api/v1/runs/{run}, whose operation IDs end in InRun. Timestamps are in Unix seconds, except that times "
@@ -23,18 +23,19 @@ internal static partial class OpenApiDocumentSetup
         + "Errors are returned as RFC 9457 problem "
         + "details, with a message in the \"error\" field. Limits: 1 MiB per value, 1,024 bytes per key, 4 MiB per "
         + "request body, 16 levels of JSON nesting, 14,000 bytes per request line, 16 KiB of headers, "
-        + "1,000 connections and "
-        + "100 WebSocket clients. The WebSocket at /ws streams the state and operations of the run 'main'. In "
+        + string.Create(CultureInfo.InvariantCulture, $"{maxConnections:N0} connections and {maxWebSocketReaders:N0} ")
+        + "WebSocket clients. The WebSocket at /ws streams the state and operations of the run 'main'. In "
         + "that run, time passes between requests, by default at most 60 s at a time. If the run has skipped any "
         + $"time, responses report the total in the {RunClock.SkippedHeader} header.";
 
-    public static void Configure(OpenApiOptions options)
+    public static void Configure(OpenApiOptions options, int maxConnections, int maxWebSocketReaders)
     {
         options.AddDocumentTransformer((document, _, _) =>
         {
             document.Info.Title = "DynamoKv";
             document.Info.Version = BuildInfo.Current.Version;
-            document.Info.Description = $"{DocumentDescription}\n\n{ApiDescriptions.General}";
+            document.Info.Description =
+                $"{DescribeDocument(maxConnections, maxWebSocketReaders)}\n\n{ApiDescriptions.General}";
             document.Servers = [new OpenApiServer { Url = GetBasePath(document) }];
             return Task.CompletedTask;
         });
