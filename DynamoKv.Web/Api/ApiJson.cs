@@ -43,6 +43,7 @@ namespace DynamoKv.Web.Api;
 [JsonSerializable(typeof(StateFrame))]
 [JsonSerializable(typeof(OperationFrame))]
 [JsonSerializable(typeof(FaultFrame))]
+[JsonSerializable(typeof(GapFrame))]
 [JsonSerializable(typeof(ConflictFrame))]
 [JsonSerializable(typeof(HintsAnswer))]
 [JsonSerializable(typeof(DeliverAnswer))]

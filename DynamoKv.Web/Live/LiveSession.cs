@@ -92,6 +92,8 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     public long LastEvent => _eventPublisher.TickBroadcaster.Current.Playback.LastEvent;
 
+    public IReadOnlyList<NodeId> UnfollowedMembers => _updateLoop.GetUnfollowedMembers();
+
     public IAsyncEnumerable<SessionTick> WatchAsync(CancellationToken cancellation) =>
         _eventPublisher.TickBroadcaster.WatchAsync(cancellation);
 

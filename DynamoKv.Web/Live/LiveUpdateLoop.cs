@@ -36,6 +36,14 @@ internal sealed class LiveUpdateLoop : IDisposable
         return new RunLease(() => AdjustViewerCount(-1));
     }
 
+    public List<NodeId> GetUnfollowedMembers()
+    {
+        lock (_gate)
+        {
+            return _traceCollector.GetUnfollowedMembers();
+        }
+    }
+
     /// <summary>Stops the loop permanently and closes the log.</summary>
     public void Dispose()
     {

@@ -47,9 +47,8 @@ internal sealed class WebSocketConnectionHandler(int maxConnections, IRunRegistr
 
     private async Task ServeAsync(WebSocket socket, HttpContext http)
     {
-        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
         runs.Main.CatchUp();
         using var awake = runs.Main.KeepAwake();
-        await new WebSocketFeed(socket, runs.Main, time).RunAsync(cancellation.Token);
+        await new WebSocketFeed(socket, runs.Main, time).RunAsync(http.RequestAborted, lifetime.ApplicationStopping);
     }
 }

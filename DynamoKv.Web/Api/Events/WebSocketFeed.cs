@@ -4,8 +4,8 @@ using System.Threading.Channels;
 namespace DynamoKv.Web.Api.Events;
 
 /// <summary>
-/// Streams cluster state, heartbeats, operations, conflicts and faults to one WebSocket client. If a slow client lets
-/// the bounded frame queue fill up, the connection is closed.
+/// Streams cluster state, heartbeats, operations, conflicts, faults and gaps to one WebSocket client. If a slow client
+/// lets the bounded frame queue fill up, the connection is closed.
 /// </summary>
 internal sealed class WebSocketFeed(WebSocket socket, IReadOnlyCluster session, TimeProvider time)
 {
@@ -14,18 +14,39 @@ internal sealed class WebSocketFeed(WebSocket socket, IReadOnlyCluster session, 
     private const int MaxIncomingBytes = 4 * 1024;
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MemberPollInterval = TimeSpan.FromMilliseconds(10);
     private readonly Channel<byte[]> _frames = Channel.CreateBounded<byte[]>(MaxQueuedFrames);
 
-    public async Task RunAsync(CancellationToken cancellation)
+    /// <param name="cancellation">Aborts the connection.</param>
+    /// <param name="stopping">Closes the connection with code 1001.</param>
+    public async Task RunAsync(CancellationToken cancellation, CancellationToken stopping = default)
     {
+        // Canceling a send or a receive aborts the socket, so the loops must outlive the close handshake.
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        _frames.Writer.TryWrite(await WebSocketFrameBuilder.BuildStateFrameAsync("ring_state", session, time, withRing: true, stop.Token));
-        Task[] loops = [PublishEventsAsync(stop.Token), PublishHeartbeatsAsync(stop.Token), SendFramesAsync(stop.Token), WaitForClientCloseAsync(stop.Token)];
-        var first = await Task.WhenAny(loops);
-        var isSlow = first.Exception?.InnerException is SlowReaderException;
-        await CloseAsync(isSlow, cancellation.IsCancellationRequested);
+        await WaitForMembersAsync(stop.Token);
+        await PublishStateAsync("ring_state", withRing: true, stop.Token);
+        var (events, clientClose) = (PublishEventsAsync(stop.Token), WaitForClientCloseAsync(stop.Token));
+        Task[] loops = [events, clientClose, PublishHeartbeatsAsync(stop.Token), SendFramesAsync(stop.Token)];
+        Task firstExit = Task.WhenAny(loops);
+        await firstExit.WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var isSlow = Array.Exists(loops, loop => loop.Exception?.InnerException is SlowReaderException);
+        var hasNodeStopped = events.IsCompletedSuccessfully && session.Mode == SessionMode.Live;
+        await CloseAsync(isSlow, stopping.IsCancellationRequested || hasNodeStopped);
+        await clientClose.WaitAsync(GracePeriod, time, stop.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await stop.CancelAsync();
-        await Task.WhenAll(loops).ContinueWith(_ => { }, TaskScheduler.Default);
+        await Task.WhenAll(loops).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    // Members stream events only while there is a viewer, so the first viewer must wait for the streams to open.
+    private async Task WaitForMembersAsync(CancellationToken stop)
+    {
+        var start = time.GetTimestamp();
+        while (session.UnfollowedMembers.Count > 0 && time.GetElapsedTime(start) < GracePeriod)
+        {
+            await Task.Delay(MemberPollInterval, time, stop);
+        }
     }
 
     private async Task PublishEventsAsync(CancellationToken stop)
@@ -33,13 +54,7 @@ internal sealed class WebSocketFeed(WebSocket socket, IReadOnlyCluster session, 
         var frames = new WebSocketFrameBuilder(time);
         await foreach (var tick in session.WatchAsync(stop))
         {
-            foreach (var entry in tick.NewEntries)
-            {
-                if (frames.BuildFrame(entry) is { } frame)
-                {
-                    EnqueueFrame(frame);
-                }
-            }
+            await EnqueueAsync(frames.BuildFrames(tick), stop);
         }
     }
 
@@ -48,8 +63,16 @@ internal sealed class WebSocketFeed(WebSocket socket, IReadOnlyCluster session, 
         using var timer = new PeriodicTimer(HeartbeatInterval, time);
         while (await timer.WaitForNextTickAsync(stop))
         {
-            EnqueueFrame(await WebSocketFrameBuilder.BuildStateFrameAsync("heartbeat", session, time, withRing: false, stop));
+            await PublishStateAsync("heartbeat", withRing: false, stop);
         }
+    }
+
+    private async Task PublishStateAsync(string type, bool withRing, CancellationToken stop)
+    {
+        var state = await WebSocketFrameBuilder.BuildStateFrameAsync(type, session, time, withRing, stop);
+        var gaps = session.UnfollowedMembers.Select(node => WebSocketFrameBuilder.BuildGapFrame(
+            node, $"This server is not receiving the events of node {node}.", time));
+        await EnqueueAsync(gaps.Prepend(state), stop);
     }
 
     private async Task SendFramesAsync(CancellationToken stop)
@@ -69,11 +92,22 @@ internal sealed class WebSocketFeed(WebSocket socket, IReadOnlyCluster session, 
         }
     }
 
-    private void EnqueueFrame(byte[] frame)
+    // One update can have more frames than the queue holds, so a client gets some time to read them.
+    private async Task EnqueueAsync(IEnumerable<byte[]> frames, CancellationToken stop)
     {
-        if (!_frames.Writer.TryWrite(frame))
+        Task? deadline = null;
+        foreach (var frame in frames)
         {
-            throw new SlowReaderException();
+            if (!_frames.Writer.TryWrite(frame))
+            {
+                deadline ??= Task.Delay(GracePeriod, time, stop);
+                var write = _frames.Writer.WriteAsync(frame, stop).AsTask();
+                if (await Task.WhenAny(write, deadline) != write)
+                {
+                    stop.ThrowIfCancellationRequested();
+                    throw new SlowReaderException();
+                }
+            }
         }
     }
 

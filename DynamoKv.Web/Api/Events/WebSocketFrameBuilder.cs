@@ -7,12 +7,14 @@ namespace DynamoKv.Web.Api.Events;
 internal sealed class WebSocketFrameBuilder(TimeProvider time)
 {
     /// <summary>
-    /// The maximum number of in-flight requests to track. When the limit is reached, all tracked requests are discarded
-    /// without being reported.
+    /// The maximum number of in-flight requests to track. When the limit is reached, all tracked requests are
+    /// discarded, and their responses are reported as a gap.
     /// </summary>
     private const int MaxTrackedRequests = 10_000;
 
     private readonly Dictionary<OperationId, (ClientRequest Request, Instant At)> _pendingRequests = [];
+    private long? _lastEvent;
+    private bool _hasUnmatchedResponse;
 
     public static async Task<byte[]> BuildStateFrameAsync(string type, IReadOnlyCluster session, TimeProvider time, bool withRing, CancellationToken cancellation)
     {
@@ -27,8 +29,32 @@ internal sealed class WebSocketFrameBuilder(TimeProvider time)
         });
     }
 
+    public static byte[] BuildGapFrame(NodeId? node, string description, TimeProvider time) =>
+        ApiJson.SerializeToUtf8Bytes(new GapFrame("gap", node?.Value, description, UnixTime.Now(time)));
+
+    /// <summary>Returns the frames for the session's next update, with a gap frame if events are missing.</summary>
+    public IEnumerable<byte[]> BuildFrames(SessionTick tick)
+    {
+        var skipped = tick.Playback.LastEvent - _lastEvent - tick.NewEntries.Count;
+        (_lastEvent, _hasUnmatchedResponse) = (tick.Playback.LastEvent, false);
+        if (skipped > 0)
+        {
+            yield return BuildGapFrame(null, "Events occurred faster than this server could send them.", time);
+        }
+
+        foreach (var frame in tick.NewEntries.Select(BuildFrame).OfType<byte[]>())
+        {
+            yield return frame;
+        }
+
+        if (_hasUnmatchedResponse)
+        {
+            yield return BuildGapFrame(null, "Operations were skipped, because the feed missed their start.", time);
+        }
+    }
+
     /// <summary>Returns the frame for a log entry, or null if the entry is not reported.</summary>
-    public byte[]? BuildFrame(LogEntry entry) => entry.What switch
+    private byte[]? BuildFrame(LogEntry entry) => entry.What switch
     {
         TraceEvent.RequestEntered entered => TrackRequest(entered.Request, entry.HappenedAt),
         TraceEvent.ClientAnswered answered => BuildOperationFrame(answered.Response, entry),
@@ -41,6 +67,7 @@ internal sealed class WebSocketFrameBuilder(TimeProvider time)
         WorldEvent.MemberFound or WorldEvent.MemberGone => BuildMembershipFrame(entry),
         WorldEvent.MemberSilent silent => BuildFaultFrame(entry, silent.Node,
             $"Node {silent.Node} is not responding to node {silent.SeenBy}."),
+        WorldEvent.TraceMissing missing => BuildGapFrame(missing.Node, missing.Reason, time),
         WorldEvent.FaultInjected injected => BuildFaultFrame(entry, null, injected.DisplayDescription),
         WorldEvent.FaultHealed healed => BuildFaultFrame(entry, null, $"Fault '{healed.Fault}' was healed."),
         _ => null,
@@ -61,6 +88,7 @@ internal sealed class WebSocketFrameBuilder(TimeProvider time)
     {
         if (!_pendingRequests.Remove(response.Operation, out var pending))
         {
+            _hasUnmatchedResponse = true;
             return null;
         }
 

@@ -121,5 +121,8 @@ internal sealed record OperationFrame(
 /// <summary>A WebSocket frame that reports a fault, a membership change, or a change in a node's state.</summary>
 internal sealed record FaultFrame(string Type, string Event, string? NodeId, string Description, double Timestamp);
 
+/// <summary>A WebSocket frame that reports that the feed skipped events.</summary>
+internal sealed record GapFrame(string Type, string? NodeId, string Description, double Timestamp);
+
 /// <summary>A WebSocket frame that is sent when a read finds concurrent versions.</summary>
 internal sealed record ConflictFrame(string Type, string Key, int Siblings, string NodeId, double Timestamp);

@@ -52,6 +52,9 @@ internal sealed class TraceCollector(
         }
     }
 
+    public List<NodeId> GetUnfollowedMembers() =>
+        [.. members.All.Where(member => !member.IsTraceConnected).Select(member => member.Node)];
+
     /// <summary>Appends the events whose order is final. Must be called once per tick.</summary>
     public void Flush()
     {

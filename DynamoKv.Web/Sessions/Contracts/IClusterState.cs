@@ -12,6 +12,9 @@ public interface IClusterState : IRingProvider
     /// <summary>The current cluster time. Values that have expired by this time are treated as deleted.</summary>
     Instant Now => Current.Playback.Now;
 
+    /// <summary>The members of a real cluster whose event streams are not open. The log lacks their events.</summary>
+    IReadOnlyList<NodeId> UnfollowedMembers => [];
+
     /// <summary>
     /// Yields <see cref="Current"/> and then each update. A slow reader skips to the newest update, whose
     /// <see cref="SessionTick.NewEntries"/> holds a limited number of missed events. Read any others from the log.

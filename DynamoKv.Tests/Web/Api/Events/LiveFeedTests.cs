@@ -1,4 +1,6 @@
 // Tests the /ws event stream on a node of a real cluster.
+using System.Net;
+using System.Net.Sockets;
 using System.Net.WebSockets;
 using System.Text.Json;
 using DynamoKv.Tests.Live;
@@ -48,6 +50,83 @@ public sealed class LiveFeedTests : IAsyncDisposable
         var fault = await WaitForFrameAsync(socket, "fault", frame => frame.GetProperty("node_id").GetString() == "n3");
 
         Assert.Contains("n3", fault.GetProperty("description").GetString(), StringComparison.Ordinal);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_member_that_was_already_unreachable_is_reported_in_a_gap_frame()
+    {
+        using var first = await SubscribeAsync();
+        _server.Cluster.Network.Isolate(N3);
+        await WaitForFrameAsync(first, "gap", frame => frame.GetProperty("node_id").GetString() == "n3");
+
+        using var second = await _server.Server.CreateWebSocketClient()
+            .ConnectAsync(new Uri("ws://localhost/ws"), _timeout.Token);
+
+        var gap = await WaitForFrameAsync(second, "gap", _ => true);
+        Assert.Equal("n3", gap.GetProperty("node_id").GetString());
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_stopping_node_closes_with_1001_before_it_cancels_the_socket()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        using var connection = new TcpClient();
+        listener.Start();
+        await connection.ConnectAsync((IPEndPoint)listener.LocalEndpoint, _timeout.Token);
+        using var accepted = await listener.AcceptTcpClientAsync(_timeout.Token);
+        using var server = WebSocket.CreateFromStream(accepted.GetStream(), new() { IsServer = true });
+        using var client = WebSocket.CreateFromStream(connection.GetStream(), new());
+        using var stopping = new CancellationTokenSource();
+        using var awake = _server.Cluster[N1].KeepAwake();
+        var feed = new WebSocketFeed(server, _server.Cluster[N1], TimeProvider.System)
+            .RunAsync(_timeout.Token, stopping.Token);
+        await WaitForFrameAsync(client, "ring_state", _ => true);
+
+        await stopping.CancelAsync();
+        while (client.CloseStatus is null)
+        {
+            await client.ReceiveAsync(new byte[4096].AsMemory(), _timeout.Token);
+        }
+
+        Assert.Equal(WebSocketCloseStatus.EndpointUnavailable, client.CloseStatus);
+        await WithTimeout(feed);
+    }
+
+    [Fact]
+    public async Task Each_kind_of_missing_event_produces_a_gap_frame()
+    {
+        var builder = new WebSocketFrameBuilder(TimeProvider.System);
+        var start = _server.Cluster[N1].Current;
+        var request = new TraceEvent.RequestEntered(Get("key"));
+        var answer = new TraceEvent.ClientAnswered(await _server.Cluster.SubmitAsync(N1, Get("key")));
+
+        Assert.Empty(GetFrameTypes(10));
+        Assert.Empty(GetFrameTypes(11, request));
+        Assert.Equal(["gap"], GetFrameTypes(13, request));
+        Assert.Equal(["gap"], GetFrameTypes(14, new WorldEvent.TraceMissing(N2, 5, "Too many events.")));
+        Assert.Equal(["gap"], GetFrameTypes(16, answer, answer));
+        Assert.Empty(GetFrameTypes(17, request));
+
+        List<string?> GetFrameTypes(long last, params TraceEvent[] events)
+        {
+            var entries = events.Select(
+                (what, index) => new LogEntry(last - events.Length + index + 1, default, N1, 0, what));
+            var tick = start with { Playback = start.Playback with { LastEvent = last }, NewEntries = [.. entries] };
+            return [.. builder.BuildFrames(tick).Select(
+                frame => JsonElement.Parse(frame).GetProperty("type").GetString())];
+        }
+    }
+
+    [Fact]
+    public async Task The_openapi_document_states_the_configured_limits()
+    {
+        using var server = new SingleReaderServer();
+
+        var description = (await server.GetAsync("/openapi/v1.json"))["info"].GetProperty("description").GetString();
+
+        Assert.Contains("1,234 connections and 1 WebSocket", description, StringComparison.Ordinal);
     }
 
     [Slow]
@@ -149,6 +228,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
         {
             base.ConfigureWebHost(builder);
             builder.UseSetting("DynamoKv:Limits:MaxWebSocketReaders", "1");
+            builder.UseSetting("DynamoKv:Limits:MaxConnections", "1234");
         }
     }
 }

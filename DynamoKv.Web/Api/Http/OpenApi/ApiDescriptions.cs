@@ -40,8 +40,11 @@ internal static class ApiDescriptions
         - `operation`: A completed operation: `key`, `value` (truncated), `result`, `latency_ms`.
         - `conflict`: A read that found siblings: the key and the number of siblings.
         - `fault`, `membership`: A description of the event.
+        - `gap`: Events were skipped, for the reason in `description`. `node_id` is the member whose events are
+        missing, or null if it is unknown. The frame repeats with each heartbeat while a member's events do not arrive.
 
-        A client that falls 1,000 frames behind is disconnected with code 1008 and can catch up from `/api/v1/events`.
+        A client that stays 1,000 frames behind for a second is disconnected with code 1008. `/api/v1/events` has the
+        most recent events. A server that stops closes the connection with code 1001.
         """;
 
     public const string Data = """
