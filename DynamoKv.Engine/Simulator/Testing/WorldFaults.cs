@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Testing.Runtime;
 
 namespace DynamoKv.Engine.Testing;
@@ -28,6 +29,29 @@ public sealed class WorldFaults
     public void Resume(string node) => Inject(() => _run.ClusterFaults.Resume(_names.GetNode(node)));
 
     /// <summary>
+    /// Makes a node take longer for each request, as a scenario's <c>slow</c> fault does. The node still gossips, so
+    /// its peers consider it healthy. This replaces the test's previous slowdown of the node.
+    /// </summary>
+    /// <param name="node">The node.</param>
+    /// <param name="by">The extra processing time for each request.</param>
+    /// <param name="times">A factor from 1 to 1,000 for the cluster's <c>service</c> times, or null.</param>
+    /// <exception cref="ArgumentException">An amount is out of range, or the cluster has no service time.</exception>
+    public void Slow(string node, TimeSpan by, double? times = null)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(by, Latency.Longest);
+        if (times is not (null or (>= 1 and <= 1_000)))
+        {
+            throw new ArgumentOutOfRangeException(nameof(times), times, "The factor must be from 1 to 1,000.");
+        }
+
+        Inject(() => _run.ClusterFaults.Slow(_names.GetNode(node), by, times));
+    }
+
+    /// <summary>Ends the test's slowdown of a node.</summary>
+    public void EndSlow(string node) => Inject(() => _run.ClusterFaults.EndSlow(_names.GetNode(node)));
+
+    /// <summary>
     /// Splits the nodes into groups that cannot reach each other, replacing the test's previous partition. Clients can
     /// still reach every node. Use <see cref="Disconnect"/> to keep a client on one side.
     /// </summary>
@@ -35,7 +59,7 @@ public sealed class WorldFaults
     public void Partition(params IEnumerable<string>[] groups) =>
         Inject(() => _run.ClusterFaults.Partition(_names.GetPartition(groups)));
 
-    /// <summary>Ends the test's partition and reconnects all clients. Nodes stay crashed or paused.</summary>
+    /// <summary>Ends the test's partition and reconnects all clients. Nodes stay crashed, paused or slow.</summary>
     public void Heal() => Inject(() =>
     {
         _run.ClusterFaults.HealPartition();

@@ -13,6 +13,7 @@ internal sealed class HeldFaults
 
     private readonly SimulationWorld _engine;
     private readonly List<ScenarioAction> _nodeFaults = [];
+    private readonly List<NodeId> _slowNodes = [];
     private bool _isPlanOverdue;
 
     public HeldFaults(SimulationWorld engine) => _engine = engine;
@@ -60,6 +61,25 @@ internal sealed class HeldFaults
         ApplyIfPossible(new ResumeAction(node));
     }
 
+    /// <exception cref="ArgumentException">The cluster has no service time to multiply.</exception>
+    public void Slow(NodeId node, TimeSpan by, double? times)
+    {
+        if (ScenarioActionValidator.ValidateSlowdown(times, _engine.Scenario) is { } problem)
+        {
+            throw new ArgumentException(problem, nameof(times));
+        }
+
+        EndSlow(node);
+        _slowNodes.Add(node);
+        _engine.Apply(new SlowNodeAction(GetSlowName(node), node, Latency.Constant(by)) { Times = times });
+    }
+
+    public void EndSlow(NodeId node)
+    {
+        _slowNodes.Remove(node);
+        ApplyIfPossible(new HealAction(GetSlowName(node)));
+    }
+
     public void Partition(ImmutableArray<ImmutableArray<NodeId>> groups)
     {
         HealPartition();
@@ -72,6 +92,7 @@ internal sealed class HeldFaults
     public void EndAll()
     {
         _nodeFaults.Clear();
+        _slowNodes.Clear();
         _isPlanOverdue = false;
         _engine.FaultScheduler.Run(default);
     }
@@ -85,11 +106,13 @@ internal sealed class HeldFaults
         }
 
         // The engine can only end all faults at once, so this waits until the test holds none.
-        if (_isPlanOverdue && _nodeFaults.Count == 0 && !_engine.Faults.IsActive(PartitionName))
+        if (_isPlanOverdue && _nodeFaults.Count + _slowNodes.Count == 0 && !_engine.Faults.IsActive(PartitionName))
         {
             EndAll();
         }
     }
+
+    private static string GetSlowName(NodeId node) => $"test-slow-{node}";
 
     private void Hold(ScenarioAction fault)
     {

@@ -7,6 +7,39 @@ namespace DynamoKv.Tests.Testing;
 /// <summary>Tests hand-injected and planned faults, as a real client observes them.</summary>
 public sealed class WorldFaultsTests
 {
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_slowdown_lasts_until_the_test_ends_it(bool settles) => Pass(async world =>
+    {
+        var ann = world.Client("ann");
+        world.Nodes.ToList().ForEach(node => world.Faults.Slow(node, TimeSpan.FromMilliseconds(100)));
+        await world.DelayAsync(TimeSpan.FromMinutes(2));
+        Assert.InRange(await TimeReadAsync(), 100, 900);
+
+        world.Nodes.Where(_ => !settles).ToList().ForEach(world.Faults.EndSlow);
+        await (settles ? world.SettleAsync() : world.DelayAsync(TimeSpan.FromSeconds(1)));
+
+        Assert.InRange(await TimeReadAsync(), 0, 50);
+
+        async Task<double> TimeReadAsync()
+        {
+            var start = world.Elapsed;
+            await ann.ReadAsync();
+            return (world.Elapsed - start).TotalMilliseconds;
+        }
+    });
+
+    [Theory]
+    [InlineData(-1, null)]
+    [InlineData(1, 0.5)]
+    [InlineData(1, 10.0)] // The cluster has no service time to multiply.
+    public void An_invalid_slowdown_is_refused(int milliseconds, double? times) => Pass(world =>
+    {
+        Assert.ThrowsAny<ArgumentException>(() => world.Faults.Slow("A", TimeSpan.FromMilliseconds(milliseconds), times));
+        return Task.CompletedTask;
+    });
+
     [Fact]
     public void A_write_is_applied_although_its_response_is_lost()
     {
