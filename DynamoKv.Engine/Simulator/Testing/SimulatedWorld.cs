@@ -45,6 +45,8 @@ public sealed class SimulatedWorld
     public IReadOnlyList<ClientAttempt> Attempts =>
         _run.Scheduler.IsOver || _run.Scheduler.TryEnter() ? _run.Journal.Attempts : [];
 
+    internal WorldRun Run => _run;
+
     /// <summary>Creates a real client, with its own retries and failover, that uses the simulated network.</summary>
     /// <param name="name">
     /// The name in stories and faults. Each call creates a new client, so repeating a name models a restarted process.

@@ -4,7 +4,7 @@ namespace DynamoKv.Tests;
 internal static class Repository
 {
     private static readonly string[] Projects =
-        ["DynamoKv.Client", "DynamoKv.Engine", "DynamoKv.Web", "DynamoKv.Tests", "DynamoKv.Benchmarks"];
+        ["DynamoKv.Bunit", "DynamoKv.Client", "DynamoKv.Engine", "DynamoKv.Web", "DynamoKv.Tests", "DynamoKv.Benchmarks"];
     private static readonly string[] Extensions = [".cs", ".razor", ".js", ".css"];
 
     /// <summary>The nearest folder above the test binaries that contains DynamoKv.sln.</summary>

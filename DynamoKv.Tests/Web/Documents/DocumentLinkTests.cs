@@ -13,7 +13,7 @@ public sealed partial class DocumentLinkTests
     private static readonly string[] Folders =
     [
         "docs", "deploy", "examples", "exercises", "scenarios", ".ci", ".github",
-        "DynamoKv.Benchmarks", "DynamoKv.Client", "DynamoKv.Engine", "DynamoKv.Tests", "DynamoKv.Web",
+        "DynamoKv.Benchmarks", "DynamoKv.Bunit", "DynamoKv.Client", "DynamoKv.Engine", "DynamoKv.Tests", "DynamoKv.Web",
     ];
 
     private static readonly string[] Files =

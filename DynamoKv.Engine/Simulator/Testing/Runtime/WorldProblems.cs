@@ -12,6 +12,8 @@ internal static class WorldProblems
         - Remove ConfigureAwait(false).
         - Pass world.Time to Task.Delay, WaitAsync, timers and CancellationTokenSource.
         - Read a channel with ReadAsync instead of ReadAllAsync.
+        - For Blazor components, add the package DynamoKv.Bunit, and use world.Browser instead of a BunitContext, and
+          world.WaitForAssertionAsync instead of bUnit's waits. Blazor's own dispatcher uses the thread pool.
         - Replace real I/O with a fake.
         - Avoid what uses the thread pool internally: CancelAsync, SemaphoreSlim.WaitAsync with a token or a timeout,
           and Task.WhenAll or WhenAny directly on a Task.Delay that is canceled (await it in an async method).

@@ -13,6 +13,7 @@ internal sealed class WorldRun
     private Exception? _exception;
     private WorldProblem? _problem;
     private TimeSpan? _settledAt;
+    private bool _isEnding;
     private bool _hasEnded;
 
     public WorldRun(SimulationWorld engine, WorldCase worldCase, WorldHeartbeat heartbeat, WorldLimits limits)
@@ -48,6 +49,9 @@ internal sealed class WorldRun
 
     /// <summary>Whether each condition that was passed to Sometimes has been true.</summary>
     public Dictionary<string, bool> Conditions { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The objects to dispose of, in simulated time, when the test has ended.</summary>
+    public Stack<IAsyncDisposable> Disposables { get; } = [];
 
     public WorldRunResult Execute(Func<SimulatedWorld, Task> test)
     {
@@ -124,6 +128,13 @@ internal sealed class WorldRun
         }
     }
 
+    /// <summary>Ends the run without waiting for the test, unless the test has already failed.</summary>
+    public void Fail(Exception exception)
+    {
+        _exception ??= exception;
+        Scheduler.Post(() => _ = EndAsync());
+    }
+
     private void StartPlan()
     {
         ClientFaults.StartPlan(_case.ClientFaults);
@@ -142,7 +153,30 @@ internal sealed class WorldRun
         }
         catch (Exception exception)
         {
-            _exception = exception;
+            _exception ??= exception;
+        }
+
+        await EndAsync();
+    }
+
+    private async Task EndAsync()
+    {
+        if (_isEnding)
+        {
+            return;
+        }
+
+        _isEnding = true;
+        while (Disposables.TryPop(out var disposable))
+        {
+            try
+            {
+                await disposable.DisposeAsync();
+            }
+            catch (Exception exception)
+            {
+                _exception ??= exception;
+            }
         }
 
         // Callbacks that are already queued run first, because one of them may carry an unhandled exception.

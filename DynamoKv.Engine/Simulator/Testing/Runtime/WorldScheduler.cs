@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using DynamoKv.Client;
 using DynamoKv.Engine.Simulation.Runtime;
 
@@ -17,11 +18,12 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
 
     // Flows with the execution context into tasks, threads and timers, and reports its arrival there.
     private static readonly AsyncLocal<WorldScheduler?> Ambient = new(
-        static change => change.CurrentValue?.CheckThread("its code ran on another thread"));
+        static change => change.CurrentValue?.CheckArrival());
 
     private readonly Queue<(SendOrPostCallback Callback, object? State, ExecutionContext? Context)> _callbacks = new();
     private readonly TaskCompletionSource<WorldProblem> _escape = new();
     private readonly TaskCompletionSource<string> _escapeLocation = new();
+    private readonly ConcurrentDictionary<int, bool> _harmlessTaskIds = [];
     private readonly int _threadId = Environment.CurrentManagedThreadId;
     private volatile bool _isOver;
 
@@ -95,6 +97,9 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
         return IsInside;
     }
 
+    /// <summary>Lets a library's task run on the thread pool. It must run none of the test's code.</summary>
+    public void AllowOnThreadPool(Task harmless) => _harmlessTaskIds[harmless.Id] = true;
+
     /// <summary>Returns the escape, if any. The escaped code gets a moment to call back and reveal its location.</summary>
     public WorldProblem? LocateEscape() =>
         Escape?.In(_escapeLocation.Task.Wait(10 * PollInterval) ? _escapeLocation.Task.Result : null);
@@ -143,6 +148,14 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
         for (var waited = TimeSpan.Zero; waited < wait && !_escape.Task.Wait(PollInterval); waited += PollInterval)
         {
             heartbeat.Beat();
+        }
+    }
+
+    private void CheckArrival()
+    {
+        if (Task.CurrentId is not { } id || !_harmlessTaskIds.ContainsKey(id))
+        {
+            CheckThread("its code ran on another thread");
         }
     }
 }
