@@ -1,0 +1,50 @@
+using Bunit;
+using DynamoKv.Bunit;
+using DynamoKv.Client;
+using DynamoKv.Engine.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Shopping.Components;
+using Xunit;
+
+namespace Shopping.Tests;
+
+/// <summary>Uses the list in a browser. Each action returns when the spinner has gone.</summary>
+internal sealed class User(SimulatedWorld world, IRenderedComponent<ShoppingList> page)
+{
+    public IRenderedComponent<ShoppingList> Page => page;
+
+    public string[] Items => [.. page.FindAll("li").Select(item => item.TextContent.Trim())];
+
+    public bool SeesSpinner => page.FindAll("[role=progressbar]").Count > 0;
+
+    public bool SeesNotice => page.FindAll("[role=alert], [role=status]").Count > 0;
+
+    public static async Task<User> OpenAsync(
+        SimulatedWorld world, string name, Func<IDynamoKvClient, IListStore>? createStore = null)
+    {
+        var browser = world.Browser(name).WithMudBlazor();
+        var store = createStore?.Invoke(browser.Services.GetRequiredService<IDynamoKvClient>());
+        var user = new User(world, browser.Render<ShoppingList>(parameters => parameters.Add(list => list.Store, store)));
+        await user.WaitAsync();
+        return user;
+    }
+
+    public Task AddAsync(string item)
+    {
+        page.Find("input").Change(item);
+        page.Find("form").Submit();
+        return WaitAsync();
+    }
+
+    public Task RemoveAsync(string item) => ClickAsync($"[aria-label='Remove {item}']");
+
+    public Task RefreshAsync() => ClickAsync("#refresh");
+
+    private Task ClickAsync(string selector)
+    {
+        page.Find(selector).Click();
+        return WaitAsync();
+    }
+
+    private Task WaitAsync() => world.WaitForAssertionAsync(() => Assert.False(SeesSpinner));
+}
