@@ -34,10 +34,11 @@ internal sealed class CrossOriginPostGuard(
 
     // Only a script can add these headers. Others prove nothing, because a proxy may have added them, and a browser
     // adds cached Basic credentials. SignalR sends X-Requested-With, which Android also sends with an app's name.
+    // A proxy may also add a Bearer token, so the token counts only if the browser has not reported another site.
     private static bool NeedsPreflight(HttpRequest request) =>
         (MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
             && !TypesWithoutPreflight.Contains(type.MediaType.Value, StringComparer.OrdinalIgnoreCase))
-        || AccessTokens.GetBearerToken(request) is not null
+        || (AccessTokens.GetBearerToken(request) is not null && !RequestOrigin.HasFetchSite(request))
         || request.Headers.XRequestedWith == "XMLHttpRequest"
         || request.Headers.Keys.Any(name =>
             OwnHeaderPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)));

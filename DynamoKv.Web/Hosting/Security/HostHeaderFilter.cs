@@ -19,13 +19,15 @@ public static class HostHeaderFilter
     public static IApplicationBuilder UseHostHeaderFilter(this IApplicationBuilder app, IReadOnlyList<string> hosts)
     {
         var time = app.ApplicationServices.GetRequiredService<TimeProvider>();
+        hosts = [.. hosts.Select(HostName.ToUnicode)];
         var known = LoopbackHosts.Concat(hosts).ToHashSet(StringComparer.OrdinalIgnoreCase);
         string[] suffixes = [.. hosts.Where(host => host.StartsWith(WildcardPrefix, StringComparison.Ordinal)).Select(host => host[1..])];
         return app.Use((context, next) => FindUnknownHost(context.Request) is { } host && !IsExemptRequest(context.Request)
             ? ProblemResults.Create(StatusCodes.Status400BadRequest, FormatUnknownHostError(host), time).ExecuteAsync(context)
             : next(context));
 
-        bool IsKnown(string host) => known.Contains(host) || MatchesWildcard(suffixes, host);
+        bool IsKnown(string host) =>
+            HostName.ToUnicode(host) is var name && (known.Contains(name) || MatchesWildcard(suffixes, name));
 
         // If X-Forwarded-Host replaced the Host header, both names must be known. A script can set X-Forwarded-Host,
         // and its browser may have the same IP address as a trusted proxy.

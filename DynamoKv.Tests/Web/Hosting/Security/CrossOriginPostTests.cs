@@ -61,7 +61,7 @@ public sealed class CrossOriginPostTests(CrossOriginPostTests.OpenServer server)
     [InlineData(null, Foreign, true)]
     [InlineData(null, "null", true)]
     [InlineData(null, Own + ":3000", true)]
-    [InlineData("none", Foreign, true)]
+    [InlineData("none", Foreign, false)] // The user started the request, for example in a browser extension.
     [InlineData("same-site", Own, true)]
     [InlineData("cross-site", null, true)]
     public async Task Sec_Fetch_Site_decides_before_Origin(string? site, string? origin, bool isRefused) =>
@@ -84,6 +84,35 @@ public sealed class CrossOriginPostTests(CrossOriginPostTests.OpenServer server)
     [InlineData("X-Riak-Meta-Owner", "ann", false)]
     public async Task Only_a_request_without_a_preflight_is_refused(string header, string value, bool isRefused) =>
         Assert.Equal(isRefused, await IsRefusedAsync(("Origin", Foreign), (header, value)));
+
+    [Theory]
+    [InlineData("cross-site", Foreign, true)]
+    [InlineData("same-site", Foreign, true)]
+    [InlineData("cross-site", Listed, false)]
+    public async Task A_Bearer_token_does_not_exempt_another_site(string site, string origin, bool isRefused) => Assert.Equal(
+        isRefused, await IsRefusedAsync(("Sec-Fetch-Site", site), ("Origin", origin), ("Authorization", "Bearer any")));
+
+    [Slow]
+    [Theory]
+    [InlineData("bücher.example", "xn--bcher-kva.example", "xn--bcher-kva.example", 204)]
+    [InlineData("xn--bcher-kva.example", "xn--bcher-kva.example:81", "xn--bcher-kva.example:81", 204)]
+    [InlineData("*.XN--P1AI", "shop.xn--p1ai:81", "shop.xn--p1ai:81", 204)]
+    [InlineData("bücher.example", "xn--bcher-kva.example", "bucher.example", 403)]
+    [InlineData("bücher.example", "xn--bcher-kva.example", "xn--bcher-kva.example:81", 403)]
+    [InlineData("bücher.example", "xn--bcher-kva.example", "xn--0.example", 403)]
+    public async Task A_host_name_with_non_ASCII_letters_matches_its_punycode_form(
+        string setting, string host, string origin, int status)
+    {
+        await using var configured = server.WithWebHostBuilder(builder => builder.UseSetting("DynamoKv:Hosts", setting));
+        using var client = configured.CreateClient();
+        using var post = new HttpRequestMessage(HttpMethod.Post, "/buckets/b/keys/k") { Content = new StringContent("v") };
+        post.Headers.Host = host;
+        post.Headers.Add("Origin", $"http://{origin}");
+
+        using var response = await client.SendAsync(post, TestContext.Current.CancellationToken);
+
+        Assert.Equal(status, (int)response.StatusCode);
+    }
 
     [Fact]
     public async Task The_error_explains_a_replaced_Host_header() =>
