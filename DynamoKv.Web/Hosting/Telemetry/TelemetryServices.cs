@@ -18,10 +18,11 @@ namespace DynamoKv.Web.Hosting.Telemetry;
 /// Labels never contain keys, values or client identities. ASP.NET Core's own traces are not collected, because request
 /// paths contain keys. Each server collects only from its own meter factory, because a process can host several.
 /// </remarks>
-internal static class TelemetryServices
+internal static partial class TelemetryServices
 {
     public const string MetricsPath = "/metrics";
 
+    private const string DisabledVariable = "OTEL_SDK_DISABLED";
     private const int OtlpHttpPort = 4318;
     private const string RequestLogCategory = "Microsoft.AspNetCore.Hosting.Diagnostics";
 
@@ -139,11 +140,21 @@ internal static class TelemetryServices
             ? new MetricStreamConfiguration { CardinalityLimit = MetricConventions.GetCardinalityLimit(instrument.Name) }
             : MetricStreamConfiguration.Drop;
 
+    [LoggerMessage(Level = LogLevel.Warning, Message = DisabledVariable + " is true, so " + MetricsPath
+        + " is empty, nothing is sent to a collector, and alerts on metrics cannot fire. Unset it to get metrics.")]
+    private static partial void TelemetryDisabled(ILogger log);
+
     /// <summary>Instantiates the metric publishers at startup, because no other service resolves them.</summary>
     private sealed class MetricsInitializer(IServiceProvider provider, bool isNode, bool hasCollector) : IHostedService
     {
         public Task StartAsync(CancellationToken cancellationToken)
         {
+            var configuration = provider.GetRequiredService<IConfiguration>();
+            if (bool.TryParse(configuration[DisabledVariable], out var isDisabled) && isDisabled)
+            {
+                TelemetryDisabled(provider.GetRequiredService<ILogger<ServerMetrics>>());
+            }
+
             provider.GetRequiredService<OperationMetrics>();
             provider.GetRequiredService<ServerMetrics>();
             if (hasCollector)

@@ -179,6 +179,19 @@ public sealed class MetricsEndpointTests : IDisposable
         Assert.DoesNotContain(one.TagObjects, tag => tag.Value?.ToString()?.Contains("secret", StringComparison.Ordinal) == true);
     }
 
+    [Slow]
+    [Theory]
+    [InlineData("TRUE", true)]
+    [InlineData("false", false)]
+    public async Task Warns_if_the_SDK_is_disabled(string value, bool isDisabled)
+    {
+        await using var nodes = new Startup.NodeServers();
+
+        await nodes.StartAsync(0, "a/node-1", $"--OTEL_SDK_DISABLED={value}");
+
+        Assert.Equal(isDisabled, nodes.Warnings.Any(line => line.Contains("OTEL_SDK_DISABLED", StringComparison.Ordinal)));
+    }
+
     [Theory]
     [InlineData("--DynamoKv:Watching:OtlpEndpoint=nowhere")]
     [InlineData("--OTEL_EXPORTER_OTLP_ENDPOINT=ftp://collector")]
