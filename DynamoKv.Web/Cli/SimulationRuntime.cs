@@ -13,6 +13,7 @@ namespace DynamoKv.Web.Cli;
 /// </remarks>
 internal static class SimulationRuntime
 {
+    private const int TargetRuntimeMajorVersion = 10;
     private const int MaxHeaps = 16;
     private const long MemoryPerHeap = 2L << 30;
     private const string Generation0Bytes = "8000000"; // 128 MiB per heap. The runtime reads hexadecimal numbers.
@@ -27,6 +28,7 @@ internal static class SimulationRuntime
     public static void RestartIfNeeded(string[] arguments)
     {
         if (OperatingSystem.IsWindows() || !IsSimulation(arguments) || Debugger.IsAttached
+            || !IsTargetRuntime(Environment.Version)
             || Environment.GetEnvironmentVariables().Keys.Cast<string>().Any(IsRuntimeVariable))
         {
             return;
@@ -47,6 +49,9 @@ internal static class SimulationRuntime
 
     internal static bool IsSimulation(string[] arguments) => arguments is ["run" or "hunt" or "experiment", ..]
         && !arguments.Any(argument => argument.StartsWith("--real", StringComparison.Ordinal));
+
+    // Another runtime was selected by a host option such as --roll-forward, which a restart would drop.
+    internal static bool IsTargetRuntime(Version runtime) => runtime.Major == TargetRuntimeMajorVersion;
 
     internal static bool IsRuntimeVariable(string name) => VariablePrefixes.Any(prefix =>
         RuntimeVariables.Any(start => name.StartsWith(prefix + start, StringComparison.OrdinalIgnoreCase)));

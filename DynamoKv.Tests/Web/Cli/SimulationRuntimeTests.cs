@@ -7,6 +7,15 @@ public sealed class SimulationRuntimeTests
 {
     private const long Gibibyte = 1L << 30;
 
+    [Fact]
+    public void Only_the_runtime_that_the_program_targets_is_restarted()
+    {
+        var target = new System.Runtime.Versioning.FrameworkName(AppContext.TargetFrameworkName!).Version;
+
+        Assert.True(SimulationRuntime.IsTargetRuntime(target));
+        Assert.False(SimulationRuntime.IsTargetRuntime(new Version(target.Major + 1, 0)));
+    }
+
     [Theory]
     [InlineData("run a-node-crashes", true)]
     [InlineData("hunt mine.yaml --for 1m", true)]
