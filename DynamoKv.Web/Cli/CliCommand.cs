@@ -34,8 +34,9 @@ internal abstract class CliCommand : Command
     /// argument as the value of an empty "--name=". Also expands "~/" in each option whose value is named "file",
     /// "folder" or "path".
     /// </summary>
+    /// <param name="given">Receives the value of each option.</param>
     /// <exception cref="SettingException">An option is unknown or has no value.</exception>
-    public IEnumerable<string> Normalize(string[] arguments)
+    public IEnumerable<string> Normalize(string[] arguments, RepeatedOptions given)
     {
         List<string> options = [], positionals = [];
         var remaining = new Queue<string>(arguments);
@@ -58,6 +59,10 @@ internal abstract class CliCommand : Command
             else if (option is { Arity.MaximumNumberOfValues: 0 })
             {
                 options.Add(value is null ? name : NormalizeFlag(option, value));
+                if (option is SettingOption setting)
+                {
+                    given.Add(setting, value is null ? setting.FlagValue! : options[^1][(setting.Key.Length + 1)..]);
+                }
             }
             else
             {
@@ -66,6 +71,14 @@ internal abstract class CliCommand : Command
                     : throw SpellingSuggestions.CreateMissingValueError(FullName, name);
 
                 value = option?.HelpName is "file" or "folder" or "path" ? HomePath.Expand(value) : value;
+                if (option is null)
+                {
+                    given.Add(name[2..], name, value);
+                }
+                else
+                {
+                    given.Add(option, value);
+                }
 
                 // A setting is passed as "Key=value", without dashes, so that it can never match an option.
                 var joined = $"{(option is null ? name[2..] : name)}={value}";

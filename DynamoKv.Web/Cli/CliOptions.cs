@@ -5,7 +5,7 @@ using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli;
 
-/// <summary>Creates command-line options. An option can be repeated, in which case the last value is used.</summary>
+/// <summary>Creates command-line options. If an option is repeated, the last value is used, with a warning.</summary>
 internal static class CliOptions
 {
     // Longer numbers could overflow while they are converted to microseconds.

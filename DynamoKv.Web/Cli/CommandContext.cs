@@ -14,6 +14,9 @@ internal sealed class CommandContext : InvocationConfiguration
     /// <inheritdoc cref="ParsedCommandLine.Streams"/>
     public StandardStreams Streams { get; init; } = StandardStreams.OfProcess;
 
+    /// <inheritdoc cref="ParsedCommandLine.Time"/>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     /// <summary>Returns the context that <see cref="ParsedCommandLine.InvokeAsync"/> attached to a result.</summary>
     public static CommandContext FromParseResult(ParseResult result) => (CommandContext)result.InvocationConfiguration;
 }

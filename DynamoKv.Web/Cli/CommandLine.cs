@@ -50,8 +50,15 @@ internal static class CommandLine
 
         return arguments.Any(IsHelpOption) ? Parse(root, "--help")
             : arguments.Contains("--version") ? Parse(root, "--version")
-            : string.IsNullOrEmpty(nodeId) ? Parse(root) with { Arguments = SimulatorArgumentValidator.Validate(root, arguments) }
+            : string.IsNullOrEmpty(nodeId) ? ParseSimulator(root, arguments)
             : ParseSubcommand(root, ["node", .. arguments]);
+    }
+
+    private static ParsedCommandLine ParseSimulator(DynamoKvCommand root, string[] arguments)
+    {
+        var given = new RepeatedOptions();
+        SimulatorArgumentValidator.Validate(root, arguments, given);
+        return Parse(root) with { Arguments = arguments, Warnings = given.Warnings };
     }
 
     private static ParsedCommandLine ParseSubcommand(DynamoKvCommand root, string[] arguments)
@@ -79,9 +86,14 @@ internal static class CommandLine
             return Parse(root, path); // 'version' ignores its arguments.
         }
 
-        return rest.TakeWhile(argument => !target.EndsOptions(argument)).Any(IsHelpOption)
-            ? Parse(root, [.. path, "--help"])
-            : target.Validate(root.Parse([.. path, .. target.Normalize(rest)], ParserSettings), rest);
+        if (rest.TakeWhile(argument => !target.EndsOptions(argument)).Any(IsHelpOption))
+        {
+            return Parse(root, [.. path, "--help"]);
+        }
+
+        var given = new RepeatedOptions();
+        var result = root.Parse([.. path, .. target.Normalize(rest, given)], ParserSettings);
+        return target.Validate(result, rest) with { Warnings = given.Warnings };
     }
 
     // Ignores what follows the command's name, so that 'help' can be put in front of any command line.

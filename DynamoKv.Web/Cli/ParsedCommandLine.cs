@@ -9,6 +9,12 @@ internal sealed record ParsedCommandLine(ParseResult Result, IReadOnlyList<strin
     /// <summary>The streams for commands that read or print bytes.</summary>
     public StandardStreams Streams { get; init; } = StandardStreams.OfProcess;
 
+    /// <summary>The clock for a command that gives the user time to cancel it.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>The warnings about the command line, which are printed before the command runs.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <summary>Runs the command and returns its exit code. Exceptions propagate to the caller.</summary>
     public Task<int> InvokeAsync(
         TextWriter output,
@@ -16,11 +22,17 @@ internal sealed record ParsedCommandLine(ParseResult Result, IReadOnlyList<strin
         Func<string, string?>? environment = null,
         CancellationToken cancellationToken = default)
     {
+        foreach (var warning in Warnings)
+        {
+            errors.WriteLine(warning);
+        }
+
         var context = new CommandContext
         {
             Arguments = Arguments,
             GetEnvironmentVariable = environment ?? Environment.GetEnvironmentVariable,
             Streams = Streams,
+            Time = Time,
             Output = output,
             Error = errors,
             EnableDefaultExceptionHandler = false,

@@ -12,9 +12,10 @@ internal static class SimulatorArgumentValidator
 {
     private const string HelpHint = "See 'dynamokv --help'.";
 
-    /// <summary>Returns the arguments unchanged if each one is a known setting with a value.</summary>
+    /// <summary>Checks that each argument is a known setting with a value.</summary>
+    /// <param name="given">Receives the value of each setting.</param>
     /// <exception cref="SettingException">An argument is unknown or has no value.</exception>
-    public static string[] Validate(RootCommand root, string[] arguments)
+    public static void Validate(RootCommand root, string[] arguments, RepeatedOptions given)
     {
         string[] options = [.. root.Options.OfType<Option<string>>().Select(option => option.Name)];
         for (var index = 0; index < arguments.Length; index++)
@@ -43,9 +44,10 @@ internal static class SimulatorArgumentValidator
             {
                 throw new SettingException($"Option {argument} requires a value. {HelpHint}");
             }
-        }
 
-        return arguments;
+            var setting = CommandLine.SimulatorSwitchMappings.GetValueOrDefault($"--{key.ToLowerInvariant()}", key);
+            given.Add(setting, name, parts is [_, var value] ? value : arguments[index]);
+        }
     }
 
     // Unknown keys inside the DynamoKv section are reported later, when the configuration is read.

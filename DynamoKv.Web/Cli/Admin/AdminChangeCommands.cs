@@ -7,6 +7,8 @@ namespace DynamoKv.Web.Cli.Admin;
 /// <summary>Implements the admin commands that change a cluster: plan, quorum, commit, clear and repair.</summary>
 internal static class AdminChangeCommands
 {
+    private static readonly TimeSpan CancellationPeriod = TimeSpan.FromSeconds(10);
+
     public static async Task<int> PlanAsync(AdminCommandContext call)
     {
         if (call.Arguments is not ["join", ..] && (call.HasOption("tokens") || call.HasOption("rack")))
@@ -75,6 +77,11 @@ internal static class AdminChangeCommands
                 $"Invalid value '{giveUp}' for --give-up. Use the node names that 'admin plan' prints.");
         }
 
+        if (planId is null)
+        {
+            await WarnBeforeGivingUpAsync(call, giveUp);
+        }
+
         string?[] parameters = [planId is null ? null : $"plan={planId}", giveUp is null ? null : $"give_up={giveUp}"];
         var query = string.Join('&', parameters.OfType<string>());
         try
@@ -139,6 +146,31 @@ internal static class AdminChangeCommands
         }
 
         return ExitCodes.Success;
+    }
+
+    // Without a plan ID, the operator may not have read the plan's warning. An older release reports no 'gives_up'.
+    private static async Task WarnBeforeGivingUpAsync(AdminCommandContext call, string? giveUp)
+    {
+        var preview = await call.Client.PostAsync("/api/v1/cluster/plan", null);
+        var members = preview.GetProperty("plan") is { ValueKind: JsonValueKind.Object } plan
+            && plan.TryGetProperty("gives_up", out var names)
+                ? names.EnumerateArray().Select(name => name.GetString())
+                    .Where(name => giveUp?.Split(',').Contains(name) ?? true).ToList()
+                : [];
+        if (members.Count == 0)
+        {
+            return;
+        }
+
+        await call.WarnAsync(preview.GetProperty("message").GetString());
+        await call.WarnAsync(
+            $"Warning: This commit gives up the hints and unreplicated rows of {string.Join(", ", members)}.");
+        if (call.Streams.IsTerminal())
+        {
+            var period = Task.Delay(CancellationPeriod, call.Time);
+            await call.WarnAsync($"Press Ctrl+C within {CancellationPeriod.Seconds} seconds to cancel the commit.");
+            await period;
+        }
     }
 
     public static Dictionary<string, object> BuildJoinRequest(AdminCommandContext call, string id, string address)

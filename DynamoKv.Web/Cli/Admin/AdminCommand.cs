@@ -55,7 +55,10 @@ internal sealed class AdminCommand : CliCommand
     {
         string[] arguments = [.. result.CommandResult.Tokens.Select(token => token.Value)];
         var options = result.CommandResult.Children.OfType<OptionResult>().Where(given => !given.Implicit).ToDictionary(
-            given => given.Option.Name[2..], given => given.Tokens is [.., var last] ? last.Value : "true");
+            given => given.Option.Name[2..],
+            given => given.Option is ListOption list ? given.GetValue(list)!
+                : given.Tokens is [.., var last] ? last.Value
+                : "true");
         var url = Options.Any(option => option.Name == "--url") ? ReadUrl(options, context) : null;
         using var client = new AdminClient(url, ReadToken(options, context), AdminConnectionOptions.Parse(options))
         {
@@ -66,6 +69,7 @@ internal sealed class AdminCommand : CliCommand
             return await _handler(new AdminCommandContext(client, arguments, options, context.Output, context.Error)
             {
                 Streams = context.Streams,
+                Time = context.Time,
                 SelectedUrl = url,
                 DefaultDataFolder = context.GetEnvironmentVariable("DynamoKv__Storage__Folder") is [_, ..] folder
                     ? HomePath.Expand(folder)

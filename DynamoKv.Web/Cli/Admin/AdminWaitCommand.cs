@@ -19,9 +19,10 @@ internal static class AdminWaitCommand
         "Wait until every member is up, and none is catching up, auditing, rebuilding or transferring. "
         + "With --stop, wait until it is safe to stop those nodes.",
         RunAsync,
-        CliOptions.CreateString("--stop", "nodes",
-            "Nodes that you will stop together, separated by commas. Also wait until every key could be read and "
-            + "written without them. Their own state does not matter. Fails at once if the quorums never allow it."),
+        new ListOption("--stop", "nodes",
+            "Nodes that you will stop together, separated by commas or in repeated options. Also wait until every key "
+            + "could be read and written without them. Their own state does not matter. Fails at once if the quorums "
+            + "never allow it."),
         CliOptions.CreateString("--timeout", "value",
             $"Total time to wait, in seconds. Default: {DefaultTimeoutSeconds}."));
 

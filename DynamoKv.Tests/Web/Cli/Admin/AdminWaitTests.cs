@@ -69,6 +69,8 @@ public sealed class AdminWaitTests : IAsyncDisposable
         var unknown = await WaitAsync(0, seconds: 3600, "--stop=node3");
 
         Assert.Equal((0, 1, 1), (stopped.Code, two.Code, unknown.Code));
+        Assert.Equal(two, await WaitAsync(0, seconds: 3600, "--stop=node-2", "--stop", "node-3"));
+        Assert.Equal(0, (await WaitAsync(0, seconds: 60, "--stop=node-3", "--stop=node-3")).Code);
         Assert.StartsWith("It is safe to stop node-3.", stopped.Output, StringComparison.Ordinal);
         Assert.Contains("Waiting cannot change that", two.Errors, StringComparison.Ordinal);
         Assert.Contains("'node3' was not found", unknown.Errors, StringComparison.Ordinal);
