@@ -17,6 +17,8 @@ x-node: &node
       target: DynamoKv__Security__ClusterSecret
     - source: token-sha256
       target: DynamoKv__Security__Tokens__0__Sha256
+    - source: token-scopes
+      target: DynamoKv__Security__Tokens__0__Scopes
     - source: node-certificate
       target: DynamoKv__Security__NodeCertificate
     - source: node-key
@@ -26,7 +28,6 @@ x-settings: &settings
   DynamoKv__Cluster__Name: dynamokv
   DynamoKv__Cluster__Founders: node-1=http://node-1:8080,node-2=http://node-2:8080,node-3=http://node-3:8080
   DynamoKv__Security__Tokens__0__Name: operator
-  DynamoKv__Security__Tokens__0__Scopes: read,write,admin
   DYNAMOKV_SECRETS: /run/secrets
   Logging__Console__FormatterName: json
 
@@ -64,6 +65,8 @@ secrets:
     file: secrets/DynamoKv__Security__ClusterSecret
   token-sha256:
     file: secrets/DynamoKv__Security__Tokens__0__Sha256
+  token-scopes:
+    file: secrets/DynamoKv__Security__Tokens__0__Scopes
   node-certificate:
     file: secrets/DynamoKv__Security__NodeCertificate
   node-key:

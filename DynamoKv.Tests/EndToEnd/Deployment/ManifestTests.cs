@@ -197,9 +197,8 @@ public sealed class ManifestTests(SharedServer server) : IClassFixture<SharedSer
 
         // The file names must match the output of the 'secrets' command.
         Assert.All(secrets, secret => Assert.Equal($"secrets/{secret.Key}", compose["secrets", secret.Value, "file"].Text));
-        Assert.Contains("DynamoKv__Security__NodeKey", secrets.Keys);
-        var contents = secrets.Keys.Where(setting => !setting.Contains("Node", StringComparison.Ordinal)).ToDictionary(
-            setting => setting, setting => setting.EndsWith("Sha256", StringComparison.Ordinal) ? new string('0', 64) : "a secret of twenty");
+        var contents = ReadGeneratedSecret();
+        Assert.Equal(contents.Keys.Order(), secrets.Keys.Order());
         var options = ReadOptions(service["environment"].StringMap, contents);
 
         Assert.Equal((name, $"http://{name}:8080"), (options.Node!.Id.Value, options.Node.Address));
