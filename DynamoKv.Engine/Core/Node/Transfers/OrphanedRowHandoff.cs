@@ -9,7 +9,8 @@ namespace DynamoKv.Engine.Node.Transfers;
 /// change leaves fewer replicas and no member takes its place. The scan passes a row only after every owner has
 /// confirmed or rejected it. Nothing is removed, because an amended change may give the row to other owners.
 /// </remarks>
-internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, TransferThrottle throttle)
+internal sealed class OrphanedRowHandoff(
+    NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
 {
     private Pass? _pass; // Null unless this node is leaving.
     private long _rejectedCount;
@@ -24,13 +25,22 @@ internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, Tr
     private bool MayAbandonRows =>
         scope.HandsOffOrphansOnLeave && scope.IsLeaving && !TransfersCoverEveryKey(scope.Placement!);
 
+    private bool IsMember => scope.Placement?.HasMember(scope.Self) == true;
+
     private TransferOptions Options => scope.Options.Transfers;
 
     /// <summary>Discards all confirmations, and scans again if this node is leaving.</summary>
     public void Restart()
     {
-        // A removed node keeps reporting the rejected rows, because its disk may be discarded next.
-        _rejectedCount = scope.IsFormerMember(scope.Self) ? _rejectedCount : 0;
+        // A removed node keeps reporting the rejected rows, because its disk may be discarded next. The removal can
+        // interrupt a repeated scan, so the saved count stays until another scan is complete or none is needed.
+        var isRemoved = scope.HandsOffOrphansOnLeave && scope.IsFormerMember(scope.Self);
+        _rejectedCount = isRemoved ? Math.Max(_rejectedCount, stateStore.KeptRowCount) : 0;
+        if (isRemoved || (scope.HandsOffOrphansOnLeave && IsMember && !MayAbandonRows))
+        {
+            stateStore.TrySaveKeptRowCount(_rejectedCount);
+        }
+
         _pass = MayAbandonRows ? new Pass(scope.Placement!, local.LateOrphanCount) : null;
         if (_pass is not null)
         {
@@ -167,7 +177,8 @@ internal sealed class OrphanedRowHandoff(NodeScope scope, LocalReplica local, Tr
             Restart();
         }
 
-        pass.IsComplete = isValid;
+        // The node must not be removed before the count can survive a restart.
+        pass.IsComplete = isValid && stateStore.TrySaveKeptRowCount(_rejectedCount);
         Schedule(Options.RetryAfter); // This also delays a restarted pass, which may find the same corrupt rows.
     }
 

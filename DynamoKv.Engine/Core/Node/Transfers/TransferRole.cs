@@ -28,7 +28,7 @@ internal sealed class TransferRole
         _sender = new TransferSender(scope, local, _throttle, rebuild);
         _receiver = new TransferReceiver(scope, local, stateStore, _throttle);
         _orphanCleanup = new OrphanedRowCleanup(scope, local, stateStore, _throttle);
-        _orphanHandoff = new OrphanedRowHandoff(scope, local, _throttle);
+        _orphanHandoff = new OrphanedRowHandoff(scope, local, stateStore, _throttle);
         _orphanReceiver = new OrphanedRowReceiver(scope, local);
     }
 

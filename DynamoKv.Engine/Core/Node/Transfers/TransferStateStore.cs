@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Persists transfer progress and the transfer pause flag in the node's store.</summary>
@@ -8,6 +10,7 @@ internal sealed class TransferStateStore(IReplicaStore store)
 
     private const string PausedMetadataKey = "transfers.paused";
     private const string WasMemberMetadataKey = "transfers.member";
+    private const string KeptRowsMetadataKey = "transfers.kept";
 
     private static readonly ReadOnlyMemory<byte> FlagValue = new byte[] { 1 };
 
@@ -16,6 +19,11 @@ internal sealed class TransferStateStore(IReplicaStore store)
 
     /// <summary>True if this node has ever been a member. Until then, its rows are not treated as orphaned.</summary>
     public bool WasMember => store.ReadNote(WasMemberMetadataKey) is not null;
+
+    /// <summary>The number of orphaned rows that their owners rejected when this node left.</summary>
+    public long KeptRowCount => store.ReadNote(KeptRowsMetadataKey) is { Length: sizeof(long) } note
+        ? BinaryPrimitives.ReadInt64LittleEndian(note)
+        : 0;
 
     /// <summary>Returns a stream's saved progress for the given epoch, or null if there is none.</summary>
     public TransferProgress? FindProgress(RangeMove move, NodeId sender, long epoch) =>
@@ -39,6 +47,15 @@ internal sealed class TransferStateStore(IReplicaStore store)
     public bool TryMarkAsMember() => TryWriteMetadata(WasMemberMetadataKey, FlagValue);
 
     public bool TryClearRestored() => TryWriteMetadata(RestoredMetadataKey, null);
+
+    /// <summary>Saves <see cref="KeptRowCount"/> if it has changed. Returns false if the disk is full.</summary>
+    public bool TrySaveKeptRowCount(long count)
+    {
+        var note = new byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64LittleEndian(note, count);
+        return count == KeptRowCount
+            || TryWriteMetadata(KeptRowsMetadataKey, count > 0 ? note : default(ReadOnlyMemory<byte>?));
+    }
 
     private bool TryWriteMetadata(string name, ReadOnlyMemory<byte>? content)
     {

@@ -121,6 +121,36 @@ public sealed class OrphanedRowHandoffTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    public void The_count_of_kept_rows_survives_a_restart(bool alsoRestartsBeforeRemoval)
+    {
+        LeaveWithRejectedRows();
+        if (alsoRestartsBeforeRemoval)
+        {
+            _cluster.Restart(Leaving);
+        }
+
+        _cluster.SetPlacement(new(_cluster.Placement.Next!, null, Epoch: 9) { Former = [Leaving] });
+        Assert.Equal(_orphans.Length, Status.RejectedCount);
+        _cluster.Restart(Leaving);
+
+        Assert.Equal(_orphans.Length, Status.RejectedCount);
+    }
+
+    [Fact]
+    public void A_canceled_leave_discards_the_count_of_kept_rows()
+    {
+        LeaveWithRejectedRows();
+        var (ring, next) = (_cluster.Placement.Current, _cluster.Placement.Next!);
+
+        _cluster.SetPlacement(new(ring, null, Epoch: 8));
+        _cluster.SetPlacement(new(next, null, Epoch: 9) { Former = [Leaving] });
+
+        Assert.Equal(0, Status.RejectedCount);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
     public void A_row_that_arrives_behind_the_scan_is_handed_off(bool hasScanEnded)
     {
         Leave(_orphans[1..]);
@@ -188,6 +218,13 @@ public sealed class OrphanedRowHandoffTests : IDisposable
         var ring = _cluster.Placement.Current;
         _cluster.SetPlacement(
             new(ring, ring.Leave(Leaving), Epoch: 2) { RejoinedMembers = isDistrusted ? [Leaving] : [] });
+    }
+
+    private void LeaveWithRejectedRows()
+    {
+        _cluster.RunFor(91);
+        Leave(_orphans, isDistrusted: true);
+        Assert.True(_cluster.RunUntil(() => IsDone));
     }
 
     private void AssertWaitsForOwner()
