@@ -47,8 +47,11 @@ internal static class SecretFiles
 
     // Names in the DynamoKv section are validated later, along with all other settings.
     private static bool IsSetting(string file) =>
-        file.StartsWith(ServerOptions.SectionName + "__", StringComparison.OrdinalIgnoreCase)
-        || FrameworkSettings.Contains(file.Replace("__", ":", StringComparison.Ordinal)) || file is CommandLine.NodeIdVariable or "PORT";
+        file.StartsWith(ServerOptions.SectionName + "__", StringComparison.OrdinalIgnoreCase) || IsHostSetting(file);
+
+    private static bool IsHostSetting(string file) =>
+        FrameworkSettings.Contains(file.Replace("__", ":", StringComparison.Ordinal))
+        || file is CommandLine.NodeIdVariable or "PORT";
 
     /// <summary>Provides the settings of the files that the folder had at startup.</summary>
     internal sealed class Source(SecretFolder folder, Dictionary<string, FileInfo> files)
@@ -65,6 +68,10 @@ internal static class SecretFiles
 
             return this;
         }
+
+        /// <summary>Returns whether a server would start with a file of this name, which is not a token file.</summary>
+        public bool Accepts(FileInfo file) => SecretFolder.GetSetting(file) is var setting
+            && (files.ContainsKey(setting) || IsHostSetting(file.Name) || SettingsBinder.IsDeclared(setting));
 
         public string Read(string setting) => SecretFolder.Read(files[setting]);
     }

@@ -14,6 +14,10 @@ internal static class SettingsBinder
     private const string RootSection = ServerOptions.SectionName;
     private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
 
+    private static readonly Lazy<HashSet<string>> DeclaredPaths = new(() =>
+        GetDeclaredSettings(new DynamoKvSettings(), new ConfigurationBuilder().Build().GetSection(RootSection))
+            .Select(setting => setting.Path).ToHashSet(StringComparer.OrdinalIgnoreCase));
+
     /// <exception cref="SettingException">Settings are invalid or unknown. The message lists one per line.</exception>
     public static DynamoKvSettings Bind(IConfiguration configuration)
     {
@@ -33,6 +37,9 @@ internal static class SettingsBinder
         Enumerable.Range(0, AccessTokens.MaxTokens).Where(index => configuration
             .GetSection($"{RootSection}:Security:Tokens:{index}").GetChildren()
             .Any(setting => !string.IsNullOrEmpty(setting.Value)));
+
+    /// <summary>Returns whether a setting exists. Of the access tokens, only index 0 counts.</summary>
+    public static bool IsDeclared(string path) => DeclaredPaths.Value.Contains(path);
 
     public static string FormatInvalidValue(string path, string text, string expected) =>
         $"Invalid value '{text}' for the setting {path}. Expected {expected}.";

@@ -22,6 +22,7 @@ internal sealed class AccessTokenFiles
         .SelectMany(index => typeof(TokenSection).GetProperties().Select(field => $"{Section}{index}:{field.Name}"))
         .ToHashSet(Comparer);
 
+    private readonly SecretFiles.Source _secrets;
     private readonly Dictionary<string, string?> _below;
     private readonly Dictionary<string, string?> _above;
 
@@ -32,12 +33,12 @@ internal sealed class AccessTokenFiles
     {
         var position = providers.IndexOf(secrets);
         var initial = Collect([secrets]);
-        (Folder, _below, _above) = (secrets.Folder, Collect(providers[..position]), Collect(providers[(position + 1)..]));
+        (_secrets, _below, _above) = (secrets, Collect(providers[..position]), Collect(providers[(position + 1)..]));
         _covered = initial.Keys.ToHashSet(Comparer);
         InitialFiles = initial.Select(file => (file.Key, file.Value)).ToHashSet();
     }
 
-    public SecretFolder Folder { get; }
+    public SecretFolder Folder => _secrets.Folder;
 
     /// <summary>The token files at startup, in the form of <see cref="TokenReading.Files"/>.</summary>
     public IReadOnlySet<(string, string?)> InitialFiles { get; }
@@ -110,16 +111,15 @@ internal sealed class AccessTokenFiles
     private Dictionary<string, string?> ReadFiles(List<string> warnings)
     {
         var values = new Dictionary<string, string?>(Comparer);
-        var tokenFiles = Folder.List().Where(
-            file => SecretFolder.GetSetting(file).StartsWith(Section, StringComparison.OrdinalIgnoreCase));
-        foreach (var files in tokenFiles.GroupBy(SecretFolder.GetSetting, Comparer))
+        foreach (var files in Folder.List().GroupBy(SecretFolder.GetSetting, Comparer))
         {
             if (TokenSettings.TryGetValue(files.Key, out var setting))
             {
                 values[setting] = ReadFile([.. files], warnings);
             }
-            else
+            else if (!_secrets.Accepts(files.First()))
             {
+                // Renaming a hash file revokes its token, whatever the new name is.
                 warnings.Add($"The file name {files.First().FullName} does not match a setting, so the file has no "
                     + "effect. Rename or remove it, or the server will refuse to start.");
             }

@@ -10,7 +10,7 @@ internal static class AccessTokenReader
     public static AccessTokens ReadAll(IEnumerable<TokenSection> entries, IEnumerable<int> indexes)
     {
         var configured = entries.Zip(indexes, (entry, index) => (Entry: entry, Index: index)).ToList();
-        var active = configured.FindAll(token => token.Entry.Sha256 is not null);
+        var active = configured.FindAll(token => !string.IsNullOrWhiteSpace(token.Entry.Sha256));
 
         // A missing secret must not disable authentication.
         return active is [] && configured is [var first, ..]
@@ -36,7 +36,8 @@ internal static class AccessTokenReader
         var hash = entry.Sha256 is { Length: 64 } hex && hex.All(char.IsAsciiHexDigit) ? Convert.FromHexString(hex)
             : throw InvalidValueError("Sha256",
                 "the SHA-256 hash of the access token as 64 hexadecimal digits (printf %s \"$TOKEN\" | sha256sum)");
-        return new(entry.Name ?? $"token {index}", scopes.Aggregate((all, scope) => all | scope)) { Hash = hash };
+        var label = string.IsNullOrWhiteSpace(entry.Name) ? $"token {index}" : entry.Name;
+        return new(label, scopes.Aggregate((all, scope) => all | scope)) { Hash = hash };
 
         SettingException InvalidValueError(string name, string expected) =>
             new($"Invalid value for the setting DynamoKv:Security:Tokens:{index}:{name}. Expected {expected}.");

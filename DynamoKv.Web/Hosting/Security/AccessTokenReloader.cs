@@ -17,7 +17,10 @@ internal sealed class AccessTokenReloader(AccessTokens tokens, IConfiguration co
     private readonly ILogger _log = logs.CreateLogger(SecurityLogMessages.Category);
     private readonly AccessTokenFiles? _files = AccessTokenFiles.Find((IConfigurationRoot)configuration);
     private IReadOnlySet<(string, string?)>? _appliedFiles;
-    private string[] _warnings = [];
+    private volatile string[] _warnings = [];
+
+    /// <summary>The problems of the latest reload. Revoking the last token is not a failure to reload.</summary>
+    public IEnumerable<string> Problems => _warnings.Except([NoTokensWarning]);
 
     public void Reload()
     {

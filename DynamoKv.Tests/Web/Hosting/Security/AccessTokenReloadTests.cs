@@ -186,16 +186,56 @@ public sealed class AccessTokenReloadTests : IDisposable
             secret => Assert.Empty(FindLogs(secret)));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData(" ")]
+    [InlineData("\r")]
+    [InlineData("\t\n \u00a0")]
+    [InlineData("\ufeff")]
+    public void A_blank_file_means_the_same_at_the_next_start(string content)
+    {
+        _folder.Add(2, "third", "admin");
+        Start();
+        Array.ForEach(["Sha256", "Scopes"], field => _folder.Write(0, field, content));
+        _folder.Write(1, "Sha256", content);
+        _folder.Write(2, "Name", content);
+
+        Reload();
+
+        Assert.Empty(_reloader!.Problems);
+        using var next = new ConfigurationManager();
+        next.AddCommandLine([_folder.Option]);
+        SecretFiles.AddTo(next);
+        Assert.All(
+            [_tokens, OptionsReader.Read(next).Tokens],
+            tokens => Assert.Equal("token 2", Assert.Single(tokens.Current).Name));
+    }
+
     [Fact]
-    public void A_renamed_hash_is_revoked_and_its_new_name_is_reported()
+    public void A_new_file_for_another_setting_is_not_a_problem()
     {
         Start();
-        File.Move(_folder.GetFile(0, "Sha256"), _folder.GetFile(0, "Sha256.bak"));
+        File.WriteAllText(Path.Combine(_folder.Path, "DynamoKv__Security__PreviousClusterSecret"), "");
+        File.WriteAllText(Path.Combine(_folder.Path, "PORT"), "1");
+
+        Reload();
+
+        Assert.Empty(_log.Messages);
+    }
+
+    [Theory]
+    [InlineData("DynamoKv__Security__Tokens__0__Sha256.bak")]
+    [InlineData("DynamoKv__Security__RevokedTokens__0__Sha256")]
+    [InlineData("revoked")]
+    public void A_renamed_hash_is_revoked_and_its_new_name_is_reported(string name)
+    {
+        Start();
+        File.Move(_folder.GetFile(0, "Sha256"), Path.Combine(_folder.Path, name));
 
         Reload();
 
         Assert.Null(_tokens.Find("first"));
-        Assert.Single(FindLogs("Sha256.bak does not match a setting"));
+        Assert.Single(FindLogs($"{name} does not match a setting"));
     }
 
     private void Start(string[]? below = null, string[]? above = null)
