@@ -8,6 +8,7 @@ using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Nodes;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Hosting.Telemetry;
+using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Export;
 using DynamoKv.Web.Sessions.Hosting;
@@ -226,6 +227,7 @@ public static class DynamoKvServer
 
         if (options.Node is { } node)
         {
+            services.AddSingleton<ISecretsMonitor, SecretsMonitor>();
             services.AddNode(node);
         }
         else

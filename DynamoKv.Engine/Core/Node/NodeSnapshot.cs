@@ -89,6 +89,9 @@ public sealed record NodeSnapshot(
     /// <summary>A real node's warning that it would not find its cluster after losing its disk, or null.</summary>
     internal string? SeedWarning { get; init; }
 
+    /// <summary>The state of a real node's secrets, or null if its release does not report it.</summary>
+    internal SecretsStatus? Secrets { get; init; }
+
     // Former names, which existing programs may use.
     [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
     public Instant LifeBegan { get => StartedAt; init => StartedAt = value; }

@@ -8,6 +8,10 @@ internal sealed partial class CertificateRenewalService(
     private readonly Lock _lock = new();
     private readonly Dictionary<IRenewableCertificate, string> _problems = [];
     private string[] _warnings = [];
+    private volatile string[] _problemSentences = [];
+
+    /// <summary>Describes each certificate that the latest check could not reload.</summary>
+    public IReadOnlyList<string> Problems => _problemSentences;
 
     public void Check()
     {
@@ -18,6 +22,8 @@ internal sealed partial class CertificateRenewalService(
                 Reload(certificate);
             }
 
+            _problemSentences =
+                [.. _problems.Select(one => $"The previous {one.Key.Name} stays in use: {one.Value.TrimEnd('.')}.")];
             string[] warnings = [.. expiry.GetWarnings()];
             foreach (var warning in warnings.Except(_warnings))
             {

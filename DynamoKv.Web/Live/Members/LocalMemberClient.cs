@@ -13,7 +13,7 @@ namespace DynamoKv.Web.Live.Members;
 internal sealed class LocalMemberClient(
     INodeHost host, WorkLimiter limiter, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
     IOperationObserver? watch = null, IPeerHealth? peers = null, IEnumerable<IResourceMonitor>? resources = null,
-    IDiskMeter? disk = null)
+    IDiskMeter? disk = null, ISecretsMonitor? secrets = null)
     : IMemberClient
 {
     /// <summary>
@@ -66,6 +66,7 @@ internal sealed class LocalMemberClient(
             DuplicateWarnings = peers?.DuplicateWarnings,
             ResourceWarnings = [.. GetOverloadWarnings(snapshot), .. GetShortageWarnings(snapshot)],
             SeedWarning = peers?.SeedWarning,
+            Secrets = secrets?.GetStatus(),
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
         };

@@ -54,6 +54,9 @@ internal sealed record MemberReport(
     /// <inheritdoc cref="IPeerHealth.SeedWarning"/>
     public string? SeedWarning { get; init; }
 
+    /// <inheritdoc cref="NodeSnapshot.Secrets"/>
+    public SecretsStatus? Secrets { get; init; }
+
     /// <summary>The peers that the member can poll, but whose replica traffic does not reach it.</summary>
     public IReadOnlyList<NodeId>? BlockedPeers { get; init; }
 
@@ -74,6 +77,7 @@ internal sealed record MemberReport(
         DuplicateWarnings = DuplicateWarnings ?? [],
         ResourceWarnings = ResourceWarnings ?? [],
         SeedWarning = SeedWarning,
+        Secrets = Secrets,
         HostError = Trouble,
     };
 }

@@ -32,6 +32,7 @@ internal static class ClusterStatusText
         [
             $"{node.State}; {alive} of {members.Length} members are responding.",
             .. risks,
+            .. SecretWarnings.Describe(session, cluster),
             .. NodeHealthSummary.GetResourceWarnings(session, cluster),
             .. OrphanedRowWarnings.Describe(statuses),
             .. ChangeWarnings.DescribeWait(session, own),

@@ -26,9 +26,8 @@ public static class NodeHealthSummary
         IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now)
     {
         var unresponsive = cluster.Nodes.Values.Where(other => other.Id != node && other.Condition != NodeCondition.Up);
-        var merged = reported is null
-            ? null
-            : reported with { Warnings = [.. reported.Warnings.Union(GetDuplicateWarnings(session, cluster))] };
+        var shared = GetDuplicateWarnings(session, cluster).Concat(SecretWarnings.Describe(session, cluster));
+        var merged = reported is null ? null : reported with { Warnings = [.. reported.Warnings.Union(shared)] };
         return Assess(
             cluster.Nodes[node], merged, now, session.Self != node ? [] : unresponsive.Select(other => other.Id),
             PeerViews.FindSuspicions(cluster, node).Suspecting);

@@ -20,6 +20,8 @@ internal static class HealthSentence
         LinkBarrier[] cuts = [.. cluster.Faults.Values.SelectMany(fault => fault.Barriers)];
         string[] duplicates = [.. NodeHealthSummary.GetDuplicateWarnings(session, cluster)];
         string[] shortages = [.. NodeHealthSummary.GetResourceWarnings(session, cluster)];
+        string[] secrets = [.. SecretWarnings.Describe(session, cluster)];
+        string[] nodeWarnings = [.. DescribeWarnings(nodes)];
         var isSettled = cluster.Faults.IsEmpty && nodes.All(node => node.Blocker is null);
 
         // A real member that does not respond to this server may still serve its own clients.
@@ -28,8 +30,10 @@ internal static class HealthSentence
         [
             .. duplicates,
             .. shortages,
+            .. isSettled ? secrets.Concat(nodeWarnings) : [],
             DescribeNodes(nodes, memberCount, isCut: cuts.Length > 0),
             DescribeNetwork(cuts, isSplit: keys.Sides.Length > 1),
+            HasUnexplainedFault(cluster, nodes, keys) && cuts is [] ? DashboardText.FaultActive : null,
             .. DescribeLimits(keys, mayHaveOtherSides),
 
             // A member that is up may still refuse requests, so a shortage rules out any promise.
@@ -37,12 +41,26 @@ internal static class HealthSentence
             isSettled ? DescribeStop(session, cluster, nodes, shortages is not []) : AdviseAgainstStop(nodes),
             placement.Quorum.GetShortageWarning(memberCount),
             .. NodeHealthSummary.GetRebuildWarnings(session, cluster),
+            .. isSettled ? [] : secrets.Concat(nodeWarnings), // A failure or fault comes first.
         ];
         var level = keys.IsLimited ? HealthLevel.Failure
-            : isSettled && duplicates is [] && shortages is [] && !nodes.Any(node => node.HasWarnings) ? HealthLevel.Good
+            : isSettled && (duplicates, shortages, secrets) is ([], [], []) && !nodes.Any(node => node.HasWarnings)
+                ? HealthLevel.Good
             : HealthLevel.Warning;
         return (level, string.Join(' ', sentences.OfType<string>()));
     }
+
+    /// <summary>Names the nodes' warnings, except for those that the banner states in full.</summary>
+    private static IEnumerable<string> DescribeWarnings(IReadOnlyList<DashboardNode> nodes) =>
+        from node in nodes
+        from warning in node.Status is { } status ? NodeWarningNames.ListLocal(status) : []
+        group node.View.Id by warning into same
+        select TextTemplate.Format(DashboardText.NodeWarning, NodeNameList.Format(same), same.Key);
+
+    private static bool HasUnexplainedFault(
+        ClusterSnapshot cluster, IReadOnlyList<DashboardNode> nodes, KeyAvailability keys) =>
+        !cluster.Faults.IsEmpty && keys is { Risk: RequestRisk.None, IsLimited: false }
+        && nodes.All(node => node.Blocker is null && !node.HasWarnings);
 
     private static string? DescribeNodes(IReadOnlyList<DashboardNode> nodes, int memberCount, bool isCut)
     {

@@ -6,6 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Tests.Networking;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Live.Members;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
 namespace DynamoKv.Tests.Hosting.Certificates;
@@ -127,6 +128,8 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
         }
 
         Assert.Equal(2, _node.FindLogs("Cannot reload the node certificate").Length);
+        var problem = Assert.Single(_node.Get<ISecretsMonitor>().GetStatus().ReloadProblems);
+        Assert.StartsWith("The previous node certificate stays in use", problem, StringComparison.Ordinal);
     }
 
     [Slow]

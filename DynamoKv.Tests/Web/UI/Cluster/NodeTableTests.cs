@@ -49,6 +49,7 @@ public sealed class NodeTableTests : ComponentTestBase
 
         Assert.Contains(
             "full", page.Find(".health-warning[data-node=B] .member-state").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Warning on B: disk full.", page.Find(".health-banner").TextContent, StringComparison.Ordinal);
         Assert.Equal(4, page.FindAll(".health-good[data-node]").Count);
         await page.InteractAsync(it => it.Find("#details-of-B").Click());
         Assert.Contains("has a full disk", page.Find(".node-health").TextContent, StringComparison.Ordinal);
@@ -75,6 +76,7 @@ public sealed class NodeTableTests : ComponentTestBase
         var overdue = new HintTargetView(NodeB, 1, 1, Instant.Zero, false, 0) { Overdue = 1 };
 
         AssertWarns("Up, overdue hints", Healthy with { Handoff = new HandoffSnapshot([overdue], 0, 0) });
+        AssertWarns("Up, secrets not reloaded", Healthy with { Secrets = new(true, [], ["text"]) });
         AssertWarns("Up, corrupt rows", Healthy with { CorruptRows = 1, Warnings = ["text"] });
         AssertWarns("Up, duplicate ID", Healthy with { DuplicateWarnings = ["text"], Warnings = ["text"] });
         var low = Healthy with { WarningKinds = NodeWarningKinds.LowDiskSpace, ResourceWarnings = ["text"] };
@@ -86,6 +88,21 @@ public sealed class NodeTableTests : ComponentTestBase
     {
         AssertWarns("Up, low resources", Healthy with { ResourceWarnings = ["text"] });
         AssertWarns("Up, link or setting error", Healthy with { Warnings = ["text"] });
+    }
+
+    [Fact]
+    public void The_banner_starts_with_the_warnings_that_make_it_amber()
+    {
+        var session = StartCluster(3).Session;
+        var (head, nodes) = (session.Current.Head, DashboardNode.List(session, session.Current.Head));
+        var keys = AvailabilityAssessor.Assess(session, head, nodes);
+        var status = nodes[1].Status! with { CorruptRows = 1, WarningKinds = NodeWarningKinds.ConflictingSettings };
+        nodes[1] = nodes[1] with { Status = status, Warnings = NodeWarningNames.List(status) };
+
+        var (level, text) = HealthSentence.Describe(session, head, nodes, keys);
+
+        Assert.Equal(HealthLevel.Warning, level);
+        Assert.StartsWith("Warning on B: corrupt rows. Warning on B: settings differ.", text, StringComparison.Ordinal);
     }
 
     private static void AssertWarns(string label, NodeSnapshot status)

@@ -8,6 +8,21 @@ internal static class NodeWarningNames
 
     private const NodeWarningKinds PeerKinds = NodeWarningKinds.BrokenLink | NodeWarningKinds.ConflictingSettings;
 
+    /// <summary>Omits the warnings about duplicates, resources and secrets, whose text every member shows.</summary>
+    public static IEnumerable<string> ListLocal(NodeSnapshot node)
+    {
+        var hasResourceText = node.ResourceWarnings.Count > 0;
+        return List(node with
+        {
+            Warnings = [.. node.Warnings.Except(node.DuplicateWarnings)],
+            DuplicateWarnings = [],
+            ResourceWarnings = [],
+            Secrets = null,
+            IsDiskFull = hasResourceText ? null : node.IsDiskFull,
+            WarningKinds = hasResourceText ? node.WarningKinds & ~ResourceKinds : node.WarningKinds,
+        }).Intersect(List(node));
+    }
+
     /// <summary>Returns the names, starting with the warnings that fail requests or put data at risk.</summary>
     public static ImmutableArray<string> List(NodeSnapshot node)
     {
@@ -22,6 +37,7 @@ internal static class NodeWarningNames
             (!isFull && Reports(NodeWarningKinds.LowDiskSpace), HealthText.WarningLowDiskSpace),
             (Reports(NodeWarningKinds.BrokenLink), HealthText.WarningBrokenLink),
             (Reports(NodeWarningKinds.ConflictingSettings), HealthText.WarningSettings),
+            (node.Secrets?.ReloadProblems.Count > 0, HealthText.WarningSecrets),
             (Reports(NodeWarningKinds.CertificateExpiry), HealthText.WarningCertificate),
 
             // For a member of another release, only the list that contains the warning may be known.
