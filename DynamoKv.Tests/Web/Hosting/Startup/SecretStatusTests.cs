@@ -1,8 +1,8 @@
+using System.Text.Json;
 using DynamoKv.Tests.Hosting.Security;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Members;
-using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.Sessions.Serialization;
 using DynamoKv.Web.UI.Cluster;
 using DynamoKv.Web.UI.Player.Health;
@@ -25,6 +25,7 @@ public sealed class SecretStatusTests
                 "--DynamoKv:Security:ClusterSecret=the-secret-of-this-test-cluster-0123456789");
         }
 
+        using var http = new HttpClient { DefaultRequestHeaders = { Authorization = new("Bearer", "kept") } };
         var session = nodes.Get<LiveSession>(0);
         Directory.Move(second.Path, second.Path + "-moved");
         first.Remove(1);
@@ -47,10 +48,15 @@ public sealed class SecretStatusTests
         Task ReloadAndWaitAsync(Func<string, bool> condition)
         {
             Array.ForEach([0, 1], slot => nodes.Get<AccessTokenReloader>(slot).Reload());
-            return Eventually.AssertAsync(() => Task.FromResult(condition(GetStatus())), "the status changes");
+            return Eventually.AssertAsync(async () => condition(await GetStatusAsync()), "the status changes");
         }
 
-        string GetStatus() =>
-            string.Join(' ', ClusterStatusText.GetLines(session, session.Current.Head, new("node-1")));
+        async Task<string> GetStatusAsync()
+        {
+            var url = new Uri($"{nodes.Url(0)}/api/v1/status");
+            using var response = await http.GetAsync(url, TestContext.Current.CancellationToken);
+            var text = await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+            return JsonElement.Parse(text).TryGetProperty("message", out var message) ? message.GetString()! : "";
+        }
     }
 }
