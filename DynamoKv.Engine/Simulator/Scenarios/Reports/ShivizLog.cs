@@ -12,10 +12,12 @@ public static class ShivizLog
     public const string Pattern = @"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
     /// <summary>Writes a log, or a prefix of a log, with LF line endings.</summary>
+    /// <remarks>ShiViz's upload reads the first line as its expression, and the second as the delimiter of runs.</remarks>
     public static void Write(IEnumerable<LogEntry> log, TextWriter target)
     {
         ArgumentNullException.ThrowIfNull(log);
         ArgumentNullException.ThrowIfNull(target);
+        target.Write($"{Pattern}\n\n");
         var clocks = new TraceVectorClocks();
         foreach (var entry in log)
         {

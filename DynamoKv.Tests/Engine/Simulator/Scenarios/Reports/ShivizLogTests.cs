@@ -59,9 +59,12 @@ public sealed class ShivizLogTests
         }
     }
 
-    private static List<(string Text, string Host, Dictionary<string, long> Clock)> Parse(string text)
+    private static List<(string Text, string Host, Dictionary<string, long> Clock)> Parse(string file)
     {
-        var matches = Regex.Matches(text, ShivizLog.Pattern.Replace("{.*}", @"\{.*\}", StringComparison.Ordinal));
+        var parts = file.Split('\n', 3); // The expression, the delimiter and the events, as ShiViz's upload reads them.
+        var text = parts[2];
+        Assert.Empty(parts[1]);
+        var matches = Regex.Matches(text, parts[0].Replace("{.*}", @"\{.*\}", StringComparison.Ordinal));
         Assert.Equal(text.Count(c => c == '\n'), matches.Count * 2);
         return [.. matches.Select(match => (
             match.Groups["event"].Value, match.Groups["host"].Value, JsonSerializer.Deserialize<Dictionary<string, long>>(match.Groups["clock"].Value)!))];
