@@ -46,11 +46,13 @@ internal static class ImpactReport
     }
 
     /// <summary>Returns one line per scenario. With several scenarios, each line starts with the name.</summary>
-    public static string FormatConclusions(ImmutableArray<(string Scenario, Conclusion Conclusion)> all) =>
+    public static string FormatConclusions(
+        ImmutableArray<(string Scenario, Conclusion Conclusion)> all, Func<string, string> describeProtocol) =>
         string.Concat(
             from one in all
             let warnings = string.Concat(one.Conclusion.Warnings.Select(warning => $" Warning: {warning}"))
-            select $"{(all.Length > 1 ? $"{one.Scenario}: " : "")}{one.Conclusion.Text}{warnings}\n");
+            select $"{(all.Length > 1 ? $"{one.Scenario}: " : "")}{one.Conclusion.Text}{warnings} "
+                + $"{describeProtocol(one.Scenario)}\n");
 
     private static TextTable CreateTable(ImpactTable impact)
     {

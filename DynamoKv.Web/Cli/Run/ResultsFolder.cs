@@ -234,7 +234,8 @@ internal sealed class ResultsFolder
         {
             AtomicFile.Write(Path.Combine(folder, "impact.csv"), ImpactCsv.Format(sweeps.ImpactRows));
             AtomicFile.Write(Path.Combine(folder, "nodes.csv"), NodesCsv.Format(sweeps.Sweeps));
-            AtomicFile.Write(Path.Combine(folder, "conclusion.txt"), ImpactReport.FormatConclusions(conclusions));
+            AtomicFile.Write(
+                Path.Combine(folder, "conclusion.txt"), ImpactReport.FormatConclusions(conclusions, sweeps.DescribeProtocol));
         }
     }
 

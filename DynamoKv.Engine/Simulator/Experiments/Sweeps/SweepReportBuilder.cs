@@ -58,8 +58,10 @@ internal static class SweepReportBuilder
                 ? null
                 : runs.MinBy(one => one.Run.AsExpected switch { false => 0, null => 1, true => 2 }).Seed,
             Verdicts = [.. runs.SelectMany(one => one.Run.Verdicts.Select(verdict => new CellVerdict(
-                one.Seed, verdict.Id, verdict.Kind, verdict is { Outcome: "fail", IsMeasurement: false },
-                verdict.AsExpected == false, verdict.Metric)))],
+                one.Seed, verdict.Id, verdict.Kind, verdict.Outcome == "fail", verdict.AsExpected == false, verdict.Metric)
+            {
+                IsMeasurement = verdict.IsMeasurement,
+            }))],
         };
     }
 }

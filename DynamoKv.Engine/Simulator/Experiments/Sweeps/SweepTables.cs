@@ -79,7 +79,7 @@ public static class SweepTables
     internal static string[] ListAssertions(IEnumerable<CellVerdict> verdicts)
     {
         var byId = verdicts.ToLookup(verdict => verdict.Id);
-        return [List(verdict => verdict.HasFailed), List(verdict => verdict.IsUnexpected)];
+        return [List(verdict => verdict is { HasFailed: true, IsMeasurement: false }), List(verdict => verdict.IsUnexpected)];
 
         string List(Func<CellVerdict, bool> matches) =>
             string.Join("; ", byId.Where(runs => runs.Any(matches)).Select(runs => runs.Key));

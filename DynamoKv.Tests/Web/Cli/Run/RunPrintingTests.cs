@@ -95,6 +95,33 @@ public sealed class RunPrintingTests : IDisposable
     }
 
     [Slow]
+    [Theory]
+    [InlineData("plain", "as in the paper")]
+    [InlineData("production", "as real nodes")]
+    public async Task The_conclusion_names_the_protocol(string profile, string name)
+    {
+        await RunAsync(Outage, null, "--out", Folder, "--profile", profile);
+
+        Assert.EndsWith($" Protocol: {name}.\n", Read("conclusion.txt"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_assertion_with_any_expectation_counts_its_failures()
+    {
+        const string Scenario = """
+            dynamokv: 1
+            name: noticed
+            until: 90s
+            cluster: { nodes: 4 }
+            faults: [{ id: stop, at: 30s, for: 55s, crash: { node: D } }]
+            assert: [{ id: unnoticed, kind: nobody_suspects, node: D, expect: any }]
+            repeat: 3
+            """;
+        await RunAsync(Scenario, null, "--out", Folder);
+
+        Assert.Matches("unnoticed +nobody_suspects +3 +0 ", Read("summary.txt"));
+    }
+
     [Fact]
     public async Task The_report_has_the_headline_the_table_the_charts_and_the_scenario()
     {
