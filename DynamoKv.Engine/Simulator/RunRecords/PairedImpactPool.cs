@@ -48,7 +48,7 @@ internal sealed class PairedImpactPool
     /// <summary>Returns the simulated row and then the real row, as reports without the other metrics.</summary>
     public SweepCellReport[] Estimate(SweepCell cell)
     {
-        var executed = cell with { File = SimulatedImpact.GetExecutedFile(cell.File) };
+        var executed = cell with { File = ExecutedScenario.From(cell.File) };
         var real = _real.EstimateImpact() is { } pooled ? pooled with { Unobserved = [.. _unobserved] } : null;
         return
         [

@@ -8,7 +8,7 @@ using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Web.Cli.Compare;
 
-/// <summary>Simulates a scenario with the production profile, for the sweep cells and seeds of other runs.</summary>
+/// <summary>Simulates a scenario as real nodes run it, for the sweep cells and seeds of other runs.</summary>
 internal static class MatchingSimulation
 {
     /// <summary>Returns one set of runs for each of the other sets whose cell the scenario has.</summary>
@@ -29,7 +29,7 @@ internal static class MatchingSimulation
     ];
 
     private static ScenarioFile Match(ScenarioFile file, RunSet other) =>
-        ProductionScenario.From(other.IsReal ? file.WithFixedPlacement() : file);
+        ExecutedScenario.From(file, keepsPlacement: !other.IsReal);
 
     private static RunRecord[] Measure(
         ScenarioFile file, IReadOnlyList<RunRecord> others, CancellationToken cancellationToken) =>

@@ -27,8 +27,7 @@ internal static class AssumptionsText
         var cells =
             from cell in SweepCells.Of(file)
             from run in runsByCell[cell.Title].Take(1)
-            let profile = run.Real is null ? cell.File.Cluster.Profile : ProtocolProfile.Production
-            select cell.File with { Cluster = cell.File.Cluster with { Profile = profile } };
+            select run.Real is null ? cell.File : ExecutedScenario.From(cell.File);
         return ScenarioAssumptions.Describe([.. cells]);
     }
 }

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Experiments.Statistics;
-using DynamoKv.Engine.RunRecords.Comparing;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Web.Hosting;
@@ -32,8 +31,8 @@ internal sealed class MeasuredLatencies
 
         (_file, _samples) = (file, samples);
         var disk = file.Cluster.Disk with { CommitLatency = ToDistribution(samples.Commits) };
-        Scenario = ProductionScenario.From(
-            file with { Network = MeasureNetwork(), Cluster = file.Cluster with { Disk = disk } });
+        Scenario = ExecutedScenario.From(
+            file with { Network = MeasureNetwork(), Cluster = file.Cluster with { Disk = disk } }, keepsPlacement: true);
     }
 
     public ScenarioFile Scenario { get; }

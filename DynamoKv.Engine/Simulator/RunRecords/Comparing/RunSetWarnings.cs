@@ -53,12 +53,14 @@ internal static class RunSetWarnings
 
     private static IEnumerable<string> FindWrongProfile(RunSet runs, RunSet other)
     {
-        if (other.IsReal && !runs.IsReal && runs.Scenario is { Cluster: var cluster }
-            && cluster.Features.ApplyTo(cluster.Profile).Features != ProtocolProfile.Production.Features)
+        if (other.IsReal && !runs.IsReal && runs.Scenario is { } file
+            && GetFeatures(file.Cluster) != GetFeatures(ExecutedScenario.From(file).Cluster))
         {
             yield return "The simulation did not use the production profile, which real nodes always run. "
-                + "Set 'cluster.profile: production' in the scenario, and remove 'cluster.features'.";
+                + "Set 'cluster.profile: production' in the scenario.";
         }
+
+        static ProtocolFeatures GetFeatures(ClusterPart cluster) => cluster.Features.ApplyTo(cluster.Profile).Features;
     }
 
     private static bool IsPlacedPerSeed(RunSet runs) => runs is { IsReal: false, Scenario.IsPlacedPerSeed: true };
@@ -85,7 +87,7 @@ internal static class RunSetWarnings
     };
 
     private static string Normalize(ScenarioFile file) => ScenarioWriter.Write(
-        ProductionScenario.From(file).WithFixedPlacement() with
+        ExecutedScenario.From(file) with
         {
             Title = "",
             Summary = "",

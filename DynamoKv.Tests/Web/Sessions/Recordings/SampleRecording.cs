@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
-using DynamoKv.Engine.RunRecords.Comparing;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Sessions.Recordings;
@@ -29,7 +28,7 @@ internal static class SampleRecording
 
     public static RunRecording Create(ScenarioFile file)
     {
-        using var runner = ScenarioRunner.CreateMeasured(ProductionScenario.From(file), file.Seed);
+        using var runner = ScenarioRunner.CreateMeasured(ExecutedScenario.From(file), file.Seed);
         var (outcome, figures, metrics) = SweepCellRunner.Run(runner, null, CancellationToken.None);
         var record = RunRecord.FromOutcome(file.Name, "", outcome, figures).WithMetrics(metrics);
         return new RunRecording(file, record with { Real = new(1, 1, 1, null) }, outcome, [.. runner.Run.Log]);

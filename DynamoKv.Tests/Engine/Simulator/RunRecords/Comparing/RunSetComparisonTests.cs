@@ -47,10 +47,27 @@ public sealed class RunSetComparisonTests
     }
 
     [Fact]
+    public void The_executed_scenario_keeps_its_features_and_a_comparison_expects_them()
+    {
+        var features = new FeatureOverrides { Disabled = ProtocolFeatures.DiskReserve };
+        var file = new ScenarioFile { Name = "s", Cluster = new ClusterPart { Features = features } };
+        var real = new RunSet("real", [CreateRun(0) with { Real = OnSchedule }]) { Scenario = file };
+
+        var executed = ExecutedScenario.From(file);
+
+        Assert.Equal(ProtocolProfile.Production.Features & ~ProtocolFeatures.DiskReserve, executed.ToScenario().Profile.Features);
+        Assert.Empty(Warn(executed));
+        Assert.Contains("different versions", Assert.Single(Warn(ExecutedScenario.From(new ScenarioFile { Name = "s" }))));
+
+        ImmutableArray<string> Warn(ScenarioFile simulated) => RunSetComparison.Compare(
+            new RunSet("simulated", [CreateRun(0)]) { Scenario = simulated }, real).Warnings;
+    }
+
+    [Fact]
     public void Warnings_name_a_wrong_profile_another_scenario_and_other_seeds()
     {
         var plain = new ScenarioFile { Name = "s" };
-        var production = ProductionScenario.From(plain);
+        var production = ExecutedScenario.From(plain);
         var slowDisk = new DiskOptions { CommitLatency = Latency.Constant(TimeSpan.FromMilliseconds(3)) };
 
         Assert.Empty(Warn(production));

@@ -24,7 +24,8 @@ internal sealed record ReportSection(ScenarioFile File, string Text, ExperimentR
     public ImmutableArray<SweepCell> Cells => [.. Report.Cells.Select(cell => cell.Impact!.Cell)];
 
     /// <summary>The sentences about the protocol and the retry timeout.</summary>
-    public ImmutableArray<string> Assumptions => ScenarioAssumptions.Describe([.. Cells.Select(GetExecutedFile)]);
+    public ImmutableArray<string> Assumptions =>
+        ScenarioAssumptions.Describe([.. Cells.Select(cell => IsReal ? ExecutedScenario.From(cell.File) : cell.File)]);
 
     /// <summary>Creates the section for the runs that the experiment page has finished.</summary>
     /// <param name="explanation">The explanation that the page shows, which is null after an edit.</param>
@@ -41,9 +42,4 @@ internal sealed record ReportSection(ScenarioFile File, string Text, ExperimentR
         var names = new CellNames(Cells);
         return [.. Cells.Select((cell, index) => cell.Values.IsEmpty ? "All runs" : names.GetName(index))];
     }
-
-    // Real processes ignore the file's profile.
-    private ScenarioFile GetExecutedFile(SweepCell cell) => IsReal
-        ? cell.File with { Cluster = cell.File.Cluster with { Profile = ProtocolProfile.Production } }
-        : cell.File;
 }
