@@ -38,6 +38,7 @@ internal static class HuntWorkload
         Retry = workload.Retry,
         Request = workload.Request,
         Coordination = workload.Coordination,
+        FollowsMembership = workload.FollowsMembership,
     };
 
     private static WorkloadPart? FromBackground(ScenarioFile file) =>

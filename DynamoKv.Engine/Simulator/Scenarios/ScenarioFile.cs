@@ -75,6 +75,16 @@ public sealed record ScenarioFile
     /// <summary>True for graded work, in which a blocked join or leave is dropped, so that no grade changes.</summary>
     internal bool TriesChangesOnce { get; init; }
 
+    /// <summary>The actions of "faults", followed by those of "by_hand".</summary>
+    internal IEnumerable<PlannedAction> ListActions() => Faults.Select(fault => fault.What).Concat(ManualActions.Select(
+        line => line.Action is PlanFaultAction plan ? plan.Fault.What : new PlannedAction.Do(line.Action)));
+
+    /// <summary>Returns a copy whose clients follow the membership, if it has a workload and a node joins.</summary>
+    internal ScenarioFile WithClientsFollowingJoins() =>
+        Workload is { } workload && ListActions().Any(action => action is PlannedAction.Do { Action: JoinAction })
+            ? this with { Workload = workload with { FollowsMembership = true } }
+            : this;
+
     /// <summary>True for "workload.keys.placement: per_seed".</summary>
     internal bool IsPlacedPerSeed => Workload is { Keys.IsPlacedPerSeed: true };
 

@@ -43,6 +43,9 @@ public sealed record WorkloadPart
 
     public Coordination Coordination { get; init; } = Coordination.ServerDriven;
 
+    /// <summary>True if clients use the current ring instead of the initial one.</summary>
+    internal bool FollowsMembership { get; init; }
+
     public ImmutableArray<ScriptStep> Script { get; init; } = [];
 
     /// <summary>Converts the section to engine options, with <paramref name="end"/> as the default stop time.</summary>
@@ -66,6 +69,7 @@ public sealed record WorkloadPart
         Retry = Retry,
         Request = Request,
         Coordination = Coordination,
+        FollowsMembership = FollowsMembership,
     };
 }
 

@@ -28,12 +28,7 @@ internal static class RealRunNotes
                 + "for, so a deployed cluster can behave differently.";
         }
 
-        PlannedAction[] actions =
-        [
-            .. file.Faults.Select(fault => fault.What),
-            .. file.ManualActions.Select(line =>
-                line.Action is PlanFaultAction plan ? plan.Fault.What : new PlannedAction.Do(line.Action)),
-        ];
+        PlannedAction[] actions = [.. file.ListActions()];
         foreach (var note in actions.SelectMany(Describe).Distinct())
         {
             yield return note;

@@ -94,6 +94,9 @@ internal sealed class RealClientHost : IClientHost
 
     public ImmutableArray<NodeId> GetPrimaries(Key key) => _ring.PreferenceListOf(key, _replicaCount);
 
+    // WorkloadSupport refuses a scenario whose clients would have to follow a change.
+    public Placement? GetNewestPlacement() => null;
+
     public OperationId PeekNextOperationId(int node) => new(Nodes[node], _log.NextNumber);
 
     public void Submit(string client, LogicalOperation operation, int attempt, ClientRequest request)

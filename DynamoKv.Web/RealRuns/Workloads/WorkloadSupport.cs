@@ -2,6 +2,7 @@ using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Engine.Testing.Transport;
 
 namespace DynamoKv.Web.RealRuns.Workloads;
@@ -38,7 +39,18 @@ internal static class WorkloadSupport
                where entry.Via is { } via && !file.Cluster.Nodes.Contains(via)
                select (entry.Place, "'via' names a node that joins later, and a real join takes an unknown time. "
                    + "Use one of the initial nodes."),
+            .. FindMembershipProblems(file),
         ];
+    }
+
+    private static IEnumerable<(string Place, string Problem)> FindMembershipProblems(ScenarioFile file)
+    {
+        if (file.Workload is { FollowsMembership: true } && file.ListActions().Any(action =>
+                action is PlannedAction.Leave or PlannedAction.Do { Action: JoinAction or LeaveAction }))
+        {
+            yield return ("workload.follow_membership", "The clients of a real run know only the initial ring, so "
+                + "they cannot follow a join or a leave. Remove this field.");
+        }
     }
 
     // One sample of each kind of operation is enough, except that every named key must be checked.

@@ -17,6 +17,7 @@ internal static class SetupWarnings
     [
         .. DescribeAddedNodes(cells, names),
         .. cells.SelectMany(cell => DescribeJoiningNodes(cell.File)).Distinct(),
+        .. DescribeUnusedNodes(cells),
         .. DescribeFreeDifferences([.. cells.Select(cell => cell.File)]),
     ];
 
@@ -51,6 +52,24 @@ internal static class SetupWarnings
         where joining is not null && !file.Cluster.Nodes.Contains(joining.Node)
         where file.Faults.Any(other => IsOnNeitherSide(joining.Node, other, file.Cluster) && Outlasts(other, fault))
         select $"The joining node {joining.Node} is on neither side of the partition, and can reach every node.";
+
+    // A sweep that compares both kinds of clients shows the difference itself.
+    private static IEnumerable<string> DescribeUnusedNodes(IReadOnlyList<SweepCell> cells)
+    {
+        if (!cells.Any(cell => cell.File.Workload is { FollowsMembership: true })
+            && cells.Any(cell => IgnoresNewNode(cell.File)))
+        {
+            var replace = cells.Any(cell => cell.File.Background is not null) ? ", in place of 'background'" : "";
+            yield return "Clients know only the initial ring, so they contact a node that joins only when they retry "
+                + $"or fail over. To simulate clients that use it, set 'workload.follow_membership: true'{replace}.";
+        }
+    }
+
+    private static bool IgnoresNewNode(ScenarioFile file) =>
+        (file is { Background: not null } or { Workload.Clients: > 0 }
+            || file.Workload?.Script.Any(step => step.Via is null) == true)
+        && file.ListActions().Any(action =>
+            action is PlannedAction.Do { Action: JoinAction joining } && !file.Cluster.Nodes.Contains(joining.Node));
 
     private static IEnumerable<string> DescribeFreeDifferences(List<ScenarioFile> files)
     {

@@ -41,6 +41,7 @@ internal sealed class ScriptRecorder
             Retry = file.Workload?.Retry,
             Request = file.Workload?.Request ?? RequestOptions.None,
             Coordination = file.Workload?.Coordination ?? file.Background?.Coordination ?? Coordination.ServerDriven,
+            FollowsMembership = file.Workload is { FollowsMembership: true },
         },
 
         // A step count identifies a moment only in the run that it was recorded in.

@@ -48,6 +48,11 @@ internal static class WorkloadGrammar
         WorkloadFields.Define("coordination", "Where clients send requests: to any node (`server_driven`) or to the key's first primary replica (`client_driven`). See the Dynamo paper, section 6.4.",
             ScalarCodecs.Choice(("server_driven", Coordination.ServerDriven), ("client_driven", Coordination.ClientDriven)), part => part.Coordination,
             (part, coordination) => part with { Coordination = coordination }),
+        WorkloadFields.Define("follow_membership",
+            "Whether clients use the current ring instead of the initial one. They then contact a node once it has "
+            + "joined, and stop once it has left. Real runs refuse this if a node joins or leaves.",
+            ScalarCodecs.Boolean, part => part.FollowsMembership,
+            (part, follows) => part with { FollowsMembership = follows }),
         WorkloadFields.Define("script", "List of individual requests, each with its own start time or trigger.",
             new ListCodec<ScriptStep>(ScriptGrammar.Step, isBlock: true), part => part.Script,
             (part, script) => part with { Script = script }))

@@ -23,6 +23,9 @@ public sealed record ClientOptions
 
     public Coordination Coordination { get; init; } = Coordination.ServerDriven;
 
+    /// <summary>True if clients use the current ring instead of the initial one.</summary>
+    internal bool FollowsMembership { get; init; }
+
     /// <summary>The queue limit per client. Excess operations are not sent and count as failed.</summary>
     public int MaxWaiting { get; init; } = 10_000;
 }

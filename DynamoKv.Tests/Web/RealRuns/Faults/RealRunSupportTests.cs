@@ -60,6 +60,19 @@ public sealed class RealRunSupportTests
         Assert.Contains(reason, problem, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("faults: [{ id: f, at: 1s, join: { node: X } }]", true)]
+    [InlineData("faults: [{ id: f, at: 1s, leave: { node: A } }]", true)]
+    [InlineData("faults: [{ id: f, at: 1s, crash: { node: A } }]", false)]
+    public void Refuses_clients_that_follow_the_membership_only_if_it_changes(string faults, bool isRefused)
+    {
+        var file = Read($"workload: {{ clients: 1, follow_membership: true }}\n{faults}");
+
+        Assert.Equal(
+            isRefused ? ["workload.follow_membership"] : [],
+            RealRunSupport.FindProblems(file).Select(problem => problem.Split(':')[0]));
+    }
+
     [Fact]
     public void Accepts_automatic_clients_and_notes_that_the_placement_is_fixed()
     {

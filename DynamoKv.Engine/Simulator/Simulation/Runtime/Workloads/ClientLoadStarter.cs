@@ -12,7 +12,7 @@ internal static class ClientLoadStarter
     public static void Start(IClientHost host, NamedClientPool clients, ClientLoad load)
     {
         var random = host.RootRandom.Stream("clients");
-        var generator = new OperationGenerator(host, clients, load);
+        var generator = new OperationGenerator(clients, load);
         if (load.Pace is ClientPace.Open open)
         {
             new OpenLoopScheduler(host, clients, load, open, generator, random).ScheduleNext(load.Start);
@@ -29,17 +29,16 @@ internal static class ClientLoadStarter
 }
 
 /// <summary>Generates operations, drawing random values in a fixed order that faults cannot change.</summary>
-internal sealed class OperationGenerator(IClientHost host, NamedClientPool clients, ClientLoad load)
+internal sealed class OperationGenerator(NamedClientPool clients, ClientLoad load)
 {
     private readonly KeyPicker _keys = new(load.Keys);
-    private readonly int _initialNodeCount = host.Nodes.Count;
     private readonly ScriptContext _context = load.Puts == PutMode.LastRead ? new ScriptContext.LastRead() : new ScriptContext.None();
 
     public LogicalOperation Generate(ClientSession session, DeterministicRandom random, Instant due)
     {
         var key = _keys.Pick(random);
         var share = random.NextDouble();
-        var first = random.NextInt32(_initialNodeCount);
+        var first = clients.Membership.Pick(random);
         var sequence = ++session.GeneratedCount;
         var name = string.Create(CultureInfo.InvariantCulture, $"{session.Name}-{sequence}");
         var definition = CreateOperationDefinition(key, share, name, sequence);

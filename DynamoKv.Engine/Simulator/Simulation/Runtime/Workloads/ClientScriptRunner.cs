@@ -9,14 +9,13 @@ internal sealed class ClientScriptRunner
     private readonly IClientHost _host;
     private readonly NamedClientPool _clients;
     private readonly ImmutableArray<ScriptStep> _steps;
-    private readonly int _initialNodeCount;
     private readonly Dictionary<string, CausalContext> _contexts = [];
     private readonly Dictionary<string, NodeId> _coordinators = [];
     private readonly Dictionary<string, DeterministicRandom> _randomByStep = [];
 
     public ClientScriptRunner(IClientHost host, NamedClientPool clients, ImmutableArray<ScriptStep> steps)
     {
-        (_host, _clients, _steps, _initialNodeCount) = (host, clients, steps, host.Nodes.Count);
+        (_host, _clients, _steps) = (host, clients, steps);
         var random = host.RootRandom.Stream("script");
         foreach (var step in steps)
         {
@@ -66,7 +65,7 @@ internal sealed class ClientScriptRunner
 
     private void RunStep(ScriptStep step, Instant due)
     {
-        var drawn = _randomByStep[step.Id].NextInt32(_initialNodeCount);
+        var drawn = _clients.Membership.Pick(_randomByStep[step.Id]);
         var first = step.Via is { } via ? _host.Nodes[via] : drawn;
         var options = step.Options ?? _clients.Options.Request;
         var operation = new LogicalOperation(_clients.PeekNextOperationNumber(), step.Id, step.Ask, due, first, options) { Step = step };

@@ -28,6 +28,9 @@ internal interface IClientHost
     /// <summary>Returns the key's primary replicas in the initial ring.</summary>
     ImmutableArray<NodeId> GetPrimaries(Key key);
 
+    /// <summary>Returns the newest placement that a running node knows, or null if none is available.</summary>
+    Placement? GetNewestPlacement();
+
     /// <summary>Returns the ID that the node's next operation will have, without reserving the ID.</summary>
     OperationId PeekNextOperationId(int node);
 

@@ -16,6 +16,7 @@ internal sealed class NamedClientPool
     public NamedClientPool(IClientHost host, ClientOptions options, int maxRecords)
     {
         (_host, Options) = (host, options);
+        Membership = new ClientMembership(host, options.FollowsMembership);
         AttemptRecorder = new ClientAttemptRecorder(maxRecords);
         RetryPolicy = options.Retry is { } retry ? new RetryPolicy(retry, host.RootRandom.Stream("retries")) : null;
         AutoClients = options.Load is { HasAutoClients: true } auto ? new(this, auto.Clients) : null;
@@ -33,6 +34,8 @@ internal sealed class NamedClientPool
     }
 
     public ClientOptions Options { get; }
+
+    public ClientMembership Membership { get; }
 
     public ClientAttemptRecorder AttemptRecorder { get; }
 
@@ -156,35 +159,26 @@ internal sealed class NamedClientPool
     /// <summary>Returns the index of the node to send an attempt to, or null if the client gives up.</summary>
     public int? SelectEntryNode(LogicalOperation logicalOperation, int attempt, int first)
     {
+        // A step can name a node that is not a member.
+        if (attempt == 1 && logicalOperation.Step?.Via is not null && _host.IsUp(first))
+        {
+            return first;
+        }
+
         if (attempt == 1 && logicalOperation.Step?.Via is null && Options.Coordination == Coordination.ClientDriven)
         {
-            foreach (var primary in _host.GetPrimaries(logicalOperation.Definition.Key))
+            foreach (var primary in Membership.GetPrimaries(logicalOperation.Definition.Key))
             {
-                if (_host.IsUp(_host.Nodes[primary]))
+                if (_host.Nodes.TryFind(primary, out var node) && _host.IsUp(node))
                 {
-                    return _host.Nodes[primary];
+                    return node;
                 }
             }
         }
 
         // The .NET client also retries while every node is down, so each attempt must be refused separately.
-        return FindFirstLiveNode(first)
-            ?? (Options.Retry is { FollowsDotNetClient: true } ? first % _host.Nodes.Count : null);
-    }
-
-    // A client whose node is down tries the following nodes in order.
-    private int? FindFirstLiveNode(int first)
-    {
-        for (var tried = 0; tried < _host.Nodes.Count; tried++)
-        {
-            var node = (first + tried) % _host.Nodes.Count;
-            if (_host.IsUp(node))
-            {
-                return node;
-            }
-        }
-
-        return null;
+        return Membership.FindNext(first, mustBeUp: true)
+            ?? (Options.Retry is { FollowsDotNetClient: true } ? Membership.FindNext(first, mustBeUp: false) : null);
     }
 
     public ClientSession AddSession(string name)

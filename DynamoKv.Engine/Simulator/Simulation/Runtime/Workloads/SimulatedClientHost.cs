@@ -21,6 +21,8 @@ internal sealed class SimulatedClientHost(SimulationWorld world, ClientRouter ro
     public ImmutableArray<NodeId> GetPrimaries(Key key) =>
         world.Ring.PreferenceListOf(key, world.Scenario.Node.Quorum.N);
 
+    public Placement? GetNewestPlacement() => world.Membership.GetNewestPlacement();
+
     public OperationId PeekNextOperationId(int node) => router.PeekNextOperationId(node);
 
     public void Submit(string client, LogicalOperation operation, int attempt, ClientRequest request) =>

@@ -22,7 +22,7 @@ public sealed class ConclusionTests
 
     [Fact]
     public void The_simulator_does_not_warn_about_the_commands_that_it_repeats_itself() => Assert.Empty(Run(
-        "repeat: 1", "settle: 20s",
+        "repeat: 1", "settle: 20s", Workload(keys: 100, "rate: { open: 60/s }, follow_membership: true"),
         "faults: [ { id: a, at: 1s, join: { node: F } }, { id: b, at: 1001ms, leave: { node: C } } ]").Conclude().Warnings);
 
     [Theory]

@@ -60,6 +60,19 @@ public sealed class SetupWarningsTests
     public void A_difference_that_takes_time_has_no_warning(string sweep, string cluster) =>
         Assert.Empty(Describe($"sweep: {{ {sweep} }}", cluster));
 
+    [Theory]
+    [InlineData("[false]", 1)]
+    [InlineData("[true]", 0)]
+    [InlineData("[false, true]", 0)]
+    public void Warns_if_no_row_has_clients_that_follow_a_join(string values, int count)
+    {
+        var warnings = Describe(
+            "faults: [{ id: add, at: 1s, join: { node: X } }]", $"sweep: {{ workload.follow_membership: {values} }}");
+
+        Assert.Equal(count, warnings.Count);
+        Assert.All(warnings, text => Assert.Contains("follow_membership: true", text, StringComparison.Ordinal));
+    }
+
     private static List<string> Describe(params string[] lines)
     {
         var text = string.Join('\n', ["dynamokv: 1", "name: test", "workload: { clients: auto }", .. lines]);
