@@ -41,6 +41,16 @@ public sealed class FaultPairTests
     }
 
     [Fact]
+    public void Adding_a_join_makes_the_clients_follow_the_membership()
+    {
+        var file = ScenarioReader.Require("dynamokv: 1\nname: test\nworkload: { clients: auto }");
+
+        var saved = ScenarioReader.Require(ScenarioWriter.Write(FaultTemplates.AddJoin(file)));
+
+        Assert.True(saved.Workload!.FollowsMembership);
+    }
+
+    [Fact]
     public void A_join_gets_a_rack_whichever_fault_comes_first()
     {
         var addRack = FaultTemplates.All.Single(template => template.Label == FaultLaneText.AddLostRack).AddTo;

@@ -57,7 +57,7 @@ internal sealed record LabExperiment(string Text, ImmutableArray<string> Notes)
             Repeat = Seeds,
         };
         experiment = file.Faults.Concat(faults)
-            .Aggregate(experiment, (valid, fault) => TryAdd(valid, fault, omissions));
+            .Aggregate(experiment, (valid, fault) => TryAdd(valid, fault, omissions)).WithClientsFollowingJoins();
         AddIf(notes, omissions.Count > 0, TextTemplate.Format(LabBridgeText.Omitted, string.Join("; ", omissions)));
         return new LabExperiment(ScenarioWriter.Write(experiment) + FormatSweep(quorum), [.. notes]);
     }

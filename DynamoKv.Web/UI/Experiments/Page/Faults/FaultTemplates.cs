@@ -42,7 +42,8 @@ internal static class FaultTemplates
         Add(file, "pause", new PlannedAction.Pause(PickNode(file)));
 
     public static ScenarioFile AddJoin(ScenarioFile file) => AssignRacksToJoins(
-        Add(file, "join", new PlannedAction.Do(new JoinAction(ClusterResizer.GetNextName(file), file.Cluster.Tokens))));
+        Add(file, "join", new PlannedAction.Do(new JoinAction(ClusterResizer.GetNextName(file), file.Cluster.Tokens)))
+            .WithClientsFollowingJoins());
 
     /// <summary>Returns the name, with a number if another fault already has it.</summary>
     public static string CreateId(ScenarioFile file, string name) => Enumerable.Range(1, file.Faults.Length + 1)
