@@ -4,7 +4,7 @@ dynamokv: 1
 name: a-node-joins
 title: A node joins under load
 summary: Compare transfer rates
-explanation: "Transferred keys compete with requests on F, and with W = 3, a write waits for its slowest replica. A slower transfer protects writes, but takes longer."
+explanation: "Transferred keys compete with requests on F, and with W = 3, a write waits for its slowest replica. A slower transfer protects writes, but clients wait longer to use F."
 theme: experiments
 until: 30s
 settle: 60s
@@ -21,6 +21,7 @@ workload:
   rate: { open: 150/s }
   keys: { count: 2000, placement: per_seed }
   mix: { put: 1 }
+  follow_membership: true
 faults:
   - { id: join, at: 10s, join: { node: F } }
 repeat: 10

@@ -227,6 +227,21 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
+    [Explains("a-node-joins")]
+    public void Clients_use_the_new_node_later_after_a_slow_transfer()
+    {
+        var firstRequests = SweepCells.Of(Find("a-node-joins").Scenario).Select(cell =>
+        {
+            using var run = new SimulationRun(cell.File.ToScenario(cell.File.Seed), new MemoryStoreFactory());
+            run.RunUntil(Instant.After(cell.File.Until));
+            return run.Log.Where(entry => entry.What is WorldEvent.ClientAsked { Operation.Entry.Value: "F" })
+                .Select(entry => entry.At.SinceStart).DefaultIfEmpty(cell.File.Until).First();
+        }).ToList();
+
+        Assert.True(firstRequests[0] + TimeSpan.FromSeconds(5) < firstRequests[1], string.Join(", ", firstRequests));
+    }
+
+    [Fact]
     [Explains("mean-and-tail-latency")]
     public void Latency_follows_the_load_and_its_tail_is_several_times_the_mean()
     {
