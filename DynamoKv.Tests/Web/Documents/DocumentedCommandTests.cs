@@ -53,6 +53,6 @@ public sealed partial class DocumentedCommandTests
     }
 
     // Matches a command up to a comment, a pipe, a semicolon, a backtick or the end of the line.
-    [GeneratedRegex(@"(?:(?<![\w./`-])dynamokv|dotnet run (?:-c Release )?--project DynamoKv\.Web(?: --)?) (?<words>(?:--)?[a-z][^`\n#|;]*?)(?= +#|`|\n|\||;|$)")]
+    [GeneratedRegex(@"(?:(?<![\w./`:-])dynamokv|dotnet run (?:-c Release )?--project DynamoKv\.Web(?: --)?) (?<words>(?:--)?[a-z][^`\n#|;]*?)(?= +#|`|\n|\||;|$)")]
     private static partial Regex CommandRegex();
 }
