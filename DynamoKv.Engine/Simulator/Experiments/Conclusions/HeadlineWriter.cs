@@ -92,9 +92,15 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
             ? value.RecoveryLimit
             : claim.Rows.Min(one => table.Rows[one][Harm.Recovery].RecoveryLimit);
         var statement = $"the replicas are not in sync within {value.Format(limit!.Value)}";
-        return claim.NamesRow || table.Rows.Length == 1 || row.Impact!.Runs == 1
-            ? statement
-            : $"{statement} in up to {FormatShare(value.UnrecoveredRuns, row.Impact.Runs)} runs";
+        if (claim.NamesRow || table.Rows.Length == 1 || row.Impact!.Runs == 1)
+        {
+            return statement;
+        }
+
+        var share = FormatShare(value.UnrecoveredRuns, row.Impact.Runs);
+        return claim.Rows.All(one => table.Rows[one][Harm.Recovery].UnrecoveredRuns == value.UnrecoveredRuns)
+            ? $"{statement} in {share} runs"
+            : $"{statement} ({share} runs in the worst row)";
     }
 
     // A median is marked for its rise, so the value alone can make the fastest row look like the worst.

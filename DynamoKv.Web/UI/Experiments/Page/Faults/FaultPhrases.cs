@@ -31,6 +31,8 @@ internal static class FaultPhrases
                     when file.Sweep.All(axis => axis.Path != $"faults.{fault.Id}.crash.lose") => FaultLaneText.AddLostDisk,
                 PlannedAction.Crash => FaultLaneText.AddCrash,
                 PlannedAction.SlowNode => FaultLaneText.AddSlowNode,
+                PlannedAction.SlowDisk => FaultLaneText.SlowDisk,
+                PlannedAction.FullDisk => FaultLaneText.FullDisk,
                 PlannedAction.Clock => FaultLaneText.AddClockSkew,
                 PlannedAction.Link => FaultLaneText.BadLinks,
                 _ => fault.Id,
@@ -41,12 +43,14 @@ internal static class FaultPhrases
     {
         _ when IsRollingRestart(fault) => FaultLaneText.AddRollingRestart,
         PlannedAction.Crash crash => Create(crash.Node, GetCrashLabel(crash)),
-        PlannedAction.Pause pause => Create(pause.Node, FaultLaneText.Pauses),
-        PlannedAction.SlowNode slow => Create(
-            slow.Node, slow.Times is null ? FaultLaneText.IsSlow : FaultLaneText.IsTimesSlower, slow.Times),
-        PlannedAction.Clock clock => Create(
-            clock.Node, clock.Offset < TimeSpan.Zero ? FaultLaneText.ClockBehind : clock.Offset > TimeSpan.Zero ? FaultLaneText.ClockAhead : FaultLaneText.ClockDrifts,
-            FormatDuration(clock.Offset.Duration())),
+        PlannedAction.Pause pause =>
+            Create(pause.Node, NodeWords.IsPlural(pause.Node) ? FaultLaneText.NodesPause : FaultLaneText.Pauses),
+        PlannedAction.SlowNode slow => Create(slow.Node, GetSlowLabel(slow), slow.Times),
+        PlannedAction.Clock clock => Create(clock.Node, GetClockLabel(clock), FormatDuration(clock.Offset.Duration())),
+        PlannedAction.SlowDisk disk => DescribeDisk(FaultLaneText.SlowDiskOn, disk.Node),
+        PlannedAction.FullDisk disk => DescribeDisk(FaultLaneText.FullDiskOn, disk.Node),
+        PlannedAction.FailCommit disk => DescribeDisk(FaultLaneText.FailedCommitOn, disk.Node),
+        PlannedAction.BitFlip disk => DescribeDisk(FaultLaneText.DamagedRowsOn, disk.Node),
         PlannedAction.Leave leave => Create(
             leave.Node, NodeWords.IsPlural(leave.Node) ? FaultLaneText.NodesLeave : FaultLaneText.Leaves),
         PlannedAction.Do { Action: JoinAction join } =>
@@ -61,6 +65,21 @@ internal static class FaultPhrases
             : link.Loss == 0 && !link.Delay.IsZero ? FaultLaneText.AddSlowLinks : FaultLaneText.BadLinks,
         _ => fault.Id,
     };
+
+    private static string DescribeDisk(string label, NodeSelector target) =>
+        TextTemplate.Format(label, NodeWords.Describe(target));
+
+    private static string GetSlowLabel(PlannedAction.SlowNode slow) => NodeWords.IsPlural(slow.Node)
+        ? slow.Times is null ? FaultLaneText.AreSlow : FaultLaneText.AreTimesSlower
+        : slow.Times is null ? FaultLaneText.IsSlow : FaultLaneText.IsTimesSlower;
+
+    private static string GetClockLabel(PlannedAction.Clock clock) =>
+        (clock.Offset.Ticks, NodeWords.IsPlural(clock.Node)) switch
+        {
+            ( < 0, var isPlural) => isPlural ? FaultLaneText.AreBehind : FaultLaneText.ClockBehind,
+            ( > 0, var isPlural) => isPlural ? FaultLaneText.AreAhead : FaultLaneText.ClockAhead,
+            (_, var isPlural) => isPlural ? FaultLaneText.ClocksDrift : FaultLaneText.ClockDrifts,
+        };
 
     private static string GetCrashLabel(PlannedAction.Crash crash) => (crash.Node, crash.Loss) switch
     {
