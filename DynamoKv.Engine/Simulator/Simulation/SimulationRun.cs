@@ -191,7 +191,19 @@ public sealed class SimulationRun : IDisposable
     /// <summary>Returns true if the node's process is running or paused.</summary>
     public bool IsUp(NodeId node) => GetSimulatedNode(node).IsUp;
 
-    internal NodeWork MeasureWork(NodeId node) => GetSimulatedNode(node).MeasureWork();
+    /// <summary>Starts measuring each node. Call this method before the first event.</summary>
+    internal NodeRecorder CreateNodeRecorder()
+    {
+        var requests = _world.ReplicaRequests = new ReplicaRequestTracker(_world);
+        return new NodeRecorder(
+            Scenario.Members.Select(member => member.Id),
+            metric => Scenario.Service is not null || !NodeMetricCatalog.NeedsCapacity(metric),
+            node => GetSimulatedNode(node).MeasureWork())
+        {
+            ListReplicaRequests = node => requests.List(_world.Nodes[node]),
+            ListCheckpoints = node => GetSimulatedNode(node).WorkCheckpoints,
+        };
+    }
 
     internal bool IsAuditing(NodeId node) => GetSimulatedNode(node).IsAuditing;
 

@@ -24,6 +24,11 @@ public sealed class MetricListTests
         NodeMetricCatalog.All.Select(metric => metric.Word["by_node_".Length..]).Except(DocumentedMetrics));
 
     [Fact]
+    public void Every_column_by_node_is_documented() => Assert.All(NodeMetricCatalog.All, metric => Assert.Contains(
+        $"| `{NodeMetricCatalog.GetColumn(metric)}` |",
+        File.ReadAllText(Repository.GetPath("docs/reference/measures.md")), StringComparison.Ordinal));
+
+    [Fact]
     public void Every_run_metric_column_is_documented()
     {
         string[] columns = [.. RunTable.ToCsv([], new RunSweeps([], new PooledRuns([]))).Trim().Split(',')];

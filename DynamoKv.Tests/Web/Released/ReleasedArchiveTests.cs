@@ -136,7 +136,11 @@ public sealed class ReleasedArchiveTests
 
         var cell = Assert.Single(scheduler.GetResults(scheduler.Find(2)!)!.Cells);
 
-        Assert.Equal(released, NodesCsv.Format([("by-node", [cell.Report])]));
+        // Later releases append columns, which are empty for these runs.
+        var (before, now) = (released.Split('\n'), NodesCsv.Format([("by-node", [cell.Report])]).Split('\n'));
+        Assert.StartsWith(before[0] + ",", now[0], StringComparison.Ordinal);
+        var added = new string(',', now[0].Split(',').Length - before[0].Split(',').Length);
+        Assert.Equal(before[1..^1].Select(row => row + added), now[1..^1]);
         Assert.All(cell.Report.Timeline.NodeRuns, run => Assert.Equal(
             [NodeSpanKind.Fault, NodeSpanKind.Down, NodeSpanKind.Absent],
             run.Tracks.SelectMany(track => track.Spans ?? []).Select(span => span.Kind).Distinct().Order()));

@@ -84,7 +84,7 @@ internal sealed class RealRunEvaluator
             metric => metric == NodeMetricCatalog.FailedRequests
                 || (metric == NodeMetricCatalog.CoordinatedRequests && screen.TraceProblem is null)
                 || (metric == NodeMetricCatalog.Hints && screen.StorageProblem is null),
-            node => new NodeWork { CoordinatedRequests = coordinated[node].Count(at => at <= cluster.Now) });
+            node => new NodeWork { CoordinatedRequests = coordinated[node].Count(at => at < cluster.Now) });
     }
 
     private RunImpact RecordImpact(

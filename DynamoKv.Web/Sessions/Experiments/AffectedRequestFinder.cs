@@ -24,7 +24,11 @@ internal static class AffectedRequestFinder
     public static HistoryRow? Find(History history, WatchedInterval interval, Func<HistoryRow, bool> hasArrived)
     {
         var operations = history.Operations.Where(operation => interval.Contains(operation.IntendedAt)).ToList();
-        if (interval.Node is { } node && operations.FindAll(
+        var byNode = NodeMetricCatalog.Find(interval.Metric);
+
+        // A faulty replica harms requests whichever node their clients contacted.
+        var describesReplica = byNode is not null && NodeMetricCatalog.DescribesResponses(byNode);
+        if (!describesReplica && interval.Node is { } node && operations.FindAll(
             operation => NodeRecorder.GetFirstNode(operation).Equals(node, StringComparison.Ordinal)) is [_, ..] asked)
         {
             operations = asked;
@@ -34,7 +38,8 @@ internal static class AffectedRequestFinder
         var affected = metric switch
         {
             _ when metric == MetricCatalog.SuccessRate => FindFailed(operations),
-            _ when interval.Metric == NodeMetricCatalog.FailedRequests.Word => FindFailed(operations),
+            _ when describesReplica => FindFailed(operations).Concat(FindSlowest(operations, isGet: false)),
+            _ when byNode == NodeMetricCatalog.FailedRequests => FindFailed(operations),
             _ when metric == MetricCatalog.FailedReads => FindFailed(operations.Where(one => one.Kind == HistoryKind.Read)),
             _ when metric == MetricCatalog.FailedWrites => FindFailed(operations.Where(one => one.Kind != HistoryKind.Read)),
 

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Experiments.Impact;
-using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
@@ -14,10 +13,7 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
     private readonly ClusterSampler _sampler =
         new(new ObservedSimulation(runner.Run), ScenarioTimeline.CreateGrid(runner.File), runner.Run.Traffic)
         {
-            NodeRecorder = new NodeRecorder(
-                runner.Run.Scenario.Members.Select(member => member.Id),
-                metric => runner.File.Cluster.Service is not null || !NodeMetricCatalog.NeedsCapacity(metric),
-                runner.Run.MeasureWork),
+            NodeRecorder = runner.Run.CreateNodeRecorder(),
         };
 
     private readonly RunLogReader _reader = new(runner.File);

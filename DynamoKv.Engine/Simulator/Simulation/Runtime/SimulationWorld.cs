@@ -78,6 +78,9 @@ internal sealed class SimulationWorld : IDisposable
 
     public List<SimulatedNode> Processes { get; }
 
+    /// <summary>Null unless the run is measured.</summary>
+    public ReplicaRequestTracker? ReplicaRequests { get; set; }
+
     public Instant Now { get; set; }
 
     public RingCatalogue GetInitialRings(NodeId node) => Membership.GetInitialRings(node);
@@ -180,6 +183,7 @@ internal sealed class SimulationWorld : IDisposable
 
         var sender = Nodes[arriving.Sender];
         var cause = Log.IsTracing ? Log.AddMessageDelivered(Now, arriving.Cause, arriving.Number, arriving.Sender, arriving.Node) : 0;
+        ReplicaRequests?.OnDelivered(arriving.Sender, arriving.Node, (Message)arriving.Payload!);
         receiver.Receive(NodeInput.MessageReceived(sender, (Message)arriving.Payload!), cause);
     }
 

@@ -26,12 +26,12 @@ public sealed class NodeChartTests : ExperimentTestBase
         faults:
           - { id: slow, at: 1s, for: 1s, slow: { node: C, times: 8 } }
           - { id: out, at: 1500ms, for: 500ms, crash: { node: E } }
-        repeat: 2
+        repeat: 3
         sweep: { cluster.quorum.w: [1, 2] }
         charts: [by_node_time_busy]
         """;
 
-    private const string Sentence = "^C was the busiest node in 2 of 2 runs, "
+    private const string Sentence = "^C was the busiest node in 3 of 3 runs, "
         + @"with [\d.]+( to [\d.]+)? times the median node’s time during the faults\.$";
 
     private static readonly Lazy<SweepResults> Five = new(() => Run(FiveNodes));
@@ -104,7 +104,7 @@ public sealed class NodeChartTests : ExperimentTestBase
     [Fact]
     public void Runs_of_an_older_version_have_a_note_instead_of_lanes()
     {
-        var older = Five.Value with { Cells = [.. Five.Value.Cells.Select(cell => RemoveNodes(cell, runs: 2))] };
+        var older = Five.Value with { Cells = [.. Five.Value.Cells.Select(cell => RemoveNodes(cell, runs: 3))] };
 
         Assert.Equal([NodeChartText.NotRecorded], Read(RenderChart(older), ".node-note, .node-lane"));
         Assert.Equal([NodeChartText.NotRecorded, NodeChartText.NotRecorded], ReadReport(older, ".node-sentence"));
@@ -126,6 +126,17 @@ public sealed class NodeChartTests : ExperimentTestBase
         Assert.Equal(Read(chart, "td"), ReadReport(Five.Value, "[data-row='1'][data-run='1'] [role=cell]"));
         Assert.Equal(Read(chart, ".node-sentence"), ReadReport(Five.Value, "[data-row='1'] .node-sentence"));
         Assert.DoesNotContain("busiest", Five.Value.Conclude().Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_report_with_failed_requests_opens_on_the_failed_replica_requests()
+    {
+        var html = ReportPage.Render(ReportSection.Create(Five.Value, FiveNodes, explanation: null));
+        using var document = new HtmlParser().ParseDocument(html);
+
+        Assert.Equal(
+            ["By node: failed replica requests", "By node: time busy"],
+            document.QuerySelectorAll("body > .by-node > b").Select(title => title.TextContent));
     }
 
     [Fact]
@@ -161,7 +172,8 @@ public sealed class NodeChartTests : ExperimentTestBase
     {
         var html = ReportPage.Render(ReportSection.Create(results, FiveNodes, explanation: null));
         using var document = new HtmlParser().ParseDocument(html);
-        return [.. document.QuerySelectorAll($"body > .by-node {selector}").Select(element => element.TextContent)];
+        var elements = document.QuerySelectorAll($"body > .by-node:not(.failures) {selector}");
+        return [.. elements.Select(element => element.TextContent)];
     }
 
     private IRenderedComponent<NodeChart> RenderChart(SweepResults results) =>

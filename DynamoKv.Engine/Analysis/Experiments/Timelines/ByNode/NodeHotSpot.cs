@@ -3,10 +3,14 @@ namespace DynamoKv.Engine.Experiments.Timelines.ByNode;
 /// <summary>How far the highest node stood out from the median node, in every run of a cell.</summary>
 /// <param name="Node">The node, or null unless one and the same node was the highest in every run.</param>
 /// <param name="Moves">True if no node had the highest value in every run, even in a tie.</param>
-/// <param name="IsRatio">False if a median was zero, in which case the range is that of the values themselves.</param>
+/// <param name="IsRatio">False if a median was negligible, in which case the range is that of the values.</param>
 internal sealed record NodeHotSpot(string? Node, bool Moves, bool IsRatio, double Low, double High)
 {
+    /// <summary>With fewer runs, a node often stands out by chance.</summary>
+    public const int MinRuns = 3;
+
     private const double MinRatio = 1.5;
+    private const double MaxRatio = 100;
     private const double Tolerance = 1e-9;
 
     /// <summary>Compares the nodes in each run's <see cref="NodeTimeline.GetComparedPeriod"/>.</summary>
@@ -43,7 +47,7 @@ internal sealed record NodeHotSpot(string? Node, bool Moves, bool IsRatio, doubl
 
         var constant = peaks[0].Leaders.FindAll(node => peaks.TrueForAll(peak => peak.Leaders.Contains(node)));
         var isNamed = constant.Count == 1 && peaks.TrueForAll(peak => peak.Leaders.Count == 1);
-        var isRatio = peaks.TrueForAll(peak => peak.Median > 0);
+        var isRatio = peaks.TrueForAll(peak => peak.Highest <= MaxRatio * peak.Median);
         var amounts = peaks.ConvertAll(peak => isRatio ? peak.Highest / peak.Median : peak.Highest);
         return new NodeHotSpot(
             isNamed ? constant[0] : null, constant.Count == 0, isRatio, amounts.Min(), amounts.Max());

@@ -15,7 +15,7 @@ internal static class NodeMetricCatalog
 
     public static MetricDefinition FailedRequests { get; } = Create(
         "failed requests", "failed requests", MetricUnit.Share,
-        "Of the operations that clients sent to each node first, the fraction that did not succeed");
+        "Of the operations for which the client contacted each node first, the fraction that did not succeed");
 
     public static MetricDefinition Hints { get; } = Create(
         "hints", "hints held", MetricUnit.Count, "Number of hints that each node stored for other nodes");
@@ -26,14 +26,32 @@ internal static class NodeMetricCatalog
     public static MetricDefinition QueueLength { get; } = Create(
         "queue length", "queue length", MetricUnit.Count, "Mean number of requests that waited in each node's queue");
 
+    public static MetricDefinition FailedReplicaRequests { get; } = Create(
+        "failed replica requests", "failed replica requests", MetricUnit.Share,
+        "Of the requests from other nodes, the fraction that each node refused or did not answer in time");
+
+    public static MetricDefinition ReplicaResponseTime { get; } = Create(
+        "replica response ms", "replica response time", MetricUnit.Milliseconds,
+        "Mean time that coordinators waited for each node's response to a read or write");
+
     /// <summary>All metrics in column order. Add new metrics at the end.</summary>
     public static ImmutableArray<MetricDefinition> All { get; } =
-        [ReplicaRequests, CoordinatedRequests, FailedRequests, Hints, TimeBusy, QueueLength];
+    [
+        ReplicaRequests, CoordinatedRequests, FailedRequests, Hints, TimeBusy, QueueLength, FailedReplicaRequests,
+        ReplicaResponseTime,
+    ];
 
     public static MetricDefinition? Find(string word) => All.FirstOrDefault(metric => metric.Word == word);
 
     /// <summary>Returns true if the metric exists only for nodes with a service time.</summary>
     public static bool NeedsCapacity(MetricDefinition metric) => metric == TimeBusy || metric == QueueLength;
+
+    public static bool CountsFailures(MetricDefinition metric) =>
+        metric == FailedRequests || metric == FailedReplicaRequests;
+
+    /// <summary>Returns true if the metric describes how a node responds to other nodes.</summary>
+    public static bool DescribesResponses(MetricDefinition metric) =>
+        metric == FailedReplicaRequests || metric == ReplicaResponseTime;
 
     /// <summary>Returns the name of a metric's column in a table that has one row per node.</summary>
     public static string GetColumn(MetricDefinition metric) =>

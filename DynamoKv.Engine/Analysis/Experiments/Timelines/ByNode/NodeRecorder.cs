@@ -14,6 +14,12 @@ internal sealed class NodeRecorder(
     private readonly List<(NodeWork Work, int Hints)[]> _samples = [];
     private ImmutableArray<NodeId> _nodes = [];
 
+    /// <summary>Lists the requests that other nodes sent to a node. It is called at the end of the run.</summary>
+    public Func<NodeId, IEnumerable<ReplicaRequest>> ListReplicaRequests { get; init; } = _ => [];
+
+    /// <summary>Lists a node's counters at the times, in order, at which it was paused or resumed.</summary>
+    public Func<NodeId, IEnumerable<(long At, NodeWork Work)>> ListCheckpoints { get; init; } = _ => [];
+
     /// <summary>Returns the name of the node that the client asked first, which is empty if no node was up.</summary>
     public static ReadOnlySpan<char> GetFirstNode(HistoryIntent operation)
     {
@@ -43,11 +49,16 @@ internal sealed class NodeRecorder(
 
         var grid = new TimelineGrid(timeline.Intervals[^1].Until, timeline.Intervals[0].Until);
         var requests = CountRequests(history, grid, timeline.Periods);
-        var tracks = _nodes.Select((node, place) => new NodeTrack(
-            node.Value, Pack(place, grid, timeline.Periods, requests[place].AsSpan(grid.Count)))
+        var tracks = _nodes.Select((node, place) =>
         {
-            Intervals = Pack(place, grid, timeline.Intervals, requests[place]),
-            Spans = _spans.ListMerged(node, grid.Length),
+            AddReplicaRequests(node, grid, timeline.Periods, requests[place]);
+            var points = ListWorkPoints(place, grid);
+            return new NodeTrack(
+                node.Value, Pack(place, grid, points, timeline.Periods, requests[place].AsSpan(grid.Count)))
+            {
+                Intervals = Pack(place, grid, points, timeline.Intervals, requests[place]),
+                Spans = _spans.ListMerged(node, grid.Length),
+            };
         });
         return NodeLane.Compact(new NodeTimeline(
             seed, [.. NodeMetricCatalog.All.Where(isObserved).Select(metric => metric.Word)], grid.Length, grid.Width,
@@ -66,11 +77,21 @@ internal sealed class NodeRecorder(
         return time;
     }
 
-    // Returns the counts of each node, in the intervals and then in the periods.
-    private (int Asked, int Failed)[][] CountRequests(
-        History history, TimelineGrid grid, ImmutableArray<RunSlice> periods)
+    private static int FindPeriod(ImmutableArray<RunSlice> periods, long at)
     {
-        var counts = _nodes.Select(_ => new (int Asked, int Failed)[grid.Count + periods.Length]).ToArray();
+        var period = 0;
+        while (at >= periods[period].Until)
+        {
+            period++;
+        }
+
+        return period;
+    }
+
+    // Returns the counts of each node, in the intervals and then in the periods.
+    private WindowRequests[][] CountRequests(History history, TimelineGrid grid, ImmutableArray<RunSlice> periods)
+    {
+        var counts = _nodes.Select(_ => new WindowRequests[grid.Count + periods.Length]).ToArray();
         var places = _nodes.Index().ToDictionary(node => node.Item.Value, node => node.Index, StringComparer.Ordinal)
             .GetAlternateLookup<ReadOnlySpan<char>>();
         foreach (var operation in history.Operations)
@@ -81,40 +102,58 @@ internal sealed class NodeRecorder(
                 continue;
             }
 
-            var period = 0;
-            while (at >= periods[period].Until)
-            {
-                period++;
-            }
-
             Add(ref counts[place][at / grid.Width], operation);
-            Add(ref counts[place][grid.Count + period], operation);
+            Add(ref counts[place][grid.Count + FindPeriod(periods, at)], operation);
         }
 
         return counts;
 
-        static void Add(ref (int Asked, int Failed) count, HistoryIntent counted) =>
-            count = (count.Asked + 1, count.Failed + (counted.DoneBy is null ? 1 : 0));
+        static void Add(ref WindowRequests count, HistoryIntent counted) =>
+            (count.Asked, count.Failed) = (count.Asked + 1, count.Failed + (counted.DoneBy is null ? 1 : 0));
     }
 
+    private void AddReplicaRequests(
+        NodeId node, TimelineGrid grid, ImmutableArray<RunSlice> periods, WindowRequests[] counts)
+    {
+        foreach (var request in ListReplicaRequests(node))
+        {
+            if (request.SentAt < grid.Length)
+            {
+                counts[request.SentAt / grid.Width].Replica.Add(request);
+                counts[grid.Count + FindPeriod(periods, request.SentAt)].Replica.Add(request);
+            }
+        }
+    }
+
+    // Each point ends a segment, which lies within one interval.
+    private List<(long At, NodeWork Work)> ListWorkPoints(int place, TimelineGrid grid) =>
+    [
+        .. Enumerable.Range(0, grid.Count).Select(index => (At: grid.GetEnd(index), GetSample(index, place).Work))
+            .Concat(ListCheckpoints(_nodes[place]).Where(point => point.At < grid.Length))
+            .Prepend((At: 0, Work: default)).OrderBy(point => point.At),
+    ];
+
     private byte[] Pack(
-        int place, TimelineGrid grid, ImmutableArray<RunSlice> windows, ReadOnlySpan<(int Asked, int Failed)> requests)
+        int place, TimelineGrid grid, List<(long At, NodeWork Work)> points, ImmutableArray<RunSlice> windows,
+        ReadOnlySpan<WindowRequests> requests)
     {
         var outages = _spans.ListOutages(_nodes[place]);
         List<byte> packed = [];
         for (var index = 0; index < windows.Length; index++)
         {
-            var (window, (asked, failed)) = (windows[index], requests[index]);
-            var sum = Sum(place, grid, window, outages);
+            var (window, counts) = (windows[index], requests[index]);
+            var sum = Sum(place, grid, points, window, outages);
 
             // Work is relative to the time in which the node was up. A mere moment of that time would give noise.
             double? upTime = 2 * sum.UpTime >= Math.Min(window.GetLength(), grid.Width) ? sum.UpTime : null;
             Append(NodeMetricCatalog.ReplicaRequests, 1e6 * sum.Replica / upTime);
             Append(NodeMetricCatalog.CoordinatedRequests, 1e6 * sum.Coordinated / upTime);
-            Append(NodeMetricCatalog.FailedRequests, asked > 0 ? (double)failed / asked : null);
+            Append(NodeMetricCatalog.FailedRequests, counts.Asked > 0 ? (double)counts.Failed / counts.Asked : null);
             Append(NodeMetricCatalog.Hints, upTime is null && sum.Hints == 0 ? null : sum.Hints / window.GetLength());
             Append(NodeMetricCatalog.TimeBusy, sum.Busy / upTime);
             Append(NodeMetricCatalog.QueueLength, sum.Waiting / upTime);
+            Append(NodeMetricCatalog.FailedReplicaRequests, counts.Replica.FailedShare);
+            Append(NodeMetricCatalog.ReplicaResponseTime, counts.Replica.MeanMilliseconds);
         }
 
         return [.. packed];
@@ -129,33 +168,46 @@ internal sealed class NodeRecorder(
         }
     }
 
-    // If a period has only a part of an interval, it gets the interval's work in proportion to the node's time up.
-    private WindowSum Sum(int place, TimelineGrid grid, RunSlice window, List<NodeSpan> outages)
+    // If a period has only a part of a segment, it gets the segment's work in proportion to the node's time up.
+    private WindowSum Sum(
+        int place, TimelineGrid grid, List<(long At, NodeWork Work)> points, RunSlice window, List<NodeSpan> outages)
     {
         var sum = default(WindowSum);
-        for (var index = (int)(window.From / grid.Width); index * grid.Width < window.Until; index++)
+        for (var index = (int)(window.From / grid.Width); points[index].At < window.Until; index++)
         {
-            var (start, end) = (index * grid.Width, grid.GetEnd(index));
+            var ((start, before), (end, after)) = (points[index], points[index + 1]);
             var (from, until) = (Math.Max(start, window.From), Math.Min(end, window.Until));
-            var (before, after) = (GetSample(index - 1, place).Work, GetSample(index, place));
+            if (until <= from)
+            {
+                continue;
+            }
+
             var upTime = GetUpTime(outages, from, until);
             var share = upTime > 0 ? (double)upTime / GetUpTime(outages, start, end) : 0;
             sum = new WindowSum(
                 sum.UpTime + upTime,
-                sum.Replica + (share * (after.Work.ReplicaRequests - before.ReplicaRequests)),
-                sum.Coordinated + (share * (after.Work.CoordinatedRequests - before.CoordinatedRequests)),
-                sum.Busy + (share * (after.Work.BusyTime - before.BusyTime)),
-                sum.Waiting + (share * (after.Work.WaitingTime - before.WaitingTime)),
-                sum.Hints + ((double)after.Hints * (until - from)));
+                sum.Replica + (share * (after.ReplicaRequests - before.ReplicaRequests)),
+                sum.Coordinated + (share * (after.CoordinatedRequests - before.CoordinatedRequests)),
+                sum.Busy + (share * (after.BusyTime - before.BusyTime)),
+                sum.Waiting + (share * (after.WaitingTime - before.WaitingTime)),
+                sum.Hints + ((double)GetSample((int)(start / grid.Width), place).Hints * (until - from)));
         }
 
         return sum;
     }
 
     private (NodeWork Work, int Hints) GetSample(int interval, int place) =>
-        interval >= 0 && place < _samples[interval].Length ? _samples[interval][place] : default;
+        place < _samples[interval].Length ? _samples[interval][place] : default;
 
     /// <param name="Hints">The number of hints, multiplied by the time.</param>
     private readonly record struct WindowSum(
         long UpTime, double Replica, double Coordinated, double Busy, double Waiting, double Hints);
+
+    /// <summary>The requests that clients and other nodes sent to a node.</summary>
+    private struct WindowRequests
+    {
+        public int Asked;
+        public int Failed;
+        public ReplicaRequestSum Replica;
+    }
 }

@@ -12,12 +12,16 @@ internal sealed partial class SimulatedNode
     /// <summary>Null if background rows take no service time.</summary>
     public BackgroundRows? BackgroundRows { get; } = world.Scenario.Service?.Background is null ? null : new();
 
+    /// <summary>The work before each pause and resumption, which keeps a backlog out of the pause.</summary>
+    public List<(long At, NodeWork Work)> WorkCheckpoints { get; } = [];
+
     public bool HasCapacityFor(object? input) => _inputQueue.Count < world.Options.MaxWaitingInputs && (!ServiceQueue.RequiresService(input) || ServiceQueue.HasCapacity);
 
     public NodeWork MeasureWork()
     {
         var (busy, waiting) = _serviceQueue?.MeasureTimes() ?? default;
-        return new NodeWork(_requests.AsReplica, _requests.AsCoordinator, busy, waiting);
+        var (asReplica, asCoordinator) = _requests.CountBefore(world.Now);
+        return new NodeWork(asReplica, asCoordinator, busy, waiting);
     }
 
     /// <summary>Accepts an input, routing it through the service queue if necessary.</summary>

@@ -122,12 +122,14 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     public void Pause()
     {
         IsPaused = true;
+        WorkCheckpoints.Add((world.Now.Microseconds, MeasureWork()));
         Log(0, new WorldEvent.NodePaused(id));
     }
 
     public void Resume()
     {
         IsPaused = false;
+        WorkCheckpoints.Add((world.Now.Microseconds, MeasureWork()));
         Log(0, new WorldEvent.NodeResumed(id));
         if (_isCommitDue)
         {
@@ -183,7 +185,8 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>Logs an event for this node and returns its number, or 0 if the run has no log.</summary>
     public long Log(long cause, TraceEvent traceEvent)
     {
-        _requests.CountEvent(traceEvent);
+        _requests.CountEvent(traceEvent, world.Now);
+        world.ReplicaRequests?.OnEvent(traceEvent);
         var number = world.Log.Add(world.Now, id, cause, traceEvent);
         if (traceEvent is TraceEvent.PlacementChanged && number > 0 && Placement is { } known
             && !world.Membership.HasOtherFounders(id))
@@ -202,6 +205,11 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
             var message = Profile.Has(ProtocolFeatures.ClockChecks)
                 ? ClockMonitor.AddWallTime(outgoing.Message, world.Now + _clockOffset)
                 : outgoing.Message;
+            if (IsUp)
+            {
+                world.ReplicaRequests?.OnSent(position, receiver, message);
+            }
+
             world.Network.Send(position, receiver, ConvertToSimulatedTime(message), world.Now, cause);
         }
     }
@@ -285,7 +293,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private void AddToBatch(in QueuedNodeInput queued, Instant now)
     {
         BackgroundRows?.Remove(queued.Input);
-        _requests.CountInput(queued.Input.What);
+        _requests.CountInput(queued.Input.What, world.Now);
         _isHandlingCommand = queued.Input.What is NodeCommand;
         var earlierAnswer = _isHandlingCommand ? _batch.LastAnswer : null;
         _batch.AddInput(_node!, ConvertToLocalTime(queued), now);
@@ -368,6 +376,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         BackgroundRows?.Clear();
         _batch.Clear();
         (_isCommitting, _isCommitDue, _hasSentBeforeCommit, IsPaused) = (false, false, false, false);
+        world.ReplicaRequests?.OnStopped(position);
         world.Clients.OnNodeCrashed(id);
         world.PlannedChanges.OnCrashed(id);
     }

@@ -43,19 +43,25 @@ internal static class ReportNodeCharts
     public static string Style { get; } = LayoutStyle
         + CreateSelectorStyle("row", MaxRows) + CreateSelectorStyle("run", NodeTimeline.MaxDetailedRuns);
 
-    /// <summary>Returns the HTML of the charts that the scenario names.</summary>
+    /// <summary>Returns the HTML of the charts that explain failures or that the scenario names.</summary>
     public static string RenderNamed(ReportSection section) => string.Concat(
-        ChartMetric.GetChosenByNode(section.File)
-            .Select(metric => Render(section, metric, NodeTimeline.MaxDetailedRuns)));
+        ListOpenCharts(section).Select(metric => Render(section, metric, NodeTimeline.MaxDetailedRuns)));
 
     /// <summary>Returns the HTML of the other charts that have data, collapsed and with only the first run.</summary>
     public static string RenderOthers(ReportSection section)
     {
         var runs = section.Report.Cells.Take(MaxRows).SelectMany(cell => cell.Timeline.NodeRuns.Take(1)).ToList();
-        var charts = string.Concat(NodeMetricCatalog.All.Except(ChartMetric.GetChosenByNode(section.File))
+        var charts = string.Concat(NodeMetricCatalog.All.Except(ListOpenCharts(section))
             .Where(metric => runs.Exists(run => run.Has(metric)))
             .Select(metric => Render(section, metric, maxRuns: 1)));
         return charts.Length == 0 ? "" : $"<details><summary>{NodeChartText.More}</summary>\n{charts}</details>\n";
+    }
+
+    private static ImmutableArray<MetricDefinition> ListOpenCharts(ReportSection section)
+    {
+        var chosen = ChartMetric.GetChosenByNode(section.File);
+        var runs = section.Report.Cells.Take(MaxRows).SelectMany(cell => cell.Timeline.NodeRuns);
+        return NodeChartChoice.Suggest(runs) is { } first && !chosen.Contains(first) ? [first, .. chosen] : chosen;
     }
 
     private static string CreateSelectorStyle(string name, int options) =>
@@ -68,7 +74,7 @@ internal static class ReportNodeCharts
         var rows = section.Report.Cells.Take(MaxRows).ToList();
         var seeds = rows.SelectMany(row => row.Timeline.NodeRuns.Take(maxRuns)).Select(run => run.Seed)
             .Distinct().Order().Take(maxRuns).ToList();
-        var showsFailures = metric == NodeMetricCatalog.FailedRequests;
+        var showsFailures = NodeMetricCatalog.CountsFailures(metric);
         var html = new StringBuilder(
             $"<div class=\"by-node{(showsFailures ? " failures" : "")}\"><b>{metric.Label}</b>");
         AppendSelector(html, "rows", NodeChartText.RowLabel, [.. section.ListRowNames().Take(MaxRows)]);
@@ -93,7 +99,7 @@ internal static class ReportNodeCharts
                 "<figure data-row=\"{0}\"><p class=\"node-sentence\">{1}</p></figure>\n", index + 1, Encode(sentence)));
         }
 
-        return html.Append(showsFailures ? $"<small>{NodeChartText.FailureNote}</small>" : "")
+        return html.Append(NodeChartWording.GetNote(metric) is { } note ? $"<small>{note}</small>" : "")
             .Append("</div>\n").ToString();
 
         string FormatSeed(ulong seed) => TextTemplate.Format(NodeChartText.Seed, seed);

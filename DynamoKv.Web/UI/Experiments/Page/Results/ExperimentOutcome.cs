@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines;
+using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Scenarios.Reports;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Results;
@@ -21,6 +22,12 @@ public sealed class ExperimentOutcome
         DrawnRows = ChooseRows(selectedRows);
         NodeMetrics = ChartMetric.GetChosenByNode(results.File);
         var hasOneChart = reports.Length > MaxRowsWithTwoCharts || !NodeMetrics.IsEmpty;
+        if (results.File.Charts.IsEmpty
+            && NodeChartChoice.Suggest(reports.SelectMany(row => row.Timeline.NodeRuns)) is { } suggested)
+        {
+            NodeMetrics = [suggested];
+        }
+
         Metrics = ChartMetric.GetChosen(results.File) is [_, ..] chosen
             ? chosen
             : [.. ChartMetric.Suggest(Conclusion).Take(hasOneChart ? 1 : 2)];

@@ -30,7 +30,7 @@ internal sealed class NodeChartLayout
 
     public IEnumerable<RunPeriod> Periods => _run.Periods.Select(period => period.Period);
 
-    public bool ShowsFailures => _metric == NodeMetricCatalog.FailedRequests;
+    public bool ShowsFailures => NodeMetricCatalog.CountsFailures(_metric);
 
     /// <summary>The values at the two ends of the color scale.</summary>
     public (string Low, string High) Scale =>

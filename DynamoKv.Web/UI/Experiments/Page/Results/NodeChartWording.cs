@@ -9,10 +9,15 @@ namespace DynamoKv.Web.UI.Experiments.Page.Results;
 /// <summary>Writes the sentences below a chart by node.</summary>
 internal static class NodeChartWording
 {
-    /// <summary>Returns the sentence about all runs of a row, or null unless a node stands out in every run.</summary>
+    /// <summary>Returns the sentence about all runs of a row, or null if they show that no node stands out.</summary>
     public static string? Summarize(SweepCellReport row, MetricDefinition metric)
     {
         var runs = row.Timeline.NodeRuns;
+        if (runs.Length == row.Runs && runs.Length < NodeHotSpot.MinRuns)
+        {
+            return TextTemplate.Format(NodeChartText.FewRuns, NodeHotSpot.MinRuns);
+        }
+
         if (runs.Length < row.Runs || NodeHotSpot.Find(runs, metric) is not { } spot)
         {
             return null;
@@ -31,9 +36,15 @@ internal static class NodeChartWording
             template, runs.Length, CountedNoun.Format(runs.Length, "run"), subject, amount, spot.Node);
 
         string FormatAmount(double value) => spot.IsRatio
-            ? TextTemplate.Format(value < 100 ? "{0:0.#}" : "{0:N0}", value)
+            ? TextTemplate.Format("{0:0.#}", value)
             : ImpactNumbers.Format(metric.Unit, value);
     }
+
+    /// <summary>Says at which node a failure is counted. Null for other metrics.</summary>
+    public static string? GetNote(MetricDefinition metric) =>
+        metric == NodeMetricCatalog.FailedRequests ? NodeChartText.FailureNote
+        : metric == NodeMetricCatalog.FailedReplicaRequests ? NodeChartText.ReplicaFailureNote
+        : null;
 
     /// <summary>Explains why a run has no values for a metric.</summary>
     public static string ExplainAbsence(ScenarioFile cell, MetricDefinition metric) =>
@@ -59,6 +70,10 @@ internal static class NodeChartWording
         _ when metric == NodeMetricCatalog.QueueLength => (NodeChartText.LongestQueue, NodeChartText.QueueLength),
         _ when metric == NodeMetricCatalog.Hints => (NodeChartText.MostHints, NodeChartText.Hints),
         _ when metric == NodeMetricCatalog.FailedRequests => (NodeChartText.MostFailures, NodeChartText.FailureRate),
+        _ when metric == NodeMetricCatalog.FailedReplicaRequests =>
+            (NodeChartText.MostReplicaFailures, NodeChartText.FailureRate),
+        _ when metric == NodeMetricCatalog.ReplicaResponseTime =>
+            (NodeChartText.SlowestReplica, NodeChartText.ResponseTime),
         _ when metric == NodeMetricCatalog.CoordinatedRequests =>
             (NodeChartText.BusiestCoordinator, NodeChartText.Requests),
         _ => (NodeChartText.BusiestReplica, NodeChartText.Requests),

@@ -28,6 +28,10 @@ public sealed class NodeHotSpotTests
         Assert.Equal(new NodeHotSpot("A", Moves: false, IsRatio: false, 0.25, 6), Find([0.25, 0, 0], [6, 2, 2]));
 
     [Fact]
+    public void A_negligible_median_gives_the_values_of_all_runs() =>
+        Assert.Equal(new NodeHotSpot("A", Moves: false, IsRatio: false, 90, 95), Find([90, 0.001, 0], [95, 2, 2]));
+
+    [Fact]
     public void A_node_that_is_down_does_not_lower_the_median() => Assert.Null(Find([null, null, 4, 5], [1, 1, 1, 9]));
 
     private static NodeHotSpot? Find(double?[] first, double?[] second) =>

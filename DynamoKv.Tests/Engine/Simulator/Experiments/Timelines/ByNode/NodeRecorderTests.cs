@@ -51,8 +51,8 @@ public sealed class NodeRecorderTests
             var hasCrashed = own.Exists(entry => entry.What is WorldEvent.NodeCrashed);
             var expected = run.Periods.Select(period => hasCrashed && period.Period == RunPeriod.During
                 ? (double?)null
-                : own.Where(entry => Math.Max(1, entry.At.Microseconds) > period.From)
-                    .Where(entry => entry.At.Microseconds <= period.Until).Sum(count));
+                : own.Where(entry => entry.At.Microseconds >= period.From)
+                    .Where(entry => entry.At.Microseconds < period.Until).Sum(count));
             Assert.Equal(expected, run.ReadPeriods(track, metric));
         });
     }
@@ -157,7 +157,8 @@ public sealed class NodeRecorderTests
 
         Assert.Equal(
             "scenario,seed,node,period,from_s,until_s,replica_requests_a_second,coordinated_requests_a_second,"
-            + "failed_requests_share,hints,time_busy_share,queue_length",
+            + "failed_requests_share,hints,time_busy_share,queue_length,"
+            + "failed_replica_requests_share,replica_response_ms",
             rows[0]);
         Assert.Equal(
             [.. Enumerable.Repeat(5 * (1 + 30), 10), 5],
