@@ -63,6 +63,13 @@ public sealed class HeadlineTests
         Run(Cluster("n: 2, r: 1, w: 1", "profile: plain"), LostDisks, "settle: 0s").Conclude().Headline);
 
     [Fact]
+    public void Rows_with_the_same_number_of_unfinished_recoveries_state_it_exactly() => Assert.Contains(
+        "the replicas are not in sync within 1 s in 3 of 3 runs",
+        Run(
+            Cluster("n: 2, r: 1, w: 1", "profile: plain"), LostDisks, "settle: 0s", "repeat: 3",
+            "sweep: { cluster.quorum.r: [1, 2] }").Conclude().Headline);
+
+    [Fact]
     public void A_gray_cell_is_on_the_second_line_with_its_own_baseline()
     {
         var conclusion = ConcludeWithBaseline(
