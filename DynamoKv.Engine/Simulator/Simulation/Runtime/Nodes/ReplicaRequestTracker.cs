@@ -114,6 +114,7 @@ internal sealed class ReplicaRequestTracker(SimulationWorld world)
     private readonly record struct RequestKey(int Sender, int Replica, OperationId Operation, RequestKind Kind)
     {
         // Hashing the name of the entry node would cost more than the rare collisions.
-        public override int GetHashCode() => HashCode.Combine(Operation.Number, Sender, Replica);
+        public override int GetHashCode() =>
+            unchecked((((Operation.Number.GetHashCode() * 31) + Sender) * 31) + Replica);
     }
 }
