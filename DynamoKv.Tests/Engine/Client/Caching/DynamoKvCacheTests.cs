@@ -97,7 +97,7 @@ public sealed class DynamoKvCacheTests(ITestOutputHelper output)
             return Task.CompletedTask;
         }));
 
-        var error = await Assert.ThrowsAsync<DynamoKvException>(() => cache.RemoveAsync("s"));
+        var error = await Assert.ThrowsAsync<DynamoKvException>(() => cache.RemoveAsync("s", CancellationToken.None));
 
         Assert.Contains("may still take effect", error.Message, StringComparison.Ordinal);
     });
@@ -122,7 +122,7 @@ public sealed class DynamoKvCacheTests(ITestOutputHelper output)
         }
         else
         {
-            await Assert.ThrowsAsync<DynamoKvException>(() => cache.RefreshAsync("s"));
+            await Assert.ThrowsAsync<DynamoKvException>(() => cache.RefreshAsync("s", CancellationToken.None));
         }
     });
 
@@ -154,7 +154,8 @@ public sealed class DynamoKvCacheTests(ITestOutputHelper output)
         }
 
         await cache.SetAsync("s", new byte[(1 << 20) - 179], Session);
-        var error = await Assert.ThrowsAsync<DynamoKvException>(() => cache.SetAsync("s", new byte[1 << 20], Session));
+        var error = await Assert.ThrowsAsync<DynamoKvException>(
+            () => cache.SetAsync("s", new byte[1 << 20], Session, CancellationToken.None));
 
         Assert.Equal((DynamoKvError.InvalidRequest, (1 << 20) - 179), (error.Error, (await cache.GetAsync("s"))!.Length));
     });
@@ -165,8 +166,10 @@ public sealed class DynamoKvCacheTests(ITestOutputHelper output)
         var client = world.Client("ann");
         await client.PutAsync(KeyContext.Blind("cache/s"), BinaryData.FromString("theirs"));
 
-        await Assert.ThrowsAsync<InvalidDataException>(() => new DynamoKvCache(client).GetAsync("s"));
-        await Assert.ThrowsAsync<InvalidDataException>(() => new DynamoKvCache(client).RemoveAsync("s"));
+        await Assert.ThrowsAsync<InvalidDataException>(
+            () => new DynamoKvCache(client).GetAsync("s", CancellationToken.None));
+        await Assert.ThrowsAsync<InvalidDataException>(
+            () => new DynamoKvCache(client).RemoveAsync("s", CancellationToken.None));
     });
 
     [Fact]

@@ -119,7 +119,8 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
         foreach (var path in new[] { BackupPath, _folder.Path })
         {
             await Assert.ThrowsAsync<SettingException>(() => CommandLine.ParseArguments(["restore", "--file", path, .. given])
-                .InvokeAsync(TextWriter.Null, TextWriter.Null, name => name == "DYNAMOKV_URL" ? node.Url : null));
+                .InvokeAsync(TextWriter.Null, TextWriter.Null, name => name == "DYNAMOKV_URL" ? node.Url : null,
+                    TestContext.Current.CancellationToken));
         }
     }
 
