@@ -34,6 +34,10 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
         ("bandwidth", "experiment/simulator-limits", null),
         ("jepsen edn", "experiment/check-a-history", "jepsen-histories"),
         ("decomission", "operate/add-or-remove-a-node", "decommission-a-node"),
+        ("my students can't connect", "operate/troubleshoot", "students-cannot-connect"),
+        ("get returns two values", "operate/troubleshoot", "one-read-returns-two-values"),
+        ("deleted key came back", "operate/troubleshoot", "a-deleted-key-came-back"),
+        ("reading old value after write", "operate/troubleshoot", "a-read-returns-an-old-value-or-a-write-is-lost"),
         ("kubern", "operate/kubernetes", null),
         ("Two processes claim to be node-2: 10.0.0.3:9081 and 10.0.0.7:9081.",
             "operate/troubleshoot", "two-processes-with-one-node-id"),
@@ -50,11 +54,7 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
 
         foreach (var (query, path, section) in Queries)
         {
-            await page.GetByRole(AriaRole.Searchbox).FillAsync("");
-            await Expect(GetResults(page)).ToHaveCountAsync(0);
-            await page.GetByRole(AriaRole.Searchbox).FillAsync(query);
-            await Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("section");
-            var addresses = await GetResults(page).EvaluateAllAsync<string[]>(GetAddressesScript);
+            var addresses = await SearchAsync(page, query);
             if (!addresses.Contains(GetAddress(path, section)))
             {
                 problems.Add($"{query}: {string.Join(", ", addresses)}");
@@ -63,6 +63,24 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
 
         ProblemAssert.None(problems);
         watched.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task The_error_of_a_failed_request_finds_its_explanation()
+    {
+        await using var watched = await OpenAsync();
+        var problems = new List<string>();
+
+        foreach (var (error, section) in RequestErrorSamples.All)
+        {
+            var addresses = await SearchAsync(watched.Page, error);
+            if (!addresses.Contains(GetAddress("operate/troubleshoot", section)))
+            {
+                problems.Add($"{error}: {string.Join(", ", addresses)}");
+            }
+        }
+
+        ProblemAssert.None(problems);
     }
 
     [Fact]
@@ -121,6 +139,15 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
         await page.UnrouteAllAsync();
         await page.Keyboard.TypeAsync("book");
         await Expect(GetResults(page).First).ToContainTextAsync("gradebook");
+    }
+
+    private static async Task<string[]> SearchAsync(IPage page, string query)
+    {
+        await page.GetByRole(AriaRole.Searchbox).FillAsync("");
+        await Expect(GetResults(page)).ToHaveCountAsync(0);
+        await page.GetByRole(AriaRole.Searchbox).FillAsync(query);
+        await Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("section");
+        return await GetResults(page).EvaluateAllAsync<string[]>(GetAddressesScript);
     }
 
     private static ILocator GetResults(IPage page) => page.Locator(".manual-results a");

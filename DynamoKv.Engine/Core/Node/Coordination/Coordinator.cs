@@ -16,7 +16,7 @@ internal sealed class Coordinator
     private static readonly WriteContent EmptyContent = new(ReadOnlyMemory<byte>.Empty, "");
 
     // Do not change this text, because it affects the event log hash. LoggedText supplies the display text.
-    private const string ForeignContextMessage =
+    internal const string ForeignContextMessage =
         "The context covers writes that this cluster has not made, so it comes from another run or from before a reset: read the key and send the context that comes with it.";
 
     private readonly NodeScope _scope;

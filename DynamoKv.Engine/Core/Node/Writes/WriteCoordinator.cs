@@ -15,7 +15,7 @@ internal sealed class WriteCoordinator(
     ResponseRouter responses)
 {
     // Do not change this text, because it affects the event log hash. LoggedText supplies the display text.
-    private const string KeyMovedMessage =
+    internal const string KeyMovedMessage =
         "The key has moved to other nodes since the request came, and this cluster keeps no hints: "
         + "nothing was written, send it again.";
 
