@@ -57,6 +57,7 @@ steps:
   - kind: hook
     id: tail
     title: "Why the tail matters"
+    experiment: mean-and-tail-latency
     lasts: 0s
     shows: { plot: puts }
     text: |
@@ -293,6 +294,7 @@ steps:
   - kind: point
     id: paper
     title: "Trading durability for latency"
+    experiment: write-buffering
     paper: ["6.1"]
     views: [plots]
     shows: { plot: puts }

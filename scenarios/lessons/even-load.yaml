@@ -128,6 +128,7 @@ steps:
   - kind: hook
     id: figure
     title: "More tokens, more even load"
+    experiment: nodes-out-of-balance
     figure: virtual_nodes
     text: |
       With so few keys, chance hides much of the gain: our nodes store 27 to 43. This example stores 5,000 keys on the five original nodes, with three replicas each.
@@ -231,6 +232,7 @@ steps:
   - kind: point
     id: paper
     title: "What Amazon learned"
+    experiment: three-ways-to-partition
     paper: ["4.2", "6.2"]
     shows: { earlier_request: false }
     text: |

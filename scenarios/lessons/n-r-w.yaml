@@ -52,6 +52,7 @@ steps:
   - kind: hook
     id: watch
     title: "A fast write"
+    experiment: client-or-server-coordination
     shows: { key: "price:milk", tokens: false }
     text: |
       The owner raises `price:milk` from `$1` to `$2` through D. In lesson 2, D would forward the request to a replica. This cluster lets any node coordinate, which saves that hop.

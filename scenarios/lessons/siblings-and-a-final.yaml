@@ -85,6 +85,17 @@ steps:
     picture: { shows: ["cart:family has 2 siblings"], hides: ["eggs, ham, milk"] }
     picture_then: { shows: ["returns one version: v4.", "v4: eggs, ham, milk, clock"] }
 
+  - kind: hook
+    id: lasting-removal
+    title: "A removal that lasts"
+    figure: lasting_removal
+    inserted: true
+    text: |
+      A union cannot tell a removed item from a new one. An *observed-remove set* can. In this example, each add gets a unique tag, and each copy of the cart records the tags that it has seen.
+
+      A merge drops an item if the other copy has seen its tag and no longer holds it. Removals last, and concurrent adds survive.
+    picture: { shows: ["a merge by tags keeps only the eggs"] }
+
   - kind: bet
     id: delete-and-put
     title: "A delete is a write"
@@ -237,15 +248,14 @@ steps:
   - kind: hook
     id: linearizability
     title: "Linearizability"
-    lasts: 0s
+    figure: linearizability
     views: [ring]
     shows: { key: "cart:you" }
     text: |
       In this solution, D and E acknowledged `eggs` for `cart:you`. A later read on the other side of the partition still returned `milk`.
 
       That violates *linearizability*: the guarantee that a store behaves like a single copy, so that every read reflects all writes that completed before it began.
-    picture:
-      shows: ["Client you: get cart:you, sent to C. Response: milk.", "Holds eggs (hint for C)", "Holds eggs (hint for B)"]
+    picture: { shows: ["must return eggs", "either value"] }
 
   - kind: hook
     id: cap

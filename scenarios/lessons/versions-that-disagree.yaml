@@ -256,6 +256,17 @@ steps:
     picture: { shows: ["[(A,2),(B,1)]", "[(A,2),(C,1)]", "v5: milk, bread, tea, ham, clock [(A,3),(B,1),(C,1)]"] }
 
   - kind: hook
+    id: truncation
+    title: "A truncated clock"
+    figure: truncated_clock
+    inserted: true
+    text: |
+      A clock gains an entry for each new coordinator. To limit its size, Dynamo drops the oldest entry when the clock reaches a threshold, such as ten. In this example, a clock keeps three entries.
+
+      The new version loses the proof that it descends from the old one, so the application must merge a conflict that never happened.
+    picture: { shows: ["These siblings are false"] }
+
+  - kind: hook
     id: same-coordinator
     title: "Two puts, one coordinator"
     views: [versions]

@@ -92,8 +92,13 @@ internal static class StepGrammar
             ],
             ValidateTask),
         DefineStep("point", "A step that explains the relevant idea from the Dynamo paper.", new LessonStep.Point([]),
-            fields => [fields.Define("paper", "Sections of the Dynamo paper that the step explains.", SharedLessonCodecs.PaperSections,
-                x => x.Paper, (x, v) => x with { Paper = v }, isRequired: true)]),
+            fields =>
+            [
+                fields.Define("paper", "Sections of the Dynamo paper that the step explains.",
+                    SharedLessonCodecs.PaperSections, x => x.Paper, (x, v) => x with { Paper = v }, isRequired: true),
+                fields.Define("experiment", "Scenario in the library that the step links to as an experiment.",
+                    SharedLessonCodecs.Name, x => x.Experiment, (x, v) => x with { Experiment = v }),
+            ]),
         DefineStep("sandbox", "A step in which the student experiments freely.", new LessonStep.Sandbox([]),
             fields => [fields.Define("ideas", "Experiments to suggest to the student.", TextList,
                 x => x.Ideas, (x, v) => x with { Ideas = v })]),

@@ -26,4 +26,7 @@ internal enum FigureKind
     Ring,
     ClockGrowth,
     RequestTimeout,
+    Linearizability,
+    TruncatedClock,
+    LastingRemoval,
 }

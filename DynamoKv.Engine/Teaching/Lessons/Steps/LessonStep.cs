@@ -44,6 +44,9 @@ public abstract record LessonStep
     /// <summary>The figure that a hook or a prediction shows instead of the cluster.</summary>
     internal FigureKind? Figure { get; init; }
 
+    /// <summary>The name of a library scenario that the step links to as an experiment, or an empty string.</summary>
+    internal string Experiment { get; init; } = "";
+
     /// <summary>The positions through which a lecturer's Next key moves the figure.</summary>
     internal ImmutableArray<int> FigurePositions { get; init; } = [];
 
@@ -74,9 +77,6 @@ public abstract record LessonStep
     {
         /// <summary>The actions to play. If there are any, they replace <see cref="Lasts"/>.</summary>
         internal ImmutableArray<LessonAct> Play { get; init; } = [];
-
-        /// <summary>The name of a library scenario that the step links to as an experiment, or an empty string.</summary>
-        internal string Experiment { get; init; } = "";
 
         /// <summary>
         /// The actions that lead to the moment at which the step stops. A figure alone leaves the run untouched, so

@@ -41,7 +41,7 @@ public sealed class CourseQuestionTests
     [Fact]
     public void Every_linked_experiment_exists()
     {
-        var linked = LessonFiles.Names.SelectMany(name => LessonFiles.Load(name).Steps).OfType<LessonStep.Hook>()
+        var linked = LessonFiles.Names.SelectMany(name => LessonFiles.Load(name).Steps)
             .Select(step => step.Experiment).Where(name => name.Length > 0).ToList();
 
         Assert.NotEmpty(linked);

@@ -39,6 +39,9 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
         FigureKind.Phi => DetectorFigures.Phi,
         FigureKind.RequestTimeout => RequestTimeoutFigure.Figure,
         FigureKind.Techniques => SummaryFigures.Techniques,
+        FigureKind.Linearizability => LinearizabilityFigure.Figure,
+        FigureKind.TruncatedClock => TruncatedClockFigure.Figure,
+        FigureKind.LastingRemoval => LastingRemovalFigure.Figure,
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "Unknown figure."),
     };
 
@@ -46,6 +49,9 @@ internal sealed record IdeaFigure(string[] Positions, int InitialPosition, Actio
         [.. values.Select(value => TextTemplate.Format(label, value))],
         Array.IndexOf(values, initial),
         (canvas, position) => paint(canvas, values[position]));
+
+    /// <summary>Creates a figure that has one position, and therefore no slider.</summary>
+    public static IdeaFigure Still(Action<FigureCanvas> paint) => new([""], 0, (canvas, _) => paint(canvas));
 
     public static bool IsOn(int position, int bit) => (position & (1 << bit)) != 0;
 
