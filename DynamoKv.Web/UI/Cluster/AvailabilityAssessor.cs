@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Node.Availability;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Player.Health;
+using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Cluster;
 
@@ -15,14 +16,14 @@ internal static class AvailabilityAssessor
         IReadOnlyCluster session, ClusterSnapshot cluster, IReadOnlyList<DashboardNode> nodes)
     {
         var (placement, forecaster) = (session.PlacementAt(cluster.EventNumber), AvailabilityForecaster.For(session));
-        var network = NetworkReachability.FromFaults(cluster.Faults.Values);
+        var network = NetworkSides.Create(cluster, placement);
         DashboardNode[] members = [.. nodes.Where(node => placement.HasMember(node.View.Id))];
 
         // A node that the newest ring lacks may still be a member to the nodes on its side.
         var working = nodes.Where(node => node.IsWorking).ToDictionary(node => node.View.Id, node => node.Status);
         ImmutableArray<KeyAvailability.NetworkSide> sides =
         [
-            .. network.GetConnectedComponents(working.Keys.Order()).Where(side => side.Any(placement.HasMember))
+            .. network.GetConnectedComponents(working.Keys).Where(side => side.Any(placement.HasMember))
                 .Select(AssessSide),
         ];
 
@@ -61,10 +62,10 @@ internal static class AvailabilityAssessor
         }
     }
 
-    private static bool HasCutLink(ImmutableArray<NodeId> side, NetworkReachability network) =>
+    private static bool HasCutLink(ImmutableArray<NodeId> side, NetworkSides network) =>
         side.Any(sender => side.Any(receiver => network.IsCut(sender, receiver)));
 
-    private static RequestRisk FindWrongBelief(DashboardNode[] members, NetworkReachability network)
+    private static RequestRisk FindWrongBelief(DashboardNode[] members, NetworkSides network)
     {
         var risk = RequestRisk.None;
         foreach (var observer in members.Select(member => member.Status).OfType<NodeSnapshot>())

@@ -80,8 +80,13 @@ internal sealed class NetworkSides
 
     public NetworkForm Form { get; }
 
-    public static NetworkSides FromFaults(IEnumerable<FaultView> faults, IEnumerable<NodeId> nodes) =>
-        new(faults.SelectMany(fault => fault.Barriers), nodes);
+    /// <summary>Groups the nodes of a snapshot. A node that has left the cluster is on no side.</summary>
+    public static NetworkSides Create(ClusterSnapshot snapshot, Placement placement) => new(
+        snapshot.Faults.Values.SelectMany(fault => fault.Barriers),
+        snapshot.Nodes.Keys.Where(node => !HasDeparted(node, placement)));
+
+    public static bool HasDeparted(NodeId node, Placement placement) =>
+        placement.Former.Contains(node) && !placement.HasMember(node);
 
     /// <summary>Returns null for a node that is not one of the grouped nodes.</summary>
     public NetworkSide? GetSide(NodeId node) => _sideOfNode.GetValueOrDefault(node);
@@ -94,4 +99,29 @@ internal sealed class NetworkSides
     /// <summary>Returns true if no message passes between this side and any other, in either direction.</summary>
     public bool IsClean(NetworkSide side) =>
         Sides.All(other => other.Number == side.Number || (!CanSend(side, other) && !CanSend(other, side)));
+
+    /// <summary>Groups the nodes that messages can connect, directly or through others of these nodes.</summary>
+    /// <remarks>Unlike a side, a component may have cut links inside.</remarks>
+    public ImmutableArray<ImmutableArray<NodeId>> GetConnectedComponents(IEnumerable<NodeId> nodes)
+    {
+        var components = ImmutableArray.CreateBuilder<ImmutableArray<NodeId>>();
+        var remaining = nodes.Order().ToList();
+        while (remaining.Count > 0)
+        {
+            List<NodeId> component = [remaining[0]];
+            remaining.RemoveAt(0);
+            for (var index = 0; index < component.Count; index++)
+            {
+                var node = component[index];
+                component.AddRange(remaining.Where(other => AreLinked(node, other)));
+                remaining.RemoveAll(other => AreLinked(node, other));
+            }
+
+            components.Add([.. component.Order()]);
+        }
+
+        return components.ToImmutable();
+    }
+
+    private bool AreLinked(NodeId one, NodeId other) => !IsCut(one, other) || !IsCut(other, one);
 }

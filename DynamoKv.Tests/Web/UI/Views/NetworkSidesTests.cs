@@ -47,6 +47,19 @@ public sealed class NetworkSidesTests
         Assert.Equal("Side 1", Assert.Single(network.Sides, network.IsClean).Name);
     }
 
+    [Theory]
+    [InlineData("", "ABCD", "ABCD")]
+    [InlineData("AB>CD", "ABCD", "ABCD")]
+    [InlineData("AC>BD BD>AC", "DCBA", "AC|BD")]
+    [InlineData("A>CD CD>A", "ABCD", "ABCD")]
+    [InlineData("A>CD CD>A", "ACD", "A|CD")]
+    public void Components_are_connected_only_through_the_given_nodes(string cuts, string nodes, string expected)
+    {
+        var components = Create("ABCD", cuts).GetConnectedComponents(Parse(nodes));
+
+        Assert.Equal(expected, string.Join('|', components.Select(component => string.Concat(component))));
+    }
+
     private static NetworkSides Create(string nodes, string cuts) => new(
         cuts.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(cut => cut.Split('>'))
             .Select(ends => new LinkBarrier(Parse(ends[0]), Parse(ends[1]))),

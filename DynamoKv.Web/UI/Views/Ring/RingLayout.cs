@@ -207,7 +207,7 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         var nodes = CreateNodeMarks(placement, snapshot, preferenceList, held);
         return new RingLayout(nodes, keys, all.Count)
         {
-            Network = RingNetwork.Create(snapshot, nodes.Where(node => !node.HasDeparted).Select(node => node.View.Id)),
+            Network = RingNetwork.Create(snapshot, placement),
             Moves = KeyMoves.Create(placement, snapshot, all.Keys, selected, replicationFactor),
             PendingRing = placement.Next,
             PendingMembers = placement.Next is { } next ? CreatePendingMemberMarks(next, snapshot) : [],
@@ -253,7 +253,7 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         var facts = RingDisplayData.GetOrCreate(placement.Current);
         var next = placement.Next is { } planned ? RingDisplayData.GetOrCreate(planned) : null;
         var hasBarriers = snapshot.Faults.Values.Any(fault => !fault.Barriers.IsEmpty);
-        bool HasDeparted(NodeId node) => placement.Former.Contains(node) && !placement.HasMember(node);
+        bool HasDeparted(NodeId node) => NetworkSides.HasDeparted(node, placement);
         return [.. snapshot.Nodes.Values.Select(view => new NodeMark(
             view,
             NodeStyle.ForNode(view),

@@ -45,10 +45,10 @@ internal sealed class RingNetwork(NetworkSides model)
     /// <summary>Returns the side with a 1-based number.</summary>
     public NetworkSide this[int side] => Sides[side - 1];
 
-    public static RingNetwork Create(ClusterSnapshot snapshot, IEnumerable<NodeId> nodes) =>
+    public static RingNetwork Create(ClusterSnapshot snapshot, Placement placement) =>
         snapshot.Faults.Values.All(fault => fault.Barriers.IsEmpty)
             ? Connected
-            : new RingNetwork(NetworkSides.FromFaults(snapshot.Faults.Values, nodes));
+            : new RingNetwork(NetworkSides.Create(snapshot, placement));
 
     public static string FormatCut(NetworkCut cut) => FormatLink(cut.Sender, cut.Receiver, cut.IsTwoWay);
 

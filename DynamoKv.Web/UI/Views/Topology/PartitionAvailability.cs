@@ -87,9 +87,7 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
     // Returns null if the side's ring is unknown. A side does not learn of a change that the other side makes.
     private (Placement Placement, Dictionary<NodeId, NodeLimits> Limits)? Observe(ImmutableArray<NodeId> side)
     {
-        // A node's status describes only the present.
-        var statuses = side.Where(node => snapshot.Nodes[node].Condition == NodeCondition.Up)
-            .ToDictionary(node => node, node => context.State.IsAtHead ? context.Session.GetNodeStatus(node) : null);
+        var statuses = side.Concat(FindFormerMembers(side)).Where(IsUp).ToDictionary(node => node, GetStatus);
         NodeSnapshot[] reported = [.. statuses.Values.OfType<NodeSnapshot>()];
         var placement = statuses.Count == 0 ? context.Session.PlacementAt(snapshot.EventNumber)
             : reported.Length == statuses.Count ? AvailabilityForecaster.FindSharedPlacement(reported)
@@ -111,6 +109,19 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
 
         return (placement, limits);
     }
+
+    // A node that has left is on no side, but a side that has not learned of the change still sends it requests.
+    private IEnumerable<NodeId> FindFormerMembers(ImmutableArray<NodeId> side)
+    {
+        var newest = context.Session.PlacementAt(snapshot.EventNumber);
+        return snapshot.Nodes.Keys.Except(side).Where(node => NetworkSides.HasDeparted(node, newest)
+            && side.Any(peer => !snapshot.IsCut(peer, node) && GetStatus(peer)?.Placement?.HasMember(node) == true));
+    }
+
+    private bool IsUp(NodeId node) => snapshot.Nodes[node].Condition == NodeCondition.Up;
+
+    // A node's status describes only the present.
+    private NodeSnapshot? GetStatus(NodeId node) => context.State.IsAtHead ? context.Session.GetNodeStatus(node) : null;
 
     // Missing heartbeats reveal only the failure of a peer that has sent one. Otherwise, a request must fail first.
     private bool CannotDetect(NodeView observer, NodeId peer) => _forecaster.Options.Gossip is not null

@@ -45,14 +45,17 @@ public sealed record TopologyAction(string Name, string Tooltip, string? Disable
         var (name, hint) = sides.Length > 1
             ? (TopologyText.MoveTo, TopologyText.MoveToHint)
             : (TopologyText.MoveAcross, TopologyText.MoveAcrossHint);
+
+        // A node that has left is on no side, but it must not connect the sides while it runs.
+        var groups = moved.SetItem(0, moved[0].AddRange(snapshot.Nodes.Keys.Except(moved.SelectMany(side => side))));
         ScenarioAction[] partition = moved.Length < 2 ? []
-            : [new PartitionAction(FaultActionFactory.CreateUniqueName(snapshot, "partition"), moved)];
+            : [new PartitionAction(FaultActionFactory.CreateUniqueName(snapshot, "partition"), groups)];
 
         // The new partition replaces the faults that formed the sides. It comes first, so no message slips through.
         ScenarioAction[] heals = sides.Length > 1 ? HealCuts(snapshot) : [];
         return new(
             TextTemplate.Format(name, target + 1), TextTemplate.Format(hint, node, target + 1),
-            snapshot.Nodes.Count < 2 ? NodeToolText.NoOtherNodes : null, [.. partition, .. heals]);
+            sides.Sum(side => side.Length) < 2 ? NodeToolText.NoOtherNodes : null, [.. partition, .. heals]);
     }
 
     /// <summary>Creates the action that heals every fault that blocks messages.</summary>

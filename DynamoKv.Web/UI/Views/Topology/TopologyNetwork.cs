@@ -2,6 +2,7 @@ namespace DynamoKv.Web.UI.Views.Topology;
 
 /// <summary>
 /// Divides a cluster into groups, and its links into a rule, one bridge per pair of groups, and the exceptions.
+/// Nodes that have left the cluster are omitted.
 /// </summary>
 internal sealed class TopologyNetwork
 {
@@ -16,10 +17,13 @@ internal sealed class TopologyNetwork
     /// <param name="snapshot">The cluster state, which may be ahead of the cursor after a user action.</param>
     public TopologyNetwork(ViewContext context, ClusterSnapshot snapshot)
     {
-        (_session, _snapshot, _ring) = (context.Session, snapshot, context.Session.PlacementAt(context.Cursor).Current);
-        Model = NetworkSides.FromFaults(snapshot.Faults.Values, snapshot.Nodes.Keys);
+        var placement = context.Session.PlacementAt(context.Cursor);
+        (_session, _snapshot, _ring) = (context.Session, snapshot, placement.Current);
+        Model = NetworkSides.Create(snapshot, placement);
+        var departed = snapshot.Nodes.Keys.Where(node => Model.GetSide(node) is null);
+        var shown = snapshot with { Nodes = snapshot.Nodes.RemoveRange(departed) };
         IsClean = Model.Sides.All(Model.IsClean);
-        ImmutableArray<NodeId> all = [.. snapshot.Nodes.Keys];
+        ImmutableArray<NodeId> all = [.. shown.Nodes.Keys];
         Sides = IsPartitioned ? [.. Model.Sides.Select(side => side.Nodes)] : [all];
         RackByNode = _ring.Members.Where(member => member.Rack is not null)
             .ToDictionary(member => member.Id, member => member.Rack!);
@@ -27,12 +31,12 @@ internal sealed class TopologyNetwork
         // A bridge between racks would hide the cuts that are only counted.
         Groups = IsSplit ? Sides : [.. all.GroupBy(GetRackName).Select(rack => rack.ToImmutableArray())];
         _groupByNode = Groups.SelectMany((nodes, group) => nodes.Select(node => (node, group))).ToDictionary();
-        Links = new TopologyLinkReader(context, snapshot, Model).ReadAll();
+        Links = new TopologyLinkReader(context, shown, Model).ReadAll();
         Rule = FindMostCommon(Links.Where(FollowsRule).SelectMany(link => new[] { link.Forward, link.Back })
             .Where(quality => !quality.IsCut));
         Bridges = FindBridges();
         Exceptions = [.. Links.Where(IsException)];
-        Summary = TopologySummary.DescribeReachability(Model, Links, snapshot);
+        Summary = TopologySummary.DescribeReachability(Model, Links, shown);
     }
 
     public NetworkSides Model { get; }

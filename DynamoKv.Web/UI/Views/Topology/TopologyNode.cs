@@ -61,7 +61,7 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
         var replicas = key is null ? [] : context.GetPreferenceList(key.Value);
         var placement = context.Session.PlacementAt(context.Cursor);
         var prefix = GetCommonPrefixLength([.. snapshot.Nodes.Keys.Select(node => node.Value)]);
-        return [.. snapshot.Nodes.Values.Select(view =>
+        return [.. snapshot.Nodes.Values.Where(view => network.Model.GetSide(view.Id) is not null).Select(view =>
         {
             var held = values?.GetValueOrDefault(view.Id, []) ?? [];
             var target = held.Select(value => value.HintTarget).FirstOrDefault(found => found is not null);

@@ -179,6 +179,19 @@ public sealed class TopologyViewTests : ViewTestBase
     }
 
     [Fact]
+    public void A_node_that_has_left_is_on_no_side()
+    {
+        var view = RenderScenarioAt(
+            120, "{ id: leave, at: 1s, leave: { node: A } }",
+            "{ id: split, at: 40s, partition: { groups: [[B, C], [D, E]] } }");
+
+        Assert.Equal(TextTemplate.Format(TopologyText.Partitioned, "B, C | D, E"), GetStatusText(view));
+        Assert.Equal(["Side 1", "Side 2"], view.FindAll(".group-name").Select(name => name.TextContent));
+        Assert.Equal(2, view.FindAll(".side-verdict").Count);
+        Assert.Empty(view.FindAll("[data-node-id=A]"));
+    }
+
+    [Fact]
     public void Moving_a_node_between_three_sides_keeps_the_third_side_apart()
     {
         Host.FaultHandler = Harness.Controls.Apply;
@@ -310,6 +323,24 @@ public sealed class TopologyViewTests : ViewTestBase
     {
         var target = view.FindComponent<Web.UI.Shared.Board.Board>().Instance.Items.First(item => item.Id == other);
         return DropAsync(view, node, target.X, target.Y);
+    }
+
+    private IRenderedComponent<TopologyView> RenderScenarioAt(int seconds, params string[] faults)
+    {
+        var run = Harness.Runs.Create(
+            ScenarioReader.Require($$"""
+                dynamokv: 1
+                name: sides
+                until: 300s
+                cluster: { nodes: 5, ring: { tokens: 8 } }
+                faults: [{{string.Join(", ", faults)}}]
+                """),
+            seed: null);
+        run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(seconds)), TestContext.Current.CancellationToken);
+        using var viewer = new RunViewer(run, Harness.Time, long.MaxValue);
+        var selection = new Selection { Key = Engine.Primitives.Key.Of("cart:home") };
+        var context = new ViewContext(run, viewer.State, selection, Host);
+        return BunitContext.Render<TopologyView>(with => with.Add(it => it.Context, context));
     }
 
     private Engine.Projections.ClusterSnapshot GetLatestSnapshot() => Session.SnapshotAt(long.MaxValue);
