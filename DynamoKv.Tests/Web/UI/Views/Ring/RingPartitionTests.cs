@@ -99,6 +99,20 @@ public sealed class RingPartitionTests : ComponentTestBase
     }
 
     [Fact]
+    public void The_quorum_of_a_put_before_the_partition_is_under_no_side()
+    {
+        var cluster = StartCluster(5);
+        var replica = cluster.ReplicasOf("cart")[0];
+        cluster.Put("cart", "milk", replica);
+        cluster.Partition([[replica], [.. "ABCDE".Select(char.ToString).Where(node => node != replica)]]);
+
+        var (_, picture) = Paint(RenderDiagram(cluster), Full);
+
+        Assert.Single(Find(picture, "quorum-meter"));
+        Assert.Empty(Find(picture, "side-group").SelectMany(group => Find(group, "quorum-meter")));
+    }
+
+    [Fact]
     public void The_Lab_draws_only_the_client_of_the_shown_request()
     {
         var cluster = StartCluster(5);
@@ -151,9 +165,12 @@ public sealed class RingPartitionTests : ComponentTestBase
         var tints = scene.Nodes.Zip(frame.Nodes).ToDictionary(
             pair => pair.First.View.Id.Value,
             pair => ReadSide(picture, pair.First.View.Id, pair.Second.Center)?.Split(' ')[0]);
+        var meter = scene.Requests.Quorum!;
+        string[] quorum = [meter.Coordinator.Value, .. meter.Slots.Select(slot => slot.Node.Value)];
+        var quorumOnSide = quorum.DistinctBy(node => tints[node]).Count() == 1 ? quorum.Length : 0;
         var grouped = Find(picture, "side-group").SelectMany(group => Find(group, "node-details")
             .Select(card => Find(card, "badge-name").Single().Content!)
-            .Concat(Find(group, "quorum-meter").Select(_ => scene.Requests.Quorum!.Coordinator.Value))
+            .Concat(Find(group, "quorum-meter").SelectMany(_ => quorum))
             .Select(node => (Node: node, Tint: ReadTint(group.Children[0])))).ToArray();
         var client = Find(picture, "client-card").Select(ReadBox).Single();
         var arrow = ReadPoints(Find(picture, "client-line").Single().Children[0]);
@@ -161,7 +178,7 @@ public sealed class RingPartitionTests : ComponentTestBase
         var cards = frame.Insets.Select(inset => inset.Box).Where(box => !box.Overlaps(client));
         (bool IsBroken, string Problem)[] checks =
         [
-            (!scene.Network.Sides.IsEmpty && grouped.Length != Find(picture, "node-details").Count() + 1,
+            (!scene.Network.Sides.IsEmpty && grouped.Length != Find(picture, "node-details").Count() + quorumOnSide,
                 "a card is on no side"),
             (grouped.Any(card => tints[card.Node] != card.Tint), "a card is on the wrong side"),
             (size == Full && cards.Any(box => curve.Sample().Any(share => box.DistanceTo(curve.At(share)) == 0)),

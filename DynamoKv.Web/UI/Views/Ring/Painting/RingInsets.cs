@@ -96,7 +96,14 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
         if (scene.Requests.Quorum is { } meter && !scene.IsSimplified)
         {
             var free = isDetailed ? TopRight : new(corner == new Point(0, 1) ? 1 : 0, 1);
-            yield return QuorumCard.Create(meter, scene, width, isDetailed) with { Corner = free };
+
+            // A card that lists nodes from several sides belongs to none of them.
+            var side = scene.Network.GetSide(meter.Coordinator);
+            yield return QuorumCard.Create(meter, scene, width, isDetailed) with
+            {
+                Corner = free,
+                Owner = meter.Slots.All(slot => scene.Network.GetSide(slot.Node) == side) ? meter.Coordinator : null,
+            };
         }
     }
 }
