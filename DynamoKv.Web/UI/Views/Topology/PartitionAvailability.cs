@@ -13,14 +13,25 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
     /// <summary>Says whether a side can read and write a key, or returns null if neither is known.</summary>
     public SideVerdict? Judge(ImmutableArray<NodeId> side, Key key)
     {
-        if (Observe(side) is not var (placement, limits))
+        if (Observe(side) is not var (placement, limits, undetected))
         {
             return null;
         }
 
         var forecast = _forecaster.CreateForecast(placement, limits);
-        var (text, brief, ink) = (forecast.Read(key, Holds).Outcome, forecast.Write(key).Outcome) switch
+        var (read, write) = (forecast.Read(key, Holds).Outcome, forecast.Write(key).Outcome);
+
+        // A request involves no other nodes if the side has all of the key's replicas.
+        var replicas = placement.GroupOf(RingPosition.OfKey(key));
+        var awaitsDetection = undetected.Length > 0 && (read == Outlook.Succeeds || write == Outlook.Succeeds)
+            && !replicas.Primaries.Concat(replicas.Next).All(limits.ContainsKey);
+        var condition = !awaitsDetection ? null
+            : undetected.All(side.Contains) ? TopologyText.OnceFailureDetected
+            : TopologyText.OncePartitionDetected;
+        var (text, brief, ink) = (read, write) switch
         {
+            (Outlook.Succeeds, Outlook.Succeeds) when awaitsDetection =>
+                (TopologyText.CanReadWriteLater, TopologyText.CanReadWriteLaterBrief, "ink-warning"),
             (Outlook.Succeeds, Outlook.Succeeds) =>
                 (TopologyText.CanReadWrite, TopologyText.CanReadWriteBrief, "ink-good"),
             (Outlook.Succeeds, Outlook.Fails) =>
@@ -34,7 +45,8 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
             (_, Outlook.Fails) => (TopologyText.CannotWrite, TopologyText.CannotWriteBrief, "ink-bad"),
             _ => ("", "", ""),
         };
-        return text.Length == 0 ? null : new SideVerdict(TextTemplate.Format(text, key), brief, ink);
+        return text.Length == 0 ? null
+            : new SideVerdict(TextTemplate.Format(text, key), brief, ink) { Condition = condition };
 
         // The snapshot of a real cluster has only some of the rows and hints.
         bool? Holds(NodeId node) => snapshot.Nodes[node] is var view
@@ -52,12 +64,12 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
             return null;
         }
 
-        List<(ImmutableArray<NodeId> Nodes, RingAvailability Keys)> known = [];
+        List<(ImmutableArray<NodeId> Nodes, RingAvailability Keys, bool AwaitsDetection)> known = [];
         foreach (var side in sides)
         {
-            if (Observe(side) is var (placement, limits))
+            if (Observe(side) is var (placement, limits, undetected))
             {
-                known.Add((side, _forecaster.ForEveryKey(placement, limits)));
+                known.Add((side, _forecaster.ForEveryKey(placement, limits), undetected.Length > 0));
             }
         }
 
@@ -69,6 +81,11 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
         if (known.Count(side => side.Keys.Writes.Coverage == KeyCoverage.All) > 1)
         {
             shares.Add(TopologyText.SidesDiverge);
+        }
+
+        if (known.Exists(side => side.AwaitsDetection && side.Keys.Reads.Served + side.Keys.Writes.Served > 0))
+        {
+            shares.Add(TopologyText.Undetected);
         }
 
         return shares.Count == 0 ? null : string.Join(' ', shares);
@@ -85,7 +102,7 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
     };
 
     // Returns null if the side's ring is unknown. A side does not learn of a change that the other side makes.
-    private (Placement Placement, Dictionary<NodeId, NodeLimits> Limits)? Observe(ImmutableArray<NodeId> side)
+    private Observation? Observe(ImmutableArray<NodeId> side)
     {
         var statuses = side.Concat(FindFormerMembers(side)).Where(IsUp).ToDictionary(node => node, GetStatus);
         NodeSnapshot[] reported = [.. statuses.Values.OfType<NodeSnapshot>()];
@@ -107,7 +124,8 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
             limits[node] |= absent.Any(peer => CannotDetect(view, peer)) ? NodeLimits.Unaware : NodeLimits.None;
         }
 
-        return (placement, limits);
+        NodeView[] members = [.. statuses.Keys.Where(placement.HasMember).Select(node => snapshot.Nodes[node])];
+        return new(placement, limits, [.. absent.Where(peer => !members.All(member => HasDetected(member, peer)))]);
     }
 
     // A node that has left is on no side, but a side that has not learned of the change still sends it requests.
@@ -123,6 +141,10 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
     // A node's status describes only the present.
     private NodeSnapshot? GetStatus(NodeId node) => context.State.IsAtHead ? context.Session.GetNodeStatus(node) : null;
 
+    // A suspicion is not enough. It expires, and then the node sends requests to the peer again.
+    private static bool HasDetected(NodeView observer, NodeId peer) =>
+        observer.GetAssessment(peer).Status == PeerStatus.Down;
+
     // Missing heartbeats reveal only the failure of a peer that has sent one. Otherwise, a request must fail first.
     private bool CannotDetect(NodeView observer, NodeId peer) => _forecaster.Options.Gossip is not null
         && observer.GetAssessment(peer).Status == PeerStatus.Unknown && !observer.Suspects.Contains(peer);
@@ -134,4 +156,10 @@ internal sealed class PartitionAvailability(ViewContext context, ClusterSnapshot
         var now = context.Session.PlacementAt(snapshot.EventNumber);
         return now.Next is null && now.Epoch == before.Epoch ? now : null;
     }
+
+    /// <summary>What the forecast needs to know about a side.</summary>
+    /// <param name="Placement">The ring that the side's members share.</param>
+    /// <param name="Limits">The side's running nodes, and the limits of each.</param>
+    /// <param name="Undetected">The unreachable members to which some of those nodes may still send requests.</param>
+    private sealed record Observation(Placement Placement, Dictionary<NodeId, NodeLimits> Limits, NodeId[] Undetected);
 }

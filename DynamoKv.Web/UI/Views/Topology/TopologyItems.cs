@@ -23,7 +23,13 @@ internal sealed record TopologyGroup(int Index, Bounds Box, string Title, string
 }
 
 /// <summary>What a side can do, in a long and a short wording.</summary>
-internal sealed record SideVerdict(string Text, string BriefText, string Ink);
+internal sealed record SideVerdict(string Text, string BriefText, string Ink)
+{
+    /// <summary>What must happen before the side can serve requests, or null. It has a row of its own.</summary>
+    public string? Condition { get; init; }
+
+    public int RowCount => Condition is null ? 1 : 2;
+}
 
 /// <summary>The area onto which the user drags a node to start a partition.</summary>
 internal sealed record TopologyDropZone(Bounds Box) : BoardItem("drop zone", Box.X, Box.Y, Box.Width, Box.Height)

@@ -133,7 +133,7 @@ internal sealed record TopologyLayout(Bounds[] Groups, Bounds[] Nodes)
         var wanted = (int)Math.Ceiling(Math.Sqrt(4 * group.NodeCount * pitch.Height / pitch.Width));
         var rows = Math.Max(1, (int)Math.Ceiling((double)group.NodeCount / Math.Clamp(wanted, 1, fitting)));
         var columns = Math.Max(1, (int)Math.Ceiling((double)group.NodeCount / rows));
-        var footerRows = (group.HasVerdict ? 1 : 0) + (node.Height < CardHeight ? group.HolderRows : 0);
+        var footerRows = group.VerdictRows + (node.Height < CardHeight ? group.HolderRows : 0);
         var width = Math.Max(
             (columns * pitch.Width) - spacing + (2 * Padding), Math.Min(maxWidth, PreferredGroupWidth));
         var height = HeaderHeight + (rows * pitch.Height) + (footerRows * FooterRowHeight) + 4;
@@ -181,7 +181,7 @@ internal sealed record TopologyLayout(Bounds[] Groups, Bounds[] Nodes)
         GroupRequest[] Groups, Extent Card, Extent Dot, Extent BridgeGap, SideLinkRouter? Router);
 
     /// <param name="HolderRows">The rows that list the values if the nodes are dots.</param>
-    public sealed record GroupRequest(int NodeCount, int HolderRows, bool HasVerdict);
+    public sealed record GroupRequest(int NodeCount, int HolderRows, int VerdictRows);
 
     private sealed record Block(int NodeCount, int Columns, double Width, double Height);
 }

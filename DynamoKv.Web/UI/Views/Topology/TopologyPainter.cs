@@ -49,7 +49,7 @@ internal static class TopologyPainter
     }
 
     private static double MeasureFooter(TopologyGroup group) => TopologyLayout.FooterRowHeight
-        * (Math.Min(TopologyScene.MaxHolderRows, group.Holders.Length) + (group.Verdict is null ? 0 : 1));
+        * (Math.Min(TopologyScene.MaxHolderRows, group.Holders.Length) + (group.Verdict?.RowCount ?? 0));
 
     private static void PaintNode(Drawing drawing, Bounds box, TopologyNode node)
     {
@@ -147,6 +147,13 @@ internal static class TopologyPainter
         {
             var text = PictureFont.SmallBold.Choose(width, verdict.Text, verdict.BriefText);
             drawing.Text(row, text, PictureFont.SmallBold, "side-verdict " + verdict.Ink);
+            if (verdict.Condition is { } condition)
+            {
+                drawing.Text(
+                    row.Offset(0, TopologyLayout.FooterRowHeight - 6),
+                    PictureFont.Small.Choose(width, condition, TopologyText.OnceDetectedBrief), PictureFont.Small,
+                    "side-condition " + verdict.Ink);
+            }
         }
     }
 

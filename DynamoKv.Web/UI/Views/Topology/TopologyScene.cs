@@ -103,7 +103,8 @@ internal sealed class TopologyScene
         return new TopologyLayout.Request(
             [
                 .. members.Zip(verdicts, (group, verdict) => new TopologyLayout.GroupRequest(
-                    group.Length, Math.Min(MaxHolderRows, group.Count(node => node.IsInvolved)), verdict is not null)),
+                    group.Length, Math.Min(MaxHolderRows, group.Count(node => node.IsInvolved)),
+                    verdict?.RowCount ?? 0)),
             ],
             new Extent(isWide ? WideCardWidth : CardWidth, TopologyLayout.CardHeight),
             new Extent(dotWidth, TopologyLayout.DotHeight), gap, Router);

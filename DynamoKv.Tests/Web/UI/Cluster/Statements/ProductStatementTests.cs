@@ -16,11 +16,20 @@ public sealed class ProductStatementTests(ITestOutputHelper output)
         "Wait: no warning", "Wait: safe",
     ];
 
+    private static readonly string[] RequiredUnsettledKinds =
+    [
+        "Dashboard: every key", "Dashboard: some keys", "Topology: can read", "Topology: can read once detected",
+        "Topology: can write", "Topology: can write once detected", "Topology: cannot read", "Topology: cannot write",
+        "Topology: share once detected",
+    ];
+
     [Slow]
-    [Fact]
-    public void Every_statement_holds_when_it_is_tried()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Every_statement_holds_when_it_is_tried(bool isSettled)
     {
-        var tried = PropertyCheck.DrawSeeds(States).SelectMany(TryStatements).ToList();
+        var tried = PropertyCheck.DrawSeeds(States).SelectMany(seed => TryStatements(seed, isSettled)).ToList();
 
         foreach (var same in tried.GroupBy(one => one.Kind).OrderBy(same => same.Key, StringComparer.Ordinal))
         {
@@ -28,7 +37,7 @@ public sealed class ProductStatementTests(ITestOutputHelper output)
         }
 
         AssertAllHold(tried);
-        Assert.Empty(RequiredKinds.Except(tried.Select(one => one.Kind)));
+        Assert.Empty((isSettled ? RequiredKinds : RequiredUnsettledKinds).Except(tried.Select(one => one.Kind)));
     }
 
     // To repeat a failure, add its seed.
@@ -38,13 +47,14 @@ public sealed class ProductStatementTests(ITestOutputHelper output)
     [InlineData(844672544274859150UL)] // A member is down to the planner, but not to the others.
     [InlineData(17524786196660868372UL)] // The viewer is not a member.
     [InlineData(6456128601550733528UL)] // A blocked plan is staged on the node that recommends 'admin forget'.
-    public void Every_statement_holds_in_a_state_that_once_failed(ulong seed) => AssertAllHold(TryStatements(seed));
+    public void Every_statement_holds_in_a_state_that_once_failed(ulong seed) =>
+        AssertAllHold(TryStatements(seed, isSettled: true));
 
-    private static List<(string Kind, bool Holds, string Description)> TryStatements(ulong seed)
+    private static List<(string Kind, bool Holds, string Description)> TryStatements(ulong seed, bool isSettled)
     {
         List<(string, bool, string)> tried = [];
         using var harness = new SessionTestHarness();
-        var state = new SettledState(harness.Runs, seed);
+        var state = new RandomClusterState(harness.Runs, seed, isSettled);
         foreach (var statement in new ProductStatements(state, harness.Time).Collect())
         {
             using var trial = state.Copy();

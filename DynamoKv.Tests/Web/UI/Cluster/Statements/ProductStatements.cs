@@ -15,7 +15,7 @@ namespace DynamoKv.Tests.UI.Cluster.Statements;
 internal sealed record ProductStatement(string Kind, string Text, Func<StatementTrial, bool?> Holds);
 
 /// <summary>Reads the sentences that a user reads, so that a mistake in the wording is found too.</summary>
-internal sealed partial class ProductStatements(SettledState state, TimeProvider time)
+internal sealed partial class ProductStatements(RandomClusterState state, TimeProvider time)
 {
     private static readonly OperationKind[] BothKinds = [OperationKind.Get, OperationKind.Put];
 
@@ -28,25 +28,36 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
     private IEnumerable<ProductStatement> FromTopology()
     {
         using var viewer = new RunViewer(Session, time, startAt: long.MaxValue);
-        var selection = new Selection { Key = Key.Of(SettledState.ShownKey) };
+        var selection = new Selection { Key = Key.Of(RandomClusterState.ShownKey) };
         var context = new ViewContext(Session, viewer.State, selection, new RecordingViewHost());
         var network = new TopologyNetwork(context, state.Head);
         var groups = new TopologyScene(context, state.Head, network, new(1200, 700), hasDropZone: false).Groups;
-        foreach (var (side, verdict) in network.Sides.Zip(groups, (side, group) => (side, group.Verdict?.Text ?? "")))
+        foreach (var (side, verdict) in network.Sides.Zip(groups, (side, group) => (side, group.Verdict)))
         {
             foreach (var (kind, verb) in BothKinds.Zip(["read", "write"]))
             {
-                if (ParseVerdict(verdict, verb) is { } can)
+                if (ParseVerdict(verdict?.Text ?? "", verb) is { } can)
                 {
-                    yield return new($"Topology: {(can ? "can" : "cannot")} {verb}", $"{side[0]}: {verdict}", trial =>
-                        trial.TryKeys(FindEntries(trial, side), [SettledState.ShownKey], kind)
+                    var claim = new ProductStatement(
+                        $"Topology: {(can ? "can" : "cannot")} {verb}", $"{side[0]}: {verdict}",
+                        trial => trial.TryKeys(FindEntries(trial, side), [RandomClusterState.ShownKey], kind)
                             .TrueForAll(result => result.Succeeded == can));
+                    yield return can && verdict?.Condition is not null ? OnceDetected(claim) : claim;
                 }
             }
         }
 
         var summary = !network.IsClean || network.Exceptions.Any(link => link.IsBlocked) ? ""
             : new PartitionAvailability(context, state.Head).Describe(network.Sides) ?? "";
+        var awaitsDetection = summary.Contains(TopologyText.Undetected, StringComparison.Ordinal);
+        foreach (var claim in FromTopologySummary(summary))
+        {
+            yield return awaitsDetection ? OnceDetected(claim) : claim;
+        }
+    }
+
+    private static IEnumerable<ProductStatement> FromTopologySummary(string summary)
+    {
         if (summary.Contains(TopologyText.AllSidesAvailable, StringComparison.Ordinal))
         {
             yield return EveryRequestSucceeds("Topology: every side", summary, trial => trial.Members);
@@ -191,6 +202,16 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
             };
         });
 
+    // A statement is about the present ring, so it is not tried if the ring changes during the wait.
+    private static ProductStatement OnceDetected(ProductStatement claim) =>
+        new($"{claim.Kind} once detected", claim.Text, trial =>
+        {
+            long?[] GetEpochs() => [.. trial.Run.Nodes.Select(node => trial.Run.Inspect(node)?.Placement?.Epoch)];
+            var before = GetEpochs();
+            trial.Wait(RandomClusterState.SettleTime);
+            return GetEpochs().SequenceEqual(before) ? claim.Holds(trial) : null;
+        });
+
     private static ProductStatement EveryRequestSucceeds(
         string kind, string text, Func<StatementTrial, NodeId[]> findEntries) =>
         new(kind, text, trial => trial.TryEveryRange(findEntries(trial), BothKinds).AllSucceeded);
@@ -205,7 +226,7 @@ internal sealed partial class ProductStatements(SettledState state, TimeProvider
             trial.Run.Apply(new CrashAction(node, CrashLoss.Memory));
         }
 
-        trial.Wait(SettledState.SettleTime);
+        trial.Wait(RandomClusterState.SettleTime);
         return trial.TryEveryRange(trial.Members, BothKinds);
     }
 

@@ -171,11 +171,26 @@ public sealed class TopologyViewTests : ViewTestBase
         Harness.Controls.Apply(new PartitionAction("split", [[.. Nodes[..4]], [Nodes[4]]]));
         var context = GetLatestContext(new Selection { Key = key });
         var view = BunitContext.Render<TopologyView>(with => with.Add(it => it.Context, context));
-        Assert.Equal(["✓", "✕"], view.FindAll(".side-verdict").Select(verdict => verdict.TextContent[..1]));
+        Assert.Collection(
+            view.FindAll(".side-verdict").Select(verdict => verdict.TextContent),
+            majority => Assert.Contains("Can read and write", majority, StringComparison.Ordinal),
+            minority => Assert.StartsWith("✕", minority, StringComparison.Ordinal));
 
         view.Find(".heal-button").Click();
 
         Assert.Empty(GetLatestSnapshot().Faults);
+    }
+
+    [Theory]
+    [InlineData(32, true)]
+    [InlineData(120, false)]
+    public void A_verdict_has_a_condition_until_the_nodes_detect_the_partition(int seconds, bool hasCondition)
+    {
+        var view = RenderScenarioAt(seconds, "{ id: split, at: 30s, partition: { groups: [[A, B, C], [D, E]] } }");
+
+        Assert.Equal(hasCondition ? 2 : 0, view.FindAll(".side-condition").Count);
+        Assert.Equal(hasCondition, view.FindAll(".side-verdict.ink-good").Count == 0);
+        Assert.Equal(hasCondition, view.Markup.Contains(TopologyText.Undetected, StringComparison.Ordinal));
     }
 
     [Fact]

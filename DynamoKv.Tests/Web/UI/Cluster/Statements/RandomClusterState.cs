@@ -5,8 +5,8 @@ using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Tests.UI.Cluster.Statements;
 
-/// <summary>A simulated cluster whose settings and faults follow from a seed, after failure detection.</summary>
-internal sealed class SettledState
+/// <summary>A simulated cluster whose settings and faults follow from a seed.</summary>
+internal sealed class RandomClusterState
 {
     public const string ShownKey = "cart";
 
@@ -18,7 +18,8 @@ internal sealed class SettledState
     private readonly ScenarioFile _file;
     private readonly List<string> _history = [];
 
-    public SettledState(IRunRegistry runs, ulong seed)
+    /// <param name="isSettled">False to stop at a random time before failure detection is sure to be complete.</param>
+    public RandomClusterState(IRunRegistry runs, ulong seed, bool isSettled)
     {
         Random = new DeterministicRandom(seed);
         _file = CreateScenario(seed);
@@ -31,7 +32,9 @@ internal sealed class SettledState
             Advance(TimeSpan.FromMilliseconds(Random.NextBool(0.5) ? 1 : 2000));
         }
 
-        Advance(SettleTime);
+        var wait = isSettled ? SettleTime : TimeSpan.FromSeconds(Random.NextBool(0.4) ? 0 : Random.NextInt32(24));
+        _history.Add($"wait {wait}");
+        Advance(wait);
         WriteShownKey(probability: 0.4);
     }
 
