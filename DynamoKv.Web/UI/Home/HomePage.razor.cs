@@ -52,12 +52,15 @@ public sealed partial class HomePage : IAsyncDisposable
             var (snapshot, placement, key) = (State.Snapshot, Session.PlacementAt(State.Cursor), Run.Selection.Key);
             var (requests, copy) = GetShownRequests();
             var expired = key is { } shown ? StoredValueLabels.CountExpired(snapshot, shown) : 0;
-            return _layout.Get((snapshot.Nodes, snapshot.Faults, placement, key, requests, copy, expired), () =>
+            var hasWalk = _tour.IsIntroducingReplicas;
+            var inputs = (snapshot.Nodes, snapshot.Faults, placement, key, requests, copy, expired, hasWalk);
+            return _layout.Get(inputs, () =>
             {
                 var options = Session.Options;
                 var scene = RingLayout.Create(placement, snapshot, key, options.Quorum.N, options.VersionMode);
                 scene = scene with { Requests = requests, Copy = copy };
-                return Run.IsLive ? scene : scene.Simplify(key ?? TourCluster.Key);
+                return Run.IsLive ? scene
+                    : scene.Simplify(key ?? TourCluster.Key) with { Walk = hasWalk ? scene.Walk : [] };
             });
         }
     }

@@ -37,6 +37,10 @@ internal sealed class Tour
 
     public TourNarrator Narrator => new(State, Cluster);
 
+    /// <summary>True until the first write, while the text explains how the ring selects the replicas.</summary>
+    public bool IsIntroducingReplicas =>
+        !IsBusy && ExternalKey is null && State is { Step: TourStep.Write, IsStepComplete: false, Response: null };
+
     public bool IsBusy { get; private set; }
 
     /// <summary>True if the address names the shared run or one of its events, so the tour shows it as it is.</summary>

@@ -78,8 +78,8 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
         }
 
         return state.Response is not null ? StartText.WriteFailed : JoinSentences(
-            TextTemplate.Format(StartText.Intro, TourCluster.Key, Join(cluster.PreferenceList)),
-            cluster.Holders.Length == 0 ? StartText.IntroEmpty : StartText.IntroUsed);
+            cluster.Holders.Length == 0 ? StartText.IntroEmpty : StartText.IntroUsed,
+            TextTemplate.Format(StartText.Intro, Join(cluster.PreferenceList)));
     }
 
     private string DescribeCrash() => JoinSentences(

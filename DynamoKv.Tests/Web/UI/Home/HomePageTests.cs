@@ -19,7 +19,7 @@ public sealed class HomePageTests : HomePageTestBase
         var page = BunitContext.Render<HomePage>();
         Assert.Equal("cart:you", page.Find(".key-name").TextContent);
         Assert.Equal(Replicas.Select(node => node.Value), page.FindAll(".node")
-            .Where(node => node.QuerySelector(".node-role")!.TextContent == "replica")
+            .Where(node => node.QuerySelector(".node-role")!.TextContent.StartsWith("replica ", StringComparison.Ordinal))
             .Select(node => node.QuerySelector(".badge-name")!.TextContent));
         Assert.StartsWith(
             $"{LessonLibrary.BuiltInOnly.All.Count} lessons and {ChallengeLibrary.BuiltIn.All.Count} challenges",

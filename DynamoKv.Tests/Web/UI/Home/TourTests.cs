@@ -62,12 +62,16 @@ public sealed class TourTests : HomePageTestBase
     }
 
     [Fact]
-    public void The_first_step_names_the_replicas_in_clockwise_order()
+    public void The_first_step_names_and_numbers_the_replicas_in_clockwise_order()
     {
         Open();
 
         var order = ShownRun.PlacementAt(0).Current.PreferenceListOf(TourCluster.Key, 3).ToArray();
-        WaitForText($"clockwise from it belong to {order[0]}, {order[1]} and {order[2]}, so");
+        WaitForText($"clockwise, {order[0]}, {order[1]} and {order[2]}, are");
+        Assert.Equal(["1", "2", "3"], _page.FindAll(".walk-stop").Select(stop => stop.TextContent));
+
+        Continue("succeeded");
+        Assert.Empty(_page.FindAll(".walk-stop"));
     }
 
     [Slow]

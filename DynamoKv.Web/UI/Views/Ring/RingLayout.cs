@@ -65,6 +65,9 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
     /// <summary>True to leave out ranks, tokens, contexts, quorums and hints, which newcomers do not know.</summary>
     internal bool IsSimplified { get; private init; }
 
+    /// <summary>True to number the replicas. A simplified layout does so only if it is given a walk.</summary>
+    internal bool HasRanks => !IsSimplified || !Walk.IsEmpty;
+
     internal RingNetwork Network { get; private init; } = RingNetwork.Connected;
 
     /// <summary>What the current lesson step names, or null outside a lesson.</summary>

@@ -118,7 +118,7 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
         var font = isSubject ? PictureFont.Bold : PictureFont.Small;
         var name = font.Fit(TextTemplate.FormatKey(key.Key), isSubject ? 130 : 90);
         var (width, reach) = (font.Measure(name) + 6, isSubject ? 8 : 3);
-        var clearance = key.IsSelected && !scene.IsSimplified ? WalkOffset + 2 : 10;
+        var clearance = key.IsSelected && scene.HasRanks ? WalkOffset + 2 : 10;
         var candidates =
             from column in Enumerable.Range(-3, 7)
             from row in Enumerable.Range(-reach, (2 * reach) + 1)

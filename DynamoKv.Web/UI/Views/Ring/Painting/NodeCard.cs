@@ -184,7 +184,7 @@ internal static class NodeCard
             : node.IsAbsent ? node.ConditionLabel
             : RingMemberStatuses.Format(node.MemberStatus);
         var target = node.ValueLabels.Select(value => value.HintTarget).FirstOrDefault(found => found is not null);
-        string[] roles = node.PreferenceRank is { } rank && !scene.IsSimplified
+        string[] roles = node.PreferenceRank is { } rank && scene.HasRanks
             ? [TextTemplate.Format(RingText.WalkTaken, rank), TextTemplate.Format("#{0}", rank)]
             : target is not null && scene.IsSimplified
             ? [TextTemplate.Format(RingText.CardCopyFor, target), RingText.CardCopy]

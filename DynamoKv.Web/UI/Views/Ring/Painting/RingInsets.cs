@@ -54,7 +54,7 @@ internal sealed class RingInsets(RingLayout scene, HashRing ring, Selection sele
         }
 
         var asked = scene.HasRing && selection.IsKeyHiddenForPrediction ? selection.Key : null;
-        if (ring.Tokens.Length > MaxTokensWithoutMagnifier
+        if (ring.Tokens.Length > MaxTokensWithoutMagnifier && !scene.IsSimplified
             && (asked is not null || (!scene.Walk.IsEmpty && size.Height >= MinHeightForMagnifier)))
         {
             yield return TokenMagnifier.Create(
