@@ -13,12 +13,14 @@ internal static class CaptionTemplates
     public const string CoordinatingDelete = "{0} coordinates the delete and contacts {1} (quorum: {2}).";
     public const string CoordinatorStoredWrite = "{0} stores the write on its own disk.";
     public const string CoordinatorBufferedWrite = "{0} buffers the write in memory and will flush it to disk later.";
-    public const string LocalWriteReachedQuorum = "{0} counts its own copy toward the quorum ({1} of {2} required). Quorum reached.";
-    public const string WriteAcknowledged = "{0} acknowledges the write ({1} of {2} required).";
-    public const string WriteReachedQuorum = "{0} acknowledges the write ({1} of {2} required). Quorum reached.";
+    public const string LocalWriteReachedQuorum =
+        "{0} counts its own copy toward the quorum ({1} so far, {2} required). Quorum reached.";
+    public const string WriteAcknowledged = "{0} acknowledges the write ({1} so far, {2} required).";
+    public const string WriteReachedQuorum =
+        "{0} acknowledges the write ({1} so far, {2} required). Quorum reached.";
     public const string WriteAcknowledgedLate = "{0} acknowledges the write {1} after the request ended.";
     public const string WriteAcknowledgedAtCompletion = "{0} acknowledges the write just as the request ends.";
-    public const string ReplicaResponded = "{0} responds{3} ({1} of {2} required).";
+    public const string ReplicaResponded = "{0} responds{3} ({1} so far, {2} required).";
     public const string ReplicaRespondedLate = "{0} responds{2}, but {1} too late to count toward the quorum.";
     public const string ReplicaRespondedAtCompletion = "{0} responds{1} just as the request ends.";
     public const string NoValueSuffix = " that it has no value";
@@ -35,21 +37,22 @@ internal static class CaptionTemplates
     public const string TooManySiblings =
         "The write is rejected because {0} has too many siblings ({1}; the limit is {2}).";
     public const string WriteQuorumFailed =
-        "The write to {0} fails to reach a quorum ({1} of {2} required). Nothing is written.";
+        "The write to {0} fails to reach a quorum ({1} acknowledged, {2} required). Nothing is written.";
     public const string NoReplicaReachable = "{0} cannot reach any replica of {1} ({2}), so the request fails.";
     public const string QuorumUnreachable =
-        "Too few nodes are reachable for a quorum on {0} ({1} of {2} required), so no replica is contacted.";
-    public const string ReadQuorumFailed = "The read of {0} fails to reach a quorum ({1} of {2} required).";
+        "Too few nodes are reachable for a quorum on {0} ({1} reachable, {2} required), so no replica is contacted.";
+    public const string ReadQuorumFailed = "The read of {0} fails to reach a quorum ({1} responded, {2} required).";
     public const string PrimaryQuorumFailed =
         "The request for {0} fails because too few primary replicas respond (total responses: {1}).";
     public const string PrimaryQuorumFailedIndeterminate =
         "Too few primary replicas acknowledge the write to {0} (total acknowledgements: {1}). Later reads may still return the value.";
     public const string WriteQuorumFailedIndeterminate =
-        "The write to {0} fails to reach a quorum ({1} of {2} required). Later reads may still return the value.";
-    public const string WriteTimedOut = "The write to {0} times out ({1} of {2} required). Its outcome is unknown.";
+        "The write to {0} fails to reach a quorum ({1} acknowledged, {2} required). Later reads may still return the value.";
+    public const string WriteTimedOut =
+        "The write to {0} times out ({1} acknowledged, {2} required). Its outcome is unknown.";
     public const string WriteTimedOutWithoutCounts = "The write to {0} times out. Its outcome is unknown.";
     public const string ReadTimedOutWithoutCounts = "The read of {0} times out.";
-    public const string ReadTimedOut = "The read of {0} times out ({1} of {2} required).";
+    public const string ReadTimedOut = "The read of {0} times out ({1} responded, {2} required).";
     public const string NodeOverloaded =
         "{0} is overloaded and rejects the request (limit on concurrent operations: {1}). The client can retry later.";
     public const string RequestRejected = "The request is rejected. {0}";

@@ -14,7 +14,7 @@ public sealed class NarrationTests
 
     [Fact]
     public void Caption_reports_when_an_acknowledgement_completes_the_quorum() => Assert.Equal(
-        "C acknowledges the write (2 of 2 required). Quorum reached.", LogWithRunningPut.Append(B, new TraceEvent.AnswerCounted(FirstOperationId, C, true, 2, 2)).LastCaptionText);
+        "C acknowledges the write (2 so far, 2 required). Quorum reached.", LogWithRunningPut.Append(B, new TraceEvent.AnswerCounted(FirstOperationId, C, true, 2, 2)).LastCaptionText);
 
     [Fact]
     public void Caption_reports_the_delay_of_a_late_acknowledgement() => Assert.Equal(
@@ -51,7 +51,7 @@ public sealed class NarrationTests
         var missed = new ClientResponse.QuorumMissed(
             FirstOperationId, B, new Participation([B, C, D], [B], [C, D], [], 2), OperationKind.Put, true);
         Assert.Equal(
-            "The write to cart fails to reach a quorum (1 of 2 required). Later reads may still return the value.",
+            "The write to cart fails to reach a quorum (1 acknowledged, 2 required). Later reads may still return the value.",
             LogWithRunningPut.Append(A, new TraceEvent.ClientAnswered(missed)).LastCaptionText);
     }
 
