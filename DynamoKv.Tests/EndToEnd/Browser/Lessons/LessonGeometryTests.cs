@@ -41,6 +41,31 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
     [MemberData(nameof(PhoneLessonNames))]
     public Task Every_step_is_readable_on_a_phone(string name) => CheckStepsAsync(name, new() { Width = 375, Height = 667 });
 
+    [Theory]
+    [InlineData("versions-that-disagree", "happens-before", new[] { "v1", "v2" })]
+    [InlineData("versions-that-disagree", "cem", new[] { "v2", "v3", "v4", "milk, bread, ham" })]
+    [InlineData("siblings-and-a-final", "conflict", new[] { "v2", "v3", "milk, eggs, ham" })]
+    [InlineData("siblings-and-a-final", "comes-back", new[] { "eggs, ham, milk" })]
+    public async Task A_phone_shows_the_versions_and_values_that_a_step_refers_to(string name, string id, string[] texts)
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(
+            fixture, "/settings", new() { ViewportSize = new() { Width = 375, Height = 667 } });
+        await watched.Page.Locator("main h1").WaitForAsync();
+        var steps = LessonFiles.Load(name).Steps;
+        var (index, step) = steps.Index().Single(one => one.Item.Id == id);
+        var marks = LessonProgress.Begin.Marks.SetItems(steps.Take(index + 1).Where(one => one.HasTask).Select(one =>
+            KeyValuePair.Create(one.Id, new StepMark(Choice: (one as LessonStep.Bet)?.Right, IsPassed: true))));
+        var state = new SavedLessonState(new(index, index, marks), null, 0).Serialize();
+
+        await watched.Page.EvaluateAsync(
+            OpenStepScript, new[] { $"lessons/{name}", SavedLessonState.GetStorageKey(name), state });
+        await new LessonPageDriver(watched.Page).WaitForStepAsync(step);
+        await PictureGeometry.WaitUntilSettledAsync(watched.Page);
+
+        var drawn = string.Join(' ', await watched.Page.Locator(".version text").AllTextContentsAsync());
+        Assert.All(texts, text => Assert.Contains(text, drawn, StringComparison.Ordinal));
+    }
+
     private async Task CheckStepsAsync(string name, ViewportSize size)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/settings", new() { ViewportSize = size });

@@ -13,6 +13,7 @@ internal sealed class VersionCard
     private const double Padding = 8;
     private const double EntryGap = 3;
     private const double PreferredEntryWidth = 68;
+    private const double MaxNameWidth = 54;
     private const int MaxValueLines = 3;
 
     private readonly VersionGraph _graph;
@@ -22,7 +23,7 @@ internal sealed class VersionCard
     private readonly List<List<VersionActor>> _clockRows = [];
     private readonly bool _isDetailed;
 
-    /// <param name="isDetailed">True to wrap long values, and to name each version and its holders.</param>
+    /// <param name="isDetailed">True to name each version and its holders.</param>
     public VersionCard(VersionGraph graph, ViewContext context, double width, bool isDetailed)
     {
         (_graph, _context, Width, _isDetailed) = (graph, context, width, isDetailed);
@@ -43,6 +44,9 @@ internal sealed class VersionCard
     }
 
     public double Width { get; }
+
+    /// <summary>True to wrap long values instead of truncating them. A detailed card always wraps them.</summary>
+    public bool WrapsValues { get; init; }
 
     private double Room => Width - (2 * Padding);
 
@@ -174,19 +178,47 @@ internal sealed class VersionCard
         ? ClientDisplayName.Format(name)
         : null;
 
-    private string GetTag(GraphVersion version) => GetLossTag(version)
-        ?? PictureFont.Small.Fit((_isDetailed ? null : FindClient(version.Written))
-            ?? (IsNamed(version) ? VersionLabels.FormatName(version.Written) : ""), 54);
+    private string GetTag(GraphVersion version) => GetLossTag(version) ?? ChooseNames(version);
+
+    /// <summary>
+    /// A small card names its client. In a lesson, it names its version too, or else the one of the two that the
+    /// step's text refers to.
+    /// </summary>
+    private string ChooseNames(GraphVersion version)
+    {
+        var name = IsNamed(version) ? VersionLabels.FormatName(version.Written) : "";
+        if (_isDetailed || FindClient(version.Written) is not { } fullName)
+        {
+            return PictureFont.Small.Fit(name, MaxNameWidth);
+        }
+
+        var client = PictureFont.Small.Fit(fullName, MaxNameWidth);
+        if (name.Length == 0 || _context.Stage?.Subject is not { Words: var words })
+        {
+            return client;
+        }
+
+        var both = $"{name} · {client}";
+        var valueWidth = PictureFont.Bold.Measure(VersionLabels.FormatValue(version.Written));
+        var namesVersions = _graph.Versions.Any(one => words.Contains(VersionLabels.FormatName(one.Written)));
+        return valueWidth + DrawingMarks.ValuePadding <= GetRoomBeside(both) ? both
+            : !namesVersions && words.Contains(fullName) ? client
+            : name;
+    }
 
     /// <summary>A slide omits the names, because an audience would read "v9" and "v10" as an order.</summary>
     private bool IsNamed(GraphVersion version) => version.Written.Ordinal > 0 && _context.Stage?.IsSlide != true;
 
-    private double GetValueRoom(GraphVersion version) => Room - PictureFont.Small.Measure(GetTag(version)) - 4;
+    private double GetValueRoom(GraphVersion version) => GetRoomBeside(GetTag(version));
+
+    private double GetRoomBeside(string tag) => Room - PictureFont.Small.Measure(tag) - 4;
 
     private string[] GetValueLines(GraphVersion version)
     {
         var value = VersionLabels.FormatValue(version.Written);
-        var lines = _isDetailed ? PictureFont.Bold.Wrap(value, GetValueRoom(version) - DrawingMarks.ValuePadding) : [];
+        var lines = _isDetailed || WrapsValues
+            ? PictureFont.Bold.Wrap(value, GetValueRoom(version) - DrawingMarks.ValuePadding)
+            : [];
         return lines.Count <= 1 ? [value]
             : lines.Count <= MaxValueLines ? [.. lines]
             : [.. lines[..(MaxValueLines - 1)], string.Join(' ', lines[(MaxValueLines - 1)..])];

@@ -13,6 +13,8 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
     private const double OlderRowHeight = 22;
     private const double MaxQuotedWidth = 90;
 
+    private bool IsInLesson => context.Stage is { Subject: not null, IsSlide: false };
+
     public (Drawing Drawing, Extent Size) Paint(Extent size)
     {
         var footnote = WrapNotes(size);
@@ -45,9 +47,14 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
 
     private IEnumerable<(VersionLayout Layout, VersionCard Card)> GetLayouts(double width)
     {
-        (double Width, bool IsDetailed)[] styles = width < MinWidthForDetails
-            ? [(DetailedWidth, false), (CompactWidth, false)]
-            : [(DetailedWidth, true), (CompactWidth + 26, true), (DetailedWidth, false), (CompactWidth, false)];
+        // A lesson's text quotes the values, so its cards use the whole width, and wrap a value if there is room.
+        var half = Math.Clamp(Math.Floor((width - VersionLayout.GetWidth(2, 0)) / 2), CompactWidth, DetailedWidth);
+        (double Width, bool IsDetailed, bool Wraps)[] plain = IsInLesson
+            ? [(DetailedWidth, false, true), (half, false, true), (half, false, false), (CompactWidth, false, false)]
+            : [(DetailedWidth, false, false), (CompactWidth, false, false)];
+        (double Width, bool IsDetailed, bool Wraps)[] styles = width < MinWidthForDetails
+            ? plain
+            : [(DetailedWidth, true, true), (CompactWidth + 26, true, true), .. plain];
         VisibleVersionGraph[] parts =
             [VisibleVersionGraph.ShowAll(graph), VisibleVersionGraph.ShowRecent(graph, hasParents: true),
                 VisibleVersionGraph.ShowRecent(graph, hasParents: false)];
@@ -56,6 +63,9 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
                from style in styles
                where VersionLayout.GetWidth(1, style.Width) <= width
                let card = new VersionCard(part.Graph, context, style.Width, style.IsDetailed)
+               {
+                   WrapsValues = style.Wraps,
+               }
                select (VersionLayout.Create(part, width, card), card);
     }
 
@@ -120,7 +130,9 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
     /// <summary>Returns the lines of the first note, and of each further note that leaves room for the siblings.</summary>
     private List<string> WrapNotes(Extent size)
     {
-        var width = size.Width < MinWidthForDetails ? Math.Min(210, size.Width - 24) : size.Width;
+        var width = size.Width >= MinWidthForDetails ? size.Width
+            : IsInLesson ? size.Width - 24
+            : Math.Min(210, size.Width - 24);
         var room = size.Height - FootnoteGap - OlderRowHeight - (graph.Current.Count() * VersionCard.RowHeight);
         List<string> lines = [];
         foreach (var note in Explain().Select(text => PictureFont.Small.Wrap(text, width)))
