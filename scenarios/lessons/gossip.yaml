@@ -189,7 +189,7 @@ steps:
     speed: 0.25
     shows: { key: "cart:ada", background: false }
     text: |
-      Ada writes `tea` to `cart:ada` through A. This time, A skips C and forwards to X. The write succeeds without waiting for a timeout.
+      Ada writes `tea` to `cart:ada` through A. This time, A suspects C, so it skips C and forwards to X. The write succeeds without waiting for a timeout.
 
       G, a fallback node, holds a hint for C.
     play:
@@ -202,7 +202,7 @@ steps:
     title: "Bring the node back"
     shows: { background: true, earlier_request: false }
     text: |
-      Click C and resume it. Then advance time until the other nodes mark it as up again.
+      The other nodes still suspect C. Click C and resume it. Then advance time until the other nodes mark it as up again.
     allow: [pause]
     check:
       see: all

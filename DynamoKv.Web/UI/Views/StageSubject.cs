@@ -12,4 +12,7 @@ internal sealed record StageSubject(ImmutableHashSet<Key> Keys, ImmutableHashSet
     public bool HasContexts { get; init; }
 
     public bool HasIncarnations { get; init; }
+
+    /// <summary>True if the text is about failure detection.</summary>
+    public bool HasSuspicions { get; init; }
 }

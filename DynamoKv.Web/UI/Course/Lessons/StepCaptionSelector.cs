@@ -55,6 +55,8 @@ internal static class StepCaptionSelector
     public static bool IsAbout(LogEntry entry, LessonStep step, Key? key, StageSubject subject) => entry.What switch
     {
         TraceEvent.Started => subject.HasIncarnations,
+        TraceEvent.PeerSuspected or TraceEvent.PeerStatusChanged { Status: PeerStatus.Suspect or PeerStatus.Down }
+            when !subject.HasSuspicions => false,
         _ when step is LessonStep.Sandbox => true,
         WorldEvent.MessageDropped => false,
         WorldEvent or TraceEvent.ChangeStaged or TraceEvent.PlanEmptied or TraceEvent.ChangeCompleted => true,

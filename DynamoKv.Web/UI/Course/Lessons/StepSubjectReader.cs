@@ -32,6 +32,8 @@ internal static partial class StepSubjectReader
             HasTokens = Mentions("token") || Mentions("range"),
             HasContexts = step is LessonStep.Sandbox || Mentions("context"),
             HasIncarnations = Mentions("incarnation"),
+            HasSuspicions = Mentions("suspect") || Mentions("suspicion") || Mentions("detector")
+                || Mentions("failure detection"),
         };
     }
 

@@ -150,10 +150,11 @@ public sealed record RingLayout(ImmutableArray<NodeMark> Nodes, ImmutableArray<K
         Requests = RingRequests.None,
     };
 
-    /// <summary>Returns a layout that marks every named key. An added mark does not reveal the replicas.</summary>
+    /// <summary>Returns a layout that marks every named key, but not its replicas, and omits unrelated tags.</summary>
     internal RingLayout Highlight(StageSubject subject, ClusterSnapshot snapshot) => this with
     {
         Subject = subject,
+        Nodes = subject.HasSuspicions ? Nodes : [.. Nodes.Select(node => node with { TagLines = [] })],
         Keys = [.. Keys, .. subject.Keys.Except(Keys.Select(mark => mark.Key)).Order().Select(key =>
         {
             var holders = snapshot.Nodes.Values.Where(node => node.Rows.ContainsKey(key)).ToArray();

@@ -47,6 +47,11 @@ public sealed class LessonPictureTests : LessonPageTestBase
                 || (picture.Page.HasContexts && picture.Step is not LessonStep.Sandbox
                     && !picture.Page.Text.Contains("context", StringComparison.OrdinalIgnoreCase))
             select $"{picture.Name}: The picture shows a context or an incarnation that the step does not mention."));
+        ProblemAssert.None(
+            from picture in pictures
+            where picture.Page.Lines.Any(line => line.Contains("suspected by", StringComparison.Ordinal))
+                && !picture.Page.Text.Contains("suspect", StringComparison.Ordinal)
+            select $"{picture.Name}: The picture shows a suspicion that the step does not mention.");
     }
 
     [Slow]

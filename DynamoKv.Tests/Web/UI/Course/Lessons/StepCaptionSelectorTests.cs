@@ -21,4 +21,15 @@ public sealed class StepCaptionSelectorTests
         Assert.Equal(isAbout, StepCaptionSelector.IsAbout(entry, new LessonStep.Hook(default), null, subject));
         Assert.True(StepCaptionSelector.IsAbout(entry, new LessonStep.Sandbox([]), null, subject));
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_suspicion_needs_a_step_about_suspicions(bool hasSuspicions)
+    {
+        var entry = new LogEntry(1, default, new NodeId("D"), 0, new TraceEvent.PeerSuspected(new NodeId("C")));
+        var subject = new StageSubject([], [new NodeId("C")]) { HasSuspicions = hasSuspicions };
+
+        Assert.Equal(hasSuspicions, StepCaptionSelector.IsAbout(entry, new LessonStep.Hook(default), null, subject));
+    }
 }
