@@ -532,7 +532,7 @@ steps:
     id: compare
     optional: true
     title: "Clocks are compared counter by counter"
-    text: "Take any two clocks, X and V1. In each counter, one is ahead or both are equal. A missing counter is 0."
+    text: "Take any two clocks, X and Y. In each counter, one is ahead or both are equal. A missing counter is 0."
     figure: vector_clocks
     positions: [1, 3, 5]
     picture: { shows: ["both versions are kept"] }

@@ -145,9 +145,9 @@ steps:
     text: |
       Twelve clients now read and change prices for five seconds, all with R = 1 and W = 1.
 
-      The measured curve shows the share of reads that were stale. No node has failed: slow links alone cause them.
+      One curve measures the share of stale reads. Slow links alone cause them.
 
-      The other curve comes from *PBS* (Probabilistically Bounded Staleness), a model that predicts this share from the message delays.
+      The other is a prediction by *PBS* (Probabilistically Bounded Staleness). From the message delays, this model computes how often a read reaches its replicas before the write does.
     play:
       - { wait: 6600ms }
     picture: { shows: ["Stale reads: 14 of 95.", "predicted (PBS model)"] }

@@ -155,6 +155,8 @@ steps:
     shows: { key: "cart:you" }
     text: |
       Your turn. Put the value `milk` under the key `cart:you`, and watch the coordinator collect its quorum.
+
+      This is a *blind write*: a put that does not say which version it replaces.
     allow: [get, put]
     check: { see: answered, op: put, key: "cart:you" }
     says: "Your cart is saved. Its replicas are A, B and C. Each key has its own set of replicas, and lesson 2 shows how they are chosen."
@@ -192,7 +194,7 @@ steps:
     title: "Bob saves too"
     shows: { key: "cart:you" }
     text: |
-      Bob is about to put `milk, jam` under `cart:you`. The request will not say which version Bob had read. This is called a *blind write*.
+      Bob is about to put `milk, jam` under `cart:you`. It will be a blind write: the request will not say which version Bob had read.
     question: "What will Ann get when she reads the cart?"
     options:
       - text: "`milk, tea, jam`"

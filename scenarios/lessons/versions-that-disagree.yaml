@@ -140,7 +140,7 @@ steps:
     text: |
       Compare the clocks node by node, and count a missing node as 0. A version supersedes another if each of its counters is at least as high.
     ask: { about: winner, key: "cart:alice" }
-    picture: { hides: ["superseded", "returns one version"] }
+    picture: { shows: ["[(A,2),(B,1)]"], hides: ["milk", "superseded", "returns one version"] }
     picture_then:
       shows: ["v2: milk, bread, clock [(A,2)], via A, held by no node, superseded", "v3: milk, bread, tea, clock [(A,2),(B,1)]"]
 
@@ -176,9 +176,9 @@ steps:
     title: "Compare entry by entry"
     figure: vector_clocks
     text: |
-      In this example, X and V1 are versions of another key. To compare them, line up their clocks. A missing entry counts as 0.
+      In this example, X and Y are versions of another key. To compare them, line up their clocks. A missing entry counts as 0.
 
-      Move the slider to try other clocks for V1. If each version is ahead somewhere, they are *concurrent*. The size of a difference does not matter.
+      Move the slider to try other clocks for Y. If each version is ahead somewhere, they are *concurrent*. The size of a difference does not matter.
     picture: { shows: ["both versions are kept"] }
 
   - kind: bet

@@ -20,8 +20,8 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
     /// <summary>True if the view is hidden because it would reveal the answer to an open question.</summary>
     public bool IsHiddenUntilAnswered { get; init; }
 
-    /// <summary>The versions that an open question compares. They are drawn in place of a hidden view.</summary>
-    internal SiblingPair? ComparedVersions { get; init; }
+    /// <summary>The clocks that an open question compares. They are drawn in place of a hidden view.</summary>
+    internal ClockPair? ComparedVersions { get; init; }
 
     public bool IsTableView { get; init; }
 

@@ -13,8 +13,8 @@ public sealed record AskedQuestion(string Text, ImmutableArray<BetOption> Option
     /// <summary>The names of the views that would give away the answer, such as "versions".</summary>
     public ImmutableArray<string> ToldBy { get; init; } = [];
 
-    /// <summary>The versions that the question compares, or null if it compares none.</summary>
-    internal SiblingPair? Compared { get; init; }
+    /// <summary>The clocks that the question compares, or null if it compares none.</summary>
+    internal ClockPair? Compared { get; init; }
 }
 
 /// <summary>Generates a question from the state of a run, computing the answer with the nodes' own code.</summary>
@@ -114,7 +114,7 @@ public abstract record LiveQuestion
                 key)
             {
                 ToldBy = ["versions", "state"],
-                Compared = new SiblingPair((left, leftClock), (right, rightClock)),
+                Compared = new ClockPair(leftClock, rightClock),
             };
         }
     }
