@@ -51,9 +51,9 @@ internal static class PictureGeometry
               for (const other of texts.slice(index + 1).filter(one => intersects(one, text))) report(`overlaps "${other.element.textContent}"`);
             });
           }
-          for (const summary of document.querySelectorAll('.pane-head .view-now')) {
-            const isOnlyForScreenReaders = summary.clientWidth <= 1;
-            if (!isOnlyForScreenReaders && summary.scrollHeight > summary.clientHeight + 2) problems.push(`"${summary.textContent}" is clipped`);
+          for (const summary of document.querySelectorAll('.pane:not(:has(> .has-table)) .summary-line')) {
+            const lines = summary.clientHeight / parseFloat(getComputedStyle(summary).lineHeight);
+            if (lines > 1.5) problems.push(`"${summary.textContent}" takes more than one line`);
           }
           return problems;
         }

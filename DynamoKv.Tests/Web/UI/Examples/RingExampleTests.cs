@@ -14,7 +14,7 @@ public sealed class RingExampleTests : ComponentTestBase
         cluster.Put("cart", "eggs", via: "A");
 
         var ring = RenderView<RingView>(cluster, "cart");
-        Assert.Equal("Replicas for cart: C, B, A. Sides: A, B | C. C has a stale value.", ring.Summary());
+        Assert.Equal("Sides: A, B | C. Replicas for cart: C, B, A. C has a stale value.", ring.Summary());
         Assert.Contains("milk", ring.Labels());
 
         cluster.HealPartition();

@@ -2,7 +2,10 @@ using DynamoKv.Web.UI.Views.Labels;
 
 namespace DynamoKv.Web.UI.Views.Ring;
 
-/// <summary>Summarizes the selected key's replicas, their problems and the cluster's faults for the ring.</summary>
+/// <summary>
+/// Summarizes the ring. A heading may show only the first sentence, so they are ordered by importance: a missed or
+/// lost write, the cluster's faults, the selected key's replicas, and then their copies.
+/// </summary>
 public static class RingSummaryText
 {
     private const int MaxProblems = 3;
@@ -44,9 +47,12 @@ public static class RingSummaryText
             RingText.Lead, StoredValueLabel.Truncate(TextTemplate.FormatKey(key.Key), MaxKeyLength), names);
         if (scene.Nodes.All(node => node.ValueLabels.IsEmpty))
         {
-            var absence = scene.Requests.LastWrite is null ? RingText.LeadNotWritten : RingText.LeadLost;
             var isKnown = scene.Nodes.All(node => node.View.IsWhole);
-            return Join([lead, isKnown ? absence : null, .. DescribeCluster(scene, scene.Nodes)]);
+            var wasWritten = scene.Requests.LastWrite is not null;
+            return Join([
+                isKnown && wasWritten ? RingText.LeadLost : null, .. DescribeCluster(scene, scene.Nodes), lead,
+                isKnown && !wasWritten ? RingText.LeadNotWritten : null,
+            ]);
         }
 
         // A running replica that the write left out is not waiting for the key.
@@ -56,8 +62,8 @@ public static class RingSummaryText
         if (isBrief)
         {
             return Join([
-                lead, .. DescribeCluster(scene, scene.Nodes),
-                .. scene.Requests.StaleReadNote is { } missed ? [missed] : DescribeCopies(replicas),
+                scene.Requests.StaleReadNote, .. DescribeCluster(scene, scene.Nodes), lead,
+                .. scene.Requests.StaleReadNote is null ? DescribeCopies(replicas) : [],
             ]);
         }
 
@@ -66,10 +72,10 @@ public static class RingSummaryText
             .Distinct().Select(target => TextTemplate.Format(RingText.LeadHint, node.View.Id, target)));
         var isPartial = writtenCount < key.PreferenceList.Length;
         return Join([
-            lead, scene.Requests.StaleReadNote,
+            scene.Requests.StaleReadNote, .. DescribeCluster(scene, [.. scene.Nodes.Except(troubled)]),
+            .. troubled.Where(IsUnavailable).Select(DescribeReplica), lead,
             isPartial ? TextTemplate.Format(RingText.LeadFewerReplicas, writtenCount) : null,
-            .. DescribeCluster(scene, [.. scene.Nodes.Except(troubled)]), .. troubled.Select(DescribeReplica),
-            .. hints.Take(MaxProblems),
+            .. troubled.Where(node => !IsUnavailable(node)).Select(DescribeReplica), .. hints.Take(MaxProblems),
         ]);
     }
 

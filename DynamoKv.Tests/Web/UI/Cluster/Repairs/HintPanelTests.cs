@@ -46,7 +46,7 @@ public sealed class HintPanelTests : ComponentTestBase
             diagram.FindAll(".node:has(.is-hint) :is(.node-role, .slip-value)").Select(line => line.TextContent));
         var (replicas, holder) = (string.Join(", ", scene.Keys.Single(key => key.IsSelected).PreferenceList),
             HintTableRow.FromSnapshot(Snapshot).First(line => line.Keys.Contains(TeaKey)).Holder);
-        Assert.Equal($"Replicas for tea: {replicas}. {down} is down. {holder} holds a hint for {down}.", RingSummaryText.Format(scene));
+        Assert.Equal($"{down} is down. Replicas for tea: {replicas}. {holder} holds a hint for {down}.", RingSummaryText.Format(scene));
         // No caption is shown while a lesson asks which nodes store the key.
         Assert.Null(RingSummaryText.Format(scene.HideReplicasOf(TeaKey)));
         Assert.Contains(diagram.FindAll(".node"), node => node.GetAttribute("aria-label")!.Contains(TextTemplate.Format(RingText.HintsFor, "", down), StringComparison.Ordinal));

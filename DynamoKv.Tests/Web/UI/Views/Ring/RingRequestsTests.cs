@@ -222,7 +222,7 @@ public sealed class RingRequestsTests : ViewTestBase
         await PutAsync("green", new RequestOptions(Write: 1, Replicas: 1));
         var written = RingLayout.Create(Session.Ring, Snapshot, Tea, 3) with { Requests = Latest };
         Assert.EndsWith("The last write used N = 1.", RingSummaryText.Format(written), StringComparison.Ordinal);
-        Assert.EndsWith(
+        Assert.StartsWith(
             "No node has the key.", RingSummaryText.Format(empty with { Requests = Latest }), StringComparison.Ordinal);
     }
 

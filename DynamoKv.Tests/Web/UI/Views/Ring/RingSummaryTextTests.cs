@@ -36,6 +36,16 @@ public sealed class RingSummaryTextTests
     }
 
     [Fact]
+    public void A_fault_comes_before_the_list_of_replicas()
+    {
+        var known = ClusterSnapshot.Before(TwoNodeRing.Members.Select(member => member.Id));
+        var down = known.Nodes[new NodeId("B")] with { Condition = NodeCondition.Down };
+        var scene = RingLayout.Create(TwoNodeRing, known with { Nodes = known.Nodes.SetItem(down.Id, down) }, Cart, 2);
+
+        Assert.StartsWith("B is down. Replicas for cart:", RingSummaryText.Format(scene), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_key_that_a_real_node_may_hold_is_not_reported_as_missing()
     {
         var known = ClusterSnapshot.Before(TwoNodeRing.Members.Select(member => member.Id));
@@ -61,7 +71,7 @@ public sealed class RingSummaryTextTests
         });
 
         Assert.EndsWith(
-            "is down. C holds a hint for A. D holds a hint for B.",
+            ". C holds a hint for A. D holds a hint for B.",
             RingSummaryText.Format(RingLayout.Create(TwoNodeRing, known with { Nodes = nodes }, Cart, 2)),
             StringComparison.Ordinal);
     }
