@@ -180,30 +180,24 @@ internal sealed class VersionCard
 
     private string GetTag(GraphVersion version) => GetLossTag(version) ?? ChooseNames(version);
 
-    /// <summary>
-    /// A small card names its client. In a lesson, it names its version too, or else the one of the two that the
-    /// step's text refers to.
-    /// </summary>
+    /// <summary>A small card names its client. A lesson refers to versions, so there the version comes first.</summary>
     private string ChooseNames(GraphVersion version)
     {
         var name = IsNamed(version) ? VersionLabels.FormatName(version.Written) : "";
-        if (_isDetailed || FindClient(version.Written) is not { } fullName)
+        if (_isDetailed || FindClient(version.Written) is not { } writer)
         {
             return PictureFont.Small.Fit(name, MaxNameWidth);
         }
 
-        var client = PictureFont.Small.Fit(fullName, MaxNameWidth);
-        if (name.Length == 0 || _context.Stage?.Subject is not { Words: var words })
+        var client = PictureFont.Small.Fit(writer, MaxNameWidth);
+        if (name.Length == 0 || _context.Stage?.Subject is null)
         {
             return client;
         }
 
         var both = $"{name} · {client}";
         var valueWidth = PictureFont.Bold.Measure(VersionLabels.FormatValue(version.Written));
-        var namesVersions = _graph.Versions.Any(one => words.Contains(VersionLabels.FormatName(one.Written)));
-        return valueWidth + DrawingMarks.ValuePadding <= GetRoomBeside(both) ? both
-            : !namesVersions && words.Contains(fullName) ? client
-            : name;
+        return valueWidth + DrawingMarks.ValuePadding <= GetRoomBeside(both) ? both : name;
     }
 
     /// <summary>A slide omits the names, because an audience would read "v9" and "v10" as an order.</summary>
