@@ -75,7 +75,7 @@ public static class RingSummaryText
             scene.Requests.StaleReadNote, .. DescribeCluster(scene, [.. scene.Nodes.Except(troubled)]),
             .. troubled.Where(IsUnavailable).Select(DescribeReplica), lead,
             isPartial ? TextTemplate.Format(RingText.LeadFewerReplicas, writtenCount) : null,
-            .. troubled.Where(node => !IsUnavailable(node)).Select(DescribeReplica), .. hints.Take(MaxProblems),
+            .. DescribeCopies(troubled), .. hints.Take(MaxProblems),
         ]);
     }
 
