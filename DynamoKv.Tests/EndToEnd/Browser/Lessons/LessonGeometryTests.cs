@@ -46,7 +46,8 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
     [InlineData("versions-that-disagree", "cem", new[] { "v2", "v3", "v4", "milk, bread, ham" })]
     [InlineData("siblings-and-a-final", "conflict", new[] { "v2", "v3", "milk, eggs, ham" })]
     [InlineData("siblings-and-a-final", "comes-back", new[] { "eggs, ham, milk" })]
-    public async Task A_phone_shows_the_versions_and_values_that_a_step_refers_to(string name, string id, string[] texts)
+    public async Task A_phone_shows_the_versions_and_values_that_a_step_refers_to(
+        string name, string id, string[] texts)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(
             fixture, "/settings", new() { ViewportSize = new() { Width = 375, Height = 667 } });

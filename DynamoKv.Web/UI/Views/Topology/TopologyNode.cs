@@ -75,7 +75,8 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
                 SideText = TextTemplate.Format(TopologyText.OnSide, network.Model.GetSide(view.Id)!.Number),
                 IsSelected = context.Selection.Node == view.Id,
                 IsNamed = isNamed,
-                Suspicion = isNamed && context.Stage!.Subject!.HasSuspicions ? DescribeSuspicion(snapshot, view.Id) : null,
+                Suspicion = isNamed && context.Stage!.Subject!.HasSuspicions
+                    ? DescribeSuspicion(snapshot, view.Id) : null,
                 IsReplica = replicas.Contains(view.Id),
                 IsJoining = isJoining,
                 Role = isJoining ? MemberStatusText.Joining
