@@ -27,8 +27,12 @@ public sealed record ClassPrediction(int Number, PredictionDefinition Definition
     /// <summary>True if the answer is revealed, but the presentation may still contradict it.</summary>
     public bool AwaitsOutcome => State == PredictionState.Revealed && Definition.HasDemonstration && !IsDemonstrated;
 
-    /// <summary>True if the votes count toward the students' totals.</summary>
-    public bool IsScored => State == PredictionState.Revealed && Definition.CorrectOption is not null;
+    /// <summary>True if the votes count toward the students' totals. A skipped question counts for nobody.</summary>
+    public bool IsScored =>
+        State == PredictionState.Revealed && Definition.CorrectOption is not null && !Answers.IsEmpty;
+
+    /// <summary>True if students have answered, but the results omit their answers until the reveal.</summary>
+    public bool HasHiddenAnswers => State != PredictionState.Revealed && !Answers.IsEmpty;
 
     public ImmutableArray<int> CountAnswersByOption()
     {

@@ -84,6 +84,24 @@ public sealed partial record ClassState
         : CurrentPrediction is not { State: not PredictionState.Open } prediction ? Reject(ClassroomError.PredictionNotClosed)
         : Accept(WithPrediction(prediction with { State = PredictionState.Revealed }));
 
+    /// <summary>Closes and reveals the given predictions. The class stays at its current question.</summary>
+    public ClassTransition RevealPredictions(IReadOnlyCollection<int> numbers)
+    {
+        if (HasEnded)
+        {
+            return Reject(ClassroomError.ClassEnded);
+        }
+
+        var revealed = this with
+        {
+            Predictions = Predictions.ConvertAll(vote =>
+                numbers.Contains(vote.Number) ? vote with { State = PredictionState.Revealed } : vote),
+        };
+        return Accept(revealed.CurrentPrediction is { } current && current.State != CurrentPrediction?.State
+            ? revealed.WithPrediction(current).AlignSlideWithVote()
+            : revealed);
+    }
+
     private ClassState WithPrediction(ClassPrediction changed) =>
         this with { Predictions = Predictions.SetItem(changed.Number - 1, changed), HasMovedOn = false };
 

@@ -31,7 +31,7 @@ public readonly record struct ProgressCell(ProgressCellState State, int Attempts
 /// <summary>A column of the progress grid: a step that students take on their own, or a class prediction.</summary>
 public sealed record ProgressColumn(string Title, int? LessonNumber, bool IsPrediction, bool HasMarkup = true)
 {
-    /// <summary>False for a prediction that is not revealed yet, or that has no correct option.</summary>
+    /// <summary>False for a prediction that is not revealed yet, has no correct option, or has no answers.</summary>
     public bool IsScored { get; init; } = true;
 }
 
