@@ -91,10 +91,9 @@ internal sealed class BrowserProgressStore(BrowserStorage storage, LessonLibrary
         {
             if (challenges.Find(id) is { } entry)
             {
-                var title = entry.Challenge?.Title ?? id;
                 yield return (
                     SavedChallengeState.GetStorageKey(id),
-                    own => drafts.MergeChallenge(id, title, SavedChallengeState.Parse(own), saved).Serialize());
+                    own => drafts.MergeChallenge(id, entry.Challenge, SavedChallengeState.Parse(own), saved).Serialize());
             }
         }
     }

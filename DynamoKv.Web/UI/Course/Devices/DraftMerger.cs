@@ -12,7 +12,7 @@ internal sealed class DraftMerger(Func<DraftConflict, bool> takesIncoming)
 {
     /// <summary>Keeps the better score and its answer. The drafts are compared only if the scores are equal.</summary>
     public SavedChallengeState MergeChallenge(
-        string id, string title, SavedChallengeState own, SavedChallengeState incoming)
+        string id, Challenge? challenge, SavedChallengeState own, SavedChallengeState incoming)
     {
         var isIncomingBetter = incoming.Best is not null && (own.Best is null || incoming.Best < own.Best);
         var (better, other) = isIncomingBetter ? (incoming, own) : (own, incoming);
@@ -31,9 +31,11 @@ internal sealed class DraftMerger(Func<DraftConflict, bool> takesIncoming)
             return better;
         }
 
-        return Extends(otherDraft, draft) || takesIncoming(new(id, title, draft.ToText(), otherDraft.ToText()))
-            ? incoming
-            : own;
+        var isIncomingKept = Extends(otherDraft, draft) || takesIncoming(new(
+            id, challenge?.Title ?? id,
+            DraftDescriber.Describe(challenge, draft, otherDraft),
+            DraftDescriber.Describe(challenge, otherDraft, draft)));
+        return isIncomingKept ? incoming : own;
     }
 
     /// <summary>Merges the values of <see cref="SavedLessonState.Moves"/>, task by task.</summary>
@@ -50,8 +52,11 @@ internal sealed class DraftMerger(Func<DraftConflict, bool> takesIncoming)
             MergeSteps(lesson, nameof(TaskAttempts.Unfinished), ours.Unfinished, theirs.Unfinished));
 
         // If the moves of both devices are too many to save, only those of one device can be kept.
-        return merged == ours ? own : merged.Serialize()
-            ?? (takesIncoming(new(lesson.Id, lesson.Title, Describe(ours), Describe(theirs))) ? incoming : own);
+        return merged == ours ? own : merged.Serialize() ?? (takesIncoming(CreateConflict()) ? incoming : own);
+
+        DraftConflict CreateConflict() => new(
+            lesson.Id, lesson.Title,
+            DraftDescriber.Describe(lesson, ours, theirs), DraftDescriber.Describe(lesson, theirs, ours));
     }
 
     private ItemAnswer.ToLesson MergeSteps(
@@ -68,7 +73,9 @@ internal sealed class DraftMerger(Func<DraftConflict, bool> takesIncoming)
             var title = TextTemplate.Format(DeviceText.TaskTitle, lesson.Title, step.Title);
             if (own.Steps.GetValueOrDefault(step.Id) is not LessonStepAnswer.Moves ours
                 || (!Extends(ours, theirs) && (Extends(theirs, ours)
-                    || takesIncoming(new($"{lesson.Id}/{step.Id}/{kind}", title, Describe(ours), Describe(theirs))))))
+                    || takesIncoming(new(
+                        $"{lesson.Id}/{step.Id}/{kind}", title,
+                        DraftDescriber.Describe(ours, theirs), DraftDescriber.Describe(theirs, ours))))))
             {
                 merged = merged.With(step.Id, theirs);
             }
@@ -86,13 +93,6 @@ internal sealed class DraftMerger(Func<DraftConflict, bool> takesIncoming)
     private static bool Extends(LessonStepAnswer.Moves longer, LessonStepAnswer.Moves shorter) =>
         ListLines(longer).Take(shorter.Actions.Length).SequenceEqual(ListLines(shorter))
         && (longer.Actions.Length > shorter.Actions.Length || longer.Event >= shorter.Event);
-
-    private static string Describe(TaskAttempts attempts) => string.Join(
-        '\n',
-        attempts.Solved.Steps.Values.Concat(attempts.Unfinished.Steps.Values)
-            .OfType<LessonStepAnswer.Moves>().SelectMany(ListLines));
-
-    private static string Describe(LessonStepAnswer.Moves moves) => string.Join('\n', ListLines(moves));
 
     private static IEnumerable<string> ListLines(LessonStepAnswer.Moves moves) =>
         moves.Actions.Select(action => action.ToScenarioLine());

@@ -23,7 +23,7 @@ public sealed class DraftMergerTests
             int? best = isSolved ? 3 : null;
             AssertBothDirections(first, second, (merger, own, incoming) =>
             {
-                var merged = merger.MergeChallenge("id", "Title", Save(best, own), Save(best, incoming));
+                var merged = merger.MergeChallenge("id", null, Save(best, own), Save(best, incoming));
                 Assert.Equal(best, merged.Best);
                 return merged.Answer;
             }, draft => Save(best, draft).Answer);
@@ -48,8 +48,8 @@ public sealed class DraftMergerTests
     {
         var (merger, better, other) = (CreateMergerThatMustNotAsk(), Save(1, "A"), Save(worse, "BA"));
 
-        Assert.Equal(better, merger.MergeChallenge("id", "Title", better, other));
-        Assert.Equal(better, merger.MergeChallenge("id", "Title", other, better));
+        Assert.Equal(better, merger.MergeChallenge("id", null, better, other));
+        Assert.Equal(better, merger.MergeChallenge("id", null, other, better));
     }
 
     [Theory]
@@ -57,7 +57,7 @@ public sealed class DraftMergerTests
     [InlineData("{ r: two }", "{ r: one, w: one }", true)]
     public void Settings_extend_a_draft_only_if_they_change_none_of_its_choices(string own, string incoming, bool asks)
     {
-        var merged = new DraftMerger(_ => false).MergeChallenge("id", "Title", new(null, own), new(null, incoming));
+        var merged = new DraftMerger(_ => false).MergeChallenge("id", null, new(null, own), new(null, incoming));
 
         Assert.Equal(asks ? own : incoming, merged.Answer);
     }
@@ -82,6 +82,44 @@ public sealed class DraftMergerTests
 
         Assert.Equal(own, new DraftMerger(_ => false).MergeTasks(TaskLesson, own, incoming));
         Assert.Equal(incoming, new DraftMerger(_ => true).MergeTasks(TaskLesson, own, incoming));
+    }
+
+    [Fact]
+    public void A_conflict_in_a_challenge_is_described_in_words_from_the_first_move_that_differs()
+    {
+        var conflict = FindConflict(merger => merger.MergeChallenge("id", null, Save(null, "ABC"), Save(null, "AC")));
+
+        Assert.Equal(("2. Power off B\n3. Power off C", "2. Power off C"), (conflict.Own, conflict.Incoming));
+    }
+
+    [Fact]
+    public void A_conflict_in_a_task_is_described_in_words_from_the_first_move_that_differs()
+    {
+        var conflict = FindConflict(merger =>
+            merger.MergeTasks(TaskLesson, SaveTask(Tasks[0], "AB", false), SaveTask(Tasks[0], "AC", false)));
+
+        var time = TextTemplate.FormatTime(Instant.After(TimeSpan.FromSeconds(1)));
+        Assert.Equal(($"2. Crash B (at {time})", $"2. Crash C (at {time})"), (conflict.Own, conflict.Incoming));
+    }
+
+    [Fact]
+    public void A_conflict_between_settings_lists_only_those_that_differ()
+    {
+        var conflict = FindConflict(merger =>
+            merger.MergeChallenge("id", null, new(null, "{ r: two, w: one }"), new(null, "{ r: one, w: one }")));
+
+        Assert.Equal(("r: two", "r: one"), (conflict.Own, conflict.Incoming));
+    }
+
+    private static DraftConflict FindConflict(Action<DraftMerger> merge)
+    {
+        var conflicts = new List<DraftConflict>();
+        merge(new DraftMerger(conflict =>
+        {
+            conflicts.Add(conflict);
+            return false;
+        }));
+        return Assert.Single(conflicts);
     }
 
     private static void AssertBothDirections(
