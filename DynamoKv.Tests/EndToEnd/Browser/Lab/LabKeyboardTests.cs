@@ -1,5 +1,7 @@
 // Tests that every Lab feature can be used with the keyboard alone.
 using System.Text.RegularExpressions;
+using DynamoKv.Web.UI.Lab.Controls;
+using DynamoKv.Web.UI.Player.Faults;
 using DynamoKv.Web.UI.Player.Navigation;
 using DynamoKv.Web.UI.Views.Log;
 using Microsoft.Playwright;
@@ -10,6 +12,31 @@ namespace DynamoKv.Tests.Browser.Lab;
 [Collection(LabBrowserCollection.Name)]
 public sealed class LabKeyboardTests(BrowserFixture fixture) : BrowserTest
 {
+    [Fact]
+    public async Task The_fault_panel_takes_the_focus_and_keeps_it_when_a_button_is_disabled_or_removed()
+    {
+        var run = fixture.Runs.Create(seed: 7);
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, $"/lab/{run.Name}");
+        var page = watched.Page;
+        await LabPageDriver.WaitUntilReadyAsync(page);
+        var (node, panel) = (page.Locator("#" + FaultPanel.NodeFieldId), page.Locator(".faults"));
+
+        await page.Locator("[aria-controls=lab-faults]").PressAsync("Enter");
+        await page.GetByText(LabControlText.AllFaults).PressAsync("Enter");
+        await Expect(node).ToBeFocusedAsync();
+
+        await node.SelectOptionAsync("C");
+        var crash = panel.GetByRole(AriaRole.Button, new() { Name = "Crash", Exact = true });
+        await crash.PressAsync("Enter");
+        await Expect(crash).ToBeDisabledAsync();
+        await Expect(panel.Locator("fieldset").First).ToBeFocusedAsync();
+
+        var restart = panel.Locator(".still-list button");
+        await restart.PressAsync("Enter");
+        await Expect(restart).ToHaveCountAsync(0);
+        await Expect(panel.Locator("fieldset").Last).ToBeFocusedAsync();
+    }
+
     [Fact]
     public async Task Playback_and_view_selection_can_be_controlled_by_keyboard()
     {

@@ -1,13 +1,17 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Nodes;
 
 namespace DynamoKv.Web.UI.Player.Faults;
 
 /// <summary>Injects and heals node, disk and network faults.</summary>
-public sealed partial class FaultPanel
+public sealed partial class FaultPanel : IDisposable
 {
+    /// <summary>The element ID of the node selector, which is the first control.</summary>
+    public const string NodeFieldId = "fault-node";
+
     /// <summary>The element ID of the first checkbox in the network partition selector.</summary>
     public const string PartitionFieldId = "partition-first";
 
@@ -21,6 +25,10 @@ public sealed partial class FaultPanel
     private int _networkDelayMilliseconds = 100;
     private NodeId? _selectedNode;
     private NodeId? _lastPageSelection;
+    private ElementReference _nodeGroup;
+    private ElementReference _partitionGroup;
+    private ElementReference _activeGroup;
+    private bool _isDisposed;
 
     [Parameter, EditorRequired]
     public ClusterSnapshot Snapshot { get; set; } = null!;
@@ -82,6 +90,9 @@ public sealed partial class FaultPanel
         GetDisabledReason(LifecycleDisabledReason ?? Gate?.GetDenialReason(choice.Action) ?? choice.DisabledReason);
 
     /// <inheritdoc/>
+    public void Dispose() => _isDisposed = true;
+
+    /// <inheritdoc/>
     protected override void OnParametersSet()
     {
         if (_lastPageSelection != Selected)
@@ -89,6 +100,11 @@ public sealed partial class FaultPanel
             (_lastPageSelection, _selectedNode) = (Selected, Selected);
         }
     }
+
+    /// <summary>Applies an action that disables or removes its button, so the button's group takes the focus.</summary>
+    private Task ApplyFromAsync(ElementReference group, ScenarioAction action) => Task.WhenAll(
+        SafeJsInterop.TryStartScriptAsync(() => group.FocusAsync(preventScroll: true), () => _isDisposed).AsTask(),
+        OnAction.InvokeAsync(action));
 
     private Task SelectNodeAsync(ChangeEventArgs change)
     {
@@ -113,7 +129,7 @@ public sealed partial class FaultPanel
 
     private async Task PartitionAsync()
     {
-        await OnAction.InvokeAsync(FaultActionFactory.CreatePartition(Snapshot, _partitionSide));
+        await ApplyFromAsync(_partitionGroup, FaultActionFactory.CreatePartition(Snapshot, _partitionSide));
         _partitionSide.Clear();
     }
 }
