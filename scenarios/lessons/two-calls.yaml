@@ -284,7 +284,7 @@ steps:
       - { get: { key: "cart:you", as: ann, via: B } }
     holds: { see: answered, op: get, key: "cart:you", versions: 2 }
     picture: { shows: ["Node C: up, 2 keys. Holds milk, tea"], hides: ["siblings", "jam"] }
-    picture_then: { shows: ["Response: 2 siblings", "Node C: up, 2 keys. Holds milk, tea, milk, jam"], hides: ["milk,…"] }
+    picture_then: { shows: ["Response: 2 siblings", "Node C: up, 2 keys. Holds 2 siblings: (1) milk, tea; (2) milk, jam"], hides: ["milk,…"] }
 
   - kind: do
     id: merge
@@ -315,8 +315,8 @@ steps:
       - { wait: 60ms }
       - { put: { key: "cart:you", value: "milk, tea, jam" } }
       - { wait: 200ms }
-    picture: { shows: ["Node A: up, 2 keys. Holds milk, tea, milk, jam"] }
-    picture_then: { shows: ["Node A: up, 2 keys. Holds milk, tea, jam"], hides: ["Holds milk, tea, milk, jam"] }
+    picture: { shows: ["Node A: up, 2 keys. Holds 2 siblings: (1) milk, tea; (2) milk, jam"] }
+    picture_then: { shows: ["Node A: up, 2 keys. Holds milk, tea, jam"], hides: ["Holds 2 siblings"] }
 
   - kind: point
     id: paper

@@ -5,7 +5,11 @@ namespace DynamoKv.Web.UI.Cluster.Repairs;
 
 /// <summary>One replica's first values of a key. A value is outdated if the other replica supersedes it.</summary>
 /// <param name="Note">Says why there is no value, or how many are left out.</param>
-internal sealed record ReplicaValueList(NodeId Node, ImmutableArray<StoredValueLabel> Values, string? Note);
+internal sealed record ReplicaValueList(NodeId Node, ImmutableArray<StoredValueLabel> Values, string? Note)
+{
+    /// <summary>The number of siblings, including those that <see cref="Values"/> omits.</summary>
+    public int Count { get; init; }
+}
 
 /// <summary>A key that differed, with the values that the two replicas stored just after the comparison.</summary>
 internal sealed record DifferingKeyRow(Key Key, ImmutableArray<ReplicaValueList> Replicas)
@@ -50,6 +54,6 @@ internal sealed record DifferingKeyRow(Key Key, ImmutableArray<ReplicaValueList>
         {
             IsOutdated = !merged.Siblings.Any(survivor => survivor.Dot == version.Dot),
         });
-        return new(node, [.. values], note);
+        return new(node, [.. values], note) { Count = versions.Count };
     }
 }

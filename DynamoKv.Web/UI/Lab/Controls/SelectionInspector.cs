@@ -118,10 +118,8 @@ public static class SelectionInspector
             if (node.Rows.TryGetValue(key, out var versions))
             {
                 var numbering = WriteNumberIndex.Get(session, key);
-                var clocks = string.Join(" | ", versions.Siblings.Take(SiblingListFormatter.MaxSiblings)
-                    .Select(numbering.Format));
                 var name = TextTemplate.Format(LabText.OnNode, node.Id);
-                yield return (name, $"{SiblingListFormatter.Format(versions)} {clocks}");
+                yield return (name, SiblingListFormatter.Format(versions, numbering.Format));
             }
         }
     }

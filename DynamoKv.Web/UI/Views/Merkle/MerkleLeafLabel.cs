@@ -12,6 +12,12 @@ internal sealed record MerkleLeafLabel(Key Key, string Title, ImmutableArray<(No
     /// <summary>Values that agree over this width may look the same once the label truncates them.</summary>
     private const double ComparedWidth = 130;
 
+    /// <summary>The lines with numbered siblings, or null if the label shows no values.</summary>
+    private ImmutableArray<(NodeId? Node, string Text)>? SpokenLines { get; init; }
+
+    /// <summary>The accessible name.</summary>
+    public string Description => string.Join(", ", (SpokenLines ?? Lines).Select(line => line.Text).Prepend(Title));
+
     /// <summary>Returns null if the snapshot has no row in the range that is known to differ.</summary>
     public static MerkleLeafLabel? Create(ClusterSnapshot snapshot, ReplicaPair pair, RingRange range, VersionMode mode)
     {
@@ -28,7 +34,10 @@ internal sealed record MerkleLeafLabel(Key Key, string Title, ImmutableArray<(No
         return keys switch
         {
             [] => null,
-            [var key] => new(key, TextTemplate.FormatKey(key), Contrast(left, right, key, snapshot.Now, mode)),
+            [var key] => new(key, TextTemplate.FormatKey(key), Contrast(left, right, key, snapshot.Now, mode, Describe))
+            {
+                SpokenLines = Contrast(left, right, key, snapshot.Now, mode, DescribeInFull),
+            },
             _ => new(
                 keys[0], MerkleLabels.FormatKeyCount(keys.Length),
                 [(null, TextTemplate.FormatKey(keys[0])),
@@ -38,7 +47,7 @@ internal sealed record MerkleLeafLabel(Key Key, string Title, ImmutableArray<(No
 
     /// <summary>Describes both rows. If their values read the same, also says how their versions are related.</summary>
     private static ImmutableArray<(NodeId?, string)> Contrast(
-        NodeView left, NodeView right, Key key, Instant now, VersionMode mode)
+        NodeView left, NodeView right, Key key, Instant now, VersionMode mode, Func<SiblingSet?, Instant, string> describe)
     {
         var (mine, theirs) = (left.Rows.GetValueOrDefault(key), right.Rows.GetValueOrDefault(key));
         var looksSame = PictureFont.Small.Fit(Describe(mine, now), ComparedWidth)
@@ -54,10 +63,16 @@ internal sealed record MerkleLeafLabel(Key Key, string Title, ImmutableArray<(No
             : merged.Digest == other?.Digest ? MerkleText.ReplicaOlder
             : node == left.Id ? MerkleText.ReplicaValue
             : MerkleText.ReplicaConcurrent,
-            node, Describe(row, now)));
+            node, describe(row, now)));
     }
 
     private static string Describe(SiblingSet? row, Instant now) => row is null ? MerkleText.ReplicaMissing
         : row.Count > 2 ? TextTemplate.Format(RingText.ValueLabelVersions, row.Count)
-        : TextTemplate.FormatList(row.Siblings.Select(version => StoredValueLabel.FromVersion(version, now).Text));
+        : string.Join(" | ", ListValues(row, now));
+
+    private static string DescribeInFull(SiblingSet? row, Instant now) =>
+        row is { Count: 2 } ? SiblingListFormatter.Format(ListValues(row, now)) : Describe(row, now);
+
+    private static string[] ListValues(SiblingSet row, Instant now) =>
+        [.. row.Siblings.Select(version => StoredValueLabel.FromVersion(version, now).Text)];
 }

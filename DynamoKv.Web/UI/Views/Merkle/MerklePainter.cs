@@ -134,8 +134,7 @@ internal sealed class MerklePainter
             return;
         }
 
-        var button = drawing.Button("merkle-end", string.Join(
-            ", ", shown.Lines.Select(line => line.Text).Prepend(shown.Title)), new(Key: shown.Key), isSelected: false);
+        var button = drawing.Button("merkle-end", shown.Description, new(Key: shown.Key), isSelected: false);
         button.Rect(box, "focus-frame");
         button.CenteredText(
             box.At(width / 2, 8), PictureFont.Bold.Fit(shown.Title, width), PictureFont.Bold, "merkle-key");

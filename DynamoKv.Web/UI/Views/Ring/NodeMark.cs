@@ -61,7 +61,7 @@ public sealed record NodeMark(NodeView View, NodeStyle Style, int TokenCount, do
         (RingMemberStatuses.Format(MemberStatus) is { } standing ? ", " + standing : "")
         + (HasDeparted ? ", " + RingText.Departed : "");
 
-    public string ValueSummary => TextTemplate.FormatList(ValueLabels.Select(held => held.Description))
+    public string ValueSummary => SiblingListFormatter.FormatStored(ValueLabels)
         + (Freshness == ReplicaFreshness.MissingSibling ? "; " + RingText.CardMissingSibling : "");
 
     public string HintSummary =>

@@ -26,7 +26,7 @@ public readonly record struct RingHoverTarget(NodeId? Node = null, RingPosition?
 
         var facts = RingDisplayData.GetOrCreate(ring);
         var owns = TextTemplate.Format(RingText.PointNode, node, facts.OwnershipShares.GetValueOrDefault(node) * 100, facts.TokenCounts.GetValueOrDefault(node));
-        return mark.ValueLabels.IsEmpty ? owns : owns + " " + TextTemplate.Format(RingText.PointHolds, TextTemplate.FormatList(mark.ValueLabels.Select(held => held.Description)));
+        return mark.ValueLabels.IsEmpty ? owns : owns + " " + TextTemplate.Format(RingText.PointHolds, SiblingListFormatter.FormatStored(mark.ValueLabels));
     }
 
     private static string DescribePosition(HashRing ring, RingPosition position)

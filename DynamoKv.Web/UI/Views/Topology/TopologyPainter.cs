@@ -53,7 +53,8 @@ internal static class TopologyPainter
 
     private static void PaintNode(Drawing drawing, Bounds box, TopologyNode node)
     {
-        var label = TextTemplate.Format(TopologyText.Node, node.Node, node.FullStatusText, node.SideText);
+        var label = TextTemplate.Format(TopologyText.Node, node.Node, node.FullStatusText, node.SideText)
+            + (node.Values.IsEmpty ? "" : ". " + TextTemplate.Format(RingText.Holds, SiblingListFormatter.FormatStored(node.Values)));
         var cssClass = string.Concat(
             "host ", node.Style.HueClass, node.IsAbsent ? " is-hollow" : "", node.IsNamed ? " is-named" : "");
         var host = drawing.Button(cssClass, label, new PictureTarget(node.Node), node.IsSelected);

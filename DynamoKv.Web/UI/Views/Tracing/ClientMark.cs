@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>A client in the ring picture, with its latest request for the selected key.</summary>
@@ -45,7 +47,7 @@ public sealed record ClientMark(string Name, string Context)
     public string RequestDescription => JoinWords(Request, Value?.Text, SentContext);
 
     public string ResponseDescription =>
-        JoinWords(Response, string.Join(", ", ReturnedValues.Select(value => value.Text)));
+        JoinWords(Response, SiblingListFormatter.Number([.. ReturnedValues.Select(value => value.Text)]));
 
     public string Description => Entry is { } entry
         ? JoinWords(

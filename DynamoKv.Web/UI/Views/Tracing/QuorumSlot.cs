@@ -1,3 +1,5 @@
+using DynamoKv.Web.UI.Views.Labels;
+
 namespace DynamoKv.Web.UI.Views.Tracing;
 
 /// <summary>One slot of a <see cref="QuorumMeter"/>: a node that the coordinator contacted.</summary>
@@ -24,9 +26,8 @@ public sealed record QuorumSlot(NodeId Node, bool IsFilled, string Outcome)
     /// <summary>The response in words, such as "stored", "returned milk" or "returned bread (old)".</summary>
     public string Result => Values.IsEmpty ? Outcome : TextTemplate.Format(
         RingText.SlotReturned,
-            TextTemplate.Format(
-                IsOutdated ? RingText.ValueLabelStale : "{0}",
-                TextTemplate.FormatList(Values.Select(value => value.Text))));
+        SiblingListFormatter.Format([.. Values.Select(value =>
+            IsOutdated ? TextTemplate.Format(RingText.ValueLabelStale, value.Text) : value.Text)]));
 
     public string Description => FallbackNote is null ? $"{Node} {Result}" : $"{Node} ({FallbackNote}) {Result}";
 }
