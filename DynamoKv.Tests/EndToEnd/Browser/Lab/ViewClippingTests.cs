@@ -35,13 +35,14 @@ public sealed class ViewClippingTests(BrowserFixture fixture) : BrowserTest
 
     /// <summary>
     /// A script that lists the text, graphics and controls clipped by a container in the open views. Content that can
-    /// be scrolled into view with the keyboard does not count as clipped.
+    /// be scrolled into view with the keyboard does not count as clipped. Neither does a heading's summary, which
+    /// omits the sentences that do not fit on its line.
     /// </summary>
     private const string FindClippedContentScript =
         """
         () => {
           const found = [];
-          const isSeen = part => part.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !part.closest('title, defs, option, .visually-hidden');
+          const isSeen = part => part.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !part.closest('title, defs, option, .visually-hidden, .summary-line');
           const reached = 'a[href], button:enabled, input:enabled, select:enabled, [tabindex="0"]';
           const isScrolled = frame => /auto|scroll/.test(getComputedStyle(frame).overflow) && (frame.tabIndex >= 0 || frame.querySelector(reached));
           const look = (name, part, frame, pane) => {
