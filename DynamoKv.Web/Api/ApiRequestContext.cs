@@ -3,7 +3,6 @@ using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Live;
-using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Registry;
@@ -15,6 +14,7 @@ internal sealed class ApiRequestContext
 {
     private readonly Key? _key;
     private readonly IClusterSession? _session;
+    private readonly LocalNodeClient? _localNode;
     private IDataClient? _client;
 
     private ApiRequestContext(HttpContext http, IRunRegistry runs, TimeProvider time, IClusterSession session, Key key) =>
@@ -26,6 +26,7 @@ internal sealed class ApiRequestContext
         Runs = runs;
         Time = http.RequestServices.GetRequiredService<TimeProvider>();
         RunName = http.Request.RouteValues.TryGetValue("run", out var run) ? (string)run! : RunRegistry.MainName;
+        _localNode = http.RequestServices.GetService<LocalNodeClient>();
         _session = runs.Find(RunName);
         StoredRun = _session is null && runs.StoredRuns is { } storedRuns && RunArchiveService.ParseRunId(RunName) is { } id ? storedRuns.Find(id) : null;
         if (StoredRun is not null && runs.All.FirstOrDefault(session => session.ArchiveStatus.ArchiveId == StoredRun.Id) is { } open)
@@ -65,13 +66,13 @@ internal sealed class ApiRequestContext
     public IDataClient Client => _client ??= Session.GetClient(GetViaNode());
 
     /// <summary>
-    /// The limiter from which a stream takes the capacity for its lines. Null for a remote member or a simulated run,
+    /// The node from which a stream takes the capacity for its lines. Null for a remote member or a simulated run,
     /// which could stall while holding capacity.
     /// </summary>
-    public WorkLimiter? StreamLimiter => (Client as LocalDataClient)?.Limiter;
+    public LocalNodeClient? StreamNode => ReferenceEquals(Client, _localNode) ? _localNode : null;
 
     /// <summary>The client for the lines of a stream, whose capacity the stream already holds.</summary>
-    public IDataClient StreamClient => field ??= (Client as LocalDataClient)?.With(CapacitySource.Caller) ?? Client;
+    public IDataClient StreamClient => field ??= StreamNode?.ForStream() ?? Client;
 
     public IQueryCollection Query => Http.Request.Query;
 

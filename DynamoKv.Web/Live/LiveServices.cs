@@ -21,6 +21,7 @@ public static class LiveServices
         services.AddSingleton<LocalMemberClient>();
         services.AddSingleton<PeerRequestHandler>();
         services.AddSingleton<LiveSession>();
+        services.AddSingleton(provider => provider.GetRequiredService<LiveSession>().LocalNode);
         services.AddSingleton<IRunRegistry>(provider => new LiveRunRegistry(provider.GetRequiredService<LiveSession>()));
         return services;
     }

@@ -25,7 +25,6 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 {
     private readonly Lock _gate = new();
     private readonly INodeHost _host;
-    private readonly LocalDataClient _localClient;
     private readonly LiveOptions _options;
     private readonly TimeProvider _time;
     private readonly MemberDirectory _members;
@@ -40,7 +39,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
     public LiveSession(
         INodeHost host, LocalMemberClient local, IPeerQuestions peerQueries, LiveOptions options, TimeProvider time)
     {
-        (_host, _localClient, _options, _time) = (host, new LocalDataClient(this, local), options, time);
+        (_host, LocalNode, _options, _time) = (host, local.Data.ForSession(this), options, time);
         _members = new MemberDirectory(_gate, local, node => new RemoteMemberClient(node, peerQueries, options, time));
         _eventPublisher = new LiveEventPublisher(_gate, host, options, time);
         _rowLoader = new MemberRowLoader(_gate, _members, _eventPublisher, options, time);
@@ -74,7 +73,11 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     public NodeOptions Options => _host.Options;
 
-    public IOperationObserver? OperationObserver => _localClient.OperationObserver;
+    public LocalNodeClient LocalNode { get; }
+
+    public bool BindsContexts => _host is NodeHost { BindsContexts: true };
+
+    public IOperationObserver? OperationObserver => LocalNode.OperationObserver;
 
     public HashRing Ring => PlacementAt(long.MaxValue).Current;
 
@@ -171,7 +174,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     /// <summary>Returns a client for the given node. Requests to the local node bypass the session's lock.</summary>
     public IDataClient GetClient(NodeId? via) =>
-        via is { } node && node != _host.Id ? new SingleNodeClient(this, node) : _localClient;
+        via is { } node && node != _host.Id ? new SingleNodeClient(this, node) : LocalNode;
 
     public Task<ClientResponse> SubmitAsync(
         NodeId? via, ClientRequest request, Action<OperationId>? watcher, CancellationToken cancellation)

@@ -17,7 +17,10 @@ public sealed class LiveServerFixture : ServerFixture, IAsyncLifetime
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
-        builder.ConfigureTestServices(services => services.AddSingleton<IRunRegistry>(new LiveRunRegistry(Cluster[LiveClusterHarness.N2])));
+        var session = Cluster[LiveClusterHarness.N2];
+        builder.ConfigureTestServices(
+            services => services.AddSingleton<IRunRegistry>(new LiveRunRegistry(session))
+                .AddSingleton(session.LocalNode));
     }
 
     public override async ValueTask DisposeAsync()

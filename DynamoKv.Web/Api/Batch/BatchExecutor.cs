@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Api.Data;
-using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Overload;
 
@@ -15,9 +14,10 @@ namespace DynamoKv.Web.Api.Batch;
 /// <param name="maxInFlight">The maximum number of operations in flight.</param>
 /// <param name="limiter">The limiter shared by all requests to the node, or null for no limit.</param>
 /// <param name="authorizer">Checks each line again when it starts.</param>
-internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLimiter? limiter, BatchAuthorizer authorizer)
+/// <param name="localHost">The node behind the client, if it runs in this process.</param>
+internal sealed class BatchExecutor(
+    IDataClient client, int maxInFlight, WorkLimiter? limiter, BatchAuthorizer authorizer, INodeHost? localHost = null)
 {
-    private readonly LocalDataClient? _localClient = client as LocalDataClient;
     private readonly List<DirectRequest> _pendingDirectRequests = [];
     private readonly RecentBatchLineIndex _recentLines = new(maxInFlight);
     private readonly Lock _gate = new();
@@ -102,7 +102,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLim
     {
         if (_pendingDirectRequests.Count > 0)
         {
-            _localClient!.Host.Submit(CollectionsMarshal.AsSpan(_pendingDirectRequests));
+            localHost!.Submit(CollectionsMarshal.AsSpan(_pendingDirectRequests));
             _pendingDirectRequests.Clear();
         }
     }
@@ -127,7 +127,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLim
         if (CanSubmitDirectly(pending.Line!))
         {
             pending.SubmittedAt = limiter?.Now;
-            _localClient!.Host.Submit([pending]);
+            localHost!.Submit([pending]);
         }
         else
         {
@@ -136,7 +136,7 @@ internal sealed class BatchExecutor(IDataClient client, int maxInFlight, WorkLim
     }
 
     private bool CanSubmitDirectly(BatchLine line) =>
-        !line.MayNeedSecondRequest && _localClient is not null && !OperationTracing.IsEnabled
+        !line.MayNeedSecondRequest && localHost is not null && !OperationTracing.IsEnabled
         && authorizer.Allows(line);
 
     // A started operation runs to completion even if the client disconnects, so no cancellation token is needed.

@@ -30,7 +30,8 @@ internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer 
 
     private readonly BatchWindow _window = new(MaxOperations, MaxBytes);
     private readonly ReadSizeEstimator _sizeEstimator = new();
-    private readonly BatchExecutor _executor = new(call.StreamClient, MaxOperations, call.StreamLimiter, authorizer);
+    private readonly BatchExecutor _executor =
+        new(call.StreamClient, MaxOperations, call.StreamNode?.Limiter, authorizer, call.StreamNode?.Host);
     private readonly BatchLineReader _reader = new(call.Session, BatchRequestOptions.Parse(call), authorizer);
     private volatile bool _isFlushing;
 
@@ -106,7 +107,7 @@ internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer 
         }
     }
 
-    private BatchChunk CreateChunk() => new(_sizeEstimator, call.StreamLimiter);
+    private BatchChunk CreateChunk() => new(_sizeEstimator, call.StreamNode?.Limiter);
 
     private async ValueTask StartChunkAsync(
         BatchChunk chunk, SpooledBodyStream body, ResponseHoldStream hold, CancellationToken stop)

@@ -10,7 +10,7 @@ internal static class ConditionalWrite
         IDataClient client, ClientRequest write, Preconditions conditions, CancellationToken cancellation)
     {
         var steps = new ConditionalWriteSteps(write, conditions.ForWrites);
-        var stepClient = MultiStepClient.For(client);
+        var stepClient = client.ForSteps(timeout: null);
         while (steps.Next is { } request)
         {
             steps.Receive(await stepClient.SubmitAsync(request, cancellation));

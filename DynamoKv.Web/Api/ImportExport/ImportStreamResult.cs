@@ -81,7 +81,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
 
     private async Task<ImportOutcome> ImportAsync(IImportMode mode, ImportLine line, int bytes, CancellationToken stop)
     {
-        var (limiter, weight) = (call.StreamLimiter, WorkWeights.FromBytes(bytes));
+        var (limiter, weight) = (call.StreamNode?.Limiter, WorkWeights.FromBytes(bytes));
         await (limiter?.AcquireForStreamAsync(weight, stop) ?? Task.CompletedTask);
         try
         {

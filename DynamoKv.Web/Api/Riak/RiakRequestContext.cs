@@ -1,4 +1,3 @@
-using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.Api.Riak;
@@ -13,7 +12,7 @@ internal sealed class RiakRequestContext
         Http = http;
         Name = name;
         Session = http.RequestServices.GetRequiredService<IRunRegistry>().Main;
-        _client = client ?? MultiStepClient.For(Session.GetClient(null), RiakQueryParser.FindValidTimeout(this));
+        _client = client ?? Session.GetClient(null).ForSteps(RiakQueryParser.FindValidTimeout(this));
     }
 
     public HttpContext Http { get; }

@@ -5,10 +5,7 @@ using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Live.Members;
 
-/// <summary>
-/// The client for the member in this process. Queries run briefly on the node's event loop, and client requests go
-/// to the node host as its limiter allows.
-/// </summary>
+/// <summary>The client for the member in this process. Queries run briefly on the node's event loop.</summary>
 /// <param name="faults">The fault injector, or null if fault injection is disabled.</param>
 internal sealed class LocalMemberClient(
     INodeHost host, WorkLimiter limiter, LiveOptions options, TimeProvider time, INodeFaultInjector? faults = null,
@@ -28,19 +25,11 @@ internal sealed class LocalMemberClient(
     private static readonly TimeSpan ClockCacheDuration = TimeSpan.FromSeconds(2);
     private readonly TraceFeed _traceFeed = new(host, options.MaxQueuedTraceEvents, options.MaxTraceSubscribers);
     private readonly ProcessMeter _processMeter = new(time);
-    private readonly LimitedRequestSender _sender = new(host, limiter, watch);
     private volatile CachedClock? _cachedClock;
 
     public NodeId Node => host.Id;
 
-    public HashRing Ring => host.Ring;
-
-    public IOperationObserver? OperationObserver => watch;
-
-    /// <summary>The node host, for submitting requests directly when tracing is off.</summary>
-    public INodeHost Host => host;
-
-    public WorkLimiter Limiter => limiter;
+    public LocalNodeClient Data { get; } = new(host, limiter, watch);
 
     public bool AllowsFaults => faults is not null;
 
@@ -157,12 +146,7 @@ internal sealed class LocalMemberClient(
         host.LookAsync(node => node.MerkleTree(position, levels), cancellation);
 
     public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation) =>
-        SubmitAsync(request, CapacitySource.Queue, maxWait: null, cancellation);
-
-    /// <inheritdoc cref="LimitedRequestSender.SubmitAsync"/>
-    public Task<ClientResponse> SubmitAsync(
-        ClientRequest request, CapacitySource source, TimeSpan? maxWait, CancellationToken cancellation) =>
-        _sender.SubmitAsync(request, source, maxWait, cancellation);
+        Data.SubmitAsync(request, cancellation);
 
     public Task<CommandAnswer> SendCommandAsync(NodeCommand command, CancellationToken cancellation) =>
         host.SendCommandAsync(command, cancellation);

@@ -11,6 +11,13 @@ public interface IDataClient : IRingProvider
 
     /// <summary>Sends a client request. The cluster chooses the entry node and assigns the operation ID.</summary>
     Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns a client for the consecutive steps of one HTTP request, such as a conditional write. Once the first
+    /// step has started, small steps do not wait for capacity, so the request is not refused halfway.
+    /// </summary>
+    /// <param name="timeout">The first step's longest wait for capacity, or null for its own timeout.</param>
+    IDataClient ForSteps(TimeSpan? timeout) => this;
 }
 
 /// <summary>A client that sends every request to the same entry node.</summary>

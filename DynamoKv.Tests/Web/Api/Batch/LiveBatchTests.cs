@@ -6,7 +6,6 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Hosting.Networking;
 using DynamoKv.Tests.Live;
 using DynamoKv.Web.Api.Batch;
-using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Tests.Api.Batch;
@@ -66,7 +65,7 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
     [Limit("Batch and import lines in progress per node")]
     public async Task Batches_wait_for_node_capacity_while_single_requests_proceed()
     {
-        var limiter = ((LocalDataClient)server.Cluster[LiveClusterHarness.N2].GetClient(null)).Limiter;
+        var limiter = server.Cluster[LiveClusterHarness.N2].LocalNode.Limiter;
         limiter.AcquireImmediately(WorkLane.Stream, 2_048);
         var batches = Task.WhenAll(Enumerable.Range(0, 3).Select(number => SendBatchAsync($$"""{"op":"put","key":"turn-{{number}}","value":"v"}""")));
         var import = server.SendAsync(HttpMethod.Post, "/api/v1/import", ServerFixture.CreateTextContent("""{"key":"turn-3","value":"v"}""", "application/x-ndjson"));
@@ -88,7 +87,7 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
     [Fact]
     public async Task A_failed_import_line_releases_its_capacity()
     {
-        var limiter = ((LocalDataClient)server.Cluster[LiveClusterHarness.N2].GetClient(null)).Limiter;
+        var limiter = server.Cluster[LiveClusterHarness.N2].LocalNode.Limiter;
         var host = server.Cluster.GetHost(LiveClusterHarness.N2);
         var line = ServerFixture.CreateTextContent("""{"key":"failed","value":"v"}""", "application/x-ndjson");
         host.NextRequestFailure = new NodeStoppedException("The node stopped.");

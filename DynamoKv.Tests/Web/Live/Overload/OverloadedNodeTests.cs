@@ -1,8 +1,6 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Networking;
-using DynamoKv.Web.Api.Data;
-using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.UI.Cluster;
@@ -22,7 +20,7 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
     public OverloadedNodeTests(LiveServerFixture server)
     {
         _server = server;
-        _limiter = ((LocalDataClient)server.Cluster[LiveClusterHarness.N2].GetClient(null)).Limiter;
+        _limiter = server.Cluster[LiveClusterHarness.N2].LocalNode.Limiter;
         _fullLanes.ForEach(lane => _limiter.AcquireImmediately(lane, AllCapacity));
     }
 
@@ -150,7 +148,7 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
     {
         ReleaseCapacity();
         Assert.Equal(200, (await _server.PutAsync($"{Data}/steps", new { value = "first" })).Status);
-        var client = MultiStepClient.For(_server.Cluster[LiveClusterHarness.N2].GetClient(null));
+        var client = _server.Cluster[LiveClusterHarness.N2].GetClient(null).ForSteps(timeout: null);
         var cancellation = TestContext.Current.CancellationToken;
         Assert.IsType<ClientResponse.Read>(await client.SubmitAsync(LiveClusterHarness.Get("steps"), cancellation));
         _fullLanes.Add(WorkLane.Small);
