@@ -121,6 +121,17 @@ public sealed class NodeServerTests : IDisposable
     }
 
     [Fact]
+    public async Task Streams_find_the_sessions_own_client_in_the_container()
+    {
+        await using var app = BuildServer();
+        await WithTimeout(app.StartAsync(Cancellation));
+
+        Assert.Same(
+            app.Services.GetRequiredService<LiveSession>().GetClient(null), app.Services.GetService<LocalNodeClient>());
+        await WithTimeout(app.StopAsync(Cancellation));
+    }
+
+    [Fact]
     public async Task Node_exits_with_code_1_if_its_data_folder_is_in_use()
     {
         using var otherStores = new SqliteStoreFactory(_folder.Path);
