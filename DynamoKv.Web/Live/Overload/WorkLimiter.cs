@@ -16,10 +16,22 @@ internal readonly record struct WorkLimiterStatus(
     int Limit, int InFlight, int WaitingRequests, int WaitingStreams, long Refusals, bool IsRefusing);
 
 /// <summary>
-/// Starts only as much client work as the cluster can finish in time (docs/adr/0071). Other work waits. Thread-safe,
-/// and never runs a continuation inline, so the node's event loop may call it.
+/// Starts only as much client work as the cluster can finish in time (docs/adr/0071).
+/// <para>
+/// A request <b>starts</b> at once if nothing waits in its <see cref="WorkLane"/>, and its weight fits within the
+/// <see cref="AdaptiveLimit"/> or the lane's guaranteed share (<see cref="WorkQueue"/>).
+/// </para>
+/// <para>
+/// Otherwise, it <b>waits</b> until capacity is free and <see cref="LaneOrder"/> selects it. Work that waits for a
+/// failed member must not block it: a small request may start as a probe, and the other lanes do not count stalled
+/// work toward their share (<see cref="LaneProgress"/>).
+/// </para>
+/// <para>
+/// It is <b>refused</b>, and has no effect, if its queue is full or its timeout passes first. A stream only waits.
+/// </para>
 /// </summary>
 /// <remarks>
+/// The type is thread-safe, and never runs a continuation inline, so the node's event loop may call it.
 /// Release capacity when the node responds, not when the client reads, so that a stalled client blocks only itself.
 /// <c>ConcurrencyLimiter</c> can neither change its limit nor release part of a lease.
 /// </remarks>
@@ -37,16 +49,14 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     /// <summary>The shortest time between two probes.</summary>
     public static readonly TimeSpan ProbeInterval = TimeSpan.FromMilliseconds(50);
 
-    private static readonly TimeSpan StallCheckInterval = TimeSpan.FromMilliseconds(50);
-
-    // Small requests start as probes instead. Their weight is so low that a probe needs no evidence of a stall.
-    private static readonly WorkLane[] HeavyLanes = [WorkLane.LargeGet, WorkLane.LargePut, WorkLane.Stream];
+    /// <summary>How often the lanes are checked for stalled work.</summary>
+    public static readonly TimeSpan StallCheckInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _gate = new();
     private readonly AdaptiveLimit _limit = new(bounds.MaxInFlight);
     private readonly WorkQueue _queue = new(bounds.MaxStreamWeight);
     private readonly long _createdAt = time.GetTimestamp();
-    private ITimer? _stallTimer; // Exists only while work waits in a heavy lane.
+    private ITimer? _stallTimer; // Exists only while a lane needs the check.
     private TimeSpan _nextProbeAt;
     private TimeSpan _reportsRefusalUntil;
     private long _refusals;
@@ -62,8 +72,8 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         {
             lock (_gate)
             {
-                var requests = CountWaitingWithTimeout() + _queue.CountWaiting(WorkLane.LargePut);
-                var streams = _queue.CountWaiting(WorkLane.Stream);
+                var requests = CountWaitingWithTimeout() + _queue[WorkLane.LargePut].WaitingCount;
+                var streams = _queue[WorkLane.Stream].WaitingCount;
                 return new(_limit.Value, _queue.InFlight, requests, streams, _refusals, Now < _reportsRefusalUntil);
             }
         }
@@ -127,7 +137,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         cancellation.ThrowIfCancellationRequested();
         lock (_gate)
         {
-            _queue.RecordExpiry(work, Now);
+            _queue[work.Lane].RecordExpiry(work, Now);
             CountRefusal();
         }
 
@@ -138,7 +148,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     {
         lock (_gate)
         {
-            _queue.AddInFlight(lane, -weight);
+            _queue.Release(lane, weight);
             StartWaitingWork();
         }
     }
@@ -157,7 +167,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
         lock (_gate)
         {
             var now = Now;
-            _queue.RecordResponse(lane, startedAt, now, isSuccess);
+            _queue[lane].RecordResponse(startedAt, now, isSuccess);
 
             // Other failures can be immediate, and then say nothing about the load.
             if (isSuccess)
@@ -190,10 +200,9 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
                 return false;
             }
 
-            _queue.Enqueue(work);
-            if (work.Lane != WorkLane.Small)
+            _queue.Enqueue(work, work.ArrivedAt);
+            if (_queue[work.Lane].NeedsStallCheck)
             {
-                _queue.GetProgress(work.Lane).DetectStall(Now);
                 _stallTimer ??= time.CreateTimer(_ => CheckForStalls(), null, StallCheckInterval, StallCheckInterval);
             }
 
@@ -206,18 +215,9 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     {
         lock (_gate)
         {
-            var isAnyWaiting = false;
-            foreach (var lane in HeavyLanes)
-            {
-                if (_queue.CountWaiting(lane) > 0)
-                {
-                    isAnyWaiting = true;
-                    _queue.GetProgress(lane).DetectStall(Now);
-                }
-            }
-
+            _queue.DetectStalls(Now);
             StartWaitingWork();
-            if (!isAnyWaiting)
+            if (!_queue.NeedsStallCheck)
             {
                 _stallTimer?.Dispose();
                 _stallTimer = null;
@@ -297,7 +297,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     }
 
     private int CountWaitingWithTimeout() =>
-        _queue.CountWaiting(WorkLane.Small) + _queue.CountWaiting(WorkLane.LargeGet);
+        _queue[WorkLane.Small].WaitingCount + _queue[WorkLane.LargeGet].WaitingCount;
 
     private void CountRefusal()
     {

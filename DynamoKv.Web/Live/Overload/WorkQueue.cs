@@ -49,9 +49,10 @@ internal sealed class WorkQueue(int maxStreamWeight)
 {
     public const int LaneCount = 4;
 
-    private readonly LinkedList<WaitingWork>[] _waiting = [new(), new(), new(), new()];
-    private readonly LaneProgress[] _progress = [new(), new(), new(), new()];
-    private readonly LaneOrder[] _orders = [new(), new(), new(), new()];
+    // Indexed by WorkLane.
+    private readonly LaneState[] _lanes =
+        [new(WorkLane.Small), new(WorkLane.LargeGet), new(WorkLane.LargePut), new(WorkLane.Stream, maxStreamWeight)];
+
     private int _waitingCount;
 
     /// <summary>The total weight in flight.</summary>
@@ -61,43 +62,29 @@ internal sealed class WorkQueue(int maxStreamWeight)
 
     public bool IsEmpty => _waitingCount == 0;
 
-    public int CountWaiting(WorkLane lane) => _waiting[(int)lane].Count;
+    public bool NeedsStallCheck => Array.Exists(_lanes, lane => lane.NeedsStallCheck);
 
-    public LaneProgress GetProgress(WorkLane lane) => _progress[(int)lane];
+    public LaneState this[WorkLane lane] => _lanes[(int)lane];
 
     /// <summary>Returns true if new work can start without overtaking any work of its lane.</summary>
-    public bool CanStart(WorkLane lane, int weight, int limit) => CountWaiting(lane) == 0 && Fits(lane, weight, limit);
+    public bool CanStart(WorkLane lane, int weight, int limit) =>
+        this[lane].WaitingCount == 0 && Fits(this[lane], weight, limit);
 
     public void RecordStart(WorkLane lane, int weight, TimeSpan now)
     {
-        AddInFlight(lane, weight);
-        GetProgress(lane).RecordStart(now);
-    }
-
-    public void RecordResponse(WorkLane lane, TimeSpan startedAt, TimeSpan now, bool isSuccess)
-    {
-        GetProgress(lane).RecordResponse(startedAt, now, isSuccess);
-        _orders[(int)lane].RecordResponse(now);
-    }
-
-    /// <summary>Records that the work waited for its whole timeout. Large puts and streams keep their order.</summary>
-    public void RecordExpiry(WaitingWork work, TimeSpan now)
-    {
-        if (work.Lane is WorkLane.Small or WorkLane.LargeGet)
-        {
-            _orders[(int)work.Lane].RecordExpiry(work.Timeout, now);
-        }
-    }
-
-    public void AddInFlight(WorkLane lane, int weight)
-    {
-        GetProgress(lane).AddInFlight(weight);
+        this[lane].RecordStart(weight, now);
         InFlight += weight;
     }
 
-    public void Enqueue(WaitingWork work)
+    public void Release(WorkLane lane, int weight)
     {
-        work.Position = _waiting[(int)work.Lane].AddLast(work);
+        this[lane].Release(weight);
+        InFlight -= weight;
+    }
+
+    public void Enqueue(WaitingWork work, TimeSpan now)
+    {
+        this[work.Lane].Enqueue(work, now);
         QueuedBytes += work.Bytes;
         _waitingCount++;
     }
@@ -105,29 +92,30 @@ internal sealed class WorkQueue(int maxStreamWeight)
     /// <summary>Returns false if the work has already left the queue.</summary>
     public bool TryRemove(WaitingWork work)
     {
-        if (work.Position is not { } position)
+        if (!this[work.Lane].TryRemove(work))
         {
             return false;
         }
 
-        _waiting[(int)work.Lane].Remove(position);
-        (work.Position, QueuedBytes) = (null, QueuedBytes - work.Bytes);
+        QueuedBytes -= work.Bytes;
         _waitingCount--;
         return true;
+    }
+
+    public void DetectStalls(TimeSpan now)
+    {
+        foreach (var lane in _lanes)
+        {
+            lane.DetectStall(now);
+        }
     }
 
     /// <summary>Returns the work that should start next, or null if none fits.</summary>
     public WaitingWork? FindNext(int limit, TimeSpan now)
     {
-        foreach (var lane in _waiting)
+        foreach (var lane in _lanes)
         {
-            if (lane is not { First.Value: var oldest, Last.Value: var newest })
-            {
-                continue;
-            }
-
-            var next = _orders[(int)oldest.Lane].StartsNewest(oldest, lane.Count, now) ? newest : oldest;
-            if (Fits(next.Lane, next.Weight, limit))
+            if (lane.FindNext(now) is { } next && Fits(lane, next.Weight, limit))
             {
                 return next;
             }
@@ -136,13 +124,6 @@ internal sealed class WorkQueue(int maxStreamWeight)
         return null;
     }
 
-    private bool Fits(WorkLane lane, int weight, int limit)
-    {
-        var progress = GetProgress(lane);
-        var active = progress.InFlight - progress.Stalled;
-        var isWithinShare = active == 0 || active + weight <= limit / LaneCount;
-        var isWithinBound =
-            lane != WorkLane.Stream || progress.InFlight == 0 || progress.InFlight + weight <= maxStreamWeight;
-        return isWithinBound && (isWithinShare || InFlight + weight <= limit);
-    }
+    private bool Fits(LaneState lane, int weight, int limit) =>
+        lane.Fits(weight, share: limit / LaneCount, free: limit - InFlight);
 }

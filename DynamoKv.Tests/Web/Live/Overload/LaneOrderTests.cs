@@ -89,7 +89,7 @@ public sealed class LaneOrderTests
     public void A_request_with_a_longer_timeout_starts_when_those_before_it_have_expired()
     {
         var (queue, works) = FillQueue(WorkLane.LargeGet, firstTimeout: 10 * Timeout);
-        queue.RecordExpiry(works[1], Timeout / 2);
+        queue[works[1].Lane].RecordExpiry(works[1], Timeout / 2);
 
         Assert.Same(works[^1], queue.FindNext(limit: 1, Timeout / 2));
         Assert.Same(works[0], queue.FindNext(limit: 1, Timeout));
@@ -99,7 +99,7 @@ public sealed class LaneOrderTests
     public void Large_puts_always_start_in_the_order_of_arrival()
     {
         var (queue, works) = FillQueue(WorkLane.LargePut, firstTimeout: Timeout);
-        queue.RecordExpiry(works[1], Timeout / 2);
+        queue[works[1].Lane].RecordExpiry(works[1], Timeout / 2);
 
         Assert.Same(works[0], queue.FindNext(limit: 1, Timeout / 2));
     }
@@ -110,7 +110,7 @@ public sealed class LaneOrderTests
         var works = Enumerable.Range(0, 10)
             .Select(index => new WaitingWork(lane, () => 1, 0) { Timeout = index == 0 ? firstTimeout : Timeout })
             .ToList();
-        works.ForEach(queue.Enqueue);
+        works.ForEach(work => queue.Enqueue(work, TimeSpan.Zero));
         return (queue, works);
     }
 

@@ -100,7 +100,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
     private void Arrive(EntryNode node)
     {
         var work = new WaitingWork(WorkLane.Small, () => 1, 0) { ArrivedAt = _now, Timeout = WaitTimeout ?? default };
-        node.Queue.Enqueue(work);
+        node.Queue.Enqueue(work, _now);
         if (WaitTimeout is { } timeout)
         {
             Schedule(timeout, () => Expire(node, work));
@@ -117,7 +117,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
         _refusals++;
         if (!KeepsArrivalOrder)
         {
-            node.Queue.RecordExpiry(work, _now);
+            node.Queue[work.Lane].RecordExpiry(work, _now);
         }
 
         StartRequests(node);
@@ -161,8 +161,8 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
             node.Limit.RecordTimeout(startedAt, _now, node.InFlight);
         }
 
-        node.Queue.RecordResponse(WorkLane.Small, startedAt, _now, isSuccess);
-        node.Queue.AddInFlight(WorkLane.Small, -1);
+        node.Queue[WorkLane.Small].RecordResponse(startedAt, _now, isSuccess);
+        node.Queue.Release(WorkLane.Small, 1);
         StartRequests(node);
     }
 
@@ -188,7 +188,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
         public int InFlight => Queue.InFlight;
 
         /// <summary>The requests that wait or are in flight.</summary>
-        public int Requests => InFlight + Queue.CountWaiting(WorkLane.Small);
+        public int Requests => InFlight + Queue[WorkLane.Small].WaitingCount;
 
         public int Successes { get; set; }
     }
