@@ -16,7 +16,10 @@ internal sealed class LaneState(WorkLane kind, int maxWeight = int.MaxValue)
     public void Enqueue(WaitingWork work, TimeSpan now)
     {
         work.Position = _waiting.AddLast(work);
-        DetectStall(now);
+        if (NeedsStallCheck)
+        {
+            _progress.DetectStall(work.Timeout, now);
+        }
     }
 
     /// <summary>Returns false if the work has already left the queue.</summary>
@@ -65,6 +68,7 @@ internal sealed class LaneState(WorkLane kind, int maxWeight = int.MaxValue)
     /// <summary>Records that the work waited for its whole timeout. Large puts and streams keep their order.</summary>
     public void RecordExpiry(WaitingWork work, TimeSpan now)
     {
+        _progress.RecordExpiry(work.Timeout, now);
         if (kind is WorkLane.Small or WorkLane.LargeGet)
         {
             _order.RecordExpiry(work.Timeout, now);
@@ -75,7 +79,7 @@ internal sealed class LaneState(WorkLane kind, int maxWeight = int.MaxValue)
     {
         if (NeedsStallCheck)
         {
-            _progress.DetectStall(now);
+            _progress.DetectStall(_waiting.Min(work => work.Timeout), now);
         }
     }
 }

@@ -8,13 +8,16 @@ namespace DynamoKv.Tests.Live.Overload;
 /// </summary>
 internal sealed class QueueingModel(int nodeCount, ulong seed)
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
+    /// <summary>The default timeout of a request that has started.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
+
     private static readonly TimeSpan FallbackAfter = TimeSpan.FromMilliseconds(300);
 
     private readonly PriorityQueue<Action, (TimeSpan At, long Order)> _events = new();
     private readonly DeterministicRandom _random = new(seed);
     private readonly List<TimeSpan> _latencies = [];
     private readonly List<TimeSpan> _waits = [];
+    private readonly Dictionary<WaitingWork, TimeSpan> _pauses = [];
     private TimeSpan _now, _serverFreeAt;
     private long _eventCount;
     private int _timeouts, _refusals;
@@ -39,6 +42,28 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
     /// <summary>If true, the nodes' queues are never told of an expiry, so they keep the order of arrival.</summary>
     public bool KeepsArrivalOrder { get; init; }
 
+    public WorkLane Lane { get; init; } = WorkLane.Small;
+
+    /// <summary>The weight of each request.</summary>
+    public int Weight { get; init; } = 1;
+
+    /// <summary>
+    /// Sends one request to the first node after a delay. It waits for a paused member without causing work, and
+    /// succeeds if the member resumes within the timeout.
+    /// </summary>
+    public void SendToPausedMember(TimeSpan after, TimeSpan resumesAfter, TimeSpan timeout) => Schedule(after, () =>
+    {
+        _pauses[Arrive(Nodes[0], timeout)] = resumesAfter;
+        StartRequests(Nodes[0]);
+    });
+
+    /// <summary>Sends one ordinary request to the first node after a delay.</summary>
+    public void Send(TimeSpan after) => Schedule(after, () =>
+    {
+        Arrive(Nodes[0], WaitTimeout);
+        StartRequests(Nodes[0]);
+    });
+
     /// <summary>Stops the cluster from finishing any work for a while.</summary>
     public void Pause(double seconds) =>
         _serverFreeAt = (_serverFreeAt > _now ? _serverFreeAt : _now) + TimeSpan.FromSeconds(seconds);
@@ -48,11 +73,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
     {
         for (var at = 0.0; at < seconds; at -= Math.Log(1 - _random.NextDouble()) / rate)
         {
-            Schedule(TimeSpan.FromSeconds(at), () =>
-            {
-                Arrive(Nodes[0]);
-                StartRequests(Nodes[0]);
-            });
+            Send(TimeSpan.FromSeconds(at));
         }
 
         return Run(seconds);
@@ -63,7 +84,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
         foreach (var node in Nodes)
         {
             node.Clients = perNode;
-            while (node.Requests > perNode && node.Queue.FindNext(int.MaxValue, _now) is { } surplus)
+            while (CountRequests(node) > perNode && node.Queue.FindNext(int.MaxValue, _now) is { } surplus)
             {
                 node.Queue.TryRemove(surplus);
             }
@@ -97,14 +118,38 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
             _waits.ElementAtOrDefault(_waits.Count / 2));
     }
 
-    private void Arrive(EntryNode node)
+    private WaitingWork Arrive(EntryNode node, TimeSpan? waitTimeout)
     {
-        var work = new WaitingWork(WorkLane.Small, () => 1, 0) { ArrivedAt = _now, Timeout = WaitTimeout ?? default };
+        var work = new WaitingWork(Lane, () => Weight, 0)
+        {
+            ArrivedAt = _now,
+            Timeout = waitTimeout ?? TimeSpan.MaxValue,
+        };
         node.Queue.Enqueue(work, _now);
-        if (WaitTimeout is { } timeout)
+        if (waitTimeout is { } timeout)
         {
             Schedule(timeout, () => Expire(node, work));
         }
+
+        ScheduleStallCheck(node);
+        return work;
+    }
+
+    private void ScheduleStallCheck(EntryNode node)
+    {
+        if (node.IsStallCheckScheduled || !node.Queue.NeedsStallCheck)
+        {
+            return;
+        }
+
+        node.IsStallCheckScheduled = true;
+        Schedule(WorkLimiter.StallCheckInterval, () =>
+        {
+            node.IsStallCheckScheduled = false;
+            node.Queue.DetectStalls(_now);
+            StartRequests(node);
+            ScheduleStallCheck(node);
+        });
     }
 
     private void Expire(EntryNode node, WaitingWork work)
@@ -125,18 +170,25 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
 
     private void StartRequests(EntryNode node)
     {
-        while (node.Requests < node.Clients)
+        while (CountRequests(node) < node.Clients)
         {
-            Arrive(node);
+            Arrive(node, WaitTimeout);
         }
 
         while (node.Queue.FindNext(IsLimited ? node.Limit.Value : int.MaxValue, _now) is { } work)
         {
             node.Queue.TryRemove(work);
-            node.Queue.RecordStart(WorkLane.Small, 1, _now);
+            node.Queue.RecordStart(Lane, Weight, _now);
             node.Limit.RecordStart(node.InFlight, _now);
             _waits.Add(_now - work.ArrivedAt);
             var startedAt = _now;
+            if (_pauses.Remove(work, out var pause))
+            {
+                var isInTime = pause < work.Timeout;
+                Schedule(isInTime ? pause : work.Timeout, () => End(node, startedAt, isInTime));
+                continue;
+            }
+
             var latency = _random.NextDouble() < LostShare ? TimeSpan.MaxValue : Enqueue() + Delay;
             if (latency > FallbackAfter + Delay && latency < TimeSpan.MaxValue)
             {
@@ -161,10 +213,13 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
             node.Limit.RecordTimeout(startedAt, _now, node.InFlight);
         }
 
-        node.Queue[WorkLane.Small].RecordResponse(startedAt, _now, isSuccess);
-        node.Queue.Release(WorkLane.Small, 1);
+        node.Queue[Lane].RecordResponse(startedAt, _now, isSuccess);
+        node.Queue.Release(Lane, Weight);
         StartRequests(node);
     }
+
+    /// <summary>Counts the requests that wait or are in flight.</summary>
+    private int CountRequests(EntryNode node) => (node.InFlight / Weight) + node.Queue[Lane].WaitingCount;
 
     /// <summary>Adds one request with an exponential service time, and returns the time until it is served.</summary>
     private TimeSpan Enqueue()
@@ -187,8 +242,7 @@ internal sealed class QueueingModel(int nodeCount, ulong seed)
 
         public int InFlight => Queue.InFlight;
 
-        /// <summary>The requests that wait or are in flight.</summary>
-        public int Requests => InFlight + Queue[WorkLane.Small].WaitingCount;
+        public bool IsStallCheckScheduled { get; set; }
 
         public int Successes { get; set; }
     }
