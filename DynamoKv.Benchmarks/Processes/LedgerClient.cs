@@ -72,7 +72,7 @@ public sealed class LedgerClient : IDisposable
         }
         catch (Exception error) when (error is HttpRequestException or SocketException or TaskCanceledException)
         {
-            return new LedgerReply(0, new JsonObject { ["error"] = error.Message });
+            return new LedgerReply(0, new JsonObject { ["error"] = Describe(error) });
         }
     }
 
@@ -90,6 +90,10 @@ public sealed class LedgerClient : IDisposable
             Ledger.RecordUnknown(key, value);
         }
     }
+
+    // The outer exception of HttpClient often says only that the request failed.
+    private static string Describe(Exception error) => $"{error.GetType().Name}: {error.Message}"
+        + (error.InnerException is { } inner ? $" {Describe(inner)}" : "");
 
     private static string BuildPath(string key, string query) => $"/api/v1/data/{Uri.EscapeDataString(key)}{query}";
 }

@@ -24,7 +24,9 @@ internal static class SoakBenchmark
             using var cluster =
                 await RealCluster.StartAsync(NodeCount, folder.FullName, $"--tombstone-grace={GraceSeconds}s");
             writer.WriteLine($"{NodeCount} durable nodes for {minutes} min, grace period {GraceSeconds} s");
-            var problems = await FindProblemsAsync(writer, cluster, minutes);
+            var failures = new FailedRequestLog(Console.Error);
+            var problems = await FindProblemsAsync(writer, cluster, minutes, failures);
+            failures.WriteSummary(writer);
             writer.WriteLine(problems.Count == 0
                 ? "The resources and the latency leveled off, and the ledger is intact."
                 : string.Join('\n', problems));
@@ -36,10 +38,11 @@ internal static class SoakBenchmark
         }
     }
 
-    private static async Task<List<string>> FindProblemsAsync(TextWriter writer, RealCluster cluster, int minutes)
+    private static async Task<List<string>> FindProblemsAsync(
+        TextWriter writer, RealCluster cluster, int minutes, FailedRequestLog failures)
     {
-        using SoakClient sessions = new(cluster, "session"), queue = new(cluster, "queue");
-        using SoakClient documents = new(cluster, "document");
+        using SoakClient sessions = new(cluster, "session", failures), queue = new(cluster, "queue", failures);
+        using SoakClient documents = new(cluster, "document", failures);
         SoakWorkload[] workloads =
             [new SessionWorkload(sessions), new QueueWorkload(queue), new DocumentWorkload(documents)];
         var sampler = new SoakSampler(writer, cluster, [sessions, queue, documents]);
@@ -69,11 +72,11 @@ internal static class SoakBenchmark
         List<string> problems = [.. sampler.FindGrowth()];
         foreach (var client in workloads.Select(workload => workload.Client))
         {
-            var (requests, failures) = (client.Requests, client.Failures);
-            writer.WriteLine($"{client.Name}: {requests:N0} requests, {failures:N0} failed, "
-                + $"{await client.VerifyAllAsync():N0} keys checked at the end, {client.Problems.Count} ledger errors");
+            var keys = await client.VerifyAllAsync();
+            writer.WriteLine($"{client.Name}: {client.Requests:N0} requests, {client.Failures:N0} failed, "
+                + $"{keys:N0} keys checked at the end, {client.Problems.Count} ledger errors");
             problems.AddRange(client.Problems);
-            if (failures > requests * MaxFailureFraction)
+            if (client.Failures > client.Requests * MaxFailureFraction)
             {
                 problems.Add($"More than {MaxFailureFraction:P0} of the {client.Name} requests failed.");
             }

@@ -8,12 +8,13 @@ namespace DynamoKv.Benchmarks.Serving.Soak;
 /// Sends the requests of one soak workload through random nodes, times them, and checks reads against the ledger. It
 /// uses strict quorums, so every read must return the last acknowledged write.
 /// </summary>
-internal sealed class SoakClient(RealCluster cluster, string name) : IDisposable
+internal sealed class SoakClient(RealCluster cluster, string name, FailedRequestLog failures) : IDisposable
 {
     private const string StrictQuorum = "?sloppy=false";
     private const int MaxProblems = 20;
     private const int MaxFinalAttempts = 10;
 
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly LedgerClient _client = new();
     private readonly ConcurrentQueue<TimeSpan> _latencies = new();
     private readonly List<string> _problems = [];
@@ -38,16 +39,16 @@ internal sealed class SoakClient(RealCluster cluster, string name) : IDisposable
     {
         var value = RandomValues.Create(Random, lengths[Random.NextInt32(lengths.Length)]);
         var query = ttl is null ? StrictQuorum : $"{StrictQuorum}&ttl_seconds={ttl.Value.TotalSeconds:0}";
-        return MeasureAsync(node => _client.PutAsync(node, key, value, query, context));
+        return MeasureAsync("put", key, node => _client.PutAsync(node, key, value, query, context));
     }
 
     public Task<LedgerReply> DeleteAsync(string key, string? context) =>
-        MeasureAsync(node => _client.DeleteAsync(node, key, StrictQuorum, context));
+        MeasureAsync("delete", key, node => _client.DeleteAsync(node, key, StrictQuorum, context));
 
     /// <summary>Reads a key, and checks the result unless the key may have expired by then.</summary>
     public async Task<LedgerReply> ReadAsync(string key, Func<bool>? mayHaveExpired = null)
     {
-        var reply = await MeasureAsync(node => _client.GetAsync(node, key, StrictQuorum));
+        var reply = await MeasureAsync("get", key, node => _client.GetAsync(node, key, StrictQuorum));
         if (reply.IsRead && mayHaveExpired?.Invoke() != true && Ledger.FindViolation(key, reply.Values) is { } problem)
         {
             Report(problem);
@@ -101,13 +102,19 @@ internal sealed class SoakClient(RealCluster cluster, string name) : IDisposable
         Report($"The final check could not {action} in {MaxFinalAttempts} attempts.");
     }
 
-    private async Task<LedgerReply> MeasureAsync(Func<RealNode, Task<LedgerReply>> send)
+    private async Task<LedgerReply> MeasureAsync(string operation, string key, Func<RealNode, Task<LedgerReply>> send)
     {
-        var start = Stopwatch.GetTimestamp();
-        var reply = await send(PickNode());
-        _latencies.Enqueue(Stopwatch.GetElapsedTime(start));
+        var (node, sentAt) = (PickNode(), _clock.Elapsed);
+        var reply = await send(node);
+        var latency = _clock.Elapsed - sentAt;
+        _latencies.Enqueue(latency);
         Requests++;
-        Failures += reply.Status is 200 or 300 or 404 ? 0 : 1;
+        if (reply.Status is not (200 or 300 or 404))
+        {
+            Failures++;
+            failures.Add(new FailedRequest(name, operation, key, node.Id, sentAt, latency, reply));
+        }
+
         return reply;
     }
 
