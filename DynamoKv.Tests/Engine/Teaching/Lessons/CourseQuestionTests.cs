@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Tests.Lessons;

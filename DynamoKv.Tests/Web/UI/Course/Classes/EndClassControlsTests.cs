@@ -1,5 +1,4 @@
 using Bunit;
-using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Classes;
 
