@@ -1,6 +1,5 @@
 // Tests that every Lab feature can be used with the keyboard alone.
 using System.Text.RegularExpressions;
-using DynamoKv.Web.UI.Lab.Controls;
 using DynamoKv.Web.UI.Player.Faults;
 using DynamoKv.Web.UI.Player.Navigation;
 using DynamoKv.Web.UI.Views.Log;
