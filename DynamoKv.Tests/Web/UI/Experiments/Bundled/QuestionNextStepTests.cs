@@ -53,11 +53,12 @@ public sealed class QuestionNextStepTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_real_run_refuses_only_simulated_processing_time_and_names_each_such_field(string name) =>
+    public void A_real_run_refuses_only_simulated_processing_time_and_clients_that_follow_a_join(string name) =>
         Assert.All(ReadCells(name).Select(cell => cell.File), file =>
         {
             var impossible = file.Faults.Where(fault => fault.What is PlannedAction.SlowNode)
-                .Select(fault => $"faults.{fault.Id}");
+                .Select(fault => $"faults.{fault.Id}")
+                .Concat(file.Workload is { FollowsMembership: true } ? ["workload.follow_membership"] : []);
 
             Assert.Equal(
                 file.Cluster.Service is null ? impossible : impossible.Prepend("cluster.service"),
