@@ -228,7 +228,8 @@ public sealed class ClusterControlsTests : LabTestBase
         await AdvanceAsync(30);
 
         await UseNodeMenuAsync("Get through C");
-        Page.WaitForAssertion(() => Assert.Matches(@"replaces: via [AC] \| via [AC]$", Assert.Single(Read(".next-put"))));
+        Page.WaitForAssertion(() => Assert.Matches(
+            @"replaces: 2 siblings: \(1\) via [AC]; \(2\) via [AC]$", Assert.Single(Read(".next-put"))));
         await UseNodeMenuAsync("Put through C");
         Page.WaitForAssertion(() => Assert.Empty(Page.FindAll(".next-put")));
         await UseNodeMenuAsync("Get through C");
