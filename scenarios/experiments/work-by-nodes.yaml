@@ -4,7 +4,7 @@ dynamokv: 1
 name: work-by-nodes
 title: Message count by cluster size
 summary: "Measures the number of messages per operation and the background traffic per node in clusters of 3 to 300 nodes."
-explanation: "A request involves only its key's replicas, and each node gossips with a fixed number of peers. The messages per operation therefore level off, and so does the number of background messages per node. Their size grows, because gossip lists every member. Section 6.6 of the paper names this as the limit on the size of a cluster."
+explanation: "Messages per operation and background messages per node level off, because a request involves only its key's replicas, and a node gossips with a fixed number of peers. Each gossip message grows with the membership, which the paper names as the limit on a cluster's size."
 until: 10s
 settle: 0
 network:
