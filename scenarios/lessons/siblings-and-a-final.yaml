@@ -252,7 +252,7 @@ steps:
     views: [ring]
     shows: { key: "cart:you" }
     text: |
-      In this solution, D and E acknowledged `eggs` for `cart:you`. A later read on the other side of the partition still returned `milk`.
+      In the riddle, one side of the partition acknowledged `eggs`. A later read on the other side still returned `milk`, as in the first timeline.
 
       That violates *linearizability*: the guarantee that a store behaves like a single copy, so that every read reflects all writes that completed before it began.
     picture: { shows: ["must return eggs", "either value"] }
