@@ -4,7 +4,7 @@ dynamokv: 1
 name: a-node-joins
 title: A node joins under load
 summary: Compare transfer rates
-explanation: "Transferred keys compete with requests on F, and with W = 3, a write waits for its slowest replica. A slower transfer protects writes, but clients wait longer to use F."
+explanation: "Transferred keys compete with requests on F, and with W = 3, a write waits for its slowest replica. A slower transfer protects writes, but takes longer."
 theme: experiments
 until: 30s
 settle: 60s
