@@ -76,7 +76,8 @@ internal sealed class TagExample(InterceptingServer server, Func<string, string,
 
         await AddTagAsync(Key, "dune");
 
-        Assert.Equal(expiries.Max()!.Value, Assert.Single(await ReadExpiriesAsync())!.Value, tolerance: 0.001);
+        // The server converts the expiry to a TTL when it parses the request, shortly before the put starts.
+        Assert.Equal(expiries.Max()!.Value, Assert.Single(await ReadExpiriesAsync())!.Value, tolerance: 0.02);
 
         await server.PutAsync(KeyPath + "?w=3", new { value = """["forever"]""", context });
         await AddTagAsync(Key, "dune");
