@@ -93,6 +93,7 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
     }
 
     [Fact]
+    [Limit("Keys listed per dry run of an import")]
     public async Task A_dry_run_lists_more_keys_than_fit_in_one_response()
     {
         const int Count = ImportTarget.MaxListedChanges + 5;
