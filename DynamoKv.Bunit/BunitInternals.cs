@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Components;
 namespace DynamoKv.Bunit;
 
 /// <summary>The only code that uses private members of bUnit.</summary>
-/// <remarks>bUnit's renderer is sealed and creates its own dispatcher, so there is no public way to replace it.</remarks>
+/// <remarks>bUnit's renderer is sealed and creates its own dispatcher, so the public API cannot replace it.</remarks>
 internal sealed class BunitInternals
 {
     private readonly FieldInfo _dispatcher;

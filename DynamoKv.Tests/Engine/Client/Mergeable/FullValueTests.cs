@@ -30,7 +30,7 @@ public sealed class FullValueTests
     });
 
     [Fact]
-    public Task A_set_with_large_elements_is_told_to_remove_data() => Simulate.RunAsync(async world =>
+    public Task A_full_set_of_large_elements_advises_removing_data() => Simulate.RunAsync(async world =>
     {
         var error = await Assert.ThrowsAsync<DynamoKvException>(
             () => new SharedSet(world.Client("web"), "cart").AddAsync(new string('x', 1 << 20), NoToken));

@@ -27,7 +27,7 @@ public sealed record ClassPrediction(int Number, PredictionDefinition Definition
     /// <summary>True if the answer is revealed, but the presentation may still contradict it.</summary>
     public bool AwaitsOutcome => State == PredictionState.Revealed && Definition.HasDemonstration && !IsDemonstrated;
 
-    /// <summary>True if the votes count toward the students' totals. A skipped question counts for nobody.</summary>
+    /// <summary>True if the votes count toward the students' totals. A skipped question does not count.</summary>
     public bool IsScored =>
         State == PredictionState.Revealed && Definition.CorrectOption is not null && !Answers.IsEmpty;
 

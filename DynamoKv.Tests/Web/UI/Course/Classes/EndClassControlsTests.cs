@@ -35,7 +35,7 @@ public sealed class EndClassControlsTests : ClassroomPageTestBase
     }
 
     [Fact]
-    public void A_revealed_vote_that_nobody_answered_is_not_scored()
+    public void A_revealed_vote_without_answers_is_not_scored()
     {
         var state = StartClassWithVotes().State.RevealPredictions([1, 2, 3]).State;
 
