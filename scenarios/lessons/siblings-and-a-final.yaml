@@ -250,7 +250,6 @@ steps:
     title: "Linearizability"
     figure: linearizability
     views: [ring]
-    shows: { key: "cart:you" }
     text: |
       In the riddle, one side of the partition acknowledged `eggs`. A later read on the other side still returned `milk`, as in the first timeline.
 
