@@ -41,7 +41,7 @@ internal sealed class PageScripts(SimulatedBrowser browser)
             case "keep" or "keepAs" when call.GetText(0) is { } name && call.GetText(1) is { } text:
                 browser.LocalStorage[name] = text;
                 return call.Result == JSCallResultType.Default ? "true" : null;
-            case "focusOn" or "beginAt" or "bring":
+            case "focusOn" or "focusWhenRendered" or "beginAt" or "bring":
                 return "true";
             case "readKept":
                 return JsonSerializer.Serialize(browser.LocalStorage.GetValueOrDefault(call.GetText(0)!));

@@ -237,7 +237,7 @@ public sealed partial class LabPage : IAsyncDisposable
     {
         _drawerTab = Workspace.Faults.IsSupported ? DrawerTab.Faults : _drawerTab;
         StateHasChanged();
-        await Workspace.Focus.FocusAsync(fieldId);
+        await Workspace.Focus.FocusWhenRenderedAsync(fieldId);
     }
 
     private string BuildUrl(long? eventNumber) =>

@@ -1,6 +1,8 @@
 // Tests the Lab when the browser cannot keep up with the server's updates.
 using System.Text.RegularExpressions;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.UI.Player.Faults;
+using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser.Lab;
 
@@ -30,6 +32,28 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
         Assert.InRange(proxy.HeldRenderBatchCount, 1, 2);
         proxy.Release();
         await page.WaitForFunctionAsync(HasReachedEventScript, latestEvent);
+        watched.AssertNoErrors();
+    }
+
+    [Fact]
+    public async Task The_fault_panel_takes_the_focus_even_if_its_render_is_delayed()
+    {
+        var run = fixture.Runs.Create(seed: 12);
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
+        var page = watched.Page;
+        var proxy = new PausableWebSocketProxy();
+        await page.RouteWebSocketAsync(new Regex("/_blazor"), proxy.Attach);
+        await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=log");
+        proxy.Hold();
+        await Eventually.AssertAsync(
+            () => Task.FromResult(proxy.HeldRenderBatchCount == 2), "the server has stopped rendering");
+
+        var focusing = proxy.HoldFromAsync(FaultPanel.PartitionFieldId);
+        await page.Keyboard.PressAsync("p");
+        await focusing;
+        proxy.Release();
+
+        await Expect(page.Locator("#" + FaultPanel.PartitionFieldId)).ToBeFocusedAsync();
         watched.AssertNoErrors();
     }
 

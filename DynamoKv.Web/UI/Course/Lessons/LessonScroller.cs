@@ -11,7 +11,8 @@ internal sealed class LessonScroller(PageFocus focus)
 
     public void ShowFeedbackAfterRender() => _pendingScroll = () => focus.ScrollIntoViewAsync(LessonPane.FeedbackId);
 
-    public void FocusFeedbackAfterRender() => _pendingScroll = () => focus.FocusAsync(LessonPane.FeedbackId);
+    public void FocusFeedbackAfterRender() =>
+        _pendingScroll = () => focus.FocusWhenRenderedAsync(LessonPane.FeedbackId);
 
     /// <summary>Performs the most recently scheduled scroll. The page calls this method after each render.</summary>
     public Task FlushAsync()

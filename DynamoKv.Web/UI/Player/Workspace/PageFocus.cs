@@ -7,6 +7,9 @@ internal sealed class PageFocus(BrowserScript script)
 {
     public Task<bool> FocusAsync(string id) => CallAsync("focusOn", id);
 
+    /// <summary>Focuses an element that a pending render adds to the page.</summary>
+    public Task<bool> FocusWhenRenderedAsync(string id) => CallAsync("focusWhenRendered", id);
+
     public Task<bool> ScrollToTopAndFocusAsync(string id) => CallAsync("beginAt", id);
 
     public Task<bool> ScrollIntoViewAsync(string id) => CallAsync("bring", id);

@@ -52,6 +52,18 @@ export function focusOn(id) {
   return element !== null;
 }
 
+// The server delays a render while the browser is behind, so this call can arrive before the element does.
+// The wait ends early if the user moves the focus.
+export function focusWhenRendered(id) {
+  if (focusOn(id)) return true;
+  const observer = new MutationObserver(() => {
+    if (focusOn(id)) observer.disconnect();
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
+  addEventListener('focusin', () => observer.disconnect(), { once: true });
+  return true;
+}
+
 // Scrolls to the top of the page and focuses the element, so that the user sees new content from its start.
 export function beginAt(id) {
   scrollTo(0, 0);
