@@ -30,6 +30,11 @@ internal static class CaptionFormat
     public static string FormatValue(Sibling sibling) =>
         sibling.IsTombstone ? CaptionTemplates.DeletedValue : FormatValue(sibling.Value, sibling.ContentType);
 
+    /// <summary>Counts several siblings, so that a screen reader does not read them as one value.</summary>
+    public static string FormatSiblings(IReadOnlyList<Sibling> siblings) => siblings is [var only]
+        ? FormatValue(only)
+        : FillTemplate(CaptionTemplates.CountedSiblings, siblings.Count, JoinWithAnd(siblings.Select(FormatValue)));
+
     public static string FormatValue(WriteContent content) => FormatValue(content.Value, content.ContentType);
 
     /// <summary>Returns the versions of a key in a node's write buffer or on its disk.</summary>

@@ -23,6 +23,7 @@ internal static class CaptionTemplates
     public const string ReplicaResponded = "{0} responds{3} ({1} so far, {2} required).";
     public const string ReplicaRespondedLate = "{0} responds{2}, but {1} too late to count toward the quorum.";
     public const string ReplicaRespondedAtCompletion = "{0} responds{1} just as the request ends.";
+    public const string CountedSiblings = "the {0} siblings {1}";
     public const string NoValueSuffix = " that it has no value";
     public const string ReplicaCannotServe = "{0} cannot serve the request. The coordinator still has {1} of {2} required responses.";
     public const string ReadSucceeded = "The client reads {0} and gets {1}.";

@@ -98,8 +98,8 @@ public static class Narration
     private static string FormatReadRepair(LogEntry entry, TraceEvent.VersionsStored traceEvent, ClusterSnapshot before)
     {
         var known = GetVersionsOnNode(before, entry.Node!.Value, traceEvent.Key).Siblings.Select(version => version.Dot).ToHashSet();
-        var missed = traceEvent.Versions.Siblings.Where(version => !known.Contains(version.Dot)).Select(FormatValue).ToArray();
-        return missed.Length == 0 ? FillTemplate(ReadRepaired, entry.Node, traceEvent.Key) : FillTemplate(ReadRepairedWithValues, entry.Node, JoinWithAnd(missed));
+        var missed = traceEvent.Versions.Siblings.Where(version => !known.Contains(version.Dot)).ToArray();
+        return missed.Length == 0 ? FillTemplate(ReadRepaired, entry.Node, traceEvent.Key) : FillTemplate(ReadRepairedWithValues, entry.Node, FormatSiblings(missed));
     }
 
     /// <summary>A caption before the event number and timestamp are added.</summary>

@@ -44,7 +44,7 @@ internal static class ReplicaResponseNarration
             : before.LastDelivered is { Message: Message.ReplicaGetAnswered response, Sender: var sender }
                 && (response.Operation, sender) == (counted.Operation, counted.Replica) ? response.Versions
             : null;
-        return versions is null ? "" : versions.IsEmpty ? NoValueSuffix : " with " + JoinWithAnd(versions.Siblings.Select(FormatValue));
+        return versions is null ? "" : versions.IsEmpty ? NoValueSuffix : " with " + FormatSiblings(versions.Siblings);
     }
 
     /// <summary>Returns the coordinator's own versions, or null if the snapshot cannot determine them.</summary>
