@@ -1,10 +1,15 @@
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Requests;
+using DynamoKv.Engine.Node;
 using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Engine.Node.Writes;
+using DynamoKv.Web.Live.Members;
+using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Tests.Browser;
 
-/// <summary>The errors of failed gets and puts as the engine words them, with their troubleshooting sections.</summary>
+/// <summary>The errors of failed gets and puts as the server words them, with their troubleshooting sections.</summary>
 internal static class RequestErrorSamples
 {
     private const string TimesOut = "a-get-or-put-times-out";
@@ -23,6 +28,7 @@ internal static class RequestErrorSamples
         .. GetTimeouts().Select(error => (error, TimesOut)),
         .. GetMissedQuorums().Select(response => (Describe(response), TooFewReplicas)),
         .. GetRefusals().Select(response => (Describe(response), Refused)),
+        .. GetHostRefusals().Select(error => (error, Refused)),
         (PreconditionMessages.ForHeaders.StaleTag, Refused),
     ];
 
@@ -59,7 +65,21 @@ internal static class RequestErrorSamples
         Refuse(RejectionText.EncodeRingMismatch(A, B)),
         Refuse(Coordinator.ForeignContextMessage),
         Refuse(WriteCoordinator.KeyMovedMessage),
+        Refuse((NodeOptions.AllFeatures with { Handoff = null })
+            .ValidateRequest(NodeOptions.AllFeatures.Quorum, new RequestOptions(IsSloppy: true))!),
     ];
+
+    private static IEnumerable<string> GetHostRefusals()
+    {
+        var inbox = new NodeInbox(A, new NodeHostOptions(), TimeProvider.System);
+        yield return inbox.CreateRejection().Message;
+        inbox.UnavailableReason = null;
+        yield return inbox.CreateRejection().Message;
+        inbox.BeginStop();
+        yield return inbox.CreateRejection().Message;
+        yield return WorkLimiter.QueueFullMessage;
+        yield return RemoteMemberClient.FormatQueueFull(B);
+    }
 
     private static ClientResponse.QuorumMissed Miss(OperationKind kind, Participation replicas) =>
         new(default, A, replicas, kind, MayBeSeen: false);

@@ -26,6 +26,10 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
     // One row can hold a hundred large siblings, which take seconds to send.
     private TimeSpan RowTimeout => _mayHaveLargeRows ? options.CommandTimeout : options.RequestTimeout;
 
+    public static string FormatQueueFull(NodeId node) =>
+        $"The request was rejected because too many requests are waiting to be forwarded to {node} "
+        + $"(the limit is {MaxConcurrentRequests} at a time). Send it directly to {node}.";
+
     public async Task<MemberReport> GetReportAsync(CancellationToken cancellation)
     {
         var report = await SendRequestAsync<EmptyPeerRequest, MemberReport>(
@@ -100,9 +104,7 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new NodeBusyException(
-                $"The request was rejected because too many requests are waiting to be forwarded to {node} "
-                + $"(the limit is {MaxConcurrentRequests} at a time). Send it directly to {node}.");
+            throw new NodeBusyException(FormatQueueFull(node));
         }
     }
 

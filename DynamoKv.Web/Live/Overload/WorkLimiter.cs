@@ -40,6 +40,10 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
     /// <summary>The total size of the large puts that may wait.</summary>
     public const int MaxQueuedBytes = 256 << 20;
 
+    public static readonly string QueueFullMessage =
+        $"The value was not written because {MaxQueuedBytes >> 20} MiB of large values are already queued for this "
+        + "node. Retry in a moment.";
+
     /// <summary>How long the status reports a refusal.</summary>
     public static readonly TimeSpan RefusalMemory = TimeSpan.FromSeconds(10);
 
@@ -188,9 +192,7 @@ internal sealed class WorkLimiter(WorkBounds bounds, TimeProvider time)
             if (_queue.QueuedBytes + work.Bytes > MaxQueuedBytes)
             {
                 CountRefusal();
-                throw new NodeBusyException(
-                    $"The value was not written because {MaxQueuedBytes >> 20} MiB of large values are already queued "
-                    + "for this node. Retry in a moment.");
+                throw new NodeBusyException(QueueFullMessage);
             }
 
             var hasTimeout = work.Lane is WorkLane.Small or WorkLane.LargeGet;
