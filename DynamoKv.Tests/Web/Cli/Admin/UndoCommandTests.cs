@@ -67,7 +67,7 @@ public sealed class UndoCommandTests : IAsyncLifetime
         var dry = await RestoreAsync([.. period, "--dry-run", "--prefix", "sh"]);
 
         Assert.Matches("^20[-0-9]+T[0-9:.]+Z +overwritten +\"shelf\"\\s+1 row would be imported", dry.Output);
-        Assert.Contains("whoever made it", dry.Errors, StringComparison.Ordinal);
+        Assert.Contains("including those of other clients", dry.Errors, StringComparison.Ordinal);
     }
 
     [Fact]

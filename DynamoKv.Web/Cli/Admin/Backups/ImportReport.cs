@@ -19,7 +19,7 @@ internal sealed class ImportReport(AdminCommandContext call, string noun)
     /// <summary>States the period before the import starts, so that an interrupted command can be repeated.</summary>
     public Task PrintPeriodAsync(UndoPeriod? period) => call.WarnAsync(period is not { Until: { } until } ? null
         : $"The period is from {UndoPeriod.FormatTime(period.From)} until {UndoPeriod.FormatTime(until)}. Every "
-            + $"change in the period {(IsDryRun ? "would be" : "is")} undone, whoever made it."
+            + $"change in the period {(IsDryRun ? "would be" : "is")} undone, including those of other clients."
             + (call.HasOption("changed-until")
                 ? ""
                 : $" To use the same period again, add --changed-until {UndoPeriod.FormatTime(until)}."));
