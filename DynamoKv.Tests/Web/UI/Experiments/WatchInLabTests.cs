@@ -64,6 +64,19 @@ public sealed class WatchInLabTests : ComponentTestBase
         Assert.Equal(slowest.DoneBy!.Operation, address.Selection.Operation.ToString());
     }
 
+    [Theory]
+    [InlineData("by_node_failed_replica_requests")]
+    [InlineData("by_node_replica_response_ms")]
+    public async Task The_responses_of_a_replica_select_a_failed_request(string metric)
+    {
+        var address = await OpenAsync(CreateCell(w: 3), metric);
+
+        var request = Simulate(CreateCell(w: 3)).Rows
+            .Single(row => row.Operation == address.Selection.Operation.ToString());
+        Assert.False(request.IsOk);
+        Assert.InRange(request.IntendedAt.SinceStart, From.SinceStart, Until.SinceStart);
+    }
+
     [Fact]
     public async Task Stale_reads_select_a_stale_read()
     {
