@@ -83,7 +83,7 @@ internal static class TruncatedClockFigure
     private static void PaintRead(FigureCanvas canvas, SiblingSet read)
     {
         canvas.Drawing.Rect(new Bounds(2, 172, 336, 46), "soft", 6);
-        canvas.Drawing.Text(new(10, 184), FigureText.NeitherCovers, PictureFont.SmallBold);
+        canvas.Drawing.Text(new(10, 184), FigureText.NeitherDescends, PictureFont.SmallBold);
         var end = canvas.Drawing.Text(new(10, 204), FigureText.ReadReturns, PictureFont.SmallBold);
         foreach (var (index, sibling) in read.Siblings.Index())
         {
