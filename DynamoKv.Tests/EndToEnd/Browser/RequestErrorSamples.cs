@@ -1,7 +1,6 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Hosting.Requests;
-using DynamoKv.Engine.Node;
 using DynamoKv.Engine.Node.Coordination;
 using DynamoKv.Engine.Node.Writes;
 using DynamoKv.Web.Live.Members;
