@@ -11,8 +11,6 @@ internal sealed class CpuPerOperationBenchmark(TextWriter writer, ServeOptions o
 
     public static IReadOnlyList<ClusterLoad> Loads { get; } = [ClusterLoads.Puts, ClusterLoads.Gets];
 
-    private int Connections => options.Connections ?? DefaultConnections;
-
     public async Task RunAsync(string folder)
     {
         writer.WriteLine();
@@ -22,11 +20,12 @@ internal sealed class CpuPerOperationBenchmark(TextWriter writer, ServeOptions o
             return;
         }
 
-        writer.WriteLine($"Durable nodes, {Connections} connections spread over all nodes. "
+        writer.WriteLine("Durable nodes, with the connections spread over all of them. "
             + "Costs are per successful operation, summed over the nodes.");
         writer.WriteLine();
-        writer.WriteLine("| Nodes | Workload | Successful/s | Median CPU time (range) | Commits | Messages | Failed |");
-        writer.WriteLine("|---|---|---|---|---|---|---|");
+        writer.WriteLine(
+            "| Nodes | Connections | Workload | Successful/s | Median CPU time (range) | Commits | Messages | Failed |");
+        writer.WriteLine("|---|---|---|---|---|---|---|---|");
         foreach (var size in options.ClusterSizes)
         {
             using var cluster = await RealCluster.StartAsync(size, Path.Combine(folder, $"cpu-{size}"));
@@ -39,24 +38,26 @@ internal sealed class CpuPerOperationBenchmark(TextWriter writer, ServeOptions o
 
     private async Task MeasureAsync(RealCluster cluster, ClusterLoad load)
     {
+        var connections = (options.ConnectionsPerNode * cluster.Nodes.Count)
+            ?? options.Connections ?? DefaultConnections;
         var generator = new ClusterLoadGenerator(cluster, load);
         await load.PrepareAsync(cluster);
         await warmUp.RunAsync(
             $"{cluster.Nodes.Count} nodes", load.Name, cluster.Nodes,
-            duration => generator.RunAsync(Connections, duration));
+            duration => generator.RunAsync(connections, duration));
         var before = await ClusterMetrics.ScrapeAsync(cluster);
         var (total, seconds, costs) = (default(OutcomeCounts), 0.0, new List<double>());
         for (var round = 0; round < options.Rounds; round++)
         {
             var getUsage = ProcessCpuUsage.StartMeasuring([.. cluster.Nodes.Select(node => node.ProcessId)]);
-            var result = await generator.RunAsync(Connections, options.RoundDuration);
+            var result = await generator.RunAsync(connections, options.RoundDuration);
             costs.Add(1e6 * getUsage().CpuSeconds / result.Counts.Succeeded);
             (total, seconds) = (total.Add(result.Counts), seconds + result.Round.DurationSeconds);
         }
 
         var rise = (await ClusterMetrics.ScrapeAsync(cluster)).Since(before);
         var messages = rise["dynamokv_transport_messages_total"] / 2; // The sender and the receiver both count one.
-        writer.WriteLine($"| {cluster.Nodes.Count} | {load.Name} | {total.Succeeded / seconds:N0} "
+        writer.WriteLine($"| {cluster.Nodes.Count} | {connections} | {load.Name} | {total.Succeeded / seconds:N0} "
             + $"| {PairedRounds.GetMedian(costs):0} us ({costs.Min():0} to {costs.Max():0}) "
             + $"| {rise["dynamokv_commit_duration_seconds_count"] / total.Succeeded:0.00} "
             + $"| {messages / total.Succeeded:0.00} | {total.Failed:N0} |");

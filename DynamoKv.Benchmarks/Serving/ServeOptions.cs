@@ -43,6 +43,7 @@ public sealed record ServeOptions
           --cores A,B      Cores that the nodes share in overload: 1, 2 or both (default: 2,1)
           --connections N  Connections at 1x for overload (default: found by doubling), and in total for cpu
                            (default: {CpuPerOperationBenchmark.DefaultConnections})
+          --per-node N     Connections per node for cpu, instead of --connections
           --chart FILE     Writes an SVG chart of overload, for the fewest cores measured
           --nodes A,B      Cluster sizes for cpu (default: 3,5,9)
           --minutes N      Duration of soak, which checks that resources level off (default: {DefaultSoakMinutes})
@@ -73,6 +74,9 @@ public sealed record ServeOptions
 
     /// <summary>The number of connections for overload at 1x and for cpu, or null for each part's default.</summary>
     public int? Connections { get; private init; }
+
+    /// <summary>The number of connections to each node for cpu, or null to use a total.</summary>
+    public int? ConnectionsPerNode { get; private init; }
 
     public string? ChartPath { get; private init; }
 
@@ -108,6 +112,7 @@ public sealed record ServeOptions
         options.RequirePart(arguments, "--keys", "large", "size", "expiry");
         options.RequirePart(arguments, "--workloads", "large", "size", "overload", "cpu");
         options.RequirePart(arguments, "--connections", "overload", "cpu");
+        options.RequirePart(arguments, "--per-node", "cpu");
         options.RequirePart(arguments, "--cores", "overload");
         options.RequirePart(arguments, "--chart", "overload");
         options.RequirePart(arguments, "--nodes", "cpu");
@@ -145,6 +150,7 @@ public sealed record ServeOptions
             "--against" => this with { Baselines = [.. TakeList().Where(name => name != "none")] },
             "--cores" => this with { Cores = [.. TakeList().SelectMany(ParseCores).Distinct()] },
             "--connections" => this with { Connections = TakeNumber(1, SaturationSearch.MaxConnections) },
+            "--per-node" => this with { ConnectionsPerNode = TakeNumber(1, SaturationSearch.MaxConnections) },
             "--minutes" => this with { SoakMinutes = TakeNumber(1, MaxSoakMinutes) },
             "--chart" => this with { ChartPath = TakeValue() },
             "--nodes" => this with
@@ -191,6 +197,8 @@ public sealed record ServeOptions
                 ? $"--against {store} applies only to large."
             : !hasCurves && (ChartPath is not null || Connections is not null)
                 ? "--chart and --connections do not apply to the ledger. Add another workload."
+            : Connections is not null && ConnectionsPerNode is not null
+                ? "Specify either --connections or --per-node, not both."
             : ChartPath is not null && OtherBuilds.Count > 1 ? "--chart can show only one other build."
             : null;
     }

@@ -53,6 +53,9 @@ public sealed class ServeOptionsTests
     public void Cluster_sizes_keep_their_order() => Assert.Equal([9, 3], Parse("cpu --nodes 9,3").ClusterSizes);
 
     [Fact]
+    public void Connections_can_be_set_per_node() => Assert.Equal(240, Parse("cpu --per-node 240").ConnectionsPerNode);
+
+    [Fact]
     public void A_part_without_a_selected_workload_is_skipped() =>
         Assert.Equal(["overload"], Parse("large overload cpu --workloads ledger").Parts);
 
@@ -80,6 +83,8 @@ public sealed class ServeOptionsTests
     [InlineData("size --against etcd", "--against applies only to large")]
     [InlineData("trouble --against etcd", "--against etcd applies only to large")]
     [InlineData("cpu --workloads batches", "Unknown workload 'batches'")]
+    [InlineData("cpu --connections 90 --per-node 240", "not both")]
+    [InlineData("overload --per-node 240", "--per-node applies only to cpu")]
     [InlineData("cpu --nodes 2", "--nodes requires a whole number")]
     [InlineData("cpu --chart load.svg", "--chart applies only to overload")]
     [InlineData("overload --cores 3", "--cores requires a whole number")]
