@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace DynamoKv.Tests.Browser.Lab;
@@ -25,10 +26,16 @@ internal sealed class PausableWebSocketProxy
         }
     }
 
-    public void Attach(IWebSocketRoute page)
+    /// <summary>Intercepts the Blazor connection of the page's next navigation.</summary>
+    public static async Task<PausableWebSocketProxy> AttachAsync(IPage page)
     {
-        _pageRoute = page;
-        page.ConnectToServer().OnMessage(HandleServerFrame);
+        var proxy = new PausableWebSocketProxy();
+        await page.RouteWebSocketAsync(new Regex("/_blazor"), route =>
+        {
+            proxy._pageRoute = route;
+            route.ConnectToServer().OnMessage(proxy.HandleServerFrame);
+        });
+        return proxy;
     }
 
     public void Hold()

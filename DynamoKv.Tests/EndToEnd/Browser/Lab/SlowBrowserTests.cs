@@ -1,5 +1,4 @@
 // Tests the Lab when the browser cannot keep up with the server's updates.
-using System.Text.RegularExpressions;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Player.Faults;
 using static Microsoft.Playwright.Assertions;
@@ -18,8 +17,7 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
         var run = fixture.Runs.Create(seed: 12);
         await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
         var page = watched.Page;
-        var proxy = new PausableWebSocketProxy();
-        await page.RouteWebSocketAsync(new Regex("/_blazor"), proxy.Attach);
+        var proxy = await PausableWebSocketProxy.AttachAsync(page);
         // Use the log view, because the ring view has its own backpressure.
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=log");
         await HomePageDriver.ExpectOtherEventAsync(page, 0);
@@ -41,8 +39,7 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
         var run = fixture.Runs.Create(seed: 12);
         await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
         var page = watched.Page;
-        var proxy = new PausableWebSocketProxy();
-        await page.RouteWebSocketAsync(new Regex("/_blazor"), proxy.Attach);
+        var proxy = await PausableWebSocketProxy.AttachAsync(page);
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?v=log");
         proxy.Hold();
         await Eventually.AssertAsync(
@@ -63,8 +60,7 @@ public sealed class SlowBrowserTests(BrowserFixture fixture) : BrowserTest
         var run = LabPageDriver.CreateRun(fixture);
         await using var watched = await MonitoredBrowserPage.CreateAsync(fixture);
         var page = watched.Page;
-        var proxy = new PausableWebSocketProxy();
-        await page.RouteWebSocketAsync(new Regex("/_blazor"), proxy.Attach);
+        var proxy = await PausableWebSocketProxy.AttachAsync(page);
         await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?e={run.LastEvent / 2}&v=log");
 
         var starting = proxy.HoldFromAsync("__dotNetObject");
