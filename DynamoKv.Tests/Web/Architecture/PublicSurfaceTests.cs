@@ -1,11 +1,12 @@
 namespace DynamoKv.Tests.Architecture;
 
-/// <summary>Checks that code written against the released engine and client APIs still compiles.</summary>
+/// <summary>Checks that code written against the released APIs of the packages still compiles.</summary>
 public sealed class PublicSurfaceTests
 {
     [Theory]
     [InlineData("engine", typeof(HashRing))]
     [InlineData("client", typeof(DynamoKv.Client.IDynamoKvClient))]
+    [InlineData("bunit", typeof(DynamoKv.Bunit.SimulatedWorldExtensions))]
     public void Released_public_API_has_no_breaking_changes(string package, Type member) =>
         ProblemAssert.None(PublicSurface.FindBreakingChanges(
             File.ReadLines(Repository.GetPath($"DynamoKv.Tests/Web/Architecture/released-{package}.txt")),

@@ -145,4 +145,18 @@ public sealed class ReleasedArchiveTests
             [NodeSpanKind.Fault, NodeSpanKind.Down, NodeSpanKind.Absent],
             run.Tracks.SelectMany(track => track.Spans ?? []).Select(span => span.Kind).Distinct().Order()));
     }
+
+    [Fact]
+    public void Reads_the_replica_failures_and_response_times_written_by_a_released_version()
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack("3fc690d13", "archive.db", folder.Path);
+        var released = File.ReadAllText(ReleasedFiles.Unpack("3fc690d13", "nodes.csv", folder.Path));
+        using var archive = ArchiveDatabase.Open(folder.Path);
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
+
+        var cell = Assert.Single(scheduler.GetResults(scheduler.Find(2)!)!.Cells);
+
+        Assert.Equal(released, NodesCsv.Format([("by-node", [cell.Report])]));
+    }
 }

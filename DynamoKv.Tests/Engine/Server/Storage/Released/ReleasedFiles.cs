@@ -22,7 +22,10 @@ namespace DynamoKv.Tests.Storage.Released;
 /// <c>figure-three</c>, the experiment <c>figure-3</c>, a second experiment that loses puts and deletes under two
 /// overlapping faults, and a class whose downloaded results are <c>class.csv</c>. The second experiment also needs a
 /// rate change, a crash without a duration, a refused command, a fault that never starts and a join. It sets
-/// <c>cluster.service</c> and <c>retry.policy</c>, and <c>nodes.csv</c> is from a run of the same file.</item>
+/// <c>cluster.service</c>, <c>retry.policy</c> and <c>follow_membership</c>, and <c>nodes.csv</c> is from a run of the
+/// same file.</item>
+/// <item><c>cache.jsonl</c>, with the key, content type and Base64 value of entries that <c>DynamoKvCache</c> stored.
+/// <c>ReleasedCacheTests</c> lists the calls.</item>
 /// <item><c>recording.jsonl</c> from a real run with one passing assertion, in which the clock of node B is 250 ms
 /// behind.</item>
 /// <item>An <c>assignment.yaml</c> with every kind of item, a <c>submission.yaml</c>, and their
@@ -33,7 +36,7 @@ namespace DynamoKv.Tests.Storage.Released;
 /// </remarks>
 internal static class ReleasedFiles
 {
-    private const string QuickTierCommit = "dc5180256";
+    private const string QuickTierCommit = "3fc690d13";
 
     private static readonly string Folder = Repository.GetPath("DynamoKv.Tests/Engine/Server/Storage/Released");
 

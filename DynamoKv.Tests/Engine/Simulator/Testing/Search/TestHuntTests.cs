@@ -82,6 +82,20 @@ public sealed class TestHuntTests : IDisposable
         await Simulate.ReplayAsync(failure.Case, HuntedPrograms.UnionCart, _folder.Path);
     }
 
+    [Fact]
+    public async Task A_case_printed_by_a_released_version_replays_the_same_run()
+    {
+        const string Case = "v1.WYLGZGNkTszLY2JkECxOTU2xUjC2NDE0MTMzMjbkAgA"; // From commit 3fc690d13.
+
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(
+            () => Simulate.ReplayAsync(Case, HuntedPrograms.RetriedCounter, _folder.Path));
+
+        Assert.Equal(1, failure.FaultCount);
+        Assert.Matches(@"0\.002 s +ann writes 1 to 'visits' via D, but the network loses the response", failure.Story);
+        Assert.Matches(@"0\.108 s +ann writes 2 to 'visits' via A", failure.Story);
+        Assert.Matches(@"1\.390 s +ann reads 'visits' via B and gets 2", failure.Story);
+    }
+
     [Slow]
     [Fact]
     public async Task Concurrent_hunts_report_the_same_failure()
