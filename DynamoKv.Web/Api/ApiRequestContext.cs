@@ -2,10 +2,12 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Data;
+using DynamoKv.Web.Api.TestClusters;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Api;
 
@@ -63,7 +65,12 @@ internal sealed class ApiRequestContext
         + "use the run name from the response.");
 
     /// <summary>The data client, which uses the node named by the "via" parameter, if specified.</summary>
-    public IDataClient Client => _client ??= Session.GetClient(GetViaNode());
+    public IDataClient Client => _client ??= TestCluster is { } cluster
+        ? new TestClusterConnection(Http, Session, cluster, GetViaNode())
+        : Session.GetClient(GetViaNode());
+
+    /// <summary>The test cluster that the request targets, or null for any other run.</summary>
+    public TestClusterSession? TestCluster => (_session as SimulationSession)?.TestCluster;
 
     /// <summary>
     /// The node from which a stream takes the capacity for its lines. Null for a remote member or a simulated run,
@@ -110,6 +117,11 @@ internal sealed class ApiRequestContext
         if (call.StoredRun is not null && route?.GetMetadata<SupportsStoredRuns>() is not null)
         {
             return call;
+        }
+
+        if (call.TestCluster is { } cluster)
+        {
+            TestClusterConnection.WatchResponse(http, cluster);
         }
 
         if (route?.GetMetadata<SkipsCatchUp>() is null)

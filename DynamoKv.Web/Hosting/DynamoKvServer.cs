@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Http.Bodies;
+using DynamoKv.Web.Api.TestClusters;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting.Blazor;
 using DynamoKv.Web.Hosting.Certificates;
@@ -253,6 +254,11 @@ public static class DynamoKvServer
     {
         app.UseReverseProxySupport(app.Services.GetRequiredService<ServerOptions>().Proxy);
         app.UseSecurityHeaders(app.Services.GetRequiredService<ServerOptions>().FrameAncestors);
+        if (app.Services.GetRequiredService<ServerOptions>().Node is null)
+        {
+            app.UseMiddleware<TestClusterMiddleware>();
+        }
+
         app.UseHeadRequestsForPages();
         app.UseHostHeaderFilter(app.Services.GetRequiredService<ServerOptions>().AllowedHosts);
         app.UseWebSocketOriginCheck();

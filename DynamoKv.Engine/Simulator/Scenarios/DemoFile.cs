@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Scenarios;
 public static class DemoFile
 {
     // Long enough that the demo never ends in practice.
-    private static readonly TimeSpan EndlessDuration = TimeSpan.FromDays(3_000);
+    internal static readonly TimeSpan EndlessDuration = TimeSpan.FromDays(3_000);
 
     public static bool IsEndless(ScenarioFile file)
     {

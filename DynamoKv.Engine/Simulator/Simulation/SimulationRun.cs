@@ -95,6 +95,9 @@ public sealed class SimulationRun : IDisposable
     /// <summary>The number that the next applied command will get.</summary>
     public long NextCommand => _world.Commands.NextCommandNumber;
 
+    /// <summary>The simulated cluster. A change that bypasses <see cref="Apply"/> is missing from replays.</summary>
+    internal SimulationWorld World => _world;
+
     internal LogEntries Entries => _world.Log.Entries;
 
     /// <inheritdoc cref="EventLog.Traffic"/>

@@ -90,7 +90,12 @@ internal sealed record ScenarioProblemInfo(int Line, int Column, string Path, st
 /// <summary>The name and URL of a new or forked run.</summary>
 [Description("The result field contains the assertion verdicts if the run was played to completion.")]
 internal sealed record RunCreatedAnswer(
-    string Run, string Url, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] VerdictsAnswer? Result = null);
+    string Run, string Url, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] VerdictsAnswer? Result = null)
+{
+    [Description("For a test cluster, the address that clients use in place of the server's.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? BaseUrl { get; init; }
+}
 
 /// <summary>The result of a liveness or readiness check.</summary>
 internal sealed record HealthAnswer(

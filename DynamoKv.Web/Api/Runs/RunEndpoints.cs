@@ -1,6 +1,7 @@
 using System.Text.Json;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
+using DynamoKv.Web.Api.TestClusters;
 using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Api.Runs;
@@ -11,6 +12,7 @@ internal static class RunEndpoints
     private const string PlayToEndValue = "to_end";
     private const string RealTimeValue = "real_time";
     private const string OnDemandValue = "on_demand";
+    private const string TestPresetValue = "test";
 
     private static readonly QueryParameter SeedParameter = new("seed", ApiValueKind.Number, "Overrides the scenario's seed.");
     private static readonly QueryParameter PlayParameter = new("play", ApiValueKind.Text,
@@ -20,6 +22,10 @@ internal static class RunEndpoints
         "Specify 'real_time' to let time pass between requests, as it does in the run 'main'. Default: 'on_demand', "
         + "in which waiting has no effect on the run.");
 
+    private static readonly QueryParameter PresetParameter = new("preset", ApiValueKind.Text,
+        "Specify 'test' to create a test cluster, and use its 'base_url' as the server's address. The optional body "
+        + "has the 'cluster' and 'network' sections of a scenario.");
+
     public static void MapRunCollection(IEndpointRouteBuilder routes)
     {
         routes.MapApi("GET", "/runs", call =>
@@ -27,7 +33,7 @@ internal static class RunEndpoints
             .Describe<RunsAnswer>(ApiTag.Runs, "listRuns", "List runs",
                 "Returns the shared run 'main' and all other open runs. The 'stored' field lists the stored runs that "
                 + "are not open, newest first.", 400);
-        routes.MapApi("POST", "/runs", CreateAsync, SeedParameter, PlayParameter, ClockParameter)
+        routes.MapApi("POST", "/runs", CreateAsync, SeedParameter, PlayParameter, ClockParameter, PresetParameter)
             .DescribeCreated<RunCreatedAnswer>(ApiTag.Runs, "startRun", "Start a run",
                 "With no body, starts a new run of the built-in demo cluster. Send {\"seed\": n} to choose its "
                 + "seed. To run a scenario, send the scenario as application/json or application/yaml, or send "
@@ -55,7 +61,8 @@ internal static class RunEndpoints
             "Set \"action\" to play (resume), pause, step (advance to the next event), speed, seek or fork. "
             + "{\"action\": \"speed\", \"speed\": n} sets the speed to n simulated seconds per second. {\"action\": "
             + "\"seek\", \"to\": n} advances the run to n simulated seconds. {\"action\": \"fork\", \"event\": n} "
-            + "starts a new run that is identical to this one up to event n. If the run is stored in the archive, the "
+            + "starts a new run that is identical to this one up to event n. A test cluster also accepts settle, "
+            + "start_faults, lose_write_response, and advance with \"seconds\". If the run is stored in the archive, the "
             + "server reopens it under a new name. Use the name from the response in later requests. Returns 409 for "
             + "a real cluster, a recording, or a run that belongs to a classroom session.", 400, 404, 409, 415, 503)
             .ProducesResponse<RunCreatedAnswer>(StatusCodes.Status201Created, "application/json")
@@ -63,7 +70,7 @@ internal static class RunEndpoints
                 SupportsStoredRuns.Instance,
                 RequestBodyMetadata.Required(
                     ("action", ApiValueKind.Text), ("speed", ApiValueKind.Decimal), ("to", ApiValueKind.Decimal),
-                    ("event", ApiValueKind.Number))
+                    ("event", ApiValueKind.Number), (TestClusterRequests.SecondsField, ApiValueKind.Decimal))
                 .WithRequiredFields("action"));
         routes.MapApi("DELETE", "", DeleteAsync)
             .Describe<RunDeletedAnswer>(ApiTag.Runs, "deleteRun", "Delete a run",
@@ -78,6 +85,15 @@ internal static class RunEndpoints
         var seed = call.Query.GetSeed(SeedParameter.Name);
         var playToEnd = IsPlayToEnd(call.Query.GetText(PlayParameter.Name));
         var isRealTime = IsRealTime(call.Query.GetText(ClockParameter.Name));
+        if (IsTestPreset(call.Query.GetText(PresetParameter.Name)))
+        {
+            return playToEnd || isRealTime == true
+                ? throw ApiException.BadRequest(
+                    "Time passes in a test cluster only on request. Remove 'play' and 'clock', and use the action "
+                    + "'advance' instead.")
+                : BuildCreatedResponse(call, await TestClusterRequests.CreateAsync(call, seed));
+        }
+
         if (!playToEnd && call.Http.Request.ContentLength is null or 0 && call.Http.Request.ContentType is null)
         {
             return BuildCreatedResponse(call, WithClock(call.Runs.CreateDemo(seed), isRealTime));
@@ -108,6 +124,14 @@ internal static class RunEndpoints
         await Task.Run(() => session.Controls!.AdvanceTo(session.EndTime!.Value, call.Http.RequestAborted), call.Http.RequestAborted);
         return BuildCreatedResponse(call, session, await RunReportEndpoints.EvaluateVerdictsAsync(session, call.Http.RequestAborted));
     }
+
+    private static bool IsTestPreset(string? preset) => preset switch
+    {
+        null => false,
+        TestPresetValue => true,
+        _ => throw ApiException.BadRequest(
+            $"Invalid value '{InputExcerpt.Truncate(preset)}' for '{PresetParameter.Name}'. Use {TestPresetValue}."),
+    };
 
     private static bool? IsRealTime(string? clock) => clock switch
     {
@@ -140,14 +164,23 @@ internal static class RunEndpoints
 
     private static async Task<IResult> ControlAsync(ApiRequestContext call)
     {
-        var body = await ReadJsonBodyAsync(call, "action", "speed", "to", "event");
+        var body = await ReadJsonBodyAsync(call, "action", "speed", "to", "event", TestClusterRequests.SecondsField);
         var action = body.GetOptionalString("action");
         RejectInapplicableField(body, action, "speed");
         RejectInapplicableField(body, action, "to", "seek");
         RejectInapplicableField(body, action, "event", "fork");
+        RejectInapplicableField(body, action, TestClusterRequests.SecondsField, TestClusterRequests.AdvanceAction);
+        if (TestClusterRequests.IsAction(action))
+        {
+            await Task.Run(() => TestClusterRequests.Control(call, action, body));
+            return JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, call.Session));
+        }
+
         if (action is not ("play" or "pause" or "step" or "speed" or "seek" or "fork"))
         {
-            throw ApiException.BadRequest("The field 'action' must be play, pause, step, speed, seek or fork.");
+            throw ApiException.BadRequest(
+                "The field 'action' must be play, pause, step, speed, seek or fork. A test cluster also accepts "
+                + "settle, advance, start_faults and lose_write_response.");
         }
 
         var session = call.StoredRun is { } stored ? await Task.Run(() => call.Runs.Open(stored.Id, new ReplayMonitor(_ => { }, call.Http.RequestAborted))) : call.Session;
@@ -263,6 +296,10 @@ internal static class RunEndpoints
     {
         var url = RunDtoMapper.GetRunUrl(call.Http.Request, session.Name);
         call.Http.Response.Headers.Location = url;
-        return JsonBodyResult.Create(new RunCreatedAnswer(session.Name, url, result), StatusCodes.Status201Created);
+        var answer = new RunCreatedAnswer(session.Name, url, result)
+        {
+            BaseUrl = session.IsTestCluster ? TestClusterRequests.GetBaseUrl(call.Http.Request, session.Name) : null,
+        };
+        return JsonBodyResult.Create(answer, StatusCodes.Status201Created);
     }
 }

@@ -16,13 +16,10 @@ internal sealed record StartRunRequest(ScenarioFile? File, ulong? Seed, IReadOnl
 
     private const string ScenarioProperty = "scenario";
     private const string SeedProperty = "seed";
-    private static readonly string[] YamlContentTypes = ["application/yaml", "application/x-yaml", "text/yaml", "text/x-yaml"];
-
     /// <summary>Parses a YAML or JSON request body. A JSON object may also contain the extra fields.</summary>
     public static async Task<StartRunRequest> ReadAsync(HttpContext http, params string[] extraFields)
     {
-        var type = http.Request.ContentType?.Split(';')[0].Trim() ?? "";
-        if (YamlContentTypes.Contains(type, StringComparer.OrdinalIgnoreCase))
+        if (RequestBody.IsYaml(http.Request))
         {
             return FromScenario(ScenarioReader.Read((await RequestBody.ReadBytesAsync(http)).Span), seed: null);
         }

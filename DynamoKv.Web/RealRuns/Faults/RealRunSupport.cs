@@ -109,6 +109,8 @@ internal static class RealRunSupport
             "A real run cannot take a snapshot of a running node's disk. Use a crash with 'lose: disk' instead.",
         PlannedAction.Do { Action: LoadAction } =>
             "A real run cannot change the rate of its workload. Remove this action.",
+        PlannedAction.Do { Action: SuspendAction or DisconnectAction } =>
+            "A real run cannot suspend the cluster or disconnect a client. Remove this action.",
         PlannedAction.FailCommit or PlannedAction.Do { Action: FailCommitAction } => FailedCommit,
         PlannedAction.Pause or PlannedAction.Do { Action: PauseAction } when OperatingSystem.IsWindows() =>
             "Pausing a process requires SIGSTOP, which Windows does not have. Use a partition instead.",

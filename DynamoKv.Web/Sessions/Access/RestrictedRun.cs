@@ -23,6 +23,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public virtual bool IsOwnedByAnotherVisitor => run.IsOwnedByAnotherVisitor;
 
+    public bool IsTestCluster => run.IsTestCluster;
+
     public string Name => run.Name;
 
     public SessionMode Mode => run.Mode;

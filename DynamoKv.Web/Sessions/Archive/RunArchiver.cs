@@ -94,6 +94,11 @@ internal sealed class RunArchiver : IArchivableRun
 
     public RunCapture? Capture(bool isFinal)
     {
+        if (_archive is null)
+        {
+            return null;
+        }
+
         if (_state.ReadUnderLock(() => _state.HasReachedEnd))
         {
             _evaluator.EvaluateVerdicts(); // Long runs are not evaluated automatically when they end.

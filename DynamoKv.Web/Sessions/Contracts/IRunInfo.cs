@@ -24,6 +24,9 @@ public interface IRunInfo : IClusterState
     /// <summary>A message that explains why this run replaced an earlier run, or null if it did not.</summary>
     string? ReplacementReason => null;
 
+    /// <summary>Whether a program under test drives the run, so that merely viewing it must not advance it.</summary>
+    bool IsTestCluster => false;
+
     /// <summary>Whether another visitor owns the run, in which case changes are made in a fork.</summary>
     bool IsOwnedByAnotherVisitor => false;
 

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Testing;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Recordings;
 using DynamoKv.Web.Sessions.Simulation;
@@ -48,6 +49,11 @@ public interface IRunRegistry
     /// <exception cref="OperationCanceledException">The replay was canceled.</exception>
     IClusterSession Open(long archiveId, ReplayMonitor? monitor = null) =>
         throw new KeyNotFoundException("This server does not store runs.");
+
+    /// <summary>Starts a test cluster. It is kept in memory, and the server does not store it.</summary>
+    /// <inheritdoc cref="Create(ScenarioFile, ulong?)" path="/exception"/>
+    internal SimulationSession CreateTestCluster(WorldCase worldCase) => throw new SimulationRequiredException(
+        "This server cannot create test clusters. Start DynamoKv without the 'node' command.");
 
     /// <summary>Opens the recording of a real run, read-only. The server does not store it.</summary>
     /// <exception cref="RunLimitException">Too many runs are open, or the cluster is too large to display.</exception>

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Testing;
 using DynamoKv.Web.Sessions.Archive;
 
 namespace DynamoKv.Web.Sessions.Registry;
@@ -13,6 +14,9 @@ internal sealed record RunCreationOptions(ScenarioFile Scenario, ulong Seed)
 {
     /// <summary>Replays earlier events up to where the run resumes. Null for a run that starts at zero.</summary>
     public Action<SimulationRun>? Replay { get; init; }
+
+    /// <summary>The case of a test cluster, or null for any other run.</summary>
+    public WorldCase? TestCase { get; init; }
 
     /// <summary>The archived run that is being resumed, or null for a new run.</summary>
     public StoredRun? ArchivedRun { get; init; }

@@ -1,6 +1,8 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Testing;
+using DynamoKv.Engine.Testing.Hosted;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Monitoring;
@@ -186,6 +188,13 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
 
     IDisposable IRunRegistry.PinStored(long archiveId, string reason, Action<IClusterSession> onOpened) =>
         _reservations.Pin(archiveId, reason, onOpened);
+
+    SimulationSession IRunRegistry.CreateTestCluster(WorldCase worldCase)
+    {
+        var file = TestClusterScenario.ForRun(worldCase);
+        ThrowIfTooLarge(file);
+        return (SimulationSession)Add(new RunCreationOptions(file, file.Seed) { TestCase = worldCase });
+    }
 
     IClusterSession IRunRegistry.OpenRecording(RunRecording recording)
     {

@@ -29,7 +29,7 @@ public sealed class RunStorageManager : IDisposable
     {
         if (_folder is null)
         {
-            return new RunStorage(new MemoryStoreFactory(), null);
+            return RunStorage.CreateInMemory();
         }
 
         var folder = Path.Combine(_folder.Path, run);
@@ -61,4 +61,7 @@ public sealed class RunStorageManager : IDisposable
 }
 
 /// <summary>The store factory for one run and its database folder, which is null for in-memory stores.</summary>
-internal sealed record RunStorage(IStoreFactory Stores, string? Folder);
+internal sealed record RunStorage(IStoreFactory Stores, string? Folder)
+{
+    public static RunStorage CreateInMemory() => new(new MemoryStoreFactory(), null);
+}

@@ -151,12 +151,7 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
     private void ThrowIfNotAccepting()
     {
         state.ThrowIfStopped();
-        if (state.IsPaused)
-        {
-            throw new RunPausedException(
-                $"Run '{state.Name}' is paused. Resume it with POST /api/v1/runs/{state.Name}/control "
-                + "{\"action\":\"play\"}, or press Play on its page.");
-        }
+        state.ThrowIfPaused();
     }
 
     private NodeId RequireAvailable(NodeId node) => state.GetNodeCondition(node) switch

@@ -32,13 +32,16 @@ public sealed class SimulationSession : IManagedRun
         run.TakeResponses(); // No caller is waiting for the responses to replayed requests.
         run.TakeCommandAnswers();
         _evaluator = new RunEvaluator(_state, plan.ArchivedRun);
-        Archiver = new RunArchiver(_state, _evaluator, plan, runs.StoredRuns, time);
+
+        // A test suite creates so many clusters that they would push the users' own runs out of the archive.
+        Archiver = new RunArchiver(_state, _evaluator, plan, plan.TestCase is null ? runs.StoredRuns : null, time);
         Archiver.PrecomputeLogHash();
         _requests = new SimulationRequestDispatcher(_state, Archiver, watch);
         var clock = new RealTimeClock(_state, options, time, plan.ArchivedRun?.KeptAt);
         _driver = new SimulationDriver(
             _state, _requests, _evaluator, clock, options, time, logger, () => runs.OnRunStopped(this));
         Controls = new SimulationControls(_state, _driver, _requests, Archiver, runs, options, time);
+        TestCluster = plan.TestCase is { } worldCase ? new TestClusterSession(_state, _driver, worldCase) : null;
     }
 
     public string Name => _state.Name;
@@ -90,6 +93,10 @@ public sealed class SimulationSession : IManagedRun
 
     public ImmutableArray<FaultInCourse> ActivePlannedFaults => _state.ReadUnderLock(() => _state.Run.ActivePlannedFaults);
 
+    public bool IsTestCluster => TestCluster is not null;
+
+    internal TestClusterSession? TestCluster { get; }
+
     internal RunArchiver Archiver { get; }
 
     internal int InterventionCount => _state.ReadUnderLock(() => _state.Run.Interventions.Count);
@@ -128,15 +135,15 @@ public sealed class SimulationSession : IManagedRun
     public BuildInfo? GetBuildInfo(NodeId node) => BuildInfo.Current;
 
     /// <summary>
-    /// Lets the nodes of the main run finish starting, so that the first status request finds them up. Other runs stay
-    /// at time zero, so that users can watch them from the start.
+    /// Lets the nodes of the main run or a test cluster finish starting, so that the first status request finds them
+    /// up. Other runs stay at time zero, so that users can watch them from the start.
     /// </summary>
     public Task RefreshAsync(CancellationToken cancellation)
     {
         // The lock also waits for a tick that has answered a request but has not yet published its effects.
         lock (_state.Gate)
         {
-            if (_state.IsMain)
+            if (_state.IsMain || IsTestCluster)
             {
                 _driver.CompleteStartup();
             }

@@ -19,7 +19,7 @@ internal sealed class SimulationSessionFactory(
     /// <summary>Creates a session immediately, ignoring the limit on concurrent replays.</summary>
     public SimulationSession Create(string name, RunCreationOptions creationOptions, IOperationObserver? observer = null)
     {
-        var disks = stores.Create(name);
+        var disks = creationOptions.TestCase is null ? stores.Create(name) : RunStorage.CreateInMemory();
         SimulationRun? run = null;
         try
         {

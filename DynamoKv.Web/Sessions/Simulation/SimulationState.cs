@@ -78,6 +78,16 @@ internal sealed class SimulationState
         }
     }
 
+    public void ThrowIfPaused()
+    {
+        if (IsPaused)
+        {
+            throw new RunPausedException(
+                $"Run '{Name}' is paused. Resume it with POST /api/v1/runs/{Name}/control "
+                + "{\"action\":\"play\"}, or press Play on its page.");
+        }
+    }
+
     private void OnEvent(LogEntry entry)
     {
         Faults.Take(entry);

@@ -23,6 +23,7 @@ internal static class ManualActionGrammar
                     new ConvertingCodec<PlannedFault, ScenarioAction>(FaultGrammar.ManualFault, fault => new PlanFaultAction(fault), _ => "")),
                 .. RequestGrammar.All.Select(request => ActionField(request.Name, request.Summary, request.Shape)),
                 .. ClusterActions,
+                .. TestClusterActions,
             ]),
         BuildAction,
         hand => hand.ToScenarioLine());
@@ -111,6 +112,22 @@ internal static class ManualActionGrammar
             [MessageIdField, ArgumentFields.Define("by", "Additional delay.",
                 ScalarCodecs.Duration, x => x.ExtraDelay, (x, by) => x with { ExtraDelay = by }, isRequired: true)], x => new DelayMessageAction(x.MessageId, x.ExtraDelay)),
         DefineAction("duplicate_message", "Duplicates an in-flight message.", [MessageIdField], x => new DuplicateMessageAction(x.MessageId)),
+    ];
+
+    private static IEnumerable<MappingField<ActionEntry>> TestClusterActions =>
+    [
+        DefineAction("disconnect", "Closes the connections of a client's `by_hand` requests.",
+            [
+                ArgumentFields.Define("client", "Name of the client.",
+                    ScalarCodecs.Text, x => x.Name, (x, name) => x with { Name = name }, isRequired: true),
+            ],
+            x => new DisconnectAction(x.Name)),
+        DefineAction("suspend", "Postpones the timers and messages of all nodes.",
+            [
+                ArgumentFields.Define("for", "Length of the delay.",
+                    ScalarCodecs.Duration, x => x.ExtraDelay, (x, by) => x with { ExtraDelay = by }, isRequired: true),
+            ],
+            x => new SuspendAction(x.ExtraDelay)),
     ];
 
     private static MappingField<ActionArguments> MessageIdField => ArgumentFields.Define(

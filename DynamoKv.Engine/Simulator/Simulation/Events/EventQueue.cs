@@ -67,6 +67,34 @@ internal sealed class EventQueue
     /// <summary>Removes an event by class and number with a linear search. Other events keep their order.</summary>
     public bool TryRemove(EventClass kind, long number, out ScheduledEvent removed) => TryFind(kind, number, remove: true, out removed);
 
+    /// <summary>Adds a delay to the events that match. Events with the same time and class keep their order.</summary>
+    public void Postpone(Func<ScheduledEvent, bool> matches, long microseconds)
+    {
+        foreach (var pending in RemoveAll())
+        {
+            Enqueue(matches(pending) ? pending with { Time = pending.Time + microseconds } : pending);
+        }
+    }
+
+    /// <summary>Returns all pending events in order. This sorts the whole queue.</summary>
+    public List<ScheduledEvent> ToList()
+    {
+        var events = RemoveAll();
+        events.ForEach(pending => Enqueue(pending));
+        return events;
+    }
+
+    private List<ScheduledEvent> RemoveAll()
+    {
+        var events = new List<ScheduledEvent>(Count);
+        while (TryDequeue(out var next))
+        {
+            events.Add(next);
+        }
+
+        return events;
+    }
+
     private bool TryFind(EventClass kind, long number, bool remove, out ScheduledEvent found)
     {
         for (var source = 0; source <= LaneCount; source++)

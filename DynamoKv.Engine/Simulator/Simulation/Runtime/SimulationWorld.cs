@@ -133,6 +133,8 @@ internal sealed class SimulationWorld : IDisposable
             case JoinAction join: Membership.Join(join); break;
             case LeaveAction leave: Membership.Leave(leave); break;
             case LoadAction load: Clients.SetWorkloadRate(load.Rate); break;
+            case DisconnectAction disconnect: Clients.Disconnect(disconnect.Client); break;
+            case SuspendAction suspend: Queue.Postpone(IsNodeEvent, Instant.After(suspend.Duration).Microseconds); break;
             case CommandAction command: Commands.Submit(command); break;
             case BitFlipAction flip: GetProcess(flip.Node).FlipBit(flip.Key); break;
             case HealAction heal when FaultScheduler.TryHealManualFault(heal.Fault): break;
@@ -145,6 +147,10 @@ internal sealed class SimulationWorld : IDisposable
 
         Options.ActionObserver?.OnApplied(Now, action);
     }
+
+    /// <summary>Returns the time of the next event that a <see cref="SuspendAction"/> does not postpone, if any.</summary>
+    public Instant? FindNextExternalEvent() =>
+        Queue.ToList().Where(pending => !IsNodeEvent(pending)).Select(pending => (Instant?)new Instant(pending.Time)).FirstOrDefault();
 
     /// <inheritdoc/>
     public void Dispose()
@@ -168,6 +174,9 @@ internal sealed class SimulationWorld : IDisposable
             Apply(action);
         }
     }
+
+    private static bool IsNodeEvent(ScheduledEvent pending) =>
+        pending.Class is EventClass.Timer or EventClass.Delivery or EventClass.Commit;
 
     private static void Restart(SimulatedNode process) => process.Start(process.Log(0, new WorldEvent.NodeRestarted(process.Id)));
 

@@ -14,6 +14,7 @@ internal sealed class HeldFaults
     private readonly SimulationWorld _engine;
     private readonly List<ScenarioAction> _nodeFaults = [];
     private readonly List<NodeId> _slowNodes = [];
+    private ImmutableArray<PlannedFault> _plan = [];
     private bool _isPlanOverdue;
 
     public HeldFaults(SimulationWorld engine) => _engine = engine;
@@ -21,6 +22,7 @@ internal sealed class HeldFaults
     /// <summary>Starts the clock of the planned faults. Returns true if a partition is already established.</summary>
     public bool StartPlan(WorldCase worldCase)
     {
+        _plan = worldCase.File.Faults;
         ScheduledCallback.Schedule(_engine, worldCase.File.Until, () => _isPlanOverdue = true);
         foreach (var fault in worldCase.HasSetup ? worldCase.File.Faults : [])
         {
@@ -106,7 +108,8 @@ internal sealed class HeldFaults
         }
 
         // The engine can only end all faults at once, so this waits until the test holds none.
-        if (_isPlanOverdue && _nodeFaults.Count + _slowNodes.Count == 0 && !_engine.Faults.IsActive(PartitionName))
+        if (_isPlanOverdue && _nodeFaults.Count + _slowNodes.Count == 0 && !_engine.Faults.IsActive(PartitionName)
+            && _engine.FaultScheduler.ActiveManualFaults.All(active => _plan.Any(fault => fault.Id == active.Fault.Id)))
         {
             EndAll();
         }

@@ -10,6 +10,9 @@ internal sealed class WorldJournal(SimulationWorld engine)
     private readonly List<WorldNote> _notes = [];
     private readonly Dictionary<string, int> _attemptCounts = new(StringComparer.Ordinal);
 
+    /// <summary>False if the requests are actions of the run, for which the engine logs the client's events.</summary>
+    public bool WritesLog { get; init; } = true;
+
     public ImmutableArray<ClientAttempt> Attempts => [.. _attempts];
 
     public ImmutableArray<WorldNote> Notes => [.. _notes];
@@ -39,6 +42,9 @@ internal sealed class WorldJournal(SimulationWorld engine)
         return _attempts.Count - 1;
     }
 
+    public void RecordRequest(int index, ClientRequest request) =>
+        _attempts[index] = _attempts[index] with { Request = request };
+
     public void RecordResponse(int index, ClientResponse response) =>
         _attempts[index] = _attempts[index] with { Response = response };
 
@@ -63,5 +69,11 @@ internal sealed class WorldJournal(SimulationWorld engine)
                 client, operation.ToString(), operation, ClientOutcomeClassifier.Classify(attempt.Response!)));
     }
 
-    private void Log(WorldEvent worldEvent) => engine.Log.Add(engine.Now, null, 0, worldEvent);
+    private void Log(WorldEvent worldEvent)
+    {
+        if (WritesLog)
+        {
+            engine.Log.Add(engine.Now, null, 0, worldEvent);
+        }
+    }
 }

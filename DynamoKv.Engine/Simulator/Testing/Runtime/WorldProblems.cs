@@ -54,6 +54,11 @@ internal static class WorldProblems
         $"The cluster did not settle within {FormatDuration(limit)} of simulated time. {obstacle} Stop writing and "
         + "injecting faults before you call SettleAsync, and check that the scenario lets the replicas synchronize.");
 
+    public static WorldProblem ClusterNotSettled(TimeSpan limit, string obstacle) => new(
+        WorldProblemKind.Limit,
+        $"The cluster did not settle within {FormatDuration(limit)} of simulated time. {obstacle} Check that the "
+        + "scenario lets the replicas synchronize.");
+
     public static InvalidOperationException Unhandled(Exception exception) => new(
         $"A timer callback, or an async method that returns void, threw {exception.GetType().Name}: "
         + $"{exception.Message}\nThis would crash a real process. Catch the exception there, or "

@@ -22,8 +22,13 @@ internal static class RequestBody
 
     private static readonly JsonDocumentOptions StrictJsonOptions = new() { MaxDepth = MaxDepth, AllowDuplicateProperties = false };
 
+    private static readonly string[] YamlContentTypes = ["application/yaml", "application/x-yaml", "text/yaml", "text/x-yaml"];
+
     public static bool IsJson(HttpRequest request) =>
         request.ContentType?.Split(';')[0].Trim().Equals("application/json", StringComparison.OrdinalIgnoreCase) == true;
+
+    public static bool IsYaml(HttpRequest request) =>
+        YamlContentTypes.Contains(request.ContentType?.Split(';')[0].Trim(), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Reads the body as a raw value. The body is decompressed, but its charset is not converted.</summary>
     public static Task<ReadOnlyMemory<byte>> ReadValueAsync(HttpContext http) => ReadValueAsync(http, RequestBodyDecoder.OpenDecompressed(http.Request));

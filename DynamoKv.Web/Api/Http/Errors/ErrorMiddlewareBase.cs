@@ -10,7 +10,8 @@ internal abstract partial class ErrorMiddlewareBase(ILogger log)
         {
             await handler(context);
         }
-        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
+        catch (OperationCanceledException canceled)
+            when (canceled is ConnectionClosedException || context.RequestAborted.IsCancellationRequested)
         {
             if (!context.Response.HasStarted)
             {

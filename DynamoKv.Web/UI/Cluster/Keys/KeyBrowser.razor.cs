@@ -74,7 +74,7 @@ public sealed partial class KeyBrowser : IAsyncDisposable
             (_replicas, _problem) = (null, null);
             _shouldFocusDetails = previous is not null && Address.Key is not null;
             using var previousLease = _keepAwakeLease;
-            _keepAwakeLease = Address.Key is null ? null : Session.KeepAwake();
+            _keepAwakeLease = Address.Key is null || Session.IsTestCluster ? null : Session.KeepAwake();
         }
 
         await RefreshKeyAsync();

@@ -26,7 +26,7 @@ public sealed class RunViewer : IRunPlaybackView, IDisposable
     private bool _isReplaying;
     private double _replaySpeed;
 
-    /// <param name="startAt">The event at which to start paused, or null to play at the head.</param>
+    /// <param name="startAt">The event at which to start paused, or null for the head. A test cluster starts paused.</param>
     public RunViewer(IClusterSession session, TimeProvider time, long? startAt = null)
     {
         Session = session;
@@ -36,7 +36,7 @@ public sealed class RunViewer : IRunPlaybackView, IDisposable
         _cursor = new LogCursor(session);
         _lastAdvanceTimestamp = time.GetTimestamp();
         _cursor.MoveTo(Math.Min(startAt ?? long.MaxValue, Head));
-        if (startAt is null)
+        if (startAt is null && !session.IsTestCluster)
         {
             FollowHead();
         }

@@ -23,7 +23,7 @@ internal static class ScenarioActionValidator
         LoadAction load => load.Rate is 0 or (>= 0.001 and <= WorkloadClients.MaxRate)
             ? null
             : "The rate of a 'load' action must be 0, or between 0.001 and 1,000,000 requests per second.",
-        HealAction or MessageAction => null,
+        HealAction or MessageAction or DisconnectAction or SuspendAction => null,
         PlanFaultAction => null, // FaultPlanValidator validates this action because it needs the scenario.
         BitFlipAction flip => ValidateNodeExists(nodes, flip.Node),
         FailCommitAction failing => ValidateNodeExists(nodes, failing.Node),

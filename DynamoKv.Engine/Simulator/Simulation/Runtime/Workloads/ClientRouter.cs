@@ -35,6 +35,9 @@ internal sealed class ClientRouter
             : null;
     }
 
+    /// <summary>Raised for each response to a manual request, even if the client has disconnected.</summary>
+    public event Action<ClientResponse>? ResponseDelivered;
+
     public void AddNode(NodeId node)
     {
         _lastOperationNumbers.Add(0);
@@ -143,6 +146,7 @@ internal sealed class ClientRouter
 
         _manualRequests.RecordResponse(response);
         _responses.Add(response);
+        ResponseDelivered?.Invoke(response);
     }
 
     /// <summary>Fails a crashed node's pending requests.</summary>
@@ -166,6 +170,10 @@ internal sealed class ClientRouter
         _namedClients?.BreakConnection(operation);
         _manualRequests.RecordBrokenConnections(one => one == operation);
     }
+
+    /// <inheritdoc cref="DisconnectAction"/>
+    public void Disconnect(string client) =>
+        _manualRequests.RecordBrokenConnections(operation => _manualRequests.FindClientName(operation) == client);
 
     public IReadOnlyList<ClientResponse> DrainResponses()
     {

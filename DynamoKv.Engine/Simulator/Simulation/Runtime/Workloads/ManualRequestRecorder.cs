@@ -36,15 +36,11 @@ internal sealed class ManualRequestRecorder(SimulationWorld world)
 
     public void RecordBrokenConnections(Predicate<OperationId> isLost)
     {
-        foreach (var (operation, client) in _pendingRequests)
+        foreach (var (operation, client) in _pendingRequests.FindAll(one => isLost(one.Operation)))
         {
-            if (isLost(operation))
-            {
-                Log(new WorldEvent.ClientLeft(client, operation.ToString(), operation, ClientLoss.ConnectionBroken));
-            }
+            Log(new WorldEvent.ClientLeft(client, operation.ToString(), operation, ClientLoss.ConnectionBroken));
+            _pendingRequests.Remove((operation, client));
         }
-
-        _pendingRequests.RemoveAll(one => isLost(one.Operation));
     }
 
     private void Log(WorldEvent worldEvent) => world.Log.Add(world.Now, null, 0, worldEvent);
