@@ -35,6 +35,7 @@ internal static class RestrictedMoves
         LoadAction => [RestrictedMove.Load],
         CrashAction or RestartAction or PauseAction or ResumeAction or HealAction or MessageAction
             or PartitionAction or CutAction or CutsAction or LinkAction or ClientCutAction
+            or DisconnectAction or SuspendAction
             or SlowNodeAction or ClockAction or SlowDiskAction or FullDiskAction or FailCommitAction => [],
         _ => throw CreateUnknownMoveError(action),
     };
