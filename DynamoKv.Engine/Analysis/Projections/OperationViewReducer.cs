@@ -29,6 +29,10 @@ internal static class OperationViewReducer
             case TraceEvent.ClientAnswered answered:
                 UpdateOperation(operations, answered.Response.Operation, view => Complete(view, answered.Response, entry.HappenedAt) with { IsHeard = true });
                 break;
+            case WorldEvent.ClientLeft { Reason: ClientLoss.ConnectionBroken, Operation: { } lost }:
+                UpdateOperation(
+                    operations, lost, view => view.IsHeard ? view with { State = OperationState.Unknown } : view);
+                break;
             case WorldEvent.NodeCrashed crashed:
                 AbandonAfterCrash(operations, crashed.Node, entry.At);
                 break;

@@ -32,7 +32,7 @@ internal static class FailedResponses
             + DescribeReplicaResponses(missed.Replicas)
             + (missed is { Kind: OperationKind.Get, Replicas.Failed: [_, ..] } ? RefusedReadAdvice : "")),
         ClientResponse.TimedOut timedOut => (504,
-            $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. "
+            $"{DescribeTimeout(timedOut)} "
             + (timedOut.Kind == OperationKind.Get ? "The read failed." : "The outcome of the write is unknown.")),
         _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
     };
@@ -49,6 +49,16 @@ internal static class FailedResponses
         // A ring mismatch does not qualify. It precedes deduplication, so a duplicate of the request may still run.
         ClientResponse.Refused refused => refused.Code == RejectionCode.NotInCluster,
         _ => false,
+    };
+
+    public static string DescribeTimeout(ClientResponse.TimedOut timedOut) => timedOut.Missing switch
+    {
+        null => $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms.",
+        MissingResponse.RequestDropped => $"A fault dropped the request on its way to node {timedOut.Operation.Entry}.",
+        MissingResponse.ResponseDropped =>
+            $"Node {timedOut.Operation.Entry} handled the request, but a fault dropped its response.",
+        _ => $"No response arrived from node {timedOut.Operation.Entry} within "
+            + $"{timedOut.Waited.TotalMilliseconds:N0} ms.",
     };
 
     public static string DescribeReplicaResponses(Participation replicas, bool hasTimedOut = false)

@@ -129,7 +129,11 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
 
     /// <summary>The operation timed out before reaching its quorum. The outcome of a write is unknown.</summary>
     public sealed record TimedOut(OperationId Operation, NodeId Coordinator, Participation Replicas, OperationKind Kind, TimeSpan Waited)
-        : ClientResponse(Operation, Coordinator, Replicas);
+        : ClientResponse(Operation, Coordinator, Replicas)
+    {
+        /// <summary>Why the entry node's response is missing, or null if a node reported the timeout.</summary>
+        internal MissingResponse? Missing { get; init; }
+    }
 
     /// <summary>
     /// The request was rejected and had no effect. Use <see cref="PassingRefusal"/> to distinguish a transient

@@ -8,7 +8,11 @@ public abstract partial record WorldEvent
     /// <param name="Intent">
     /// Identifies the logical operation. Retries share this value, as do the read and the write of an add.
     /// </param>
-    public abstract record OfClient(string Client, string Intent) : WorldEvent;
+    public abstract record OfClient(string Client, string Intent) : WorldEvent
+    {
+        /// <summary>The client name that all callers from outside the simulation share. It is not a session.</summary>
+        internal const string ExternalCaller = "external-client";
+    }
 
     /// <summary>A client sent a request to an entry node.</summary>
     /// <param name="Attempt">The attempt number, starting at 1.</param>

@@ -112,6 +112,12 @@ public sealed class SimulationRun : IDisposable
     /// <inheritdoc cref="CommandRouter.Decisions"/>
     internal IReadOnlyList<OperatorDecision> OperatorDecisions => _world.Commands.Decisions;
 
+    /// <inheritdoc cref="Runtime.Faults.FaultScheduler.ActiveScenarioParts"/>
+    internal ImmutableArray<FaultInCourse> ActiveScenarioFaultParts => _world.FaultScheduler.ActiveScenarioParts;
+
+    /// <summary>True if a fault can drop a request that is applied now, or its response.</summary>
+    internal bool CanDropClientTraffic => _world.Clients.Cuts.IsActive || _world.FaultScheduler.HasUnfinishedClientCut;
+
     internal IEnumerable<string> UnstartedFaults => _world.FaultScheduler.UnstartedFaultNames;
 
     /// <inheritdoc cref="Runtime.Faults.FaultScheduler.SkippedFaults"/>
@@ -207,6 +213,13 @@ public sealed class SimulationRun : IDisposable
             ListCheckpoints = node => GetSimulatedNode(node).WorkCheckpoints,
         };
     }
+
+    /// <inheritdoc cref="Runtime.Network.ClientCutTracker.TakeLoss"/>
+    internal MissingResponse? TakeClientLoss(OperationId operation) => _world.Clients.Cuts.TakeLoss(operation);
+
+    /// <summary>Returns true if a fault or a part of a fault with this ID is active or can still start.</summary>
+    internal bool CanHeal(string fault) => _world.Faults.IsActive(fault)
+        || _world.FaultScheduler.IsManualFaultActive(fault) || _world.FaultScheduler.IsScenarioFaultUnfinished(fault);
 
     internal bool IsAuditing(NodeId node) => GetSimulatedNode(node).IsAuditing;
 

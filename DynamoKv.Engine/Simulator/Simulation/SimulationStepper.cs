@@ -147,7 +147,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
     public string? Validate(ScenarioAction action) =>
         StopReason
         ?? LoggedText.ForDisplayOrNull(
-            ScenarioActionValidator.ValidateArguments(action, world.Nodes) ?? ScenarioActionValidator.ValidateCurrentState(action, world))
+            ScenarioActionValidator.ValidateArguments(action, world.Nodes) ?? ValidateCurrentState(action))
         ?? (action is RequestAction { Request: var request } && !world.Clients.IsUnusedOperationId(request.Operation)
             ? $"Operation ID {request.Operation} has already been used. Use a new ID."
             : null);
@@ -177,6 +177,12 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
 
     public void EndReplay(int processedActionCount) =>
         (_isReplaying, ProcessedActionCount) = (false, processedActionCount);
+
+    // Only an intervention can heal a whole scenario fault. Log hashes depend on a planned heal being skipped.
+    private string? ValidateCurrentState(ScenarioAction action) =>
+        action is HealAction heal && world.FaultScheduler.IsScenarioFaultUnfinished(heal.Fault)
+            ? null
+            : ScenarioActionValidator.ValidateCurrentState(action, world);
 
     // Returns the recorded action that must be applied before the next scheduled event, if any.
     private HandAction? GetDueRecordedAction()

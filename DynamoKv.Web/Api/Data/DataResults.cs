@@ -116,9 +116,11 @@ internal static class DataResults
             ? "The read failed, and nothing was changed. Retry the request."
             : "The outcome of the write is unknown, and a later read may or may not return it. Read the key before "
                 + "writing again.";
-        var problem = ProblemResults.CreateDetails(504,
-            $"No quorum was reached within {timedOut.Waited.TotalMilliseconds:N0} ms. "
-            + $"{FailedResponses.DescribeReplicaResponses(timedOut.Replicas, hasTimedOut: true)} {advice}", call.Time);
+        var replicas = timedOut.Missing is null
+            ? FailedResponses.DescribeReplicaResponses(timedOut.Replicas, hasTimedOut: true)
+            : null;
+        var cause = JoinSentences(FailedResponses.DescribeTimeout(timedOut), replicas);
+        var problem = ProblemResults.CreateDetails(504, $"{cause} {advice}", call.Time);
         problem = WithApplied(call, problem, timedOut);
         return ProblemResults.Create(WithParticipants(call, problem, timedOut.Kind, timedOut.Replicas));
     }

@@ -25,7 +25,8 @@ internal static class FaultEndpoints
             + "Examples: {\"for\": \"10s\", \"crash\": {\"node\": \"primary(cart)\"}}, "
             + "{\"partition\": {\"shape\": \"halves\"}}, {\"disk\": {\"node\": \"random(1)\", \"bitflip\": {\"keys\": "
             + "3}}}, {\"join\": {\"node\": \"F\"}}. The fault starts immediately unless you specify 'at', 'on' or "
-            + "'every'. It lasts until it is healed unless you specify 'for'. expires_at is in simulated seconds. If "
+            + "'every'. It ends after 'for', at the scenario's 'until', or when it is healed, whichever is first. "
+            + "expires_at is the simulated second by which it ends. If "
             + "the fault is invalid, the response is 400, and its 'problems' field lists the errors. A real node "
             + "accepts these faults: {\"partition\": {\"groups\": [[\"a\"], [\"b\", \"c\"]]}}, {\"cut\": {\"from\": "
             + "\"a\", \"to\": [\"b\"]}}, {\"link\": {\"from\": \"a\", \"to\": \"b\", \"delay\": \"300ms\", \"loss\": "
@@ -42,12 +43,14 @@ internal static class FaultEndpoints
             .RequireAuthorization(AccessPolicies.Chaos);
         routes.MapApi("GET", "/faults", call => JsonBodyResult.Create(new FaultsAnswer([.. GetFaultRegistry(call).GetActiveFaults(call.Session).Select(ToFaultInfo)], call.UnixTimeNow)))
             .Describe<FaultsAnswer>(ApiTag.Faults, "listFaults", "List active faults",
-                "Returns the active faults, sorted by ID. In a simulation, scheduled faults are also included. If "
+                "Returns the active faults, sorted by ID. In a simulation, injected faults that have not started "
+                + "are also included, and a scenario's faults are listed by their active parts. If "
                 + "expires_at is null, the fault lasts until it is healed.", 400, 404)
             .WithMetadata(SkipsSnapshotRefresh.Instance).RequireAuthorization(AccessPolicies.Chaos);
         routes.MapApi("DELETE", "/faults/{id}", HealFault)
             .Describe<FaultHealedAnswer>(ApiTag.Faults, "healFault", "Heal a fault",
-                "Stops the fault and cancels any of its effects that are scheduled for later. A simulation advances "
+                "Stops the fault and cancels any of its effects that are scheduled for later. Specify a listed "
+                + "ID, or the ID of a fault in the scenario. A simulation advances "
                 + "until any node that the heal restarts is up, and then responds. Returns 404 if no active fault has "
                 + "this ID.",
                 400, 404, 409, 503)

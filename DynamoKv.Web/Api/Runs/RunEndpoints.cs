@@ -60,7 +60,8 @@ internal static class RunEndpoints
             ApiTag.Runs, "controlRun", "Control a run",
             "Set \"action\" to play (resume), pause, step (advance to the next event), speed, seek or fork. "
             + "{\"action\": \"speed\", \"speed\": n} sets the speed to n simulated seconds per second. {\"action\": "
-            + "\"seek\", \"to\": n} advances the run to n simulated seconds. {\"action\": \"fork\", \"event\": n} "
+            + "\"seek\", \"to\": n} advances the run to n simulated seconds, or returns 409 if the run reaches its "
+            + "limit on events. {\"action\": \"fork\", \"event\": n} "
             + "starts a new run that is identical to this one up to event n. A test cluster also accepts settle, "
             + "start_faults, lose_write_response, and advance with \"seconds\". If the run is stored in the archive, the "
             + "server reopens it under a new name. Use the name from the response in later requests. Returns 409 for "
@@ -206,14 +207,15 @@ internal static class RunEndpoints
                 controls.SetSpeed(ParseSpeed(body));
                 break;
             default:
-                await SeekAsync(controls, body, session.Now, call.Http.RequestAborted);
+                await SeekAsync(session, controls, body, call.Http.RequestAborted);
                 break;
         }
 
         return JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, session));
     }
 
-    private static Task SeekAsync(IRunControls controls, JsonElement body, Instant now, CancellationToken cancellation)
+    private static async Task SeekAsync(
+        IRunInfo session, IRunControls controls, JsonElement body, CancellationToken cancellation)
     {
         var isTime = body.TryGetProperty("to", out var to) && to.ValueKind == JsonValueKind.Number;
         if (!isTime || !to.TryGetDouble(out var seconds) || seconds < 0 || seconds > TimeSpan.FromDays(3_650).TotalSeconds)
@@ -223,9 +225,20 @@ internal static class RunEndpoints
         }
 
         var time = Instant.After(TimeSpan.FromSeconds(seconds));
-        return time >= now ? Task.Run(() => controls.AdvanceTo(time, cancellation), cancellation) : throw new ApiException(
-            StatusCodes.Status409Conflict,
-            $"Cannot seek backward, because the run is already at {now} s. To go back, fork the run at an earlier event.");
+        if (time < session.Now)
+        {
+            throw new ApiException(
+                StatusCodes.Status409Conflict,
+                $"Cannot seek backward, because the run is already at {session.Now} s. To go back, fork the run at an "
+                + "earlier event.");
+        }
+
+        await Task.Run(() => controls.AdvanceTo(time, cancellation), cancellation);
+        if (session.Current.Playback is { StopReason: { } reason, HasReachedEnd: false } stopped)
+        {
+            throw new ApiException(
+                StatusCodes.Status409Conflict, $"The seek to {time} s stopped at {stopped.Now} s. {reason}");
+        }
     }
 
     private static Task<IResult> DeleteAsync(ApiRequestContext call)

@@ -49,6 +49,10 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public ImmutableArray<FaultInCourse> ActivePlannedFaults => run.ActivePlannedFaults;
 
+    public ImmutableArray<FaultInCourse> ActiveScenarioFaultParts => run.ActiveScenarioFaultParts;
+
+    public bool CanHeal(string fault) => run.CanHeal(fault);
+
     public string? ReplacementReason => run.ReplacementReason;
 
     public HashRing Ring => run.Ring;

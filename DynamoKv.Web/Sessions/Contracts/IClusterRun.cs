@@ -17,6 +17,12 @@ public interface IClusterRun : IRunInfo
     /// <summary>The active faults that users injected into this simulation using scenario syntax.</summary>
     ImmutableArray<FaultInCourse> ActivePlannedFaults => [];
 
+    /// <summary>The active parts of the scenario's own faults, each with its end time.</summary>
+    ImmutableArray<FaultInCourse> ActiveScenarioFaultParts => [];
+
+    /// <summary>Returns true if a simulation has an active or scheduled fault with this ID.</summary>
+    bool CanHeal(string fault) => false;
+
     /// <summary>Creates a run by replaying this one up to an event. Does not require control of this run.</summary>
     /// <param name="eventNumber">The last event that the two runs share.</param>
     /// <param name="monitor">Receives the progress of the replay and can cancel it.</param>

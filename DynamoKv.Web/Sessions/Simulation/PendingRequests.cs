@@ -35,7 +35,8 @@ internal sealed class PendingRequests(IOperationObserver? observer = null)
     }
 
     /// <summary>Completes overdue requests with a timeout response.</summary>
-    public void Expire(Instant now)
+    /// <param name="takeLoss">Returns what a fault dropped for an operation, or null if it dropped nothing.</param>
+    public void Expire(Instant now, Func<OperationId, MissingResponse?> takeLoss)
     {
         if (_pending.Count == 0)
         {
@@ -45,7 +46,11 @@ internal sealed class PendingRequests(IOperationObserver? observer = null)
         foreach (var (operation, pending) in _pending.Where(pair => pair.Value.Deadline <= now).ToList())
         {
             _pending.Remove(operation);
-            pending.Completion.TrySetResult(new ClientResponse.TimedOut(operation, pending.EntryNode, NoParticipants, pending.Kind, now - pending.StartedAt));
+            pending.Completion.TrySetResult(new ClientResponse.TimedOut(
+                operation, pending.EntryNode, NoParticipants, pending.Kind, now - pending.StartedAt)
+            {
+                Missing = takeLoss(operation) ?? MissingResponse.Unexplained,
+            });
         }
     }
 

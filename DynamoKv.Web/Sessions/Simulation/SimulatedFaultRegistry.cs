@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 
@@ -14,25 +14,35 @@ internal sealed class SimulatedFaultRegistry : IFaultRegistry
     /// <exception cref="FaultRejectedException">The fault is not valid for this run.</exception>
     public static InjectedFault Inject(IClusterRun session, PlannedFault fault)
     {
-        var named = fault.Id.Length > 0 ? fault : fault with { Id = GenerateFaultId(fault.What) };
-        return ToInjectedFault(WithControls(session, controls => controls.Apply(named)));
+        var named = fault.Id.Length > 0 ? fault : fault with { Id = GetStoppedNodeId(fault.What) ?? "" };
+        var injected = WithControls(session, controls => controls.Apply(named));
+        var isInstantaneous = injected.Broken.IsEmpty && !session.CanHeal(injected.Fault.Id);
+        return isInstantaneous
+            ? new InjectedFault(injected.Fault.Id, injected.Description, null)
+            : ToInjectedFault(session, injected);
     }
 
     public IReadOnlyList<InjectedFault> GetActiveFaults(IClusterRun session)
     {
-        var (head, inProgress) = (session.Current.Head, session.ActivePlannedFaults);
-        var appliedActions = inProgress.SelectMany(fault => fault.Broken).ToList();
-        var faults = head.Faults.Values.Where(fault => !appliedActions.OfType<FaultAction>().Any(part => part.Fault == fault.Id))
-            .Select(fault => new InjectedFault(fault.Id, fault.Description, null));
-        var stoppedNodes = head.Nodes.Values.Where(node => !appliedActions.Any(part => part is CrashAction crash && crash.Node == node.Id || part is PauseAction pause && pause.Node == node.Id))
-            .Select(GetStoppedNodeFault).OfType<InjectedFault>();
-        return [.. inProgress.Select(ToInjectedFault).Concat(faults).Concat(stoppedNodes).OrderBy(fault => fault.Id, StringComparer.Ordinal)];
+        var (head, injected) = (session.Current.Head, session.ActivePlannedFaults);
+        var injectedParts = injected.SelectMany(fault => fault.Broken).Select(GetPartId).ToHashSet();
+        var scenarioEnds = session.ActiveScenarioFaultParts
+            .ToLookup(part => GetPartId(part.Broken[0]), part => part.EndsAt);
+        var others = head.Faults.Values.Select(fault => new InjectedFault(fault.Id, fault.Description, null))
+            .Concat(head.Nodes.Values.Select(GetStoppedNodeFault).OfType<InjectedFault>())
+            .Where(fault => !injectedParts.Contains(fault.Id))
+            .Select(fault => fault with { ExpiresAt = GetExpiry(session, scenarioEnds[fault.Id].Min()) });
+        return
+        [
+            .. injected.Select(fault => ToInjectedFault(session, fault)).Concat(others)
+                .OrderBy(fault => fault.Id, StringComparer.Ordinal),
+        ];
     }
 
     public bool Heal(IClusterRun session, string id, string caller)
     {
         var head = session.Current.Head;
-        if (head.Faults.ContainsKey(id) || session.ActivePlannedFaults.Any(fault => fault.Fault.Id == id))
+        if (head.Faults.ContainsKey(id) || session.CanHeal(id))
         {
             Apply(session, new HealAction(id));
             return true;
@@ -86,15 +96,34 @@ internal sealed class SimulatedFaultRegistry : IFaultRegistry
 
     private static InjectedFault CreatePauseFault(NodeId node) => new($"pause-{node}", $"a pause of {node}", null);
 
-    // Simulated times are reported as offsets from the Unix epoch.
-    private static InjectedFault ToInjectedFault(FaultInCourse fault) =>
-        new(fault.Fault.Id, fault.Description, fault.EndsAt is { } end ? DateTimeOffset.UnixEpoch + end.SinceStart : null);
+    private static InjectedFault ToInjectedFault(IClusterRun session, FaultInCourse fault) =>
+        new(fault.Fault.Id, fault.Description, GetExpiry(session, fault.EndsAt));
 
-    private static string GenerateFaultId(PlannedAction action) => action switch
+    // A scenario heals every fault at its 'until' time. Simulated times are reported as offsets from the Unix epoch.
+    private static DateTimeOffset? GetExpiry(IClusterRun session, Instant? ownEnd)
+    {
+        var end = ownEnd?.SinceStart;
+        if (session.Scenario is { } file && !DemoFile.IsEndless(file) && session.Now.SinceStart < file.Until)
+        {
+            end = end < file.Until ? end : file.Until;
+        }
+
+        return DateTimeOffset.UnixEpoch + end;
+    }
+
+    private static string? GetPartId(ScenarioAction part) => part switch
+    {
+        FaultAction fault => fault.Fault,
+        CrashAction crash => CreateCrashFault(crash.Node).Id,
+        PauseAction pause => CreatePauseFault(pause.Node).Id,
+        _ => null,
+    };
+
+    private static string? GetStoppedNodeId(PlannedAction action) => action switch
     {
         PlannedAction.Crash { Node: NodeSelector.One { Node: var node } } => CreateCrashFault(node).Id,
         PlannedAction.Pause { Node: NodeSelector.One { Node: var node } } => CreatePauseFault(node).Id,
-        _ => $"fault-{RandomNumberGenerator.GetHexString(8, lowercase: true)}",
+        _ => null,
     };
 
     private static void Apply(IClusterRun session, ScenarioAction action) => WithControls(session, controls =>

@@ -99,6 +99,7 @@ internal sealed class SimulationControls(
         FaultInCourse? active = null;
         driver.Update(() =>
         {
+            fault = fault.Id.Length > 0 ? fault : fault with { Id = GenerateFaultId() };
             ApplyAndSave(new PlanFaultAction(fault));
             active = _run.ActivePlannedFaults.FirstOrDefault(candidate => candidate.Fault == fault);
         });
@@ -133,6 +134,19 @@ internal sealed class SimulationControls(
         monitor?.ReportProgress(0, copy.Steps); // Report progress now, because the replay may be queued behind others.
         return Task.Run(
             () => runs.AddAsync(plan, disks => RunReplayer.ReplayAsync(copy, disks, monitor, new TimeSlicer())), plan.Cancellation);
+    }
+
+    // The ID seeds the fault's random choices, so it must depend only on what has happened in the run.
+    private string GenerateFaultId()
+    {
+        for (var number = _run.Interventions.Count + 1; ; number++)
+        {
+            var id = string.Create(CultureInfo.InvariantCulture, $"fault-{number}");
+            if (!_run.CanHeal(id) && !_run.Scenario.Faults.Any(planned => planned.Id == id))
+            {
+                return id;
+            }
+        }
     }
 
     private void ApplyAndSave(ScenarioAction action)

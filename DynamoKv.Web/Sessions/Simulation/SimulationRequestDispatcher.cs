@@ -28,6 +28,9 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
     /// <summary>True if a waiting caller is not watching the animation, so the run ignores its speed setting.</summary>
     public bool HasUrgentCalls => _commands.Count > 0 || _requests.ShouldFastForward;
 
+    // The log shows whether a response arrived only if the client has a name.
+    private string? ClientName => state.Run.CanDropClientTraffic ? WorldEvent.OfClient.ExternalCaller : null;
+
     public async Task<ClientResponse> SubmitAsync(
         NodeId? via, ClientRequest request, Action<OperationId>? watcher, CancellationToken cancellation)
     {
@@ -41,7 +44,7 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
             operation = state.Run.NextOperation(node);
             request = request with { Operation = operation };
             watcher?.Invoke(operation);
-            state.Run.Apply(new RequestAction(node, request));
+            state.Run.Apply(new RequestAction(node, request) { Client = ClientName });
             LatestOperation = operation;
             response = _requests.Add(node, request, state.Run.Now, GetTimeout(request), isWatched: watcher is not null);
             Changed?.Invoke();
@@ -97,7 +100,7 @@ internal sealed class SimulationRequestDispatcher(SimulationState state, RunArch
         }
 
         _requests.Complete(responses, state.Run.Now);
-        _requests.Expire(state.Run.Now);
+        _requests.Expire(state.Run.Now, state.Run.TakeClientLoss);
         _commands.Complete(answers);
         _commands.Expire(state.Run.Now);
     }

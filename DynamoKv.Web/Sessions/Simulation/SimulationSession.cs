@@ -93,6 +93,9 @@ public sealed class SimulationSession : IManagedRun
 
     public ImmutableArray<FaultInCourse> ActivePlannedFaults => _state.ReadUnderLock(() => _state.Run.ActivePlannedFaults);
 
+    public ImmutableArray<FaultInCourse> ActiveScenarioFaultParts =>
+        _state.ReadUnderLock(() => _state.Run.ActiveScenarioFaultParts);
+
     public bool IsTestCluster => TestCluster is not null;
 
     internal TestClusterSession? TestCluster { get; }
@@ -119,6 +122,8 @@ public sealed class SimulationSession : IManagedRun
     public ClusterSnapshot SnapshotAt(long eventNumber) => _state.Log.SnapshotAt(eventNumber);
 
     public long EventAt(Instant time) => _state.Log.EventAt(time);
+
+    public bool CanHeal(string fault) => _state.ReadUnderLock(() => _state.Run.CanHeal(fault));
 
     public NodeActivity GetActivity(NodeId node) => _state.Log.GetActivity(node);
 

@@ -162,7 +162,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     private HistoryRow CreateUndeliveredRow(WorldEvent.ClientAsked request, LogEntry begin, LogEntry? end, int number) => new()
     {
         Number = number,
-        Process = request.Client,
+        Process = LoggedOperation.GetProcess(request.Client),
         Operation = request.Operation.ToString(),
         Intent = request.Intent,
         Kind = request.Kind switch { OperationKind.Get => HistoryKind.Read, OperationKind.Delete => HistoryKind.Delete, _ => HistoryKind.Write },

@@ -62,7 +62,7 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
         return new HistoryRow
         {
             Number = number,
-            Process = Client?.Process,
+            Process = GetProcess(Client?.Process),
             Operation = request.Operation.ToString(),
             Intent = Client?.Intent,
             Kind = kind,
@@ -88,6 +88,9 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             Context = kind == HistoryKind.Read ? GetReadContext(options.Mode) : GetWriteContext(options.Mode),
         };
     }
+
+    /// <summary>Returns null for external callers, whose requests do not form a session.</summary>
+    public static string? GetProcess(string? client) => client == WorldEvent.OfClient.ExternalCaller ? null : client;
 
     // A delete that found no value is recorded as an empty read.
     private HistoryKind GetKind() => (request, Response) switch

@@ -137,7 +137,7 @@ internal sealed class SimulationWorld : IDisposable
             case SuspendAction suspend: Queue.Postpone(IsNodeEvent, Instant.After(suspend.Duration).Microseconds); break;
             case CommandAction command: Commands.Submit(command); break;
             case BitFlipAction flip: GetProcess(flip.Node).FlipBit(flip.Key); break;
-            case HealAction heal when FaultScheduler.TryHealManualFault(heal.Fault): break;
+            case HealAction heal when FaultScheduler.TryHeal(heal.Fault): break;
             case HealAction heal: FaultScheduler.OnExternalHeal(heal); Faults.Heal(heal.Fault); break;
             case PlanFaultAction plan: FaultScheduler.InjectManualFault(plan.Fault); break;
             case MessageAction message: Messages.Apply(message); break;

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.UI.Shared.Values;
 
 namespace DynamoKv.Web.UI.Views.Labels;
@@ -40,6 +41,11 @@ public static class ClientResponseFormatter
         if (response is ClientResponse.QuorumMissed missed && missed.IsUnasked())
         {
             return TextTemplate.Format(RequestText.ResultUnreachable, missed.Coordinator, TextTemplate.FormatList(missed.Replicas.Silent));
+        }
+
+        if (response is ClientResponse.TimedOut { Missing: not null } unanswered)
+        {
+            return FailedResponses.DescribeTimeout(unanswered).TrimEnd('.');
         }
 
         // The entry node had not yet detected that the coordinator was down or unreachable.

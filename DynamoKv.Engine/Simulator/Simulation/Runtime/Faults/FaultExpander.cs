@@ -8,7 +8,11 @@ namespace DynamoKv.Engine.Simulation.Runtime.Faults;
 /// <param name="UndoAction">The action that undoes this part, or null if the part cannot be undone.</param>
 /// <param name="Duration">The duration, or null if the part does not end automatically.</param>
 /// <param name="StartDelay">The delay from the start of the whole fault.</param>
-internal sealed record FaultPart(string Name, ScenarioAction StartAction, ScenarioAction? UndoAction, TimeSpan? Duration, TimeSpan StartDelay = default);
+internal sealed record FaultPart(string Name, ScenarioAction StartAction, ScenarioAction? UndoAction, TimeSpan? Duration, TimeSpan StartDelay = default)
+{
+    /// <summary>The scheduled end, or null if the part has not started or has no duration.</summary>
+    public Instant? EndsAt { get; init; }
+}
 
 /// <summary>Expands a planned fault into actions on specific nodes.</summary>
 internal sealed class FaultExpander(

@@ -43,6 +43,14 @@ internal sealed class FaultScheduler : IScheduledTask
     /// <summary>The unfinished manual faults, in the order in which they were injected.</summary>
     public ImmutableArray<FaultInCourse> ActiveManualFaults => [.. _manualFaults.Where(runner => !runner.IsFinished).Select(runner => runner.State)];
 
+    /// <summary>The active parts of the scenario's faults, each with its own end time.</summary>
+    public ImmutableArray<FaultInCourse> ActiveScenarioParts =>
+        [.. _scenarioFaults.Where(runner => !runner.IsFinished).SelectMany(runner => runner.PartStates)];
+
+    /// <summary>True if a fault that cuts clients off is active or can still start.</summary>
+    public bool HasUnfinishedClientCut =>
+        _scenarioFaults.Concat(_manualFaults).Any(runner => runner.CutsClients && !runner.IsFinished);
+
     /// <summary>Returns when a scenario fault ended, or null if it has not started or finished.</summary>
     public Instant? GetEndTime(string fault) => Array.Find(_scenarioFaults, runner => runner.Name == fault)?.EndedAt;
 
@@ -131,10 +139,15 @@ internal sealed class FaultScheduler : IScheduledTask
 
     public bool IsManualFaultActive(string fault) => FindManualFault(fault) is not null;
 
-    /// <summary>Heals a manual fault and cancels its future occurrences. Returns false if it is not found.</summary>
-    public bool TryHealManualFault(string fault)
+    /// <summary>Returns true if the scenario has a fault with this ID that is active or can still start.</summary>
+    public bool IsScenarioFaultUnfinished(string fault) => FindScenarioFault(fault) is not null;
+
+    /// <summary>Heals a planned fault and cancels its future occurrences. Returns false if it is not found.</summary>
+    public bool TryHeal(string fault)
     {
-        if (FindManualFault(fault) is not { } runner)
+        // A scenario fault whose only part has the fault's ID is healed as that part, which log hashes depend on.
+        var runner = FindManualFault(fault) ?? (_world.Faults.IsActive(fault) ? null : FindScenarioFault(fault));
+        if (runner is null)
         {
             return false;
         }
@@ -153,6 +166,9 @@ internal sealed class FaultScheduler : IScheduledTask
     }
 
     private PlannedFaultRunner? FindManualFault(string fault) => _manualFaults.Find(runner => runner.Name == fault && !runner.IsFinished);
+
+    private PlannedFaultRunner? FindScenarioFault(string fault) =>
+        Array.Find(_scenarioFaults, runner => runner.Name == fault && !runner.IsFinished);
 
     // Seed with the current time so that reusing a fault name does not repeat the same random choices.
     private PlannedFaultRunner CreateRunner(PlannedFault fault) =>

@@ -14,6 +14,7 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
     private readonly List<FaultPart> _activeParts = [];
     private Instant? _startTime;
     private Instant? _lastEndTime;
+    private TimeSpan? _lastTurnDelay;
     private int _matchedEventCount;
     private int _startCount;
     private int _pendingStartCount;
@@ -23,6 +24,9 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
 
     /// <summary>True to follow the fault's joins and leaves, and to retry those that are blocked.</summary>
     public bool TracksChanges { get; init; }
+
+    public bool CutsClients => fault.What is PlannedAction.Do { Action: ClientCutAction }
+        or PlannedAction.Cut { From: NodeSelector.Clients } or PlannedAction.Cut { To: NodeSelector.Clients };
 
     public bool HasStarted { get; private set; }
 
@@ -38,9 +42,16 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
     /// <summary>The time when the last effect ended, or null if the fault has not started or finished.</summary>
     public Instant? EndedAt => IsFinished ? _lastEndTime : null;
 
-    public FaultInCourse State => new(
-        fault, fault is { For: { } duration, InTurn: null } ? (fault.Start is FaultStart.Every every ? every.To : _startTime) + duration : null,
-        [.. _activeParts.Where(IsPartActive).Select(part => part.StartAction)]);
+    public FaultInCourse State =>
+        new(fault, LastStartTime + fault.For, [.. _activeParts.Where(IsPartActive).Select(part => part.StartAction)]);
+
+    /// <summary>The state of each active part, with the time when that part ends.</summary>
+    public IEnumerable<FaultInCourse> PartStates =>
+        _activeParts.Where(IsPartActive).Select(part => new FaultInCourse(fault, part.EndsAt, [part.StartAction]));
+
+    // The length of a rolling fault is unknown until its nodes have been selected.
+    private Instant? LastStartTime => (fault.Start is FaultStart.Every every ? every.To : _startTime)
+        + (fault.InTurn is null ? TimeSpan.Zero : _lastTurnDelay);
 
     /// <summary>Schedules the first start if its time is known, or starts an immediate fault.</summary>
     public void Schedule()
@@ -131,6 +142,7 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
         var expansion = new FaultExpander(world, name, _selectionRandom, selector => Resolve(name, selector, eventNode, cause));
         foreach (var (index, part) in expansion.Expand(fault.What, fault.For).Index())
         {
+            _lastTurnDelay = fault.GetStartDelay(index);
             StartOrSchedulePart(fault.InTurn is null ? part : part with { StartDelay = fault.GetStartDelay(index) });
         }
     }
@@ -189,6 +201,7 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
             return;
         }
 
+        part = part with { EndsAt = world.Now + part.Duration };
         _activeParts.Add(part);
         if (part.Duration is { } duration)
         {

@@ -6,6 +6,9 @@ namespace DynamoKv.Engine.Simulation.Runtime.Network;
 internal sealed class ClientCutTracker(ClientRouter router)
 {
     private readonly List<(ClientCutAction Cut, List<OperationId> Lost)> _activeCuts = [];
+    private readonly Dictionary<OperationId, MissingResponse> _callerLosses = [];
+
+    public bool IsActive => _activeCuts.Count > 0;
 
     /// <summary>Activates a client connection fault and returns an action that heals it.</summary>
     public Action Inject(ClientCutAction cut)
@@ -26,11 +29,28 @@ internal sealed class ClientCutTracker(ClientRouter router)
         {
             if (cut.IsOfAnswers == isResponse && cut.Nodes.Contains(operation.Entry) && (cut.Clients.IsEmpty || (router.FindClientName(operation) is { } client && cut.Clients.Contains(client))))
             {
-                lost.Add(operation);
+                RecordLoss(operation, isResponse, lost);
                 return true;
             }
         }
 
         return false;
+    }
+
+    /// <summary>Returns and forgets what a fault dropped for an external caller, or null if nothing.</summary>
+    public MissingResponse? TakeLoss(OperationId operation) =>
+        _callerLosses.Remove(operation, out var loss) ? loss : null;
+
+    // An external caller's timeout is not simulated, so the log shows its loss at once instead of at the heal.
+    private void RecordLoss(OperationId operation, bool isResponse, List<OperationId> lost)
+    {
+        if (router.FindClientName(operation) != WorldEvent.OfClient.ExternalCaller)
+        {
+            lost.Add(operation);
+            return;
+        }
+
+        _callerLosses[operation] = isResponse ? MissingResponse.ResponseDropped : MissingResponse.RequestDropped;
+        router.BreakConnection(operation);
     }
 }

@@ -64,6 +64,8 @@ internal sealed class ClientRouter
             $"The run reached its limit of {_world.Options.MaxClientRecords:N0} client records, so the metrics omit {count:N0} later attempts that did not reach a node. Lower the request rate.")
         : null;
 
+    public ClientCutTracker Cuts => _cuts;
+
     /// <summary>The named clients, or null if the scenario has none.</summary>
     public NamedClientPool? NamedClients => _namedClients;
 
