@@ -60,7 +60,7 @@ internal static class RunEndpoints
             ApiTag.Runs, "controlRun", "Control a run",
             "Set \"action\" to play (resume), pause, step (advance to the next event), speed, seek or fork. "
             + "{\"action\": \"speed\", \"speed\": n} sets the speed to n simulated seconds per second. {\"action\": "
-            + "\"seek\", \"to\": n} advances the run to n simulated seconds, or returns 409 if the run reaches its "
+            + "\"seek\", \"to\": n} advances the run to n simulated seconds, or returns 503 if the run reaches its "
             + "limit on events. {\"action\": \"fork\", \"event\": n} "
             + "starts a new run that is identical to this one up to event n. A test cluster also accepts settle, "
             + "start_faults, lose_write_response, and advance with \"seconds\". If the run is stored in the archive, the "
@@ -236,8 +236,7 @@ internal static class RunEndpoints
         await Task.Run(() => controls.AdvanceTo(time, cancellation), cancellation);
         if (session.Current.Playback is { StopReason: { } reason, HasReachedEnd: false } stopped)
         {
-            throw new ApiException(
-                StatusCodes.Status409Conflict, $"The seek to {time} s stopped at {stopped.Now} s. {reason}");
+            throw new RunStoppedException($"The seek to {time} s stopped at {stopped.Now} s. {reason}");
         }
     }
 

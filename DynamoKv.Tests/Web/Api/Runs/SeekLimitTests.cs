@@ -1,3 +1,4 @@
+// Tests a seek that fills the event log.
 using DynamoKv.Web.Sessions.Simulation;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
@@ -9,7 +10,7 @@ public sealed class SeekLimitTests
 {
     [Slow]
     [Fact]
-    public async Task A_seek_that_reaches_the_limit_on_events_returns_409()
+    public async Task A_seek_that_reaches_the_limit_on_events_returns_503()
     {
         await using var server = new SmallLogServer();
 
@@ -17,7 +18,7 @@ public sealed class SeekLimitTests
         {
             var seek = await server.PostAsync(run + "/control", new { action = "seek", to = 100_000 });
 
-            seek.AssertProblem(409, "stopped at", "limit of 2,000 events");
+            seek.AssertProblem(503, "limit of 2,000 events");
         }
     }
 
