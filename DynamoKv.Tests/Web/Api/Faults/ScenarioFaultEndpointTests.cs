@@ -132,8 +132,9 @@ public sealed class ScenarioFaultEndpointTests(SharedServer server) : IAsyncLife
         Assert.Equal(OperationState.Unknown, Assert.Single(head.Operations).State);
         await server.SendAsync(HttpMethod.Delete, run + "/faults/x");
         Assert.Equal("milk", (await server.GetAsync(run + "/data/cart"))["value"].GetString());
-        await SeekAsync(run, 8);
-        await AssertExportReplaysAsync(run, 8);
+        var later = Math.Ceiling((await server.GetAsync(run))["now"].GetDouble()) + 1;
+        await SeekAsync(run, later);
+        await AssertExportReplaysAsync(run, later);
     }
 
     [Fact]
