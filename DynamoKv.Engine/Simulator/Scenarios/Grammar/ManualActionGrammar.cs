@@ -120,8 +120,10 @@ internal static class ManualActionGrammar
             [
                 ArgumentFields.Define("client", "Name of the client.",
                     ScalarCodecs.Text, x => x.Name, (x, name) => x with { Name = name }, isRequired: true),
+                ArgumentFields.Define("on_response", "Whether to wait until each response is due.",
+                    ScalarCodecs.Boolean, x => x.DropsResponses, (x, waits) => x with { DropsResponses = waits }),
             ],
-            x => new DisconnectAction(x.Name)),
+            x => new DisconnectAction(x.Name, x.DropsResponses)),
         DefineAction("suspend", "Postpones the timers and messages of all nodes.",
             [
                 ArgumentFields.Define("for", "Length of the delay.",

@@ -133,7 +133,7 @@ internal sealed class SimulationWorld : IDisposable
             case JoinAction join: Membership.Join(join); break;
             case LeaveAction leave: Membership.Leave(leave); break;
             case LoadAction load: Clients.SetWorkloadRate(load.Rate); break;
-            case DisconnectAction disconnect: Clients.Disconnect(disconnect.Client); break;
+            case DisconnectAction disconnect: Clients.Disconnect(disconnect); break;
             case SuspendAction suspend: Queue.Postpone(IsNodeEvent, Instant.After(suspend.Duration).Microseconds); break;
             case CommandAction command: Commands.Submit(command); break;
             case BitFlipAction flip: GetProcess(flip.Node).FlipBit(flip.Key); break;

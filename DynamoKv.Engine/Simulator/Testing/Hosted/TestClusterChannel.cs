@@ -74,10 +74,10 @@ internal sealed class TestClusterChannel
         }
 
         var isLost = fault?.Kind == ClientFaultKind.LoseResponse
-            || (_journal[index].Operation != OperationKind.Get && TakeWriteResponseLoss());
+            || (fault is null && _journal[index].Operation != OperationKind.Get && TakeWriteResponseLoss());
         if (isLost)
         {
-            Disconnect(); // Otherwise, the event log would say that the client received the response.
+            Disconnect(onResponse: true);
         }
 
         return WaitForResponse(index, node, isLost);
@@ -88,7 +88,7 @@ internal sealed class TestClusterChannel
         _clock.Simulate(ResponseTimeout, () => _journal[index].Response is not null || !_run.IsUp(node));
         if (_journal[index].Response is not { } response)
         {
-            Disconnect();
+            Disconnect(onResponse: false);
             return _run.IsUp(node) ? AttemptOutcome.Abandoned : AttemptOutcome.ConnectionLost;
         }
 
@@ -133,11 +133,11 @@ internal sealed class TestClusterChannel
         }
     }
 
-    private void Disconnect()
+    private void Disconnect(bool onResponse)
     {
         if (_run.StopReason is null)
         {
-            _run.Apply(new DisconnectAction(ClientName));
+            _run.Apply(new DisconnectAction(ClientName, onResponse));
         }
     }
 

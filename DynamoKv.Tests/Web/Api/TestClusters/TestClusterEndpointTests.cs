@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Player.Runs;
 
@@ -41,6 +42,7 @@ public sealed class TestClusterEndpointTests(ListeningServer server) : IClassFix
         await Assert.ThrowsAsync<HttpRequestException>(() => PutAsync(cluster, "k"));
 
         Assert.InRange(cluster.Current.Playback.Now.SinceStart.TotalSeconds, 1, 1.1);
+        Assert.Equal(OperationState.Unknown, cluster.Current.Head.Operations[^1].State);
         Assert.Equal(200, await GetAsync(cluster, "k"));
         Assert.Single(cluster.ReadLog(1, int.MaxValue), entry => entry.What is WorldEvent.ClientLeft);
         Assert.Equal(200, await PutAsync(cluster, "k"));

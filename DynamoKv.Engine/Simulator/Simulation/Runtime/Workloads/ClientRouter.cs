@@ -173,9 +173,7 @@ internal sealed class ClientRouter
         _manualRequests.RecordBrokenConnections(one => one == operation);
     }
 
-    /// <inheritdoc cref="DisconnectAction"/>
-    public void Disconnect(string client) =>
-        _manualRequests.RecordBrokenConnections(operation => _manualRequests.FindClientName(operation) == client);
+    public void Disconnect(DisconnectAction action) => _manualRequests.Disconnect(action);
 
     public IReadOnlyList<ClientResponse> DrainResponses()
     {

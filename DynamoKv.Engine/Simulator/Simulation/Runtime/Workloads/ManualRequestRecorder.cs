@@ -4,6 +4,7 @@ namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 internal sealed class ManualRequestRecorder(SimulationWorld world)
 {
     private readonly List<(OperationId Operation, string Client)> _pendingRequests = [];
+    private readonly HashSet<OperationId> _lostResponses = [];
 
     public void RecordRequest(RequestAction action)
     {
@@ -20,6 +21,11 @@ internal sealed class ManualRequestRecorder(SimulationWorld world)
 
     public void RecordResponse(ClientResponse response)
     {
+        if (_lostResponses.Remove(response.Operation))
+        {
+            RecordBrokenConnections(operation => operation == response.Operation);
+        }
+
         var index = _pendingRequests.FindIndex(one => one.Operation == response.Operation);
         if (index < 0)
         {
@@ -33,6 +39,19 @@ internal sealed class ManualRequestRecorder(SimulationWorld world)
 
     /// <summary>Returns the name of the client that sent the operation, or null if the client is unnamed.</summary>
     public string? FindClientName(OperationId operation) => _pendingRequests.Find(one => one.Operation == operation).Client;
+
+    public void Disconnect(DisconnectAction action)
+    {
+        var operations = _pendingRequests.Where(one => one.Client == action.Client).Select(one => one.Operation).ToList();
+        if (action.OnResponse)
+        {
+            _lostResponses.UnionWith(operations);
+        }
+        else
+        {
+            RecordBrokenConnections(operations.Contains);
+        }
+    }
 
     public void RecordBrokenConnections(Predicate<OperationId> isLost)
     {
