@@ -119,7 +119,7 @@ public sealed class ScenarioFaultEndpointTests(SharedServer server) : IAsyncLife
     [InlineData("network: { client: 5ms }")]
     public async Task A_lost_response_is_unknown_to_the_caller_and_to_the_run(string network)
     {
-        var run = await StartAsync(network);
+        var run = await StartAsync(network, until: "1h");
         await InjectAsync(run, """{"id": "x", "cut": {"from": "all", "to": "clients"}}""");
 
         var put = await server.PutAsync(run + "/data/cart", new { value = "milk" });
