@@ -9,7 +9,8 @@ namespace DynamoKv.Engine.Testing.Search;
 /// <summary>Writes the message and the replay page for a test that failed.</summary>
 internal static class FailureReport
 {
-    private const int MaxMessageLines = 24;
+    public const int MaxMessageLines = 24;
+
     private const int MaxPageLines = 1_000;
     private const int MaxNameLength = 60;
 
@@ -25,13 +26,7 @@ internal static class FailureReport
         var (summary, cause) = (Summarize(failure), DescribeCause(result));
         var story = FailureStory.Format(WorldStory.Tell(result, MaxMessageLines)).TrimEnd();
         var statement = WorldCaseText.FormatStatement(failure.Case);
-        var page = ReplayHtmlRenderer.RenderFailedTest(
-            summary,
-            cause,
-            [.. WorldStory.Tell(result, MaxPageLines).Select(line => (line.At, line.Text))],
-            statement,
-            result.Run.Nodes,
-            result.Log);
+        var page = RenderPage(result, summary, cause, statement, namesHolders: false);
         var (path, pageLine) = WritePage(page, folder, methodName);
         string?[] paragraphs =
         [
@@ -52,6 +47,17 @@ internal static class FailureReport
             ReplayPath = path,
         };
     }
+
+    /// <param name="reproduction">The statement or command that repeats the run.</param>
+    public static string RenderPage(
+        WorldRunResult result, string summary, string cause, string reproduction, bool namesHolders) =>
+        ReplayHtmlRenderer.RenderFailedTest(
+            summary,
+            cause,
+            [.. WorldStory.Tell(result, MaxPageLines, namesHolders).Select(line => (line.At, line.Text))],
+            reproduction,
+            result.Run.Nodes,
+            result.Log);
 
     public static string DescribeCause(WorldRunResult result) =>
         result.Problem?.Message ?? $"{result.Exception!.GetType().Name}: {result.Exception.Message.TrimEnd()}";

@@ -15,6 +15,9 @@ internal sealed class FaultCoverage
     private long _requests, _exposedRequests, _settledWrites;
     private HuntReach _reach;
 
+    /// <summary>True if a request was sent at a time when faults were possible.</summary>
+    public bool HasExposedRequests => _exposedRequests > 0;
+
     public void Add(WorldCase worldCase, WorldRunResult result, RunObserver observer)
     {
         var attempts = result.Attempts.Where(attempt => !(attempt.SentAt < result.SetUpAt)).ToList();
@@ -52,7 +55,7 @@ internal sealed class FaultCoverage
     }
 
     /// <exception cref="SimulationMisuseException">The hunt did not reach what the test requires.</exception>
-    public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed)
+    public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed, PhaseNames names)
     {
         var missed = string.Join(", ", _conditions.Where(one => !one.Value).Select(one => $"'{one.Key}'"));
         var problem = _requests == 0
@@ -70,7 +73,7 @@ internal sealed class FaultCoverage
             Faults = _faults.AsReadOnly(),
             Elapsed = elapsed,
             Reach = _reach,
-            Warnings = [.. FindWarnings()],
+            Warnings = [.. FindWarnings(names)],
         };
     }
 
@@ -78,24 +81,24 @@ internal sealed class FaultCoverage
         write.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned
         || (write.Response is { } response && ClientOutcomeClassifier.Classify(response) == ClientOutcome.Unknown);
 
-    private IEnumerable<string> FindWarnings()
+    private IEnumerable<string> FindWarnings(PhaseNames names)
     {
-        if (_exposedRequests == 0)
+        if (!HasExposedRequests)
         {
-            yield return "No request ran before SettleAsync, so no fault could affect the test. "
-                + "Run the code under test before SettleAsync, and outside SetUpAsync.";
+            yield return $"No request ran before {names.Settle}, so no fault could affect the test. "
+                + $"Run the code under test before {names.Settle}, and {names.OutsideSetup}.";
         }
 
         if (_reach.Writes == 0)
         {
             yield return "No write was acknowledged. Check the test's writes, and the scenario's timeout and quorums. "
-                + "Writes in SetUpAsync do not count.";
+                + $"Writes {names.InSetup} do not count.";
         }
 
         if (_settledWrites > 0)
         {
-            yield return $"{CountedNoun.Format(_settledWrites, "write")} ran after SettleAsync, where no fault is "
-                + "possible. To prepare data before the faults start, use world.SetUpAsync.";
+            yield return $"{CountedNoun.Format(_settledWrites, "write")} ran after {names.Settle}, where no fault is "
+                + $"possible. To prepare data before the faults start, use {names.SetUp}.";
         }
     }
 }

@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Hunting.Search;
 using DynamoKv.Engine.Testing.Runtime;
 
 namespace DynamoKv.Engine.Testing.Search;
@@ -17,7 +16,7 @@ internal sealed class TestHunt
     private readonly TimeProvider _time;
     private readonly RunWatchdog _watchdog;
     private readonly CancellationToken _cancellationToken;
-    private readonly WorldCase _plain;
+    private readonly WorldSearch _search;
 
     public TestHunt(SimulateOptions options, Func<SimulatedWorld, Task> test, TestProcess process)
     {
@@ -27,15 +26,16 @@ internal sealed class TestHunt
         _time = process.Time;
         _watchdog = new RunWatchdog(test, options.BlockTimeout, process);
         _cancellationToken = options.CancellationToken;
-        _plain = new WorldCase(_settings.File, []);
+        _search = new WorldSearch(_settings.File);
     }
 
     public Task<HuntReport> HuntAsync() => _watchdog.StartAsync(Hunt);
 
     public Task RunOnceAsync() => _watchdog.StartAsync(() =>
     {
-        var result = Execute(_plain, run: 1);
-        return result.HasPassed ? result : throw Report(Confirm(new FailedRun(_plain, result, 1, "The test failed")));
+        var plain = _search.Plain;
+        var result = Execute(plain, run: 1);
+        return result.HasPassed ? result : throw Report(Confirm(new FailedRun(plain, result, 1, "The test failed")));
     });
 
     public Task ReplayAsync(WorldCase worldCase) => _watchdog.StartAsync(() =>
@@ -61,28 +61,9 @@ internal sealed class TestHunt
     private HuntReport Hunt()
     {
         var started = _time.GetTimestamp();
-        var coverage = new FaultCoverage();
-        WorldCaseGenerator? generator = null;
-        for (var done = 0; done < _settings.Runs; done++)
-        {
-            var run = done + 1;
-            var worldCase = generator?.Generate(run) ?? _plain;
-            var result = Execute(worldCase, run);
-            generator ??= new WorldCaseGenerator(_settings.File, result);
-            if (!result.HasPassed)
-            {
-                var headline = FormattableString.Invariant(
-                    $"The test failed in run {run:N0} of {_settings.Runs:N0} (seed {_settings.File.Seed})");
-                throw Report(Confirm(Shrink(new FailedRun(worldCase, result, run, headline), generator.Requests)));
-            }
-
-            var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
-            observer.Read(result.Log, result.SetUpAt ?? TimeSpan.Zero);
-            generator.Learn(worldCase, result, observer.Lineage.Finish());
-            coverage.Add(worldCase, result, observer);
-        }
-
-        return coverage.ToReport(_settings.File, _time.GetElapsedTime(started));
+        return _search.FindFailure(_settings.Runs, Execute) is { } failure
+            ? throw Report(Confirm(Shrink(failure)))
+            : _search.Coverage.ToReport(_settings.File, _time.GetElapsedTime(started), PhaseNames.OfSimulate);
     }
 
     private WorldRunResult Execute(WorldCase worldCase, int run)
@@ -101,25 +82,16 @@ internal sealed class TestHunt
             : result;
     }
 
-    private FailedRun Shrink(FailedRun failure, IReadOnlyList<ClientAttempt> requests)
+    private FailedRun Shrink(FailedRun failure)
     {
         // State that accumulates makes every later run fail, which would look like a failure without faults.
-        if (failure.Run > 1 && !ExecuteAgain(_plain, run: 1).HasPassed)
+        if (failure.Run > 1 && !ExecuteAgain(_search.Plain, run: 1).HasPassed)
         {
             throw DoesNotReplay(failure, "run 1, which had passed, failed when it was repeated");
         }
 
         var signature = FailureSignature.Of(failure.Result, _test);
-        var shrinker = new WorldCaseShrinker(
-            _settings.File, requests, _watchdog.Execute, IsSameFailure, _cancellationToken);
-        var (minimal, result) = shrinker.Shrink(failure.Case, failure.Result);
-        return failure with
-        {
-            Case = minimal,
-            Result = result,
-            HasVariedLatency = minimal.File.Network != _settings.File.Network,
-            IsPartlyShrunk = shrinker.HasStoppedEarly,
-        };
+        return _search.Shrink(failure, _watchdog.Execute, IsSameFailure, _cancellationToken);
 
         bool IsSameFailure(WorldRunResult candidate)
         {

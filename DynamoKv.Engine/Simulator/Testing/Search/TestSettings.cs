@@ -30,19 +30,24 @@ internal sealed record TestSettings(ScenarioFile File, int Runs, string OutputFo
             throw new ArgumentException($"SimulateOptions.Scenario is invalid: {exception.Message}", nameof(options));
         }
 
-        var obstacles = file.Hunt?.Faults.Select(kind => HuntFaultKinds.FindObstacle(kind, file.Cluster)).ToArray();
-        if (obstacles is not null && obstacles.All(obstacle => obstacle is not null))
+        if (FindFaultObstacle(file) is { } obstacle)
         {
-            throw new ArgumentException(
-                "SimulateOptions.Scenario is invalid: No fault in 'hunt.faults' can affect this cluster. "
-                + string.Join(' ', obstacles.Distinct()),
-                nameof(options));
+            throw new ArgumentException($"SimulateOptions.Scenario is invalid: {obstacle}", nameof(options));
         }
 
         return new TestSettings(
             file with { Seed = ReadVariable(process, "DYNAMOKV_SEED", 0UL) ?? options.Seed ?? file.Seed },
             ReadVariable(process, "DYNAMOKV_RUNS", 1) ?? options.Runs,
             Path.GetFullPath(options.OutputFolder ?? Path.Combine(AppContext.BaseDirectory, "dynamokv-replays")));
+    }
+
+    /// <summary>Explains why none of the faults that a scenario allows can occur. Returns null if one can.</summary>
+    public static string? FindFaultObstacle(ScenarioFile file)
+    {
+        var obstacles = file.Hunt?.Faults.Select(kind => HuntFaultKinds.FindObstacle(kind, file.Cluster)).ToArray();
+        return obstacles is not null && obstacles.All(obstacle => obstacle is not null)
+            ? $"No fault in 'hunt.faults' can affect this cluster. {string.Join(' ', obstacles.Distinct())}"
+            : null;
     }
 
     /// <summary>Parses part of a scenario file, which has no version and no name.</summary>

@@ -142,7 +142,16 @@ internal sealed class WorldCaseShrinker(
             return false;
         }
 
-        var result = execute(candidate);
+        WorldRunResult result;
+        try
+        {
+            result = execute(candidate);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            return false;
+        }
+
         _runs++;
         _events += EstimateEvents(result);
         if (result.Attempts.Length > maxRequests || !isSameFailure(result))

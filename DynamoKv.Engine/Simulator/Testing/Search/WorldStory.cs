@@ -5,7 +5,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>Tells what happened in a run of a test: its requests, its faults and its notes.</summary>
-internal sealed class WorldStory(ValueExcerpts excerpts)
+internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, NodeId> holders, bool namesHolders)
 {
     private const int MaxValueLength = 60;
     private const int MaxNoteLength = 200;
@@ -13,7 +13,8 @@ internal sealed class WorldStory(ValueExcerpts excerpts)
 
     /// <summary>Returns the lines in order. A long story keeps its start, its end and its unusual lines.</summary>
     /// <param name="maxLines">The most lines to keep, not counting those that mark an omission.</param>
-    public static ImmutableArray<StoryLine> Tell(WorldRunResult result, int maxLines)
+    /// <param name="namesHolders">True to name the nodes that store a write whose response never arrives.</param>
+    public static ImmutableArray<StoryLine> Tell(WorldRunResult result, int maxLines, bool namesHolders = false)
     {
         // At the same instant, node faults come first, and a note precedes the requests that were sent after it.
         var faults = FailureStory.DescribeFaults(result.Log).Select(line => (Line: line, Order: -1, IsUnusual: true));
@@ -22,11 +23,12 @@ internal sealed class WorldStory(ValueExcerpts excerpts)
                 : Clean(note.Text, MaxNoteLength)),
             Order: 2 * note.AttemptsBefore,
             IsUnusual: note.Kind != WorldNoteKind.Test));
-        var stored = result.Log.Select(FindStoredOperation).OfType<OperationId>().ToHashSet();
-        var teller = new WorldStory(new(
-            result.Attempts.Select(attempt => attempt.Request).OfType<ClientRequest.Put>().Select(put => put.Content.Value)));
+        var holders = result.Log.Where(entry => FindStoredOperation(entry) is not null)
+            .ToLookup(entry => FindStoredOperation(entry)!.Value, entry => entry.Node.GetValueOrDefault());
+        var puts = result.Attempts.Select(attempt => attempt.Request).OfType<ClientRequest.Put>();
+        var teller = new WorldStory(new(puts.Select(put => put.Content.Value)), holders, namesHolders);
         var requests = result.Attempts.Select((attempt, index) => (
-            Line: new StoryLine(attempt.SentAt, teller.Describe(attempt, stored.Contains(attempt.Request!.Operation))),
+            Line: new StoryLine(attempt.SentAt, teller.Describe(attempt)),
             Order: (2 * index) + 1,
             IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null));
         var all = faults.Concat(notes).Concat(requests).OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
@@ -60,7 +62,7 @@ internal sealed class WorldStory(ValueExcerpts excerpts)
         _ => null,
     };
 
-    private string Describe(ClientAttempt attempt, bool isStored)
+    private string Describe(ClientAttempt attempt)
     {
         var key = $"'{Clean(attempt.Key, MaxValueLength)}'";
         var action = attempt.Request switch
@@ -72,12 +74,18 @@ internal sealed class WorldStory(ValueExcerpts excerpts)
         var route = attempt.Delay is { } delay
             ? $"{attempt.Node} (the network delays the request by {ScenarioValueFormatter.FormatDuration(delay)})"
             : attempt.Node;
-        return $"{Clean(attempt.Client, MaxValueLength)} {action} via {route}{DescribeOutcome(attempt, isStored)}.";
+        return $"{Clean(attempt.Client, MaxValueLength)} {action} via {route}{DescribeOutcome(attempt)}.";
     }
 
-    private string DescribeOutcome(ClientAttempt attempt, bool isStored)
+    private string DescribeOutcome(ClientAttempt attempt)
     {
-        var effect = attempt.Response is ClientResponse.Stored ? ". The write is applied anyway" : "";
+        string[] nodes = [.. holders[attempt.Request!.Operation].Select(node => $"{node}").Distinct()];
+        var isStored = nodes.Length > 0;
+        var verb = attempt.SentAt + attempt.Delay > attempt.EndedAt ? "is later stored" : "is stored";
+        var effect = namesHolders && isStored && attempt.Operation != OperationKind.Get
+            ? $". The write {verb} on {StoryText.List(nodes.Order(StringComparer.Ordinal))}"
+            : attempt.Response is ClientResponse.Stored ? ". The write is applied anyway"
+            : "";
         return attempt.Outcome switch
         {
             _ when attempt.Loss == ClientFaultKind.DropRequest => ", but the network drops the request",

@@ -1,0 +1,60 @@
+using DynamoKv.Engine.Hunting.Search;
+using DynamoKv.Engine.Scenarios;
+
+namespace DynamoKv.Engine.Testing.Search;
+
+/// <summary>Searches for a case in which a test fails, and shrinks it. The caller decides how a case is run.</summary>
+/// <param name="file">The seed, the cluster, the network and the limits on faults.</param>
+internal sealed class WorldSearch(ScenarioFile file)
+{
+    private WorldCaseGenerator? _generator;
+
+    /// <summary>The case of the first run, which has no faults.</summary>
+    public WorldCase Plain { get; } = new(file, []);
+
+    /// <summary>What the passing runs have tried.</summary>
+    public FaultCoverage Coverage { get; } = new();
+
+    /// <summary>Returns the first run that fails, or null if all of them pass.</summary>
+    /// <param name="execute">Runs a case. It also receives the number of the run, starting at 1.</param>
+    public FailedRun? FindFailure(int runs, Func<WorldCase, int, WorldRunResult> execute)
+    {
+        for (var done = 0; done < runs; done++)
+        {
+            var run = done + 1;
+            var worldCase = _generator?.Generate(run) ?? Plain;
+            var result = execute(worldCase, run);
+            _generator ??= new WorldCaseGenerator(file, result);
+            if (!result.HasPassed)
+            {
+                return new FailedRun(worldCase, result, run, FormattableString.Invariant(
+                    $"The test failed in run {run:N0} of {runs:N0} (seed {file.Seed})"));
+            }
+
+            var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
+            observer.Read(result.Log, result.SetUpAt ?? TimeSpan.Zero);
+            _generator.Learn(worldCase, result, observer.Lineage.Finish());
+            Coverage.Add(worldCase, result, observer);
+        }
+
+        return null;
+    }
+
+    /// <summary>Shrinks the result of <see cref="FindFailure"/>. If canceled, returns the best case so far.</summary>
+    public FailedRun Shrink(
+        FailedRun failure,
+        Func<WorldCase, WorldRunResult> execute,
+        Func<WorldRunResult, bool> isSameFailure,
+        CancellationToken cancellationToken)
+    {
+        var shrinker = new WorldCaseShrinker(file, _generator!.Requests, execute, isSameFailure, cancellationToken);
+        var (minimal, result) = shrinker.Shrink(failure.Case, failure.Result);
+        return failure with
+        {
+            Case = minimal,
+            Result = result,
+            HasVariedLatency = minimal.File.Network != file.Network,
+            IsPartlyShrunk = shrinker.HasStoppedEarly,
+        };
+    }
+}
