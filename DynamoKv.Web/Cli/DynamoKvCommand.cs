@@ -13,6 +13,7 @@ using DynamoKv.Web.Cli.Grade;
 using DynamoKv.Web.Cli.Help;
 using DynamoKv.Web.Cli.Hunt;
 using DynamoKv.Web.Cli.Merge;
+using DynamoKv.Web.Cli.Programs;
 using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Cli.Run;
 using DynamoKv.Web.Cli.Scenarios;
@@ -59,8 +60,8 @@ internal sealed class DynamoKvCommand : RootCommand
         ]),
         new("Experiments",
         [
-            new ScenariosCommand(), new RunCommand(), new ExperimentCommand(), new HuntCommand(), new CheckCommand(),
-            new CompareCommand(), new MergeCommand(), new BenchCommand(),
+            new ScenariosCommand(), new RunCommand(), new ExperimentCommand(), new HuntCommand(), new TestCommand(),
+            new CheckCommand(), new CompareCommand(), new MergeCommand(), new BenchCommand(),
         ]),
         new("Teaching", [new ExercisesCommand(), new ValidateCommand(), new GradeCommand()]),
         new("Other", [CreateHelpCommand(), CreateVersionCommand()]),

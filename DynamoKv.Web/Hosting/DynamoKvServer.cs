@@ -117,6 +117,34 @@ public static class DynamoKvServer
         return app;
     }
 
+    /// <summary>
+    /// Builds a simulator for a command's own use. It listens on a free loopback port, stores and logs nothing, and
+    /// reads no settings from files or from the environment.
+    /// </summary>
+    internal static WebApplication BuildEmbedded(SimulationOptions simulation)
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions
+        {
+            ApplicationName = typeof(DynamoKvServer).Assembly.GetName().Name,
+            ContentRootPath = AppContext.BaseDirectory,
+        });
+        var options = OptionsReader.Read(builder.Configuration) with
+        {
+            Simulation = simulation with { StoresInMemory = true },
+        };
+        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
+        builder.AddDataProtectionKeys(options);
+        WebServerLimits.Apply(builder.WebHost, options.Limits);
+        builder.Services.AddRouting();
+        builder.Services.AddSingleton<IHostLifetime, EmbeddedLifetime>();
+        builder.Services.AddSingleton(new StartupOutput(TextWriter.Null, IsSimulator: true));
+        builder.Services.AddSingleton(new HostingMode(AllowsRemoteClients: false));
+        AddServices(builder.Services, options);
+        var app = builder.Build();
+        ConfigurePipeline(app);
+        return app;
+    }
+
     /// <summary>Validates the settings and checks that the ports are free, without starting the server.</summary>
     /// <exception cref="SettingException">A setting is invalid or a port is in use.</exception>
     internal static (ServerOptions Options, bool LogsJson, bool HasCustomLogLevels) ValidateStartup(string[] arguments)

@@ -27,7 +27,11 @@ internal sealed record BannedWord(string Pattern, string Folder, string Extensio
         new(@"\bConsole\.Write", "DynamoKv.Web", "", "log through ILogger"),
         new(@"\basync void\b", "", ".cs", "return a Task and await it"),
         new(@"\bFile\.(Move|Replace|WriteAll\w+)\(", "DynamoKv.Web", "", "use DynamoKv.Engine.Storage.Files.AtomicFile, which is crash-safe"),
-        new(@"\.GetAwaiter\(\)\.GetResult\(\)", "DynamoKv.Web", "", "await it"),
+        new(@"\.GetAwaiter\(\)\.GetResult\(\)", "DynamoKv.Web", "", "await it")
+        {
+            // The search that 'test' shares with Simulate is synchronous, so the command gives it a thread of its own.
+            ExemptPath = "DynamoKv.Web/Cli/Programs/TestClusterHost.cs",
+        },
         new(@"\beval\(|\bnew Function\(", "", ".js", "the content security policy forbids it"),
         new(@"(src|href|url\(|@import)\s*=?\s*[""'(]?https?://", "DynamoKv.Web", "", "the app works offline: ship the file"),
     ];

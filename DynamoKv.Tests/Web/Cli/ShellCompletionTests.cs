@@ -15,6 +15,8 @@ public sealed class ShellCompletionTests
     [InlineData("check a.csv --format j", "jepsen")]
     [InlineData("check a.csv --only linear", "linearizable")]
     [InlineData("experiment pbs-table-4", "pbs-table-4")]
+    [InlineData("tes", "test")]
+    [InlineData("test --runs 5 --rep", "--replay")]
     [InlineData("admin --ur", "")]
     [InlineData("run --out a --cell \"r = 1", "")]
     [InlineData("run --out a --logs:x", "")]

@@ -24,6 +24,7 @@ public sealed class SimulationRuntimeTests
     [InlineData("run --real=true a-node-crashes", false)]
     [InlineData("node --id run", false)]
     [InlineData("cluster", false)]
+    [InlineData("test -- dotnet run", false)] // The program under test would inherit the settings.
     [InlineData("", false)]
     public void Only_commands_without_real_nodes_restart(string line, bool expected) => Assert.Equal(
         expected, SimulationRuntime.IsSimulation(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
