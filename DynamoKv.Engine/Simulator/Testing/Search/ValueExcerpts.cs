@@ -16,7 +16,7 @@ internal sealed class ValueExcerpts(IEnumerable<ReadOnlyMemory<byte>> values)
     {
         try
         {
-            using var json = value.Span.StartsWith("{\"type\":\""u8) ? JsonDocument.Parse(value) : null;
+            using var json = value.Span.StartsWith("{\"type\":"u8) ? JsonDocument.Parse(value) : null;
             return json?.RootElement.GetProperty("type").ToString() switch
             {
                 "pn-counter/1" => FormattableString.Invariant($"counter {PnCounter.FromJson(new(value)).Value}"),
