@@ -1,14 +1,13 @@
 using DynamoKv.Engine.Testing.Hosted;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli.Programs;
-using Microsoft.Extensions.Time.Testing;
 
 namespace DynamoKv.Tests.Cli.Programs;
 
 /// <summary>Tests the search of the 'test' command, with a function in place of the program.</summary>
 public sealed class ProgramHuntTests : IDisposable
 {
-    private readonly FakeTimeProvider _time = new();
+    private readonly ManualTimeProvider _time = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
     private readonly TemporaryFolder _folder = new();
