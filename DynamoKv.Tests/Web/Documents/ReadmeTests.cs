@@ -41,7 +41,9 @@ public sealed class ReadmeTests
     {
         using var folder = new TemporaryFolder();
         await using var output = new StringWriter { NewLine = "\n" };
-        var step = Assert.Single(TranscriptStep.ExtractFromMarkdown(ReadmeText));
+        var step = Assert.Single(
+            TranscriptStep.ExtractFromMarkdown(ReadmeText),
+            step => step.Command.StartsWith("dynamokv hunt ", StringComparison.Ordinal));
         var arguments = step.Command.Split(' ')[1..].Select(word => word == "data/hunt" ? folder.Path : word);
 
         Assert.Equal(1, await CliRunner.RunAsync([.. arguments], output, TextWriter.Null));

@@ -17,6 +17,7 @@ internal static class WorldProblems
         - Replace real I/O with a fake.
         - Avoid what uses the thread pool internally: CancelAsync, SemaphoreSlim.WaitAsync with a token or a timeout,
           and Task.WhenAll or WhenAny directly on a Task.Delay that is canceled (await it in an async method).
+        If you cannot change the code, test it over HTTP with 'dynamokv test', which accepts any program.
         """;
 
     private const string RetryAdvice = "Limit the attempts of each retry loop, and wait between them.";

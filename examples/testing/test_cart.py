@@ -1,0 +1,28 @@
+"""Tests examples/cart.py with faults of its own choice. Start the simulator, and run pytest in this folder."""
+from cart import Cart
+
+
+def test_a_lost_response_is_not_confirmed(cluster):
+    cart = Cart(cluster.url, "cart/ann")
+    cluster.post("control", action="lose_write_response")
+
+    assert not cart.add("milk")
+    assert cart.flush()
+    assert cart.items() == ["milk"]
+
+
+def test_a_cart_survives_a_crash(cluster):
+    cart = Cart(cluster.url, "cart/ann")
+    cluster.post("faults", crash={"node": "primary(cart/ann)"})
+
+    assert cart.add("milk")
+
+
+def test_a_cart_expires(cluster):
+    cart = Cart(cluster.url, "cart/ann", ttl_seconds=2 * 86_400)
+    assert cart.add("milk")
+
+    cluster.post("control", action="advance", seconds=86_400)
+    assert cart.items() == ["milk"]
+    cluster.post("control", action="advance", seconds=86_401)
+    assert cart.items() == []
