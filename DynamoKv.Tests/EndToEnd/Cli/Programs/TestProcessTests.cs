@@ -84,7 +84,7 @@ public sealed class TestProcessTests : IDisposable
 
     [Theory]
     [InlineData("cat; echo no input", 0, "no input")]
-    [InlineData("yes | head -c 50000000; echo the end; exit 3", 3, "the end")]
+    [InlineData("seq 7000000; echo the end; exit 3", 3, "the end")]
     [InlineData("kill -9 $$", 137, "The program exits with code 137 (signal 9).")]
     public async Task An_unusual_program_ends_with_a_description(string script, int code, string expected)
     {

@@ -18,7 +18,7 @@ public sealed class TestCommandTests
     [InlineData("--replay v1.abc -- a", "The case is incomplete or damaged")]
     [InlineData($"--replay {Case} -- a", "Simulate.ReplayAsync")]
     [InlineData("--scenario missing.yaml -- a", "'missing.yaml' does not exist")]
-    [InlineData("--scenario {workload:\t{}} -- a", "'workload' cannot be used in a test")]
+    [InlineData("--scenario {\"workload\":{}} -- a", "'workload' cannot be used in a test")]
     [InlineData("-- no-such-program --help --runs", "The program 'no-such-program' was not found")]
     public async Task Invalid_input_is_refused(string line, string expected) =>
         Assert.Contains(expected, await GetErrorAsync(line), StringComparison.Ordinal);
