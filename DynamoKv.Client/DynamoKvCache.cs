@@ -60,6 +60,32 @@ public sealed class DynamoKvCache : IDistributedCache
         return Start(key, token).ReplaceAsync([.. value], CacheLifetime.Start(options, CacheTime.Now(_time)));
     }
 
+    /// <summary>
+    /// Replaces a value only if the key has one. Unlike <see cref="SetAsync"/>, this never undoes a removal that
+    /// returns, whether the removal starts before, during or after this call.
+    /// </summary>
+    /// <param name="key">The key.</param>
+    /// <param name="value">The new value.</param>
+    /// <param name="options">The new lifetime, which must have an absolute or a sliding expiration.</param>
+    /// <param name="token">Cancels the call, which may still take effect.</param>
+    /// <returns>True if there was a value to replace. A concurrent removal still wins.</returns>
+    /// <exception cref="ArgumentException">The lifetime has no expiration.</exception>
+    /// <exception cref="InvalidOperationException">The stored value has no expiration.</exception>
+    public Task<bool> SetIfExistsAsync(
+        string key, byte[] value, DistributedCacheEntryOptions options, CancellationToken token = default)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        ArgumentNullException.ThrowIfNull(options);
+        var now = CacheTime.Now(_time);
+        var lifetime = CacheLifetime.Start(options, now);
+        return lifetime.IsPermanent(now)
+            ? throw new ArgumentException(
+                "SetIfExistsAsync needs a lifetime that ends, because a permanent value would outlast a concurrent "
+                + "removal. Specify an absolute or a sliding expiration of at most eight years.",
+                nameof(options))
+            : Start(key, token).ReplaceExistingAsync([.. value], lifetime);
+    }
+
     /// <inheritdoc/>
     public Task RefreshAsync(string key, CancellationToken token = default) => Start(key, token).RefreshAsync();
 

@@ -48,7 +48,7 @@ public static class DynamoKvServiceCollectionExtensions
     }
 
     /// <summary>
-    /// Registers a <see cref="DynamoKvCache"/> as the <see cref="IDistributedCache"/>, in place of any earlier one. It
+    /// Registers a <see cref="DynamoKvCache"/> as itself and as the <see cref="IDistributedCache"/>, replacing any other. It
     /// uses the container's <see cref="IDynamoKvClient"/>, and its <see cref="TimeProvider"/> if there is one.
     /// </summary>
     /// <param name="services">The service collection.</param>
@@ -59,7 +59,8 @@ public static class DynamoKvServiceCollectionExtensions
     {
         ArgumentNullException.ThrowIfNull(services);
         services.AddOptions<DynamoKvCacheOptions>().Configure(options => configure?.Invoke(options));
-        return services.AddSingleton<IDistributedCache>(provider => new DynamoKvCache(
+        services.AddSingleton<IDistributedCache>(provider => provider.GetRequiredService<DynamoKvCache>());
+        return services.AddSingleton(provider => new DynamoKvCache(
             provider.GetService<IDynamoKvClient>() ?? throw new InvalidOperationException(
                 "The cache needs an IDynamoKvClient, but none is registered. Call AddDynamoKvClient too."),
             provider.GetService<TimeProvider>(),

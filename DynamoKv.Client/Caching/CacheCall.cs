@@ -38,20 +38,61 @@ internal sealed class CacheCall(
     /// <summary>Sets the value, or removes it if it is null.</summary>
     public async Task ReplaceAsync(byte[]? value, CacheLifetime lifetime)
     {
+        await UpdateAsync(read => read.Merged.Replace(value, lifetime)).ConfigureAwait(StaysOnContext);
+        await FinishWriteAsync().ConfigureAwait(StaysOnContext);
+    }
+
+    /// <summary>Sets the value if the key has one. Returns false if it has none.</summary>
+    /// <remarks>
+    /// A removal's marker must outlast the new value, so the call first announces the new expiry in the old entry. If
+    /// the next read shows no removal, then the last read of every concurrent removal sees that announcement.
+    /// </remarks>
+    public async Task<bool> ReplaceExistingAsync(byte[] value, CacheLifetime lifetime)
+    {
+        if (await UpdateAsync(Announce).ConfigureAwait(StaysOnContext) is not { } announced)
+        {
+            return false;
+        }
+
+        var replaced = await UpdateAsync(read => read.HasValue && read.Merged.Removals.SequenceEqual(announced.Removals)
+            ? read.Merged.Replace(value, lifetime)
+            : null).ConfigureAwait(StaysOnContext);
+        await FinishWriteAsync().ConfigureAwait(StaysOnContext);
+        return replaced is not null;
+
+        CacheEntry? Announce(CacheRead read) =>
+            !read.HasValue ? null
+            : read.Merged.Lifetime.IsPermanent(read.Time) ? throw new InvalidOperationException(
+                "SetIfExistsAsync cannot replace a value that never expires, because a copy of it could outlast a "
+                + "concurrent removal. Store the value with an expiration, or use SetAsync.")
+            : read.Merged with { KeepUntil = Math.Max(read.Merged.KeepUntil, lifetime.Refresh(read.Time).ExpiresAt) };
+    }
+
+    // Reads the key, and stores the entry that the function derives from it, unless that is null.
+    private async Task<CacheEntry?> UpdateAsync(Func<CacheRead, CacheEntry?> change)
+    {
         for (var attempt = 1; ; attempt++)
         {
             var read = await ReadAsync().ConfigureAwait(StaysOnContext);
+            if (change(read) is not { } entry)
+            {
+                return null;
+            }
+
             try
             {
-                await StoreAsync(read.Result.Context, read.Merged.Replace(value, lifetime)).ConfigureAwait(StaysOnContext);
-                break;
+                await StoreAsync(read.Result.Context, entry).ConfigureAwait(StaysOnContext);
+                return entry;
             }
             catch (DynamoKvException error) when (error.Error == DynamoKvError.TooManySiblings && attempt < MaxAttempts)
             {
                 // Nothing was written, and the context of a new read supersedes the siblings.
             }
         }
+    }
 
+    private async Task FinishWriteAsync()
+    {
         try
         {
             await SupersedeLosersAsync().ConfigureAwait(StaysOnContext);
@@ -183,6 +224,8 @@ internal sealed class CacheCall(
 
     private readonly record struct CacheRead(GetResult Result, CacheEntry Merged, long Time)
     {
+        public bool HasValue => Merged.GetValue(Time) is not null;
+
         // A permanent winner hides its siblings until the next set or removal supersedes them all.
         public bool HasExposableLosers => Result.Siblings.Count > 1 && !Merged.Lifetime.IsPermanent(Time);
     }

@@ -12,6 +12,7 @@ internal enum CacheCallKind
     Refresh,
     Set,
     Remove,
+    SetIfExists,
 }
 
 /// <summary>One call. The steps order events that have the same simulated time.</summary>
@@ -37,6 +38,12 @@ internal sealed class RecordedCacheCall(CacheCallKind kind, int startStep, TimeS
     public string? Value { get; set; }
 
     public DistributedCacheEntryOptions Options { get; set; } = new();
+
+    /// <summary>What SetIfExistsAsync returned.</summary>
+    public bool? HasFound { get; set; }
+
+    /// <summary>True if the call may have stored its value.</summary>
+    public bool IsSet => kind == CacheCallKind.Set || (kind == CacheCallKind.SetIfExists && HasFound != false);
 
     public bool Precedes(RecordedCacheCall other) => EndStep < other.StartStep;
 }
@@ -66,6 +73,7 @@ internal sealed class CacheHistory(SimulatedWorld world)
             {
                 CacheCallKind.Set => cache.SetAsync(
                     CacheKey, Encoding.UTF8.GetBytes(call.Value = $"v{call.StartStep}"), call.Options),
+                CacheCallKind.SetIfExists => SetIfExistsAsync(),
                 CacheCallKind.Remove => cache.RemoveAsync(CacheKey),
                 CacheCallKind.Refresh => cache.RefreshAsync(CacheKey),
                 CacheCallKind.Get or _ => GetAsync(),
@@ -81,6 +89,9 @@ internal sealed class CacheHistory(SimulatedWorld world)
         world.Note($"{kind} {call.Value} from step {call.StartStep} {(call.EndStep is null ? "threw" : "returned")}.");
         return call;
 
+        async Task SetIfExistsAsync() => call.HasFound = await cache.SetIfExistsAsync(
+            CacheKey, Encoding.UTF8.GetBytes(call.Value = $"v{call.StartStep}"), call.Options);
+
         async Task GetAsync() =>
             call.Value = await cache.GetAsync(CacheKey) is { } bytes ? Encoding.UTF8.GetString(bytes) : null;
     }
@@ -95,14 +106,14 @@ internal sealed class CacheHistory(SimulatedWorld world)
             }
             else
             {
-                AssertIsCurrent(get, _calls.Single(call => call.Kind == CacheCallKind.Set && call.Value == get.Value));
+                AssertIsCurrent(get, _calls.Single(call => call.IsSet && call.Value == get.Value));
             }
         }
     }
 
     private void AssertIsCurrent(RecordedCacheCall get, RecordedCacheCall set)
     {
-        var earlier = _calls.Where(call => call.Kind is CacheCallKind.Set or CacheCallKind.Remove && call.Precedes(get));
+        var earlier = _calls.Where(call => (call.IsSet || call.Kind == CacheCallKind.Remove) && call.Precedes(get));
         Assert.False(earlier.Any(set.Precedes), $"A get returned {set.Value} after it was replaced or removed.");
         Assert.False(
             set.EndStep is not null
@@ -117,11 +128,11 @@ internal sealed class CacheHistory(SimulatedWorld world)
 
     private void AssertAbsenceIsExplained(RecordedCacheCall get)
     {
-        var sets = _calls.FindAll(call => call.Kind == CacheCallKind.Set && call.Precedes(get));
+        var sets = _calls.FindAll(call => call.IsSet && call.Precedes(get));
         var current = _calls.Where(call => call.StartStep < get.EndStep && !sets.Exists(call.Precedes));
         Assert.True(
             sets.Count == 0 || current.Any(call => call.Kind == CacheCallKind.Remove
-                || (call.Kind == CacheCallKind.Set && get.EndTime >= GetEarliestExpiry(call, get))),
+                || (call.IsSet && get.EndTime >= GetEarliestExpiry(call, get))),
             "A get returned nothing, although the value was neither removed nor expired.");
     }
 

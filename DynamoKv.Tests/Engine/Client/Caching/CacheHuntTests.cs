@@ -65,6 +65,60 @@ public sealed class CacheHuntTests(ITestOutputHelper output)
         Assert.Contains("after it was replaced or removed", failure.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(20)]
+    [SlowData(1_500)]
+    public async Task A_renewal_never_undoes_a_removal(int runs)
+    {
+        var report = await Simulate.HuntAsync(
+            new SimulateOptions { Runs = runs, Scenario = Production }, world => RenewAsync(world, client => client));
+
+        output.WriteLine(report.ToString());
+    }
+
+    [Slow]
+    [Fact]
+    public async Task The_hunt_fails_if_a_renewal_does_not_announce_its_expiry()
+    {
+        using var folder = new TemporaryFolder();
+        var options = new SimulateOptions { Runs = 5_000, Scenario = Production, OutputFolder = folder.Path };
+
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(() =>
+            Simulate.HuntAsync(options, world => RenewAsync(world, client => new OmitsAnnouncement(client))));
+
+        Assert.Contains("The removal was undone", failure.Message, StringComparison.Ordinal);
+    }
+
+    // The renewed value outlasts the marker of a removal that knows only the first lifetime.
+    private static async Task RenewAsync(SimulatedWorld world, Func<IDynamoKvClient, IDynamoKvClient> decorate)
+    {
+        var history = new CacheHistory(world);
+        var (ann, bob, cat) = (world.Client("ann"), decorate(world.Client("bob")), decorate(world.Client("cat")));
+        await world.SetUpAsync(() => history.CallAsync(
+            ann, CacheCallKind.Set, new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromSeconds(15) }));
+
+        var calls = await Task.WhenAll(
+            CallSoonAsync(ann, CacheCallKind.Remove),
+            CallSoonAsync(bob, CacheCallKind.SetIfExists),
+            CallSoonAsync(cat, world.Random.Next(2) == 0 ? CacheCallKind.SetIfExists : CacheCallKind.Refresh));
+        await world.SettleAsync();
+        await world.DelayAsync(CacheHistory.MaxWriteDelay + TimeSpan.FromSeconds(20));
+
+        var get = await history.CallAsync(ann, CacheCallKind.Get);
+        Assert.True(calls[0].EndStep is null || get.Value is null, "The removal was undone.");
+        history.AssertRules();
+        world.Sometimes("renewed", calls[1].HasFound == true);
+        world.Sometimes("too late to renew", calls[1].HasFound == false);
+
+        async Task<RecordedCacheCall> CallSoonAsync(IDynamoKvClient client, CacheCallKind kind)
+        {
+            await world.DelayAsync(TimeSpan.FromMicroseconds(world.Random.Next(12_000)));
+            return await history.CallAsync(client, kind, world.Random.Next(2) == 0
+                ? new() { AbsoluteExpirationRelativeToNow = LongLifetime }
+                : new() { SlidingExpiration = LongLifetime });
+        }
+    }
+
     private static async Task RaceAsync(SimulatedWorld world, Func<IDynamoKvClient, IDynamoKvClient> decorate)
     {
         var history = new CacheHistory(world);
@@ -126,6 +180,18 @@ public sealed class CacheHuntTests(ITestOutputHelper output)
         var lastGet = history.Calls.LastOrDefault(call => call is { Kind: CacheCallKind.Get, EndStep: not null });
         world.Sometimes("refreshed", lastGet?.Value is not null && lastGet.StartTime > TimeSpan.FromSeconds(1.5));
         world.Sometimes("expired", lastGet is { Value: null });
+    }
+
+    /// <summary>Writes entries as if no call had announced a later expiry.</summary>
+    private sealed class OmitsAnnouncement(IDynamoKvClient inner) : ForwardingClient(inner)
+    {
+        public override Task<WriteResponse> PutAsync(
+            KeyContext context, BinaryData value, WriteOptions? options, CancellationToken cancellationToken) =>
+            base.PutAsync(
+                context,
+                CacheEntryFormat.Encode(CacheEntryFormat.Decode(value) with { KeepUntil = 0 }),
+                options,
+                cancellationToken);
     }
 
     /// <summary>Gives every conditional write a higher generation, as if a refresh were a set.</summary>

@@ -43,6 +43,63 @@ public sealed class DynamoKvCacheTests(ITestOutputHelper output)
     });
 
     [Fact]
+    public Task A_set_if_exists_replaces_only_a_live_value() => Simulate.RunAsync(async world =>
+    {
+        var cache = new DynamoKvCache(world.Client("ann"));
+        var brief = new DistributedCacheEntryOptions { AbsoluteExpirationRelativeToNow = TimeSpan.FromSeconds(1) };
+        await Task.WhenAll(
+            cache.SetAsync("live", [1], brief), cache.SetAsync("expired", [1], brief), cache.SetAsync("removed", [1], Session));
+        await cache.RemoveAsync("removed");
+
+        Assert.True(await cache.SetIfExistsAsync("live", [2], Session));
+        await world.DelayAsync(TimeSpan.FromSeconds(2));
+
+        Assert.Equal([2], await cache.GetAsync("live"));
+        foreach (var key in (string[])["missing", "expired", "removed"])
+        {
+            Assert.False(await cache.SetIfExistsAsync(key, [2], Session));
+            Assert.Null(await cache.GetAsync(key));
+        }
+    });
+
+    [Fact]
+    public Task A_set_if_exists_refuses_values_that_never_expire() => Simulate.RunAsync(async world =>
+    {
+        var cache = new DynamoKvCache(world.Client("ann"));
+        await cache.SetAsync("s", [1], new());
+
+        await Assert.ThrowsAsync<ArgumentException>(() => cache.SetIfExistsAsync("s", [2], new()));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => cache.SetIfExistsAsync("s", [2], Session));
+
+        Assert.Equal([1], await cache.GetAsync("s"));
+    });
+
+    [Fact]
+    public Task An_expiration_in_the_past_hides_the_earlier_value() => Simulate.RunAsync(async world =>
+    {
+        var cache = new DynamoKvCache(world.Client("ann"));
+        await cache.SetAsync("s", [1], Session);
+
+        await cache.SetAsync("s", [2], new() { AbsoluteExpiration = world.Time.GetUtcNow().AddHours(-1) });
+
+        Assert.Null(await cache.GetAsync("s"));
+    });
+
+    [Fact]
+    public Task Concurrent_renewals_all_succeed_and_leave_one_sibling() => Simulate.RunAsync(async world =>
+    {
+        var client = world.Client("ann");
+        var cache = new DynamoKvCache(client);
+        await cache.SetAsync("s", [0], Session);
+
+        var found = await Task.WhenAll(Enumerable.Range(1, 30).Select(n => cache.SetIfExistsAsync("s", [(byte)n], Session)));
+
+        Assert.All(found, Assert.True);
+        Assert.NotEqual([0], await cache.GetAsync("s"));
+        Assert.Single((await client.GetAsync("cache/s")).Siblings);
+    });
+
+    [Fact]
     public Task A_later_set_wins_although_its_clock_is_behind() => Simulate.RunAsync(async world =>
     {
         var ahead = new DynamoKvCache(world.Client("ann"), new ShiftedClock(world.Time, TimeSpan.FromMinutes(5)));
