@@ -2,17 +2,17 @@ using System.Net;
 
 namespace ClientCheck;
 
-/// <summary>Logs out of ASP.NET Core sessions on two processes, against racing requests and a killed node.</summary>
+/// <summary>Logs out on two processes, against requests that renew the ticket and a killed node.</summary>
 internal sealed class SessionServiceCheck(Uri[] services, CancellationToken cancellationToken)
 {
-    private const int UserCount = 40;
+    private const int UserCount = 100;
 
-    // A request refreshes the session after a tenth of this time.
-    private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(30);
+    // A request renews the ticket after half of this time.
+    private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(30);
 
     public static async Task RunAsync(string program, LocalCluster cluster, CancellationToken cancellationToken)
     {
-        string[] options = [$"--Session:IdleTimeout={IdleTimeout}"];
+        string[] options = [$"--Login:ExpireTimeSpan={Lifetime}"];
         using var first = await ExampleService.StartAsync(program, cluster, options, cancellationToken);
         using var second = await ExampleService.StartAsync(program, cluster, options, cancellationToken);
         var check = new SessionServiceCheck([first.Address, second.Address], cancellationToken);
@@ -30,13 +30,18 @@ internal sealed class SessionServiceCheck(Uri[] services, CancellationToken canc
 
     private async Task UseSessionAsync(int number, Action beforeLogout)
     {
-        using var browser = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var cookies = new CookieContainer();
+        using var login = new HttpClient(new SocketsHttpHandler { UseProxy = false, CookieContainer = cookies });
         var (user, home, other) = ($"user-{number}", services[number % 2], services[(number + 1) % 2]);
-        await SendAsync(browser, HttpMethod.Post, new Uri(home, $"/login/{user}"));
+        await SendAsync(login, HttpMethod.Post, new Uri(home, $"/login/{user}"));
+
+        // This client keeps sending the cookie after the logout, as a thief would.
+        using var browser = new HttpClient(new SocketsHttpHandler { UseProxy = false, UseCookies = false });
+        browser.DefaultRequestHeaders.Add("Cookie", cookies.GetCookieHeader(home));
         await ExpectUserAsync(browser, other, user);
 
-        // The racing requests now have to refresh the session.
-        await Task.Delay((IdleTimeout / 10) + TimeSpan.FromMilliseconds(10 * number), cancellationToken);
+        // The racing requests now have to renew the ticket.
+        await Task.Delay((Lifetime / 2) + TimeSpan.FromSeconds(1) + TimeSpan.FromMilliseconds(10 * number), cancellationToken);
         beforeLogout();
         await Task.WhenAll(
             SendAsync(browser, HttpMethod.Get, new Uri(other, "/user")),
@@ -47,6 +52,7 @@ internal sealed class SessionServiceCheck(Uri[] services, CancellationToken canc
 
         async Task LogOutAsync()
         {
+            await Task.Delay(TimeSpan.FromMilliseconds(number % 10), cancellationToken);
             await SendAsync(browser, HttpMethod.Post, new Uri(home, "/logout"));
             await ExpectUserAsync(browser, other, expected: null);
         }
