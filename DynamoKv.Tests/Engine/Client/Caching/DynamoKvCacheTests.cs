@@ -68,8 +68,9 @@ public sealed class DynamoKvCacheTests(ITestOutputHelper output)
         var cache = new DynamoKvCache(world.Client("ann"));
         await cache.SetAsync("s", [1], new());
 
-        await Assert.ThrowsAsync<ArgumentException>(() => cache.SetIfExistsAsync("s", [2], new()));
-        await Assert.ThrowsAsync<InvalidOperationException>(() => cache.SetIfExistsAsync("s", [2], Session));
+        var token = TestContext.Current.CancellationToken;
+        await Assert.ThrowsAsync<ArgumentException>(() => cache.SetIfExistsAsync("s", [2], new(), token));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => cache.SetIfExistsAsync("s", [2], Session, token));
 
         Assert.Equal([1], await cache.GetAsync("s"));
     });
