@@ -9,7 +9,7 @@ namespace DynamoKv.Bunit;
 internal sealed class SimulatedBrowser(SimulatedWorld world, string name) : BunitContext
 {
     private readonly BunitInternals _internals = BunitInternals.Current;
-    private bool _isAttached;
+    private bool _isAttached, _isClosing;
 
     public override IRenderedComponent<TComponent> Render<TComponent>(RenderFragment renderFragment)
     {
@@ -23,13 +23,42 @@ internal sealed class SimulatedBrowser(SimulatedWorld world, string name) : Buni
         return base.Render(renderFragment);
     }
 
+    /// <summary>Disposes of the components in simulated time, and of the services after the run.</summary>
+    /// <remarks>Many services, such as MudBlazor's, use the thread pool when they are disposed of.</remarks>
+    protected override async ValueTask DisposeAsyncCore()
+    {
+        if (!world.Run.Scheduler.IsInside)
+        {
+            await base.DisposeAsyncCore();
+        }
+        else if (!_isClosing)
+        {
+            _isClosing = true;
+            if (_isAttached)
+            {
+                await ((IAsyncDisposable)Renderer).DisposeAsync();
+                AfterWork();
+                _internals.SetDisposed(Renderer, true);
+            }
+        }
+    }
+
     // Creating the renderer freezes the services, so this waits for the first render.
     private void Attach()
     {
         if (!_isAttached)
         {
             _isAttached = true;
-            _internals.SetDispatcher(Renderer, new SimulatedDispatcher(world.Run.Scheduler, AfterWork));
+            _internals.SetDispatcher(Renderer, new SimulatedDispatcher(world.Run.Scheduler, BeforeWork, AfterWork));
+        }
+    }
+
+    // bUnit marks its renderer as disposed before it dispatches the disposal, and would ignore its exceptions.
+    private void BeforeWork()
+    {
+        if (_isClosing)
+        {
+            _internals.SetDisposed(Renderer, false);
         }
     }
 
@@ -45,6 +74,7 @@ internal sealed class SimulatedBrowser(SimulatedWorld world, string name) : Buni
         }
 
         Array.ForEach(_internals.TakeDisposalTasks(Renderer), world.Run.Scheduler.AllowOnThreadPool);
+        _internals.JavaScriptTimers.Stop(JSInterop);
         PageActivity.Of(world).Notify();
     }
 }

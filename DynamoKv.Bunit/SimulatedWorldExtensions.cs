@@ -36,6 +36,7 @@ public static class SimulatedWorldExtensions
         if (world.Run.Scheduler.IsInside)
         {
             world.Run.Disposables.Push(browser);
+            world.Run.LateDisposables.Add(browser.Services);
         }
 
         return browser;

@@ -15,6 +15,9 @@ internal sealed record WorldLimits
 
     public int MaxRequests { get; init; } = 20_000;
 
+    /// <summary>The real time to wait for the disposals that follow a run.</summary>
+    public TimeSpan LateDisposalWait { get; init; } = TimeSpan.FromMilliseconds(250);
+
     /// <summary>The real time to wait for escaped code to appear, before a deadlock is reported.</summary>
     public TimeSpan EscapeWait { get; init; } = TimeSpan.FromMilliseconds(500);
 }

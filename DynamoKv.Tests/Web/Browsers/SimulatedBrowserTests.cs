@@ -6,7 +6,9 @@ using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Rendering;
+using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.JSInterop;
 
 namespace DynamoKv.Tests.Browsers;
 
@@ -99,6 +101,83 @@ public sealed class SimulatedBrowserTests : IDisposable
         }));
 
         Assert.Contains("FormatException: Planted.", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("start initialize")]
+    [InlineData("parameters")]
+    [InlineData("render")]
+    [InlineData("rendered True")]
+    [InlineData("dispose")]
+    [InlineData("late disposal")]
+    public async Task An_exception_in_any_lifecycle_method_fails_the_run(string place)
+    {
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(() => Simulate.RunAsync(Options, world =>
+        {
+            var page = world.Browser("ann").Render<Probe>(given => given.Add(probe => probe.Log, ThrowAt));
+            page.Instance.OnDispose = async () =>
+            {
+                await world.DelayAsync(TimeSpan.FromSeconds(1));
+                ThrowAt("late disposal");
+            };
+            return Task.CompletedTask;
+        }));
+
+        Assert.Contains("Planted.", failure.Message, StringComparison.Ordinal);
+
+        void ThrowAt(string call) => _ = call == place ? throw new FormatException("Planted.") : 0;
+    }
+
+    [Fact]
+    public Task A_service_may_use_the_client_and_the_thread_pool_while_it_is_disposed_of() => Simulate.RunAsync(world =>
+    {
+        var browser = world.Browser("ann");
+        browser.Services.AddScoped<DraftSaver>();
+        Render(browser).Instance.Services.GetRequiredService<DraftSaver>();
+        return Task.CompletedTask;
+    });
+
+    [Fact]
+    public Task Work_for_a_busy_page_runs_after_its_handler() => Simulate.RunAsync(async world =>
+    {
+        var (ann, bob) = (Render(world.Browser("ann")), Render(world.Browser("bob")));
+        List<string> order = [];
+
+        await ann.InvokeAsync(() =>
+        {
+            _ = bob.InvokeAsync(() => _ = ann.InvokeAsync(() => order.Add("callback")));
+            order.Add("handler");
+        });
+
+        Assert.Equal(["handler", "callback"], order);
+    });
+
+    [Fact]
+    public async Task A_JavaScript_call_that_is_answered_later_is_not_mistaken_for_a_real_timer()
+    {
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(() => Simulate.RunAsync(Options, async world =>
+        {
+            var browser = world.Browser("ann");
+            var confirm = browser.JSInterop.Setup<string>("confirm");
+            var page = Render(browser, onInitialized: async probe =>
+                probe.Text = await probe.Services.GetRequiredService<IJSRuntime>().InvokeAsync<string>("confirm"));
+            await world.DelayAsync(TimeSpan.FromMinutes(1));
+            confirm.SetResult("yes");
+            await world.WaitForAssertionAsync(() => page.MarkupMatches("<button>yes</button>"));
+            throw new FormatException("Planted.");
+        }));
+
+        Assert.IsType<FormatException>(failure.InnerException);
+    }
+
+    [Fact]
+    public async Task An_escape_in_a_library_names_it_and_does_not_advise_changing_it()
+    {
+        var error = await Assert.ThrowsAsync<SimulationMisuseException>(() => Simulate.RunAsync(async world =>
+            await new DynamoKvCache(world.Client("ann")).GetStringAsync("greeting")));
+
+        Assert.Matches("Microsoft.Extensions.Caching.Abstractions.*dynamokv test", error.Message);
+        Assert.DoesNotContain("Remove ConfigureAwait", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -200,6 +279,12 @@ public sealed class SimulatedBrowserTests : IDisposable
     private static IRenderedComponent<Probe> Render(
         BunitContext browser, Func<Probe, Task>? onInitialized = null, Func<Probe, Task>? onClick = null) =>
         browser.Render<Probe>(given => given.Add(probe => probe.Initialize, onInitialized).Add(probe => probe.Click, onClick));
+
+    private sealed class DraftSaver(IDynamoKvClient client) : IAsyncDisposable
+    {
+        public async ValueTask DisposeAsync() =>
+            await Task.Run(() => client.PutAsync(KeyContext.Blind("draft"), BinaryData.FromString("x")));
+    }
 
     private sealed class Probe : ComponentBase, IAsyncDisposable
     {

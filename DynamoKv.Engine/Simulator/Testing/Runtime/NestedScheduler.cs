@@ -7,6 +7,8 @@ namespace DynamoKv.Engine.Testing.Runtime;
 internal sealed class NestedScheduler(WorldScheduler root, Action afterCallback)
     : SynchronizationContext, ISimulationContext
 {
+    public bool IsRunningCallback { get; private set; }
+
     TimeProvider ISimulationContext.Time => root.Time;
 
     Random ISimulationContext.ActorRandom => root.ActorRandom;
@@ -27,7 +29,8 @@ internal sealed class NestedScheduler(WorldScheduler root, Action afterCallback)
 
     private void Run(SendOrPostCallback callback, object? state)
     {
-        var outer = Current;
+        var (outer, wasRunning) = (Current, IsRunningCallback);
+        IsRunningCallback = true;
         SetSynchronizationContext(this);
         try
         {
@@ -36,6 +39,7 @@ internal sealed class NestedScheduler(WorldScheduler root, Action afterCallback)
         finally
         {
             SetSynchronizationContext(outer);
+            IsRunningCallback = wasRunning;
         }
 
         afterCallback();

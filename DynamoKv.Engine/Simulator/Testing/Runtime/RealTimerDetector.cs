@@ -14,12 +14,15 @@ internal sealed class RealTimerDetector : EventListener
     private const EventKeywords ThreadTransfer = (EventKeywords)0x10;
     private const int TimerTransferKind = 1;
 
+    // DynamoKv.Bunit stops this timer of bUnit before it can fire.
+    private const string JavaScriptTimerOwner = "JSRuntimeInvocationHandlerBase.";
+
     private readonly int _threadId = Environment.CurrentManagedThreadId;
 
     public bool HasSeenTimer { get; private set; }
 
     /// <summary>The methods that started the first timer, if they are known.</summary>
-    public string? Location { get; private set; }
+    public EscapeLocation? Location { get; private set; }
 
     protected override void OnEventSourceCreated(EventSource eventSource)
     {
@@ -34,8 +37,12 @@ internal sealed class RealTimerDetector : EventListener
         if (Environment.CurrentManagedThreadId == _threadId
             && eventData is { EventName: "ThreadTransferSend", Payload: [_, TimerTransferKind, ..] })
         {
-            HasSeenTimer = true;
-            Location ??= EscapeLocation.Find();
+            var owner = EscapeLocation.FindTimerOwner();
+            if (owner?.Methods.StartsWith(JavaScriptTimerOwner, StringComparison.Ordinal) != true)
+            {
+                HasSeenTimer = true;
+                Location ??= owner;
+            }
         }
     }
 }

@@ -27,6 +27,15 @@ internal static class WorldProblems
         WorldProblemKind.Escape,
         $"The test escaped the simulator's scheduler: {evidence}. Such a run cannot be replayed.\n{EscapeAdvice}");
 
+    /// <summary>Adds the location to an escape, and replaces advice that the user could not follow in a library.</summary>
+    public static WorldProblem In(this WorldProblem escape, EscapeLocation? location)
+    {
+        var message = location?.Library is { } library
+            ? escape.Message.Replace(EscapeAdvice, FormatLibraryAdvice(library), StringComparison.Ordinal)
+            : escape.Message;
+        return location is null ? escape : escape with { Message = $"{message}\nThe escape was in or near: {location.Methods}." };
+    }
+
     public static WorldProblem Deadlock(TimeSpan at) => new(
         WorldProblemKind.Deadlock,
         $"The test is waiting at {FormatDuration(at)} of simulated time, but no request or simulated timer is pending. "
@@ -69,4 +78,11 @@ internal static class WorldProblems
     public static InvalidOperationException UsedAfterRun() => new(
         "This simulated world's run has ended. Each run has a new world, so create the clients and the objects that "
         + "use them inside the test, and do not keep them in fields.");
+
+    private static string FormatLibraryAdvice(string library) =>
+        $"The library {library} uses the thread pool or a real timer here. Test this code over HTTP with "
+        + "'dynamokv test', which accepts any program, or avoid that part of the library in this test."
+        + (library is "Microsoft.AspNetCore.Components" or "bunit"
+            ? " Blazor components must be rendered by world.Browser, from the package DynamoKv.Bunit."
+            : "");
 }

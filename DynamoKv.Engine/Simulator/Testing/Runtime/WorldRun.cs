@@ -53,6 +53,9 @@ internal sealed class WorldRun
     /// <summary>The objects to dispose of, in simulated time, when the test has ended.</summary>
     public Stack<IAsyncDisposable> Disposables { get; } = [];
 
+    /// <summary>The objects to dispose of after the run, because they may use the thread pool.</summary>
+    public List<IAsyncDisposable> LateDisposables { get; } = [];
+
     public WorldRunResult Execute(Func<SimulatedWorld, Task> test)
     {
         Scheduler.Own(() =>
@@ -70,6 +73,7 @@ internal sealed class WorldRun
         });
 
         var problem = Scheduler.LocateEscape() ?? _problem;
+        DisposeAfterRun();
         return new(_exception, problem, Engine.Now.SinceStart, Journal.Attempts, Journal.Notes, Engine.Log.Entries)
         {
             SettledAt = _settledAt,
@@ -133,6 +137,16 @@ internal sealed class WorldRun
     {
         _exception ??= exception;
         Scheduler.Post(() => _ = EndAsync());
+    }
+
+    // The world no longer responds, so a disposal that uses it throws or never ends. Neither is the test's fault.
+    private void DisposeAfterRun()
+    {
+        if (LateDisposables.Count > 0)
+        {
+            var disposals = Task.WhenAll(LateDisposables.Select(one => Task.Run(() => one.DisposeAsync().AsTask())));
+            disposals.ContinueWith(static done => done.Exception, TaskScheduler.Default).Wait(_limits.LateDisposalWait);
+        }
     }
 
     private void StartPlan()

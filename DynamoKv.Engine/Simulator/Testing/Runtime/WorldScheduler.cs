@@ -22,7 +22,7 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
 
     private readonly Queue<(SendOrPostCallback Callback, object? State, ExecutionContext? Context)> _callbacks = new();
     private readonly TaskCompletionSource<WorldProblem> _escape = new();
-    private readonly TaskCompletionSource<string> _escapeLocation = new();
+    private readonly TaskCompletionSource<EscapeLocation> _escapeLocation = new();
     private readonly ConcurrentDictionary<int, bool> _harmlessTaskIds = [];
     private readonly int _threadId = Environment.CurrentManagedThreadId;
     private volatile bool _isOver;
@@ -89,7 +89,7 @@ internal sealed class WorldScheduler : SynchronizationContext, ISimulationContex
         }
 
         if (Escape is not null && Environment.CurrentManagedThreadId != _threadId && !_escapeLocation.Task.IsCompleted
-            && EscapeLocation.Find(continuation) is { } location)
+            && EscapeLocation.FindOnOtherThread(continuation) is { } location)
         {
             _escapeLocation.TrySetResult(location);
         }
