@@ -17,16 +17,16 @@ public sealed class ComponentTestPageTests
     }
 
     [Theory]
-    [InlineData("docs/build/component-tests.md", "")]
-    [InlineData("README.md", "")]
-    [InlineData("DynamoKv.Bunit/README.md", ".WithMudBlazor()")]
-    public void The_test_of_an_application_is_from_the_shopping_list(string page, string omitted)
+    [InlineData("docs/build/component-tests.md")]
+    [InlineData("README.md")]
+    [InlineData("DynamoKv.Bunit/README.md")]
+    public void The_test_of_an_application_is_from_the_shopping_list(string page)
     {
         var tests = Read("examples/shopping-list/Tests/ShoppingListTests.cs").Replace("\n    ", "\n", StringComparison.Ordinal);
 
         var block = Assert.Single(GetBlocks(Read(page).Split(PagesHeading)[0]));
 
-        Assert.Contains(block, string.Concat(tests.Split(omitted)), StringComparison.Ordinal);
+        Assert.Contains(block, tests, StringComparison.Ordinal);
     }
 
     private static string Read(string path) => File.ReadAllText(Repository.GetPath(path));

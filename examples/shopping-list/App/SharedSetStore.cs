@@ -4,9 +4,9 @@ using DynamoKv.Client.Mergeable;
 namespace Shopping;
 
 /// <summary>Stores the list as a mergeable set, so that a merge never brings back a removed item.</summary>
-public sealed class SharedSetStore(IDynamoKvClient client) : IListStore
+public sealed class SharedSetStore(IDynamoKvClient client, string list = "home") : IListStore
 {
-    private readonly SharedSet _items = new(client, "lists/home");
+    private readonly SharedSet _items = new(client, $"lists/{list}");
 
     public Task<IReadOnlySet<string>> GetAsync() => _items.GetAsync();
 

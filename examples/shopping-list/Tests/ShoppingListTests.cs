@@ -2,6 +2,7 @@ using Bunit;
 using DynamoKv.Bunit;
 using DynamoKv.Client;
 using DynamoKv.Engine.Testing;
+using MudBlazor.Services;
 using Shopping.Components;
 using Xunit;
 
@@ -15,7 +16,10 @@ public sealed class ShoppingListTests(ITestOutputHelper output)
     [Fact]
     public Task A_failed_save_shows_an_error() => Simulate.RunAsync(async world =>
     {
-        var page = world.Browser("ann").WithMudBlazor().Render<ShoppingList>();
+        var browser = world.Browser("ann");
+        browser.Services.AddMudServices();
+        browser.JSInterop.Mode = JSRuntimeMode.Loose;
+        var page = browser.Render<ShoppingList>();
         await world.WaitForAssertionAsync(() => page.Find("form"));
 
         world.Faults.Disconnect("ann");

@@ -3,6 +3,7 @@ using DynamoKv.Bunit;
 using DynamoKv.Client;
 using DynamoKv.Engine.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using MudBlazor.Services;
 using Shopping.Components;
 using Xunit;
 
@@ -22,7 +23,9 @@ internal sealed class User(SimulatedWorld world, IRenderedComponent<ShoppingList
     public static async Task<User> OpenAsync(
         SimulatedWorld world, string name, Func<IDynamoKvClient, IListStore>? createStore = null)
     {
-        var browser = world.Browser(name).WithMudBlazor();
+        var browser = world.Browser(name);
+        browser.Services.AddMudServices();
+        browser.JSInterop.Mode = JSRuntimeMode.Loose;
         var store = createStore?.Invoke(browser.Services.GetRequiredService<IDynamoKvClient>());
         var user = new User(world, browser.Render<ShoppingList>(parameters => parameters.Add(list => list.Store, store)));
         await user.WaitAsync();
@@ -39,6 +42,27 @@ internal sealed class User(SimulatedWorld world, IRenderedComponent<ShoppingList
     public Task RemoveAsync(string item) => ClickAsync($"[aria-label='Remove {item}']");
 
     public Task RefreshAsync() => ClickAsync("#refresh");
+
+    public async Task SelectListAsync(string list)
+    {
+        page.Find(".mud-select .mud-input-control").MouseDown();
+        await ChooseAsync(".mud-list-item", list);
+    }
+
+    public async Task ClearAsync(string answer)
+    {
+        page.Find("#clear").Click();
+        await ChooseAsync(".mud-dialog button", answer);
+        await world.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".mud-dialog")));
+    }
+
+    private async Task ChooseAsync(string selector, string text)
+    {
+        await world.WaitForAssertionAsync(() => page.Find(selector));
+        page.FindAll(selector).Single(option => option.TextContent.Trim() == text).Click();
+        await world.DelayAsync(TimeSpan.FromMilliseconds(1)); // The choice reaches the page asynchronously.
+        await WaitAsync();
+    }
 
     private Task ClickAsync(string selector)
     {
