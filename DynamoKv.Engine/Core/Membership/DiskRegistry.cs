@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Membership;
 
 /// <summary>The facts that members store and gossip to recognize each other's disks (docs/adr/0068).</summary>
 /// <param name="ClusterId">The cluster's random identity, or 0 if it is not known yet.</param>
-/// <param name="ReapedUntil">The time of the latest delete whose tombstone any member has reaped. Only older releases use it.</param>
+/// <param name="ReapedUntil">The time of the latest delete whose tombstone any member has reaped, or zero.</param>
 /// <param name="Disks">One record per member, sorted by node ID.</param>
 internal sealed record DiskRegistry(ulong ClusterId, Instant ReapedUntil, ImmutableArray<DiskRecord> Disks)
 {

@@ -133,4 +133,13 @@ public sealed record ReapingOptions
     public TimeSpan Settle { get; init; } = TimeSpan.FromSeconds(10);
 
     public int BatchKeys { get; init; } = 100;
+
+    /// <summary>
+    /// The age before which this node does not propose to reap a client's delete. Members can have different values.
+    /// Null if every member uses the grace period.
+    /// </summary>
+    internal TimeSpan? Retention { get; init; }
+
+    /// <summary>The number of tombstones past the grace period above which a node shortens its retention.</summary>
+    internal long MaxRetainedTombstones { get; init; } = 250_000;
 }

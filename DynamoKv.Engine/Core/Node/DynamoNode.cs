@@ -287,6 +287,7 @@ public sealed class DynamoNode : INodeRoles
         Membership = _membership.Snapshot(),
         Transfers = _transfers.Snapshot(),
         Reaping = _tombstoneReaping.UnresponsiveVoters,
+        Retention = _tombstoneReaping.GetRetentionStatus(),
         CorruptRows = _localReplica.Store.CorruptRowCount,
         Audit = _rollbackAudit.GetStatus(),
         IsDiskFull = _localReplica.Store.IsFull,
@@ -353,6 +354,8 @@ public sealed class DynamoNode : INodeRoles
     bool INodeRoles.HasConfirmedRing => DiskRegistry.Current is not { ClusterId: 0 } || PeerGossip.HaveAllGossiped;
 
     TransferPlan? INodeRoles.TransferPlan => _transfers.Plan;
+
+    Instant? INodeRoles.ReapedUntil => ReapWatermark.Combine(_tombstoneReaping.ReapedUntil, DiskRegistry.Current);
 
     bool INodeRoles.MaySkip(NodeId member) => _membership.Departures.MaySkip(member);
 

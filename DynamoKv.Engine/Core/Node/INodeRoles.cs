@@ -18,6 +18,9 @@ internal interface INodeRoles
     /// <summary>The transfers of the pending membership change, or null if there is none.</summary>
     Transfers.TransferPlan? TransferPlan { get; }
 
+    /// <summary>The time of the newest delete that this node or a peer has reaped, or null if there is none.</summary>
+    Instant? ReapedUntil { get; }
+
     /// <inheritdoc cref="MembershipChanges.DepartureGate.MaySkip"/>
     bool MaySkip(NodeId member);
 

@@ -62,6 +62,10 @@ public sealed record NodeSnapshot(
     [JsonInclude]
     internal AuditStatus? Audit { get; init; }
 
+    /// <summary>Null if reaping is disabled, or if the node's release keeps deletes only for the grace period.</summary>
+    [JsonInclude]
+    internal RetentionStatus? Retention { get; init; }
+
     /// <summary>True if the node refuses new values. Null if its release does not report that.</summary>
     [JsonInclude]
     internal bool? IsDiskFull { get; init; }

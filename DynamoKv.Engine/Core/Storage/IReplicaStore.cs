@@ -155,6 +155,9 @@ public interface IReplicaStore : IDisposable
     /// </summary>
     internal bool IsFull => false;
 
+    /// <summary>True from the threshold at which the node warns about its disk space.</summary>
+    internal bool IsNearlyFull => IsFull;
+
     /// <summary>How much of the reserve is used. It is as current and as cheap as <see cref="IsFull"/>.</summary>
     internal ReserveLevel ReserveLevel => IsFull ? ReserveLevel.InUse : ReserveLevel.Unused;
 

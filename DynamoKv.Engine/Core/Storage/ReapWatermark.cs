@@ -14,6 +14,10 @@ internal static class ReapWatermark
     public static Instant? Read(IReplicaStore store) =>
         store.ReadNote(MetadataKey) is { Length: sizeof(long) } bytes ? new Instant(BinaryPrimitives.ReadInt64LittleEndian(bytes)) : null;
 
+    /// <summary>Returns the later of a node's own watermark and the one that its peers have gossiped.</summary>
+    public static Instant? Combine(Instant? own, DiskRegistry? registry) =>
+        registry?.ReapedUntil > (own ?? Instant.Zero) ? registry.ReapedUntil : own;
+
     /// <summary>Advances the watermark. Call this method before reaping a tombstone.</summary>
     /// <exception cref="StoreFullException">The disk is full.</exception>
     public static void Advance(IReplicaStore store, Instant deletedAt)

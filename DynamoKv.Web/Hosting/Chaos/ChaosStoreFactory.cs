@@ -31,6 +31,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     bool IReplicaStore.IsFull => disk.IsFull || inner.IsFull;
 
+    bool IReplicaStore.IsNearlyFull => disk.IsFull || inner.IsNearlyFull;
+
     ReserveLevel IReplicaStore.ReserveLevel =>
         disk.IsFull && !inner.IsFull ? ReserveLevel.InUse : inner.ReserveLevel;
 

@@ -7,7 +7,10 @@ namespace DynamoKv.Web.Hosting.Configuration;
 internal sealed record ReplicationSection
 {
     /// <summary>The options of a real node that has no settings.</summary>
-    public static readonly NodeOptions Defaults = NodeOptions.AllFeatures with { Reaping = ReapingOptions.OfRealNode };
+    public static readonly NodeOptions Defaults = NodeOptions.AllFeatures with
+    {
+        Reaping = ReapingOptions.OfRealNode with { Retention = TimeSpan.FromHours(72) },
+    };
 
     /// <summary>Use sloppy quorums unless a request specifies otherwise. All members must agree.</summary>
     public bool Sloppy { get; init; } = true;
@@ -31,6 +34,12 @@ internal sealed record ReplicationSection
     /// <summary>How long a tombstone is kept before it can be reaped. All members must agree.</summary>
     public TimeSpan? TombstoneGrace { get; init; }
 
+    /// <summary>
+    /// How long this node keeps a client's delete, so that it can be undone.
+    /// Default: 72h if the grace period is 1h, and otherwise the grace period.
+    /// </summary>
+    public TimeSpan? TombstoneRetention { get; init; }
+
     public static ReplicationSection From(NodeOptions node) => new()
     {
         Sloppy = node.Handoff?.IsSloppy ?? false,
@@ -49,7 +58,7 @@ internal sealed record ReplicationSection
             : null,
         AntiEntropy = node.AntiEntropy is { } sync ? sync with { Every = AntiEntropyInterval ?? sync.Every } : null,
         Transfers = node.Transfers with { KeysPerSecond = TransferKeysPerSecond },
-        Reaping = node.Reaping is { } reaping ? reaping with { Grace = TombstoneGrace ?? reaping.Grace } : null,
+        Reaping = node.Reaping is { } reaping ? ApplyTo(reaping) : null,
     };
 
     /// <summary>Returns the settings that affect the guarantees. The intervals and rates may differ.</summary>
@@ -60,6 +69,21 @@ internal sealed record ReplicationSection
         new("--hint-lifetime", Format(HintLifetime)),
         new("--tombstone-grace", Format(TombstoneGrace)),
     ];
+
+    private ReapingOptions ApplyTo(ReapingOptions reaping)
+    {
+        var grace = TombstoneGrace ?? reaping.Grace;
+        if (TombstoneRetention < grace)
+        {
+            throw new SettingException(
+                $"--tombstone-retention ({DurationText.Exact(TombstoneRetention.Value)}) is shorter than the grace "
+                + $"period ({DurationText.Exact(grace)}). Raise it, or lower --tombstone-grace on all members.");
+        }
+
+        // An operator who has chosen another grace period has also chosen how long deletes stay.
+        var retention = grace == reaping.Grace || reaping.Retention is null ? reaping.Retention : grace;
+        return reaping with { Grace = grace, Retention = TombstoneRetention ?? retention };
+    }
 
     // Members compare this text, so its format must not change between releases.
     private static string Format(TimeSpan? time) =>

@@ -8,6 +8,11 @@ internal sealed class ReapParticipant(NodeScope scope, LocalReplica local, ReapH
 {
     private readonly SortedDictionary<NodeId, (long Round, Instant At)> _lastVoteByProposer = [];
 
+    /// <summary>This node's <see cref="ReapWatermark"/>.</summary>
+    public Instant? ReapedUntil { get; private set; }
+
+    public void OnStarted() => ReapedUntil = ReapWatermark.Read(local.Store);
+
     public void HandleProposal(Message.ReapProposed proposed, NodeId sender)
     {
         var agreed = proposed.Epoch == scope.RingEpoch && scope.Options.Reaping is not null
@@ -85,9 +90,10 @@ internal sealed class ReapParticipant(NodeScope scope, LocalReplica local, ReapH
         {
             foreach (var sibling in stored.Siblings)
             {
-                if (sibling.IsTombstone)
+                if (sibling.IsTombstone && !(ReapedUntil >= sibling.WrittenAt))
                 {
                     ReapWatermark.Advance(local.Store, sibling.WrittenAt);
+                    ReapedUntil = sibling.WrittenAt;
                 }
             }
 

@@ -15,7 +15,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
     private const int MaxPausedRounds = 256;
 
     private readonly ReapParticipant _participant = new(scope, local, horizon);
-    private readonly TombstoneScanner _scanner = new(scope, local);
+    private readonly TombstoneRetention _retention = new(scope, local);
     private readonly Queue<ReapRound> _pausedRounds = []; // The rounds between their two votes, oldest first.
     private ReapRound? _round; // The round whose vote is open.
     private Instant _voteStartedAt;
@@ -25,12 +25,22 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
     /// <summary>The members that did not vote on the last proposal, or null if all voted.</summary>
     public SilentWitnesses? UnresponsiveVoters { get; private set; }
 
+    /// <inheritdoc cref="ReapParticipant.ReapedUntil"/>
+    public Instant? ReapedUntil => _participant.ReapedUntil;
+
+    private TombstoneScanner Scanner => field ??= new(scope, local, _retention);
+
+    public RetentionStatus? GetRetentionStatus() => scope.Options.Reaping is null
+        ? null
+        : new(scope.Roles.ReapedUntil, _retention.Configured, _retention.Current, _retention.IsShortOfSpace);
+
     public void OnStarted()
     {
+        _participant.OnStarted();
         if (scope.Options.Reaping is { } options)
         {
             scope.Outbox.Schedule(options.Every, new NodeTimer.ReapingDue());
-            _scanner.OnStarted();
+            Scanner.OnStarted();
         }
     }
 
@@ -52,7 +62,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         switch (timer)
         {
             case NodeTimer.ReapAgainDue secondPhase: _lastSettledRound = Math.Max(_lastSettledRound, secondPhase.Round); break;
-            case NodeTimer.SearchTombstones search: _scanner.Handle(search); break;
+            case NodeTimer.SearchTombstones search: Scanner.Handle(search); break;
             default: HandleReapingDue(timer); break;
         }
 
@@ -97,10 +107,13 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         }
 
         var found = Propose(isManual: true);
+        var age = _retention.Current > scope.Options.Reaping.Grace
+            ? $"its retention of {DurationText.Exact(_retention.Current)}"
+            : "the grace period";
         scope.Outbox.Answer(new CommandAnswer.Done(
             command.Number,
             found == 0
-                ? $"Node {scope.Self} found no tombstones older than the grace period."
+                ? $"Node {scope.Self} found no tombstones older than {age}."
                 : $"Node {scope.Self} is checking with the other members whether it can reap {CountedNoun.Format(found, "deleted key")}."));
     }
 
@@ -122,7 +135,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
             return 0;
         }
 
-        var due = _scanner.DrainCandidates(isManual);
+        var due = Scanner.DrainCandidates(isManual);
         if (due.IsEmpty)
         {
             return 0;
@@ -163,7 +176,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
             }
         }
 
-        if (_round is null && _scanner.HasBacklog && _pausedRounds.Count < MaxPausedRounds && UnresponsiveVoters is null
+        if (_round is null && Scanner.HasBacklog && _pausedRounds.Count < MaxPausedRounds && UnresponsiveVoters is null
             && scope.TryAdmitBackgroundWork(BackgroundWorkKind.Reaping))
         {
             Propose(isManual: false);

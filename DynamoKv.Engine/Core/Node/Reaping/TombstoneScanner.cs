@@ -3,12 +3,12 @@ using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Reaping;
 
-/// <summary>Repeatedly scans the store for tombstones and expired values that are past their grace period.</summary>
+/// <summary>Repeatedly scans the store for tombstones and expired values that are due for reaping.</summary>
 /// <remarks>
 /// If scans are throttled, the search runs in the background. Its speed follows the backlog: each new temporary row and
 /// each reapable row that it finds pays for a few rows of scanning at a higher speed.
 /// </remarks>
-internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local)
+internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local, TombstoneRetention retention)
 {
     private const int MaxPagesPerRound = 4; // Limits the round size, because voters read all proposed rows at once.
     private const int FastRowsPerBacklogRow = 6; // Keeps the backlog at about a tenth of the rows.
@@ -19,6 +19,7 @@ internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local)
     private Key? _cursor;
     private long _fastRows; // The number of rows that may be scanned at the higher speed.
     private long _countedTemporaryRows;
+    private long _retainedCount; // The rows of the current pass that only the retention keeps.
 
     /// <summary>True if enough keys have been collected to propose them before the next regular round.</summary>
     public bool HasBacklog => scope.ScanThrottle.IsThrottled && _candidates.Count > 0 && (_candidates.Count >= PageLimits.Rows || !HasCapacity);
@@ -67,15 +68,32 @@ internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local)
     {
         var page = local.Scan(_cursor, PageLimits);
         var (retainedBytes, backlog) = (page.Bytes, local.TemporaryRowCount - _countedTemporaryRows);
-        foreach (var (key, versions) in page.Rows.Where(row => IsReapable(row.Value)))
+        var (keepFor, isShortened) = (retention.Current, retention.IsShortened);
+        foreach (var (key, versions) in page.Rows.Where(row => IsPastGracePeriod(row.Value)))
         {
+            var deletedAt = GetNewestDelete(versions);
+            if (scope.WallTime - deletedAt < keepFor)
+            {
+                _retainedCount++;
+                continue;
+            }
+
+            // The key's usual proposer may have room, and would then keep the delete for longer.
+            var isProposed = (isShortened && deletedAt is not null) || IsProposer(key);
             var bytes = RowWeight.FromVersions(key, versions).Bytes;
-            (retainedBytes, backlog) = (retainedBytes - bytes, backlog + 1);
-            if (IsProposer(key))
+            retainedBytes -= bytes;
+            backlog += GetBacklogWeight(isDelete: deletedAt is not null, isProposed);
+            if (isProposed)
             {
                 _candidates.Add(new ReapedKey(key, versions.Digest));
                 _candidateBytes += bytes;
             }
+        }
+
+        if (page.IsLast)
+        {
+            retention.EndPass(_retainedCount);
+            _retainedCount = 0;
         }
 
         (_cursor, _countedTemporaryRows) = (page.ResumeAfter, local.TemporaryRowCount);
@@ -85,7 +103,14 @@ internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local)
         return page.IsLast ? PassInterval : scope.ScanThrottle.GetPauseAfter(retainedBytes) / (isFast ? FastScanFactor : 1);
     }
 
-    private bool IsReapable(SiblingSet versions)
+    // Another proposer may retain a delete for days, so a node counts only its own share, for all of the replicas.
+    private int GetBacklogWeight(bool isDelete, bool isProposed) =>
+        !isDelete || Options.Retention is null ? 1 : isProposed ? scope.Quorum.N : 0;
+
+    private static Instant? GetNewestDelete(SiblingSet versions) =>
+        versions.Siblings.Max(sibling => sibling.IsTombstone ? sibling.WrittenAt : (Instant?)null);
+
+    private bool IsPastGracePeriod(SiblingSet versions)
     {
         foreach (var sibling in versions.Siblings)
         {

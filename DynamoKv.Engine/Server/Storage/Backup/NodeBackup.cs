@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Rollback;
 using DynamoKv.Engine.Node.Transfers;
 
@@ -89,7 +90,9 @@ public static class NodeBackup
         }
 
         var age = terms.Now - reader.CreatedAt;
-        var hasReapedSinceBackup = reader.IsSetAside || ReapWatermark.Read(store) >= reader.CreatedAt;
+        var registry = store.ReadNote(DiskRegistryTracker.StorageKey) is { } note ? DiskRegistry.Decode(note) : null;
+        var hasReapedSinceBackup =
+            reader.IsSetAside || ReapWatermark.Combine(ReapWatermark.Read(store), registry) >= reader.CreatedAt;
         var isRestored = terms.DeletedKeysMayReturn || returning == 0 || !(hasReapedSinceBackup || age >= (reader.Grace ?? terms.Grace));
         if (isRestored)
         {

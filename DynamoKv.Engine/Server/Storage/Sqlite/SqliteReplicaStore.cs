@@ -67,6 +67,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
 
     public bool IsFull => ReserveLevel != ReserveLevel.Unused;
 
+    public bool IsNearlyFull => !_isClosed && _space is { IsNearlyFull: true };
+
     public ReserveLevel ReserveLevel => _isClosed || _space is null ? ReserveLevel.Unused : _space.ReserveLevel;
 
     public long Incarnation => _incarnation;

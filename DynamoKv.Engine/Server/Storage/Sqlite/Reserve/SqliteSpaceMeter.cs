@@ -34,7 +34,9 @@ internal sealed class SqliteSpaceMeter(
     }
 
     /// <summary>True while the reserve is enabled and the disk is nearly full or full.</summary>
-    public bool IsEnforced => reserve.IsEnabled && reserve.Level != DiskLevel.Normal;
+    public bool IsEnforced => reserve.IsEnabled && IsNearlyFull;
+
+    public bool IsNearlyFull => reserve.Level != DiskLevel.Normal;
 
     public void RecordWrite(long bytes)
     {

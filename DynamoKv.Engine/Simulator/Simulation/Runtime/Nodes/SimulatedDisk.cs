@@ -25,6 +25,8 @@ internal sealed class SimulatedDisk(
 
     bool IReplicaStore.IsFull => hasReserve && (faults.IsFull || inner.IsFull);
 
+    bool IReplicaStore.IsNearlyFull => faults.IsFull || inner.IsNearlyFull;
+
     ReserveLevel IReplicaStore.ReserveLevel =>
         hasReserve ? (ReserveLevel)Math.Max((int)faults.ReserveLevel, (int)inner.ReserveLevel) : ReserveLevel.Unused;
 

@@ -93,6 +93,29 @@ public sealed class ScanThrottleTests
         Assert.InRange(GetPeakPerSecond(cluster, page => page.Rows), 10_000, 20_000);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Tombstones_that_any_member_retains_do_not_speed_up_the_scan(bool isRetainedByPeer)
+    {
+        var reaping = ReapingNodeOptions.Reaping!;
+        var options = new NodeOptions
+        {
+            Reaping = reaping with { Retention = isRetainedByPeer ? reaping.Grace : TimeSpan.FromHours(72) },
+        };
+        using var cluster = new TransferTestCluster("ABC", options, ScanThrottle.Production);
+        var tombstone = SiblingSet.Of([CreateExpiredValue("value").Siblings[0].ToTombstone()]);
+        var keys = Enumerable.Range(0, 9_000).Select(TransferTestCluster.CreateKey)
+            .Where(key => !isRetainedByPeer || cluster.GetReplicas(key)[0] != A).ToList();
+        keys.ForEach(key => cluster.WriteToStore(A, key, tombstone));
+        cluster.SendCommand(A, new NodeCommand.PauseTransfers(1));
+
+        cluster.RunFor(120);
+
+        Assert.Equal(keys.Count, cluster.GetStoredKeys(A).Length);
+        Assert.Equal(1_000, GetPeakPerSecond(cluster, page => page.Rows));
+    }
+
     [Fact]
     public void Reaping_removes_large_expired_values_at_16_MiB_per_round()
     {

@@ -174,8 +174,9 @@ internal sealed partial class TransferTestCluster : IDisposable
 
     public TransferSnapshot GetTransferSnapshot(NodeId node) => _nodes[node].Snapshot().Transfers;
 
-    /// <summary>Delivers a message as if the node had sent it to itself.</summary>
-    public void Deliver(NodeId node, Message message) => Step(node, NodeInput.MessageReceived(node, message));
+    /// <summary>Delivers a message. By default, the node is also its sender.</summary>
+    public void Deliver(NodeId node, Message message, NodeId? sender = null) =>
+        Step(node, NodeInput.MessageReceived(sender ?? node, message));
 
     public NodeScope GetScope(NodeId node) => _nodes[node].Scope;
 
