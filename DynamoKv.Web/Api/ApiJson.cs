@@ -63,6 +63,7 @@ namespace DynamoKv.Web.Api;
 [JsonSerializable(typeof(ExportedKey))]
 [JsonSerializable(typeof(ExportErrorLine))]
 [JsonSerializable(typeof(ImportChange))]
+[JsonSerializable(typeof(ImportSkip))]
 [JsonSerializable(typeof(ImportProblem))]
 [JsonSerializable(typeof(ImportSummary))]
 [JsonSerializable(typeof(Dictionary<string, string>))]

@@ -97,7 +97,16 @@ internal sealed record StatusAnswer(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? KeptRows { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public UndoInfo? Undo { get; init; }
 }
+
+/// <summary>How far back the deletes of a real cluster can be undone.</summary>
+[Description(
+    "reaped_until is the time of the newest delete whose tombstone has been reaped, in Unix seconds, or null if there "
+    + "is none. The message also names the members that keep deletes for a shorter time than usual.")]
+internal sealed record UndoInfo(double? ReapedUntil, string Message);
 
 /// <summary>A task, such as hint delivery or a membership change, that is waiting for other nodes.</summary>
 [Description(

@@ -66,9 +66,18 @@ internal static class ClusterEndpoints
             KeptRows = session.Mode == SessionMode.Live
                 ? session.GetNodeStatus(viewer)?.Transfers.Orphans?.RejectedCount
                 : null,
+            Undo = session.Mode == SessionMode.Live ? GetUndoInfo(session) : null,
             StopWarning = stopping is null ? forecast.FindWarning()?.Message : null,
             StopCheck = stopping is null ? null : StopCheckInfo.From(forecast.Check(stopping, blockers)),
         });
+    }
+
+    private static UndoInfo? GetUndoInfo(IClusterMembers session)
+    {
+        var horizon = UndoHorizon.Read(session);
+        return horizon.Describe(session.Now) is { } message
+            ? new UndoInfo(ApiDtoMapper.ToSecondsOrNull(horizon.ReapedUntil), message)
+            : null;
     }
 
     private static async Task<Dictionary<NodeId, NodeSnapshot?>> GetMemberStatusesAsync(ApiRequestContext call)

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Cluster;
 using DynamoKv.Web.Api.Http.OpenApi;
+using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
@@ -10,7 +11,9 @@ internal static class KeyPlacementEndpoints
 {
     public static void Map(IEndpointRouteBuilder routes)
     {
-        routes.MapApi("GET", "/keys", ListKeysAsync, ApiQueryParameters.Prefix, ApiQueryParameters.Limit, ApiQueryParameters.Cursor)
+        routes.MapApi(
+                "GET", "/keys", ListKeysAsync, ApiQueryParameters.Prefix, ApiQueryParameters.Limit,
+                ApiQueryParameters.Cursor, ChangePeriodParameters.From, ChangePeriodParameters.Until)
             .Describe<KeysAnswer>(ApiTag.Data, "listKeys", "List keys",
                 "Returns one page of live keys, sorted by their UTF-8 bytes. On the last page, next_cursor is null.",
                 400, 404)
@@ -31,13 +34,24 @@ internal static class KeyPlacementEndpoints
         var prefix = call.Query.GetText(ApiQueryParameters.Prefix.Name) ?? cursor?.Filter ?? "";
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
         var budget = ShortPagesHeader.ParseBudget(call.Http.Request);
+        var period = ChangePeriodParameters.Parse(call.Query, cursor);
         var page = await KeyListing.ListAsync(
-            call.Session, call.LatestSnapshot, prefix, ParseLastKey(cursor), limit, budget, call.CancellationToken);
-        var next = page.NextAfter is { } after ? new PageCursor(after.Text, prefix).Encode() : null;
+            call.Session, call.LatestSnapshot, prefix, period, ParseLastKey(cursor), limit, budget,
+            call.CancellationToken);
+        var periodText = period is null ? null : ChangePeriodParameters.FormatForCursor(period);
+        var next = page.NextAfter is { } after
+            ? new PageCursor(after.Text, prefix) { Period = periodText }.Encode()
+            : null;
         var coverage = new CoverageInfo(
             page.RespondingNodeCount, page.IsComplete ? page.RespondingNodeCount : page.TotalNodeCount,
             [.. page.UnresponsiveNodes.Select(node => node.Value)]);
-        return JsonBodyResult.Create(new KeysAnswer([.. page.Rows.Select(row => row.Key.Text)], next, coverage));
+        var response = new KeysAnswer([.. page.Rows.Select(row => row.Key.Text)], next, coverage);
+        var now = call.Session.Now;
+        return JsonBodyResult.Create(period is null ? response : response with
+        {
+            Changes = [.. page.Rows.Select(row => KeyChange.Create(row.Key, period.FindLatest(row.Versions), now))],
+            ReapedUntil = ApiDtoMapper.ToSecondsOrNull(UndoHorizon.Read(call.Session).ReapedUntil),
+        });
     }
 
     private static Key? ParseLastKey(PageCursor? cursor) => cursor is null ? null

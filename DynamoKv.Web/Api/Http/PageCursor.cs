@@ -15,6 +15,9 @@ internal sealed record PageCursor(string Position, string? Filter)
     private const char Separator = '.';
     private const int MaxPartLength = 2_048;
 
+    /// <summary>The period of a listing of changes, or null. It is a third part, which older releases reject.</summary>
+    public string? Period { get; init; }
+
     /// <summary>Returns the cursor of a request, or null if the request is for the first page.</summary>
     public static PageCursor? Parse(IQueryCollection query) =>
         query.GetText(ApiQueryParameters.Cursor.Name)?.Split(Separator) switch
@@ -22,11 +25,16 @@ internal sealed record PageCursor(string Position, string? Filter)
             null or [""] => null,
             [var position] => new PageCursor(DecodePart(position), null),
             [var position, var filter] => new PageCursor(DecodePart(position), DecodePart(filter)),
+            [var position, var filter, var period] =>
+                new PageCursor(DecodePart(position), filter is "" ? null : DecodePart(filter))
+                {
+                    Period = DecodePart(period),
+                },
             _ => throw CreateInvalidCursorError(),
         };
 
     public string Encode() =>
-        string.IsNullOrEmpty(Filter) ? EncodePart(Position) : EncodePart(Position) + Separator + EncodePart(Filter);
+        string.Join(Separator, EncodePart(Position), EncodePart(Filter ?? ""), EncodePart(Period ?? "")).TrimEnd(Separator);
 
     private static string EncodePart(string text) => Base64Url.EncodeToString(Encoding.UTF8.GetBytes(text));
 
@@ -35,6 +43,6 @@ internal sealed record PageCursor(string Position, string? Filter)
             ? Encoding.UTF8.GetString(Base64Url.DecodeFromChars(part))
             : throw CreateInvalidCursorError();
 
-    private static ApiException CreateInvalidCursorError() =>
+    public static ApiException CreateInvalidCursorError() =>
         ApiException.BadRequest("The cursor is not valid. Use the next_cursor value from the previous page.");
 }

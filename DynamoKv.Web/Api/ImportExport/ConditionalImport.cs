@@ -53,7 +53,7 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
             return RecordSkip(ImportComparisonResult.Older); // A client created the key after the read.
         }
 
-        Interlocked.Add(ref _maybeDeletedCount, read.Versions.IsEmpty && MayPredateReapedTombstones(line) ? 1 : 0);
+        Interlocked.Add(ref _maybeDeletedCount, read.Versions.IsEmpty && await MayPredateReapedDeleteAsync(line) ? 1 : 0);
         return ImportOutcome.Imported;
     }
 
@@ -70,8 +70,8 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
         return await target.PutAsync(put) is not null;
     }
 
-    private bool MayPredateReapedTombstones(ImportLine line) => target.Options.Reaping is { } reaping
-        && (line.ExportedAt is not { } exportedAt || ApiDtoMapper.ToSeconds(target.Now) - exportedAt >= reaping.Grace.TotalSeconds);
+    private async Task<bool> MayPredateReapedDeleteAsync(ImportLine line) =>
+        await target.GetReapedUntilAsync() is { } reapedUntil && !(line.ExportedAt > ApiDtoMapper.ToSeconds(reapedUntil));
 
     private ImportOutcome RecordSkip(ImportComparisonResult reason)
     {

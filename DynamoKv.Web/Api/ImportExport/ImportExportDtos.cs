@@ -67,6 +67,19 @@ internal sealed record ImportChange(string Key, string State, double? ChangedAt)
     public const string Outdated = "outdated";
 }
 
+/// <summary>A key that an import with changed_from and list_skipped did not restore.</summary>
+[Description(
+    "The 'skipped_because' field is 'before', 'after' or 'missing' as in the summary, 'expired' if the imported values "
+    + "have expired, or 'failed' if the line had an error. A response lists up to 10,000 such keys.")]
+internal sealed record ImportSkip(string Key, string SkippedBecause)
+{
+    public const string Before = "before";
+    public const string After = "after";
+    public const string Missing = "missing";
+    public const string Expired = "expired";
+    public const string Failed = "failed";
+}
+
 /// <summary>The summary line at the end of an import response.</summary>
 [Description(
     "The 'expired' field is the number of lines that were skipped because all their versions had expired. "
@@ -92,9 +105,8 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Description(
-        "The number of imported keys that may have been deleted since the export. If an export has no timestamp or "
-        + "is older than the tombstone grace period, the cluster may no longer have a record of those deletes, so "
-        + "every imported key that it has no record of is counted.")]
+        "The number of imported keys that may have been deleted since the export. If the cluster has reaped the "
+        + "tombstone of a later delete, every imported key that it has no record of is counted.")]
     public long? MaybeDeleted { get; init; }
 
     /// <summary>True if nothing was written. Present only with dry_run=true.</summary>
@@ -108,6 +120,10 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     /// <summary>The identity of a real cluster, as in its backups. Present only with dry_run=true.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Cluster { get; init; }
+
+    /// <summary>The time of the newest reaped delete, if there is one. Present only with dry_run=true.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? ReapedUntil { get; init; }
 }
 
 /// <summary>Counts of lines that an import with changed_from did not write, by reason.</summary>

@@ -36,7 +36,7 @@ internal static class ImportExportEndpoints
         routes.MapApi(
                 "POST", "/import", call => new ImportStreamResult(call), ImportParameters.Overwrite,
                 ImportParameters.DryRun, ImportParameters.ChangedFrom, ImportParameters.ChangedUntil,
-                ImportParameters.DeletedKeysMayReturn)
+                ImportParameters.DeletedKeysMayReturn, ImportParameters.ListSkipped)
             .DescribeNdjson<ImportSummary>(ApiTag.Backup, "importData", "Import data",
                 "Imports lines in the export format. By default, every line is written, even if the key has been "
                 + "updated or deleted since the export. The 'replaced' field of the summary counts those keys. With "
@@ -46,7 +46,7 @@ internal static class ImportExportEndpoints
                 + "summary line.", 400, 404, 409, 415, 503)
             .WithMetadata(
                 SkipsSnapshotRefresh.Instance,
-                new AlternativeResponseSchemas(typeof(ImportProblem), typeof(ImportChange)),
+                new AlternativeResponseSchemas(typeof(ImportProblem), typeof(ImportChange), typeof(ImportSkip)),
                 new RequestBodyMetadata(IsRequired: true, NdjsonContentType, ImportLineSchema.Create))
             .RequireAuthorization(AccessPolicies.Write);
     }

@@ -14,9 +14,6 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>The export time in seconds on the source cluster's clock, or null if not specified.</summary>
     public double? ExportedAt { get; init; }
 
-    /// <summary>The latest write or export time in the line, or null if it has none.</summary>
-    public double? CurrentAt => Versions[0].CurrentAt;
-
     public const int MaxSiblings = 100;
 
     /// <summary>The maximum size of a line, which must hold all siblings of a key.</summary>
@@ -25,9 +22,6 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     public const string TooLongMessage =
         "The line exceeds the 16 MiB limit. Remove the line from the file, and write each of the key's values in a "
         + "separate request.";
-
-    // As seconds, this is the year 5138. As milliseconds, it is 1973.
-    private const double ExpiryLimitSeconds = 1e11;
 
     private static readonly string[] VersionFields = ["value", "encoding", "content_type", "metadata", "timestamp", "dot", "expires_at", "ttl_seconds"];
     private static readonly string[] LineFields = ["key", "context", "exported_at"];
@@ -58,6 +52,10 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         line.RejectUnknownFields([.. LineFields, "siblings"]);
         return Create(key, ReadVersions(siblings), line);
     }
+
+    /// <summary>Returns the latest write time that is not in the future, and so did not come from a wrong clock.</summary>
+    public double? GetLatestWriteTime(Instant now) =>
+        Versions.Max(version => version.WrittenAt <= ApiDtoMapper.ToSeconds(now) ? version.WrittenAt : null);
 
     /// <summary>Returns the unexpired versions, each with its origin and its remaining time to live.</summary>
     public List<WriteContent> GetContentsAt(Instant now) =>
@@ -108,7 +106,7 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     private static double? ReadExpiry(JsonElement sibling)
     {
         var seconds = ReadSeconds(sibling, "expires_at");
-        return seconds >= ExpiryLimitSeconds
+        return seconds >= ApiDtoMapper.MaxSeconds
             ? throw ApiException.BadRequest(
                 "The field 'expires_at' is 10^11 or more, so it is probably in milliseconds. Specify Unix seconds.")
             : seconds;

@@ -21,6 +21,9 @@ internal static class ImportParameters
     public static readonly QueryParameter DeletedKeysMayReturn = new(
         "deleted_keys_may_return", ApiValueKind.Flag,
         "With changed_from, also imports the keys that have no tombstone, and whose time of deletion is unknown.");
+    public static readonly QueryParameter ListSkipped = new(
+        "list_skipped", ApiValueKind.Flag,
+        "With changed_from, lists the keys that were not restored and do not already have the imported values.");
 
     public static IImportMode SelectMode(IQueryCollection query, ImportTarget target)
     {
@@ -29,10 +32,12 @@ internal static class ImportParameters
         var until = GetTime(query, ChangedUntil, target.Now);
         if (GetTime(query, ChangedFrom, target.Now) is not { } from)
         {
-            return until is not null || restoresMissingKeys
-                ? throw ApiException.BadRequest(
-                    $"The query parameter '{(until is null ? DeletedKeysMayReturn : ChangedUntil).Name}' requires "
-                    + $"'{ChangedFrom.Name}'.")
+            var dependent = until is not null ? ChangedUntil
+                : restoresMissingKeys ? DeletedKeysMayReturn
+                : target.ListsSkippedKeys ? ListSkipped
+                : null;
+            return dependent is not null
+                ? throw ApiException.BadRequest($"The query parameter '{dependent.Name}' requires '{ChangedFrom.Name}'.")
                 : overwrites ? new OverwritingImport(target) : new ConditionalImport(target);
         }
 

@@ -123,6 +123,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         var cluster = _target.IsDryRun && http.RequestServices.GetService<INodeHost>() is { } host
             ? await host.LookAsync(node => BackupOrigin.FromNode(node).Cluster, http.RequestAborted)
             : null;
+        var reapedUntil = _target.IsDryRun ? await _target.GetReapedUntilAsync() : null;
         http.Response.ContentType = ImportExportEndpoints.NdjsonContentType;
         http.Response.Headers.CacheControl = "no-store";
         using var lines = new NdjsonWriter(http.Response.BodyWriter);
@@ -132,11 +133,17 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             lines.Write(change, ApiJson.Default.ImportChange);
         }
 
+        foreach (var skip in _target.Skips)
+        {
+            lines.Write(skip, ApiJson.Default.ImportSkip);
+        }
+
         var summary = new ImportSummary(_failedCount == 0, _lineCount, _importedCount, _expiredCount, _failedCount, _failedCount - _errors.Count, call.UnixTimeNow)
         {
             DryRun = _target.IsDryRun ? true : null,
             ChangesLeftOut = _target.IsDryRun ? _target.ChangesLeftOut : null,
             Cluster = cluster,
+            ReapedUntil = ApiDtoMapper.ToSecondsOrNull(reapedUntil),
         };
         lines.Write(mode.AddCounts(summary), ApiJson.Default.ImportSummary);
         await lines.FlushAsync(http.RequestAborted);

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
@@ -8,9 +9,16 @@ internal sealed class ImportTarget(ApiRequestContext call)
     /// <summary>The maximum number of changes that a dry run lists. Further changes are only counted.</summary>
     public const int MaxListedChanges = 10_000;
 
+    private static readonly TimeSpan MaxWatermarkAge = TimeSpan.FromSeconds(1);
+
     private readonly List<ImportChange> _changes = [];
+    private readonly List<ImportSkip> _skips = [];
+    private readonly Lock _watermarkLock = new();
+    private (Instant AskedAt, Task<Instant?> Result)? _watermark;
 
     public bool IsDryRun { get; } = call.Query.GetFlag(ImportParameters.DryRun.Name);
+
+    public bool ListsSkippedKeys { get; } = call.Query.GetFlag(ImportParameters.ListSkipped.Name);
 
     public Instant Now => call.Session.Now;
 
@@ -19,6 +27,18 @@ internal sealed class ImportTarget(ApiRequestContext call)
     public IEnumerable<ImportChange> Changes => _changes.OrderBy(change => Key.Of(change.Key), Utf8KeyOrder.Instance);
 
     public long ChangesLeftOut { get; private set; }
+
+    public IReadOnlyList<ImportSkip> Skips => _skips;
+
+    /// <summary>Returns the time of the newest delete that the cluster has reaped, if any. Thread-safe.</summary>
+    public Task<Instant?> GetReapedUntilAsync()
+    {
+        lock (_watermarkLock)
+        {
+            _watermark = Now - _watermark?.AskedAt < MaxWatermarkAge ? _watermark : (Now, QueryReapedUntilAsync());
+            return _watermark!.Value.Result;
+        }
+    }
 
     /// <summary>Reads a key with a quorum that overlaps every write quorum.</summary>
     /// <param name="isSloppy">Whether fallback nodes may respond, or null for the cluster's setting.</param>
@@ -64,6 +84,25 @@ internal sealed class ImportTarget(ApiRequestContext call)
                 ChangesLeftOut++;
             }
         }
+    }
+
+    /// <summary>Records a key that an undo did not restore, if the request asked for those keys. Thread-safe.</summary>
+    public void ListSkip(Key key, string reason)
+    {
+        lock (_skips)
+        {
+            if (ListsSkippedKeys && _skips.Count < MaxListedChanges)
+            {
+                _skips.Add(new ImportSkip(key.Text, reason));
+            }
+        }
+    }
+
+    // An import does not refresh the cached statuses, but a real node learns its peers' watermarks by gossip.
+    private async Task<Instant?> QueryReapedUntilAsync()
+    {
+        var own = await call.Session.QueryNodeStatusAsync(call.GetReportingNode(), call.CancellationToken);
+        return new[] { own?.Retention?.ReapedUntil, UndoHorizon.Read(call.Session).ReapedUntil }.Max();
     }
 
     private static ApiException CreateError(ClientResponse response)

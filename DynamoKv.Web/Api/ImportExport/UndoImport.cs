@@ -22,12 +22,38 @@ internal sealed class UndoImport(ImportTarget target, UndoRules rules) : IImport
 
     public async Task<ImportOutcome> ImportLineAsync(ImportLine line)
     {
-        if (line.CurrentAt >= ApiDtoMapper.ToSeconds(rules.From))
+        try
+        {
+            EnsureExportedEarlier(line);
+            return await ImportWithRetriesAsync(line);
+        }
+        catch (ApiException)
+        {
+            target.ListSkip(line.Key, ImportSkip.Failed);
+            throw;
+        }
+    }
+
+    private void EnsureExportedEarlier(ImportLine line)
+    {
+        var from = ApiDtoMapper.ToSeconds(rules.From);
+        if ((line.ExportedAt ?? line.GetLatestWriteTime(target.Now)) >= from)
         {
             throw ApiException.BadRequest(
                 "The line was exported after the period began, so it may contain the mistake. Use an earlier export.");
         }
 
+        // The time of a backup is its start, so it can contain later writes.
+        if (line.GetLatestWriteTime(rules.Until) >= from)
+        {
+            throw ApiException.BadRequest(
+                "The key was skipped, because its saved value is dated in the period. Either it was saved after the "
+                + "mistake, or it was written under a wrong clock. Check the key's value.");
+        }
+    }
+
+    private async Task<ImportOutcome> ImportWithRetriesAsync(ImportLine line)
+    {
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             if (await TryImportAsync(line) is { } outcome)
@@ -51,12 +77,13 @@ internal sealed class UndoImport(ImportTarget target, UndoRules rules) : IImport
         var contents = line.GetContentsAt(now);
         if (contents.Count == 0)
         {
+            target.ListSkip(line.Key, ImportSkip.Expired);
             return ImportOutcome.Expired;
         }
 
         if (rules.Decide(read.Versions, contents, now) is not UndoDecision.Restore and var reason)
         {
-            Interlocked.Increment(ref _skipCounts[(int)reason]);
+            RecordSkip(line.Key, reason);
             return ImportOutcome.Skipped;
         }
 
@@ -71,6 +98,20 @@ internal sealed class UndoImport(ImportTarget target, UndoRules rules) : IImport
 
         Interlocked.Add(ref _missingRestoredCount, read.Versions.IsEmpty ? 1 : 0);
         return ImportOutcome.Imported;
+    }
+
+    private void RecordSkip(Key key, UndoDecision decision)
+    {
+        Interlocked.Increment(ref _skipCounts[(int)decision]);
+        if (decision != UndoDecision.Same)
+        {
+            target.ListSkip(key, decision switch
+            {
+                UndoDecision.BeforePeriod => ImportSkip.Before,
+                UndoDecision.AfterPeriod => ImportSkip.After,
+                _ => ImportSkip.Missing,
+            });
+        }
     }
 
     private async Task<bool> WriteAllAsync(IEnumerable<ClientRequest.Put> writes)

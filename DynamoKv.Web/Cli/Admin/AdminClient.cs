@@ -85,7 +85,8 @@ internal sealed class AdminClient : IDisposable
     /// <summary>Creates a client for another server with the same token. The caller must dispose it.</summary>
     public AdminClient WithUrl(string url) => new(url, _token, _options);
 
-    public Task<JsonElement> GetAsync(string path) => SendAsync(HttpMethod.Get, path, null);
+    public Task<JsonElement> GetAsync(string path, params (string Name, string Value)[] headers) =>
+        SendAsync(HttpMethod.Get, path, null, headers);
 
     public Task<JsonElement> PostAsync(string path, object? body) => SendAsync(
         HttpMethod.Post, path, body is null ? null : new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json"));
@@ -170,12 +171,14 @@ internal sealed class AdminClient : IDisposable
         return (responding, errors);
     }
 
-    private async Task<JsonElement> SendAsync(HttpMethod method, string path, HttpContent? body)
+    private async Task<JsonElement> SendAsync(
+        HttpMethod method, string path, HttpContent? body, params (string Name, string Value)[] headers)
     {
         await SelectServerAsync();
         using var timeout = new CancellationTokenSource(_options.Timeout);
         using var request = new HttpRequestMessage(method, BuildUri(path)) { Content = body };
         request.Headers.Accept.ParseAdd("application/json");
+        Array.ForEach(headers, header => request.Headers.Add(header.Name, header.Value));
         using var response = await TranslateNetworkErrorsAsync(() => _httpClient.SendAsync(request, timeout.Token));
         if (!response.IsSuccessStatusCode)
         {

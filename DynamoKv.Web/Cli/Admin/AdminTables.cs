@@ -37,6 +37,11 @@ internal static class AdminTables
             output.WriteLine(stopWarning.GetString());
         }
 
+        if (response.TryGetProperty("undo", out var undo))
+        {
+            WriteMessage(undo, output);
+        }
+
         if (response.TryGetProperty("waiting", out var waiting) && waiting.GetArrayLength() > 0)
         {
             var waits = new TextTable("TASK", "WAITING FOR", "DURATION");

@@ -11,7 +11,7 @@ namespace DynamoKv.Web.Cli.Data;
 internal sealed record DataCommandContext(
     ParseResult Arguments, DataConnectionOptions Connection, IDynamoKvClient Client, Stream Output)
 {
-    private static readonly JsonSerializerOptions JsonOptions =
+    public static readonly JsonSerializerOptions JsonOptions =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public StandardStreams Streams => CommandContext.FromParseResult(Arguments).Streams;

@@ -59,6 +59,14 @@ internal sealed class DataConnectionOptions
         }
     }
 
+    /// <summary>Creates a client for the requests that the library does not offer.</summary>
+    public AdminClient CreateAdminClient(CommandContext context) => new(
+        AdminCommand.ReadUrl(_values, context), AdminCommand.ReadToken(_values, context),
+        AdminConnectionOptions.Parse(_values))
+    {
+        Notes = context.Error,
+    };
+
     /// <summary>Describes an error. The library's message knows no command-line options, so this adds a hint.</summary>
     public string Describe(DynamoKvException error) => DataText.EscapeInvisible(error.Message) + error.Error switch
     {

@@ -6,6 +6,7 @@ using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
+using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Tests.Api.ImportExport;
 
@@ -167,11 +168,17 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
     [Fact]
     public async Task Counts_imported_keys_whose_tombstones_may_have_been_reaped()
     {
-        var run = server.CreateIsolatedRun();
+        var file = ScenarioReader.Read(
+            "dynamokv: 1\nname: reaping\nuntil: 1d\ncluster:\n  reaping: { grace: 1s, every: 1s, settle: 100ms }\n").File!;
+        var run = "/api/v1/runs/" + server.Runs.Create(file, seed: 1).Name;
+        Assert.Equal(0, GetCount(await ImportAsync(run, """{"key":"my/first","value":"v","timestamp":1}"""), "maybe_deleted"));
+
+        await server.SendAsync(HttpMethod.Delete, run + "/data/my/first?w=3");
+        var session = server.GetSession(run);
+        await session.WaitUntilAsync(_ => UndoHorizon.Read(session).ReapedUntil is not null);
+
         Assert.Equal(0, GetCount(await ImportAsync(run, """{"key":"my/fresh","value":"v","exported_at":1e9}"""), "maybe_deleted"));
         Assert.Equal(1, GetCount(await ImportAsync(run, """{"key":"my/ageless","value":"v","timestamp":1}"""), "maybe_deleted"));
-        var gracePeriod = server.GetSession(run).Options.Reaping!.Grace;
-        await server.GetSession(run).WaitUntilAsync(tick => tick.Playback.Now.SinceStart > gracePeriod);
         Assert.Equal(1, GetCount(await ImportAsync(run, """{"key":"my/old","value":"v","timestamp":1,"exported_at":0}"""), "maybe_deleted"));
     }
 

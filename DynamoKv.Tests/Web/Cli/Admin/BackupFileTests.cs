@@ -214,7 +214,7 @@ public sealed class BackupFileTests : IAsyncLifetime
 
     [Slow]
     [Fact]
-    public async Task Importing_unknown_keys_warns_that_deleted_keys_may_reappear()
+    public async Task A_cluster_that_has_reaped_nothing_does_not_warn_that_deleted_keys_reappear()
     {
         await File.WriteAllTextAsync(BackupPath, """{"key":"new","value":"v"}""", TestContext.Current.CancellationToken);
 
@@ -222,7 +222,7 @@ public sealed class BackupFileTests : IAsyncLifetime
 
         Assert.Equal(0, code);
         Assert.StartsWith("1 row was imported", output, StringComparison.Ordinal);
-        Assert.Matches("1 of the imported keys.*reappeared", errors);
+        Assert.Empty(errors);
     }
 
     [Slow]

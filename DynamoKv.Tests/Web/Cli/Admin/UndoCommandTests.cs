@@ -1,6 +1,9 @@
 using System.Text.Json;
+using DynamoKv.Tests.Cli.Data;
 using DynamoKv.Tests.Hosting;
-using DynamoKv.Web.Cli.Admin.Backups;
+using DynamoKv.Web.Api.Diagnostics;
+using DynamoKv.Web.Cli;
+using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Live;
 
@@ -11,6 +14,13 @@ namespace DynamoKv.Tests.Cli.Admin;
 public sealed class UndoCommandTests : IAsyncLifetime
 {
     private readonly AdminCommandFixture _node = new();
+
+    private enum Change
+    {
+        Overwrite,
+        Delete,
+        Sibling,
+    }
 
     private string BackupPath => Path.Combine(_node.Folder.Path, "sunday");
 
@@ -68,6 +78,97 @@ public sealed class UndoCommandTests : IAsyncLifetime
 
         Assert.Matches("^20[-0-9]+T[0-9:.]+Z +overwritten +\"shelf\"\\s+1 row would be imported", dry.Output);
         Assert.Contains("including those of other clients", dry.Errors, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--all", 1)]
+    [InlineData("--export", 2)]
+    [InlineData("--all", 3)]
+    public async Task Every_key_with_a_version_from_the_period_is_restored_already_right_or_listed(string kind, ulong seed)
+    {
+        var random = new DeterministicRandom(seed);
+        string[] keys = [.. Enumerable.Range(0, 400).Select(number => $"key-{number}")];
+        await ChangeRandomKeysAsync(keys, random);
+        var saved = await ReadEachAsync(keys);
+        await _node.RunAsAdminAsync("backup", kind, "--out", BackupPath);
+        await ChangeRandomKeysAsync(keys, random);
+        var from = await GetNextTimeAsync();
+        var changed = await ChangeRandomKeysAsync(keys, random);
+        var until = await GetNextTimeAsync();
+        var later = await ChangeRandomKeysAsync(keys, random);
+        var before = await ReadEachAsync(keys);
+
+        var undo = await RestoreAsync("--overwrite", "--changed-from", from, "--changed-until", until, "--json");
+
+        var (after, summary) = (await ReadEachAsync(keys), GetSummary(undo.Output));
+        var listed = summary.GetProperty("remaining_keys").EnumerateArray()
+            .ToDictionary(one => one.GetProperty("key").GetString()!, one => one.GetProperty("reason").GetString());
+        Assert.Equal((0, listed.Count), (undo.Code, summary.GetProperty("remaining").GetInt32()));
+        Assert.Equal(["after", "before", "not_in_backup"], listed.Values.Distinct().Order());
+        Assert.Subset(changed.Keys.ToHashSet(), listed.Keys.ToHashSet());
+        Assert.All(keys, key =>
+        {
+            var isDamaged = changed.ContainsKey(key) && later.GetValueOrDefault(key, Change.Sibling) == Change.Sibling;
+            Assert.Equal(isDamaged && !listed.ContainsKey(key) ? saved[key] : before[key], after[key]);
+        });
+    }
+
+    [Fact]
+    public async Task An_undo_starts_with_the_time_of_the_backup_and_ends_with_the_keys_that_remain()
+    {
+        var period = await BackUpAndMakeMistakeAsync("--all");
+
+        var dry = await RestoreAsync([.. period, "--dry-run"]);
+
+        Assert.Matches("^The backup is from 20[-0-9]+T[0-9:]+Z, and is [0-9]+ s old", dry.Errors);
+        Assert.Matches("written +\"created\" would be left: the key has no value in the backup", dry.Output);
+        Assert.EndsWith("Changed keys that would remain: 1", dry.Output.TrimEnd(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_old_export_with_a_future_dated_value_is_used_with_a_warning()
+    {
+        await File.WriteAllLinesAsync(
+            BackupPath,
+            [
+                """{"key":"cart","value":"tea","timestamp":1500000000,"exported_at":1600000000}""",
+                """{"key":"future","value":"value","timestamp":9000000000,"exported_at":1600000000}""",
+            ],
+            TestContext.Current.CancellationToken);
+
+        var undo = await RestoreAsync("--overwrite", "--changed-from", "2020-09-20 12:26:40 UTC");
+
+        Assert.Equal((0, "tea"), (undo.Code, await ReadAsync("cart")));
+        Assert.Contains("7 days older than the period", undo.Errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_keys_command_lists_the_changes_of_a_period_with_their_kinds()
+    {
+        var period = (await BackUpAndMakeMistakeAsync("--all"))[1..];
+
+        var json = await RunKeysAsync([.. period, "--json"]);
+        var text = await RunKeysAsync([.. period[..2], "--prefix", "de"]);
+
+        Assert.Equal(
+            ["cart deleted", "created written", "shelf written"],
+            json.TrimEnd().Split('\n').Select(line => JsonElement.Parse(line))
+                .Select(one => $"{one.GetProperty("key")} {one.GetProperty("change")}"));
+        Assert.Matches("^20[-0-9]+T[0-9:.]+Z +deleted +deleted-after\n$", text);
+    }
+
+    [Fact]
+    public async Task A_cursor_keeps_the_period_of_its_listing()
+    {
+        var period = await BackUpAndMakeMistakeAsync("--all");
+        var (from, until) = (ZonedTime.Parse(period[2], ""), ZonedTime.Parse(period[4], ""));
+        using var client = new AdminClient(_node.Url, AdminCommandFixture.AdminToken);
+        var query = $"changed_from={ChangePeriodParameters.FormatTime(from)}&changed_until={ChangePeriodParameters.FormatTime(until)}";
+
+        var first = await client.GetAsync($"/api/v1/keys?limit=1&{query}");
+        var rest = await client.GetAsync($"/api/v1/keys?cursor={first.GetProperty("next_cursor")}");
+
+        Assert.Equal("""["cart"] ["created","shelf"]""", $"{first.GetProperty("keys")} {rest.GetProperty("keys")}");
     }
 
     [Fact]
@@ -162,7 +263,7 @@ public sealed class UndoCommandTests : IAsyncLifetime
         var time = LiveTime.Now(TimeProvider.System) + TimeSpan.FromMilliseconds(1);
         await NodeHostHelpers.WaitUntilAsync(
             () => LiveTime.Now(TimeProvider.System) > time + TimeSpan.FromMilliseconds(1), "the clock has advanced");
-        return UndoPeriod.FormatTime(time);
+        return UtcTimeText.Exact(time);
     }
 
     private async Task<string[]> BackUpAndMakeMistakeAsync(string kind)
@@ -178,6 +279,34 @@ public sealed class UndoCommandTests : IAsyncLifetime
         await PutAsync("later", "after");
         await DeleteAsync("deleted-after");
         return ["--overwrite", "--changed-from", from, "--changed-until", until];
+    }
+
+    // Changes about half of the keys. A delete of a missing key would store nothing, so it follows a put.
+    private async Task<Dictionary<string, Change>> ChangeRandomKeysAsync(string[] keys, DeterministicRandom random)
+    {
+        var changes = keys.Select(key => (Key: key, Change: (Change)(random.NextUInt64() % 6)))
+            .Where(one => Enum.IsDefined(one.Change)).ToDictionary();
+        await Task.WhenAll(changes.Select(one => ApplyAsync(one.Key, one.Value, $"value-{random.NextUInt64()}")));
+        return changes;
+
+        async Task ApplyAsync(string key, Change change, string value)
+        {
+            var context = change == Change.Sibling ? new CausalContext(VectorClock.Empty, null) : null;
+            await _node.Host.SubmitAsync(
+                new ClientRequest.Put(default, Key.Of(key), RequestOptions.None, WriteContent.Text(value), context, false),
+                CancellationToken.None);
+            await (change == Change.Delete ? DeleteAsync(key) : Task.CompletedTask);
+        }
+    }
+
+    private async Task<Dictionary<string, string>> ReadEachAsync(string[] keys) =>
+        keys.Zip((await ReadAsync(keys)).Split('|')).ToDictionary();
+
+    private async Task<string> RunKeysAsync(string[] options)
+    {
+        var result = await DataCommandResult.RunAsync(
+            ["keys", .. options, "--url", _node.Url], token: AdminCommandFixture.AdminToken);
+        return result.Output;
     }
 
     private Task<ClientResponse[]> PutAsync(string value, params string[] keys) =>

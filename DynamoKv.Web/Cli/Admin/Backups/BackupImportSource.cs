@@ -9,26 +9,35 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 internal sealed class BackupImportSource(
     IReadOnlyList<string> paths, IReadOnlyList<BackupContents> files, TextWriter warnings) : IImportSource
 {
+    // A write that is dated later than this after a backup's start probably came from a wrong clock.
+    private static readonly TimeSpan MaxUsualDuration = TimeSpan.FromHours(1);
+
+    private readonly List<Key> _refusedKeys = [];
+
     public string Noun => "backup";
 
     public IReadOnlyList<string?> Clusters => [.. files.Select(file => file.Cluster)];
 
-    public long RefusedKeyCount { get; private set; }
+    public Instant? TakenAt => files.Min(file => file.CreatedAt);
+
+    public IReadOnlyList<Key> RefusedKeys => _refusedKeys;
 
     public static async Task<BackupImportSource> OpenFolderAsync(
         AdminCommandContext call, string folder, UndoPeriod? period)
     {
         folder = Path.GetFullPath(folder);
         var manifest = BackupManifest.Read(folder);
-        var files = await BackupVerifier.VerifyFolderAsync(call, folder, manifest, CheckWriteTimes(folder, period));
-        EnsureImportable(folder, files, period);
+        var writes = new FirstWriteInPeriod(period);
+        var files = await BackupVerifier.VerifyFolderAsync(call, folder, manifest, writes.Inspect);
+        EnsureImportable(folder, files, period, writes.Time);
         return new([.. manifest.Members.Select(member => member.GetPath(folder))], files, call.ErrorOutput);
     }
 
     public static BackupImportSource OpenFile(AdminCommandContext call, BackupInput input, UndoPeriod? period)
     {
-        var file = BackupVerifier.Verify(call, input.Name, input.ReadLines(), CheckWriteTimes(input.Name, period));
-        EnsureImportable(input.Name, [file], period);
+        var writes = new FirstWriteInPeriod(period);
+        var file = BackupVerifier.Verify(call, input.Name, input.ReadLines(), writes.Inspect);
+        EnsureImportable(input.Name, [file], period, writes.Time);
         return !call.HasOption("partial") && DescribeMissingWrites(file) is { } reason
             ? throw new RestoreRefusedException(
                 $"{input.Name} may lack acknowledged writes, because {reason}. Nothing was imported. Specify the "
@@ -40,7 +49,7 @@ internal sealed class BackupImportSource(
     {
         var backups = paths.Select(path =>
             new BackupReader(node: null).ReadRows(LineFile.Read(BackupFileReader.Open(path), path)));
-        var takenAt = files.Min(file => file.CreatedAt);
+        var takenAt = TakenAt;
         var number = 0L;
         foreach (var (key, versions) in BackupMerger.Merge(backups, VersionRules.For(NodeOptions.AllFeatures.VersionMode)))
         {
@@ -52,32 +61,19 @@ internal sealed class BackupImportSource(
             var line = ApiJson.SerializeToUtf8Bytes(ExportLineFactory.Create(key, versions, takenAt, position: null));
             if (FindExceededLimit(versions, line.Length) is { } problem)
             {
-                RefusedKeyCount++;
+                _refusedKeys.Add(key);
                 warnings.WriteLine(
                     $"The key {ImportReport.Quote(key.Text)} cannot be imported, because {problem}. To recover it, "
                     + "restore the backup into a stopped node, and merge the key's siblings there.");
                 continue;
             }
 
-            yield return new SourceLine(++number, line);
+            yield return new SourceLine(++number, key, line);
         }
     }
 
-    // A backup is not a snapshot, so one that started before the period can still contain writes from the period.
-    private static Action<SiblingSet>? CheckWriteTimes(string name, UndoPeriod? period)
-    {
-        if (period is null)
-        {
-            return null;
-        }
-
-        // A write that is dated in the future came from a wrong clock, and says nothing about the backup's time.
-        var end = period.Until ?? Instant.After(TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch);
-        return versions => period.EnsureTakenEarlier(
-            name, versions.Siblings.Max(version => version.WrittenAt <= end ? version.WrittenAt : (Instant?)null));
-    }
-
-    private static void EnsureImportable(string name, IReadOnlyList<BackupContents> files, UndoPeriod? period)
+    private static void EnsureImportable(
+        string name, IReadOnlyList<BackupContents> files, UndoPeriod? period, Instant? firstWriteInPeriod)
     {
         if (files.Any(file => file.IsSetAside))
         {
@@ -86,7 +82,11 @@ internal sealed class BackupImportSource(
                 + "overwritten. Nothing was imported. Specify a backup, or restore the file into its stopped node.");
         }
 
-        period?.EnsureTakenEarlier(name, files.Max(file => file.CreatedAt));
+        // A backup is not a snapshot, so one that started before the period can still contain writes from the period.
+        // If such a write is implausibly late, the server skips only its key.
+        var startedAt = files.Max(file => file.CreatedAt);
+        period?.EnsureTakenEarlier(name, startedAt);
+        period?.EnsureTakenEarlier(name, firstWriteInPeriod - startedAt > MaxUsualDuration ? null : firstWriteInPeriod);
     }
 
     private static string? DescribeMissingWrites(BackupContents file) => file switch
@@ -104,4 +104,17 @@ internal sealed class BackupImportSource(
             ? $"it has {versions.LiveCount} siblings, and the limit is {ImportLine.MaxSiblings}"
             : lineBytes > ImportLine.MaxBytes ? $"its siblings exceed the limit of {ImportLine.MaxBytes >> 20} MiB"
             : null;
+
+    private sealed class FirstWriteInPeriod(UndoPeriod? period)
+    {
+        public Instant? Time { get; private set; }
+
+        public Action<SiblingSet>? Inspect => period is null ? null : versions =>
+        {
+            foreach (var time in versions.Siblings.Select(version => version.WrittenAt))
+            {
+                Time = time >= period.From && time <= period.Until && !(Time < time) ? time : Time;
+            }
+        };
+    }
 }

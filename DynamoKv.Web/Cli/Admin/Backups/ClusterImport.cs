@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
+using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -14,7 +16,8 @@ internal static class ClusterImport
     /// <param name="needsClusterIdentity">True to refuse files from another cluster.</param>
     /// <param name="open">Validates the files, which can take long, so the period's end is fixed first.</param>
     public static async Task<int> RunAsync(
-        AdminCommandContext call, UndoPeriod? period, bool needsClusterIdentity, Func<Task<IImportSource>> open)
+        AdminCommandContext call, ChangePeriod? period, bool needsClusterIdentity,
+        Func<UndoPeriod?, Task<IImportSource>> open)
     {
         if (period is null && call.HasOption("deleted-keys-may-return"))
         {
@@ -25,17 +28,23 @@ internal static class ClusterImport
 
         var needsServerState = period is not null || needsClusterIdentity || call.HasOption("dry-run");
         var server = needsServerState ? await QueryServerAsync(call, period) : null;
-        period = period is null ? null : period with { Until = period.GetEnd(ApiDtoMapper.FromSeconds(server!.Timestamp)) };
-        var source = await open();
+        var undo = period is null ? null : UndoPeriod.Create(period, ApiDtoMapper.FromSeconds(server!.Timestamp));
+        var source = await open(undo);
+        if (undo is not null)
+        {
+            await new UndoReport(call, source).PrintIntroductionAsync(
+                undo, server!.ReapedUntil is { } time ? ApiDtoMapper.FromSeconds(time) : null);
+        }
+
         if (needsClusterIdentity)
         {
             await EnsureSameClusterAsync(call, source.Clusters, server!.Cluster);
         }
 
-        var report = new ImportReport(call, source.Noun);
-        await report.PrintPeriodAsync(period);
-        var (summary, sent) = await SendAsync(call, source, CreateQuery(call, period), report);
-        var refused = source.RefusedKeyCount;
+        var remainder = undo is null ? null : await UndoRemainder.QueryAsync(call, undo, source.Noun);
+        var report = new ImportReport(call, source, isUndo: undo is not null, remainder);
+        var (summary, sent) = await SendAsync(call, source, CreateQuery(call, undo, remainder), report, remainder);
+        var refused = source.RefusedKeys.Count;
         await report.PrintSummaryAsync(summary with
         {
             Done = summary.Done && refused == 0,
@@ -46,7 +55,7 @@ internal static class ClusterImport
     }
 
     // An empty dry run reports the server's time and cluster. An older server rejects its query parameter.
-    private static async Task<ImportSummary> QueryServerAsync(AdminCommandContext call, UndoPeriod? period)
+    private static async Task<ImportSummary> QueryServerAsync(AdminCommandContext call, ChangePeriod? period)
     {
         try
         {
@@ -76,7 +85,7 @@ internal static class ClusterImport
                 ? "The backup does not state its cluster, so it cannot be checked against this one."
                 : null);
 
-    private static QueryString CreateQuery(AdminCommandContext call, UndoPeriod? period)
+    private static QueryString CreateQuery(AdminCommandContext call, UndoPeriod? period, UndoRemainder? remainder)
     {
         (QueryParameter Parameter, string? Value)[] values =
         [
@@ -85,29 +94,33 @@ internal static class ClusterImport
             (ImportParameters.ChangedFrom, FormatSeconds(period?.From)),
             (ImportParameters.ChangedUntil, FormatSeconds(period?.Until)),
             (ImportParameters.DeletedKeysMayReturn, call.HasOption("deleted-keys-may-return") ? "true" : null),
+            (ImportParameters.ListSkipped, remainder is null ? null : "true"),
         ];
         return QueryString.Create(
             values.Where(one => one.Value is not null).Select(one => KeyValuePair.Create(one.Parameter.Name, one.Value)));
 
-        static string? FormatSeconds(Instant? time) =>
-            time is { } instant ? ApiDtoMapper.ToSeconds(instant).ToString("F6", CultureInfo.InvariantCulture) : null;
+        static string? FormatSeconds(Instant? time) => time is { } one ? ChangePeriodParameters.FormatTime(one) : null;
     }
 
     private static async Task<(ImportSummary Summary, long Sent)> SendAsync(
-        AdminCommandContext call, IImportSource source, QueryString query, ImportReport report)
+        AdminCommandContext call, IImportSource source, QueryString query, ImportReport report, UndoRemainder? remainder)
     {
         var prefix = call.GetOption("prefix") ?? "";
-        using var lines = source.ReadLines(prefix).GetEnumerator();
+        using var lines = source.ReadLines(prefix).Select(line =>
+        {
+            remainder?.RecordSent(line.Key.Text);
+            return line;
+        }).GetEnumerator();
         if (!lines.MoveNext())
         {
-            throw new RestoreRefusedException(prefix.Length == 0 || source.RefusedKeyCount > 0
+            throw new RestoreRefusedException(prefix.Length == 0 || source.RefusedKeys.Count > 0
                 ? $"The {source.Noun} has no live key that can be imported, so nothing was imported."
                 : $"No key in the {source.Noun} starts with '{prefix}', so nothing was imported. "
                     + "The prefix is matched literally and does not support wildcards.");
         }
 
-        // A response lists a limited number of changes, so a dry run takes several requests.
-        var maxLines = call.HasOption("dry-run") ? ImportTarget.MaxListedChanges : long.MaxValue;
+        // A response lists a limited number of keys, so a dry run or an undo takes several requests.
+        var maxLines = call.HasOption("dry-run") || remainder is not null ? ImportTarget.MaxListedChanges : long.MaxValue;
         ImportSummary? total = null;
         for (var (lastNumber, sent) = (0L, 0L); ;)
         {

@@ -5,19 +5,25 @@ using DynamoKv.Web.Api.ImportExport;
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>An export file, all of whose lines are validated before any is sent.</summary>
-internal sealed class ExportImportSource(BackupInput input) : IImportSource
+internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : IImportSource
 {
     public string Noun => "export";
 
     public IReadOnlyList<string?> Clusters => [];
 
-    public long RefusedKeyCount => 0;
+    public Instant? TakenAt => takenAt;
+
+    public IReadOnlyList<Key> RefusedKeys => [];
 
     public static async Task<ExportImportSource> OpenAsync(
         AdminCommandContext call, BackupInput input, UndoPeriod? period)
     {
+        double? firstExportedAt = null;
         var lines = await ValidateFileAsync(input, errorSuffix: " Nothing was imported.", line =>
-            period?.EnsureTakenEarlier(input.Name, line.CurrentAt is { } time ? ToInstant(time) : null));
+        {
+            firstExportedAt = firstExportedAt < line.ExportedAt ? firstExportedAt : line.ExportedAt ?? firstExportedAt;
+            period?.EnsureTakenEarlier(input.Name, ToInstant(line.ExportedAt ?? line.GetLatestWriteTime(period.ServerTime)));
+        });
 
         // Without a period, --overwrite imports lines that the user chose, and those look like a truncated export.
         if ((period is not null || !call.HasOption("overwrite")) && lines.DescribeGap(input.Name) is { } gap)
@@ -25,7 +31,7 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
             await call.WarnAsync($"{gap} Importing the remaining lines.");
         }
 
-        return new ExportImportSource(input);
+        return new ExportImportSource(input, ToInstant(firstExportedAt));
     }
 
     /// <summary>Validates and counts the lines of an export file.</summary>
@@ -56,10 +62,12 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
     public IEnumerable<SourceLine> ReadLines(string prefix) =>
         from line in LineFile.ReadNumbered(BackupFileReader.Open(input.Path), input.Name, ImportLine.MaxBytes)
         let bytes = Encoding.UTF8.GetBytes(line.Text)
-        where prefix.Length == 0 || ImportLine.Parse(bytes).Key.Text.StartsWith(prefix, StringComparison.Ordinal)
-        select new SourceLine(line.Number, bytes);
+        let key = ImportLine.Parse(bytes).Key
+        where key.Text.StartsWith(prefix, StringComparison.Ordinal)
+        select new SourceLine(line.Number, key, bytes);
 
     // A handwritten time can be any number, such as milliseconds.
-    private static Instant ToInstant(double seconds) =>
-        ApiDtoMapper.FromSeconds(Math.Clamp(seconds, 0, DateTimeOffset.MaxValue.ToUnixTimeSeconds()));
+    private static Instant? ToInstant(double? seconds) => seconds is { } time
+        ? ApiDtoMapper.FromSeconds(Math.Clamp(time, 0, DateTimeOffset.MaxValue.ToUnixTimeSeconds()))
+        : null;
 }

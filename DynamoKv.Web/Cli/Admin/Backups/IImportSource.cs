@@ -3,7 +3,7 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>A line in the export format.</summary>
 /// <param name="Number">The number by which an error identifies the line. Numbers increase, but may have gaps.</param>
-internal readonly record struct SourceLine(long Number, ReadOnlyMemory<byte> Bytes);
+internal readonly record struct SourceLine(long Number, Key Key, ReadOnlyMemory<byte> Bytes);
 
 /// <summary>A backup or an export that has been validated, and can be read as the lines of an import.</summary>
 internal interface IImportSource
@@ -14,8 +14,11 @@ internal interface IImportSource
     /// <summary>The cluster that each file came from, or null for a file that does not state it.</summary>
     IReadOnlyList<string?> Clusters { get; }
 
-    /// <summary>The number of selected keys that were left out because an import would refuse them.</summary>
-    long RefusedKeyCount { get; }
+    /// <summary>The time at which the backup or export started, or null if the files do not state it.</summary>
+    Instant? TakenAt { get; }
+
+    /// <summary>The selected keys that were left out because an import would refuse them.</summary>
+    IReadOnlyList<Key> RefusedKeys { get; }
 
     /// <summary>Reads the lines of the keys that start with a prefix. Enumerate them only once.</summary>
     IEnumerable<SourceLine> ReadLines(string prefix);

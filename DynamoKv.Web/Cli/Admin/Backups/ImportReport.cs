@@ -1,12 +1,13 @@
 using System.Text.Json;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Cli.Data;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>Prints what an import wrote, replaced or skipped, and why.</summary>
-/// <param name="noun">The word for the imported file, such as "backup".</param>
-internal sealed class ImportReport(AdminCommandContext call, string noun)
+/// <param name="remainder">The changed keys of an undo, or null if they are unknown.</param>
+internal sealed class ImportReport(AdminCommandContext call, IImportSource source, bool isUndo, UndoRemainder? remainder)
 {
     private const string OverwriteAdvice = "Use --overwrite to replace the cluster's values.";
     private const string SameData = "skipped because the cluster already has the same data.";
@@ -15,14 +16,6 @@ internal sealed class ImportReport(AdminCommandContext call, string noun)
 
     /// <summary>Formats a key as a JSON string, so that its characters cannot break a line.</summary>
     public static string Quote(string key) => $"\"{JsonEncodedText.Encode(key, ApiJson.RelaxedWriterOptions.Encoder)}\"";
-
-    /// <summary>States the period before the import starts, so that an interrupted command can be repeated.</summary>
-    public Task PrintPeriodAsync(UndoPeriod? period) => call.WarnAsync(period is not { Until: { } until } ? null
-        : $"The period is from {UndoPeriod.FormatTime(period.From)} until {UndoPeriod.FormatTime(until)}. Every "
-            + $"change in the period {(IsDryRun ? "would be" : "is")} undone, including those of other clients."
-            + (call.HasOption("changed-until")
-                ? ""
-                : $" To use the same period again, add --changed-until {UndoPeriod.FormatTime(until)}."));
 
     /// <summary>Prints the errors and the changes in a response.</summary>
     /// <param name="lineOffset">The number of lines in the earlier requests.</param>
@@ -35,6 +28,11 @@ internal sealed class ImportReport(AdminCommandContext call, string noun)
                 var problem = JsonSerializer.Deserialize(line, ApiJson.Default.ImportProblem)!;
                 await PrintJsonAsync(problem with { Line = problem.Line + lineOffset });
             }
+            else if (BackupFileReader.ReadField(line, "skipped_because") is not null)
+            {
+                var skip = JsonSerializer.Deserialize(line, ApiJson.Default.ImportSkip)!;
+                remainder?.RecordSkip(skip.Key, skip.SkippedBecause);
+            }
             else
             {
                 await call.Output.WriteLineAsync(
@@ -45,12 +43,37 @@ internal sealed class ImportReport(AdminCommandContext call, string noun)
 
     public async Task PrintSummaryAsync(ImportSummary summary)
     {
+        foreach (var key in source.RefusedKeys)
+        {
+            remainder?.RecordSkip(key.Text, ImportSkip.Failed);
+        }
+
+        var (remaining, undo) = (remainder?.Keys.ToList(), new UndoReport(call, source));
         if (call.IsJsonOutput)
         {
-            await PrintJsonAsync(summary);
+            await PrintJsonSummaryAsync(summary, remaining);
             return;
         }
 
+        await undo.PrintKeysAsync(remaining ?? []);
+        await PrintCountsAsync(summary);
+        await (isUndo ? undo.PrintCountAsync(remaining) : Task.CompletedTask);
+    }
+
+    private Task PrintJsonSummaryAsync(ImportSummary summary, List<RemainingKey>? remaining)
+    {
+        var json = JsonSerializer.SerializeToNode(summary, ApiJson.Default.ImportSummary)!;
+        if (remaining is not null)
+        {
+            json["remaining_keys"] = UndoReport.ToJson(remaining);
+            json["remaining"] = remaining.Count;
+        }
+
+        return call.Output.WriteLineAsync(json.ToJsonString(DataCommandContext.JsonOptions));
+    }
+
+    private async Task PrintCountsAsync(ImportSummary summary)
+    {
         await call.Output.WriteLineAsync(Format(summary.Imported, $"imported into {call.Client.Url}"));
         foreach (var (count, outcome) in ListOutcomes(summary))
         {
@@ -63,16 +86,13 @@ internal sealed class ImportReport(AdminCommandContext call, string noun)
         await call.WarnAsync(summary.MaybeDeleted is not > 0 ? null : string.Create(
             CultureInfo.InvariantCulture,
             $"The cluster had no record of {summary.MaybeDeleted} of the imported keys, and it may have reaped "
-            + $"tombstones since the {noun}. If any of those keys had been deleted, they "
+            + $"tombstones since the {source.Noun}. If any of those keys had been deleted, they "
             + $"{(IsDryRun ? "would reappear" : "have now reappeared")}."));
         await call.WarnAsync(summary.Failed == 0 ? null : Format(summary.Failed, "left out because of the errors above."));
     }
 
-    private static string Format(ImportChange change)
-    {
-        var time = change.ChangedAt is { } seconds ? UndoPeriod.FormatTime(ApiDtoMapper.FromSeconds(seconds)) : "-";
-        return $"{time,-27}  {change.State,-11}  {Quote(change.Key)}";
-    }
+    private static string Format(ImportChange change) =>
+        $"{ChangedKeyQuery.FormatColumns(change.ChangedAt, change.State)}  {Quote(change.Key)}";
 
     private string Format(long rows, string outcome) => IsDryRun
         ? string.Create(CultureInfo.InvariantCulture, $"{rows} {(rows == 1 ? "row" : "rows")} would be {outcome}")
@@ -81,23 +101,23 @@ internal sealed class ImportReport(AdminCommandContext call, string noun)
     private (long? Count, string Outcome)[] ListOutcomes(ImportSummary summary) =>
     [
         (summary.Expired, "skipped because the time to live had expired."),
-        (summary.Replaced?.Newer, $"imported even though the key was updated or deleted after the {noun}."),
+        (summary.Replaced?.Newer, $"imported even though the key was updated or deleted after the {source.Noun}."),
         (summary.Replaced?.Unknown, "imported, replacing a different value that may have been newer."),
         (summary.Skipped?.Same, SameData),
         (summary.Skipped?.Newer,
             $"skipped because the cluster has a newer value, or an imported value of unknown age. {OverwriteAdvice}"),
         (summary.Skipped?.Deleted,
-            $"skipped because the key was deleted after the {noun}. To undo a mistake, use --overwrite with "
+            $"skipped because the key was deleted after the {source.Noun}. To undo a mistake, use --overwrite with "
             + "--changed-from."),
         (summary.Skipped?.Unknown,
-            $"skipped because the key already exists, and the {noun} has no timestamp to show which value is newer. "
+            $"skipped because the key already exists, and the {source.Noun} has no timestamp to show which value is newer. "
             + OverwriteAdvice),
         (summary.Unselected?.Same, SameData),
         (summary.Unselected?.Before, "skipped because the key has a version that was written before the period."),
         (summary.Unselected?.After, "skipped because the key was written or deleted after the period."),
         (summary.Unselected?.Missing,
-            "skipped because the key is missing and has no tombstone, so the time of its deletion is unknown. To "
-            + $"restore every such key, add {RestoreMessages.OverrideOption}."),
+            "skipped because the key is missing and has no tombstone, so the time of its deletion is unknown. "
+            + $"{RestoreMessages.OverrideOption} restores every such key, even if it was deleted on purpose."),
     ];
 
     private Task PrintJsonAsync<T>(T line) =>

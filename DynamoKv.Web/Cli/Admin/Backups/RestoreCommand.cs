@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
@@ -21,11 +22,11 @@ internal static class RestoreCommand
             throw new SettingException("The value of --prefix is empty. To select every key, omit the option.");
         }
 
-        var period = UndoPeriod.Parse(call);
+        var period = UndoPeriod.ParseOptions(call);
         if (file != "-" && Directory.Exists(file))
         {
             return SelectsRunningCluster(call)
-                ? await ImportBackupAsync(call, period, () => BackupImportSource.OpenFolderAsync(call, file, period))
+                ? await ImportBackupAsync(call, period, undo => BackupImportSource.OpenFolderAsync(call, file, undo))
                 : throw new SettingException(
                     $"{file} is a folder. To import it into a running cluster, specify --url, and omit --id and "
                     + "--data. To restore a stopped node, specify that member's file, such as "
@@ -36,7 +37,7 @@ internal static class RestoreCommand
         return await (input.Kind switch
         {
             BackupKind.Node when SelectsRunningCluster(call) =>
-                ImportBackupAsync(call, period, () => Task.FromResult(BackupImportSource.OpenFile(call, input, period))),
+                ImportBackupAsync(call, period, undo => Task.FromResult(BackupImportSource.OpenFile(call, input, undo))),
             BackupKind.Node => RestoreStoppedNodeAsync(call, input),
             BackupKind.Empty or BackupKind.Other when call.HasOption("id") || call.SelectedUrl is null =>
                 throw new SettingException(
@@ -54,11 +55,12 @@ internal static class RestoreCommand
         call.HasOption("url") && !call.HasOption("id") && !call.HasOption("data");
 
     private static Task<int> ImportBackupAsync(
-        AdminCommandContext call, UndoPeriod? period, Func<Task<BackupImportSource>> open) => ClusterImport.RunAsync(
+        AdminCommandContext call, ChangePeriod? period, Func<UndoPeriod?, Task<BackupImportSource>> open) =>
+        ClusterImport.RunAsync(
             call, period, needsClusterIdentity: call.HasOption("overwrite") && !call.HasOption("accept-other-cluster"),
-            async () => await open());
+            async undo => await open(undo));
 
-    private static Task<int> ImportExportAsync(AdminCommandContext call, BackupInput input, UndoPeriod? period)
+    private static Task<int> ImportExportAsync(AdminCommandContext call, BackupInput input, ChangePeriod? period)
     {
         if (call.SelectedUrl is null || call.HasOption("id"))
         {
@@ -70,7 +72,7 @@ internal static class RestoreCommand
             ? throw new SettingException($"--partial applies only to backups, but {input.Name} is a cluster export.")
             : ClusterImport.RunAsync(
                 call, period, needsClusterIdentity: false,
-                async () => await ExportImportSource.OpenAsync(call, input, period));
+                async undo => await ExportImportSource.OpenAsync(call, input, undo));
     }
 
     private static Task<int> RestoreStoppedNodeAsync(AdminCommandContext call, BackupInput input)

@@ -51,7 +51,7 @@ internal static class RestoreMessages
 
     private static string FormatReason(RestoreReport report, TimeSpan grace) => report.HasForgotten
         ? "This node has already reaped the tombstones of deletes made after the backup"
-        : $"The backup is {DurationText.Coarse(report.Age!.Value)} old, and the cluster reaps tombstones after {DurationText.Coarse(grace)}";
+        : $"The backup is {DurationText.Coarse(report.Age!.Value)} old, and the cluster can reap tombstones after {DurationText.Coarse(grace)}";
 
     private static string FormatKeysAtRisk(RestoreReport report) => report.WasEmpty
         ? string.Create(CultureInfo.InvariantCulture,

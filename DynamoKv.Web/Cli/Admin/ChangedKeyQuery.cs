@@ -1,0 +1,83 @@
+using System.Net;
+using System.Text.Json;
+using DynamoKv.Engine.DataApi;
+using DynamoKv.Web.Api;
+using DynamoKv.Web.Api.Diagnostics;
+
+namespace DynamoKv.Web.Cli.Admin;
+
+/// <summary>Lists the keys that have a version from a period.</summary>
+internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, string? prefix)
+{
+    /// <summary>The time of the newest reaped delete, according to the latest page.</summary>
+    public Instant? ReapedUntil { get; private set; }
+
+    /// <summary>Returns a warning if a period has deletes whose tombstones have been reaped; otherwise, null.</summary>
+    public static string? DescribeReapedDeletes(Instant from, Instant? reapedUntil) => reapedUntil >= from
+        ? $"Deletes until {UtcTimeText.Exact(reapedUntil.Value)} may no longer be dated, because the cluster has "
+            + "reaped tombstones from that time."
+        : null;
+
+    /// <summary>Formats the time and the kind of a change as the first columns of a line.</summary>
+    public static string FormatColumns(double? changedAt, string change) =>
+        $"{(changedAt is { } time ? UtcTimeText.Exact(ApiDtoMapper.FromSeconds(time)) : "-"),-27}  {change,-11}";
+
+    /// <exception cref="RequestRejectedException">The server cannot list all changes.</exception>
+    /// <exception cref="ServerUnreachableException">The server did not respond.</exception>
+    public async IAsyncEnumerable<KeyChange> ReadAsync()
+    {
+        string? cursor = null;
+        do
+        {
+            var page = await ReadPageAsync(cursor);
+            if (page.Coverage.Answered < page.Coverage.Needed)
+            {
+                throw new RequestRejectedException(
+                    "The list of changes would be incomplete, because these members did not supply their keys: "
+                    + $"{string.Join(", ", page.Coverage.Missing)}. Run 'admin status', and try again when they are up.");
+            }
+
+            ReapedUntil = page.ReapedUntil is { } time ? ApiDtoMapper.FromSeconds(time) : null;
+            foreach (var change in page.Changes ?? throw CreateUnsupportedError())
+            {
+                yield return change;
+            }
+
+            cursor = page.NextCursor;
+        }
+        while (cursor is not null);
+    }
+
+    private async Task<KeysAnswer> ReadPageAsync(string? cursor)
+    {
+        Dictionary<string, string?> parameters = new()
+        {
+            [ChangePeriodParameters.From.Name] = ChangePeriodParameters.FormatTime(period.From),
+            [ChangePeriodParameters.Until.Name] = period.Until is { } end ? ChangePeriodParameters.FormatTime(end) : null,
+            [ApiQueryParameters.Prefix.Name] = prefix,
+            [ApiQueryParameters.Cursor.Name] = cursor,
+            [ApiQueryParameters.Limit.Name] = ApiQueryParameters.MaxPageSize.ToString(CultureInfo.InvariantCulture),
+        };
+        var query = QueryString.Create(parameters.Where(parameter => parameter.Value is not null));
+        try
+        {
+            var page = await client.GetAsync("/api/v1/keys" + query.Value, (ShortPagesHeader.Name, "true"));
+            return page.ValueKind == JsonValueKind.Object && page.TryGetProperty("coverage", out _)
+                ? page.Deserialize(ApiJson.Default.KeysAnswer)!
+                : throw CreateUnsupportedError();
+        }
+        catch (RequestRejectedException rejection) when (rejection.Status == HttpStatusCode.BadRequest)
+        {
+            // Another rejection, such as that of a long prefix, would also apply to a listing without a period.
+            await client.GetAsync("/api/v1/keys" + QueryString.Create(ApiQueryParameters.Prefix.Name, prefix ?? ""));
+            throw CreateUnsupportedError();
+        }
+    }
+
+    private RequestRejectedException CreateUnsupportedError() => new(
+        $"{client.Url} runs a release before 0.11.0, which cannot list keys by time. Upgrade it, or use --url to "
+        + "select a newer member.")
+    {
+        Status = HttpStatusCode.BadRequest,
+    };
+}
