@@ -35,6 +35,23 @@ groups:
         annotations:
           summary: No DynamoKv node is reporting metrics, so no other DynamoKv alert can fire
           description: Either all nodes are down or Prometheus is being denied access. Check the Targets page in Prometheus.
+      - alert: DynamoKvScrapeFails
+        # The second expression covers a job with another name, if the node has reported during the last week.
+        expr: up{job=~"dynamokv.*"} == 0 or (up == 0 and on (job, instance) last_over_time(dynamokv_node_working[7d]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}, so the alerts of that node cannot fire"
+          description: Check the Targets page in Prometheus. If the node is running, check its metrics token and its HTTPS certificate.
+      - alert: DynamoKvSecretsNotReloaded
+        expr: max by (instance) (dynamokv_secrets_reload_failing) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot reload its access tokens or certificates"
+          description: Run 'dynamokv admin status' to find the file. Until you correct it, a revocation or a renewal may not take effect.
       - alert: DynamoKvFewCopies
         expr: max by (instance) (dynamokv_keys_scarce) > 0
         for: 1m

@@ -23,7 +23,7 @@ is_part() {
 
 while [ $# -gt 0 ]; do
   if [ "$1" = --out ]; then
-    [ $# -ge 2 ] || fail "Option '--out' requires a folder."
+    [ -n "${2:-}" ] || fail "Option '--out' requires a folder."
     out=$2
     shift
   else
@@ -53,7 +53,7 @@ version=$(dotnet msbuild "$root/DynamoKv.Web" -getProperty:Version)
 stamp=%Y%m%d%H%M.%S
 made=$(git -C "$root" log -1 --format=%cd "--date=format-local:$stamp" 2> /dev/null || date "+$stamp")
 stage=$(mktemp -d)
-trap 'rm -rf "$stage"' EXIT
+trap 'rm -rf "${stage:?}"' EXIT
 
 publish() { # publish <runtime> <folder>
   dotnet publish "$root/DynamoKv.Web" --configuration Release --runtime "$1" --self-contained \

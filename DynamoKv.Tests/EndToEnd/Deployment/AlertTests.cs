@@ -12,7 +12,7 @@ namespace DynamoKv.Tests.Deployment;
 public sealed partial class AlertTests
 {
     [Fact]
-    public async Task Alert_rules_use_only_metrics_that_a_node_exports()
+    public async Task Alert_rules_and_queries_use_only_metrics_that_a_node_exports()
     {
         var known = new HashSet<string>(StringComparer.Ordinal);
         using var listener = new MeterListener
@@ -32,8 +32,9 @@ public sealed partial class AlertTests
         await WithTimeout(app.StopAsync(TestContext.Current.CancellationToken));
 
         var rules = await File.ReadAllTextAsync(Repository.GetPath("deploy/alerts.yaml"), TestContext.Current.CancellationToken);
-        string[] referenced = [.. MetricNameRegex().Matches(rules).Select(match => match.Value).Distinct()];
-        Assert.Equal(13, Regex.Count(rules, "- alert: "));
+        string[] referenced = [.. MetricNameRegex().Matches(rules + string.Concat(ReadQueries()))
+            .Select(match => match.Value.Replace("_bucket", "", StringComparison.Ordinal)).Distinct()];
+        Assert.Equal(15, Regex.Count(rules, "- alert: "));
         lock (known)
         {
             Assert.Empty(referenced.Except(known));
@@ -54,6 +55,17 @@ public sealed partial class AlertTests
 
         Assert.True(promtool.ExitCode == 0, errors);
     }
+
+    [Fact]
+    public void The_rule_tests_run_each_query_of_the_manual()
+    {
+        var tests = File.ReadAllText(Repository.GetPath("DynamoKv.Tests/EndToEnd/Deployment/alert-rule-tests.yaml"));
+
+        Assert.Equal(3, ReadQueries().Count(query => tests.Contains($"- expr: {query}\n", StringComparison.Ordinal)));
+    }
+
+    private static IEnumerable<string> ReadQueries() => File.ReadLines(Repository.GetPath("docs/operate/monitor.md"))
+        .SkipWhile(line => line != "```promql").Skip(1).TakeWhile(line => line != "```");
 
     // Mirrors the naming rules of the Prometheus exporter.
     private static string GetExportedName(Instrument instrument) => instrument.Name.Replace('.', '_') + instrument.Unit switch

@@ -146,3 +146,52 @@ tests:
           - { labels: '{instance="older-release-due"}', value: 1 }
           - { labels: '{instance="week-due"}', value: 1 }
           - { labels: '{instance="year-due"}', value: 1 }
+  - name: A member that cannot be scraped raises DynamoKvScrapeFails, whatever its job is called
+    interval: 1m
+    input_series:
+      - { series: 'up{job="dynamokv", instance="healthy"}', values: 1+0x20 }
+      - { series: 'dynamokv_node_working{job="dynamokv", instance="healthy"}', values: 1+0x20 }
+      - { series: 'up{job="dynamokv", instance="never-scraped"}', values: 0+0x20 }
+      - { series: 'up{job="pods", instance="renamed"}', values: 1+0x4 0+0x15 }
+      - { series: 'dynamokv_node_working{job="pods", instance="renamed"}', values: 1+0x4 stale }
+      - { series: 'up{job="pods", instance="other-program"}', values: 0+0x20 }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="DynamoKvScrapeFails", alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count by (instance) (ALERTS{alertname="DynamoKvScrapeFails", alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{instance="never-scraped"}', value: 1 }
+          - { labels: '{instance="renamed"}', value: 1 }
+  - name: A lasting problem with secrets raises DynamoKvSecretsNotReloaded
+    interval: 1m
+    input_series:
+      - { series: 'dynamokv_secrets_reload_failing{instance="lasting"}', values: 1+0x10 }
+      - { series: 'dynamokv_secrets_reload_failing{instance="brief"}', values: 0+0x7 1 1 1 }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="DynamoKvSecretsNotReloaded", alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{instance="lasting"}', value: 1 }
+  - name: The manual's queries give the rate, the share of errors and the p99
+    interval: 1m
+    input_series:
+      - { series: 'dynamokv_operations_total{kind="put", outcome="success"}', values: 0+120x10 }
+      - { series: 'dynamokv_operations_total{kind="put", outcome="changed"}', values: 0+60x10 }
+      - { series: 'dynamokv_operations_total{kind="put", outcome="timed_out"}', values: 0+60x10 }
+      - { series: 'dynamokv_operation_duration_seconds_bucket{kind="put", le="0.5"}', values: 0+5940x10 }
+      - { series: 'dynamokv_operation_duration_seconds_bucket{kind="put", le="+Inf"}', values: 0+6000x10 }
+    promql_expr_test:
+      - expr: sum by (kind) (rate(dynamokv_operations_total[5m]))
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{kind="put"}', value: 4 }
+      - expr: sum(rate(dynamokv_operations_total{outcome!~"success|exists|changed"}[5m])) / sum(rate(dynamokv_operations_total[5m]))
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{}', value: 0.25 }
+      - expr: histogram_quantile(0.99, sum by (kind, le) (rate(dynamokv_operation_duration_seconds_bucket[5m])))
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{kind="put"}', value: 0.5 }

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Live;
+using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Web.Hosting.Telemetry;
@@ -13,7 +14,9 @@ internal sealed class OperatorMetrics
     private readonly TimeProvider _time;
     private readonly Meter _meter;
 
-    public OperatorMetrics(NodeSnapshotCache snapshots, NodeSettings settings, LastBackupTracker backup, TimeProvider time, IMeterFactory meters)
+    public OperatorMetrics(
+        NodeSnapshotCache snapshots, NodeSettings settings, LastBackupTracker backup, ISecretsMonitor secrets,
+        TimeProvider time, IMeterFactory meters)
     {
         (_snapshotCache, _time, _meter) = (snapshots, time, meters.Create(MetricConventions.MeterName));
         AddSnapshotGauge("hints.age", snapshot => snapshot.Handoff.Targets.Select(hints => MeasureAge(hints.Oldest, "target", hints.Target)), MetricConventions.SecondsUnit,
@@ -32,6 +35,9 @@ internal sealed class OperatorMetrics
             "How far each peer's clock is ahead of this node's clock. Absent if the offset is unknown.");
         _meter.CreateObservableGauge("dynamokv.backup.age", () => MeasureBackupAge(backup), MetricConventions.SecondsUnit,
             "Time since this node was last backed up. Absent if it has never been backed up.");
+        _meter.CreateObservableGauge(
+            "dynamokv.secrets.reload.failing", () => secrets.GetStatus().ReloadProblems.Count > 0 ? 1 : 0, "{node}",
+            "1 if the latest reload of this node's access tokens or certificates had a problem, and otherwise 0.");
         _meter.CreateObservableGauge("dynamokv.storage.free", () => MeasureFreeSpace(settings.DataFolder), MetricConventions.BytesUnit,
             "Free space on the disk that holds the database.");
         _meter.CreateObservableGauge(
