@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Scenarios.Text;
-using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli;
 
@@ -32,5 +32,5 @@ internal static class InputFile
 
     /// <summary>Creates an error whose lines cannot control the terminal, even if they quote the file.</summary>
     public static SettingException CreateError(params IEnumerable<string> lines) =>
-        new(string.Join(Environment.NewLine, lines.Select(DataText.EscapeInvisible)));
+        new(string.Join(Environment.NewLine, lines.Select(TerminalText.Escape)));
 }

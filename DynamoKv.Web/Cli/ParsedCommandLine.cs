@@ -33,8 +33,8 @@ internal sealed record ParsedCommandLine(ParseResult Result, IReadOnlyList<strin
             GetEnvironmentVariable = environment ?? Environment.GetEnvironmentVariable,
             Streams = Streams,
             Time = Time,
-            Output = output,
-            Error = errors,
+            Output = new TerminalSafeWriter(output),
+            Error = new TerminalSafeWriter(errors),
             EnableDefaultExceptionHandler = false,
             ProcessTerminationTimeout = null, // Servers handle signals themselves, and need time to stop gracefully.
         };

@@ -48,7 +48,7 @@ public static class DynamoKvServer
         }
         catch (SettingException error)
         {
-            await Console.Error.WriteLineAsync(error.Message);
+            await Console.Error.WriteLineAsync(TerminalSafeWriter.Escape(error.Message));
             return InvalidSettingExitCode;
         }
         catch (InvalidDataException error)

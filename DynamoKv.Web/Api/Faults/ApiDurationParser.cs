@@ -28,9 +28,10 @@ internal static partial class ApiDurationParser
         "ms" => TimeSpan.FromMilliseconds(1),
         "s" => TimeSpan.FromSeconds(1),
         "m" => TimeSpan.FromMinutes(1),
-        _ => TimeSpan.FromHours(1),
+        "h" => TimeSpan.FromHours(1),
+        _ => TimeSpan.FromDays(1),
     };
 
-    [GeneratedRegex(@"^(-?[0-9]{1,12}(?:\.[0-9]{1,6})?)(us|ms|s|m|h)\z")]
+    [GeneratedRegex(@"^(-?[0-9]{1,12}(?:\.[0-9]{1,6})?)(us|ms|s|m|h|d)\z")]
     private static partial Regex DurationRegex();
 }

@@ -11,6 +11,7 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
 
     private readonly long[] _skipCounts = new long[Enum.GetValues<ImportComparisonResult>().Length];
     private long _maybeDeletedCount;
+    private long _siblingCount;
 
     public ImportSummary AddCounts(ImportSummary summary) => summary with
     {
@@ -18,6 +19,7 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
             GetSkipCount(ImportComparisonResult.Same), GetSkipCount(ImportComparisonResult.Older),
             GetSkipCount(ImportComparisonResult.Deleted), GetSkipCount(ImportComparisonResult.Unknown)),
         MaybeDeleted = _maybeDeletedCount,
+        Siblings = _siblingCount,
     };
 
     public async Task<ImportOutcome> ImportLineAsync(ImportLine line)
@@ -36,10 +38,12 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
             return RecordSkip(compared.Max(one => one.Is)); // Report Same only if no version has a more specific reason.
         }
 
-        var context = toWrite[0].Is == ImportComparisonResult.Newer ? read.Context : EmptyContext;
+        var replaces = toWrite[0].Is == ImportComparisonResult.Newer;
+        var context = replaces ? read.Context : EmptyContext;
+        var addsSibling = !replaces && ImportComparison.HasOtherValue(line, read.Versions);
         if (target.IsDryRun)
         {
-            target.ListChange(line.Key, read.Versions, ImportChange.Outdated);
+            target.ListChange(line.Key, read.Versions, addsSibling ? ImportChange.Sibling : ImportChange.Outdated);
         }
         else if (await PutAsync(line.Key, toWrite[0].Version, context, onlyIfAbsent: !read.Versions.HasLiveValue))
         {
@@ -54,6 +58,7 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
         }
 
         Interlocked.Add(ref _maybeDeletedCount, read.Versions.IsEmpty && await MayPredateReapedDeleteAsync(line) ? 1 : 0);
+        Interlocked.Add(ref _siblingCount, addsSibling ? 1 : 0);
         return ImportOutcome.Imported;
     }
 

@@ -60,7 +60,7 @@ internal static class ImportComparison
             return ImportComparisonResult.Unknown;
         }
 
-        if (others.Siblings.Max(GetOriginalWriteTime) >= writtenAt)
+        if (others.Siblings.Max(GetComparableWriteTime) >= writtenAt)
         {
             return ClassifySuperseded(others);
         }
@@ -110,6 +110,14 @@ internal static class ImportComparison
     /// <summary>Returns when a client wrote a version, which for an imported one precedes its import.</summary>
     public static double GetOriginalWriteTime(Sibling sibling) =>
         ImportOrigin.Read(sibling)?.WrittenAt ?? ApiDtoMapper.ToSeconds(sibling.WrittenAt);
+
+    /// <summary>Returns true if the key has a live value that the line does not contain.</summary>
+    public static bool HasOtherValue(ImportLine line, SiblingSet stored) => stored.Siblings.Any(
+        sibling => !sibling.IsTombstone && !line.Versions.Any(version => HasSameContent(sibling, version)));
+
+    // An older release may have imported a time in milliseconds, which would be newer than every later import.
+    private static double GetComparableWriteTime(Sibling sibling) =>
+        GetOriginalWriteTime(sibling) is < ApiDtoMapper.MaxSeconds and var time ? time : ApiDtoMapper.ToSeconds(sibling.WrittenAt);
 
     private static bool IsCoveredByExport(ImportLine line, SiblingSet others) =>
         line.Context?.Clock is not { Count: > 0 } clock

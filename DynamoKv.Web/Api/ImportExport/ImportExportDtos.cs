@@ -57,7 +57,8 @@ internal sealed record ImportProblem(long Line, string? Key, int Status, string 
 /// <summary>A key that an import would change, as listed by a dry run.</summary>
 [Description(
     "The 'state' field says what has happened to the key in the cluster: 'overwritten', 'deleted' (or expired), "
-    + "'missing' if it has no tombstone either, or 'outdated' if an import with overwrite=false would update it. "
+    + "'missing' if it has no tombstone either, or with overwrite=false, 'outdated' if the import would update it, or "
+    + "'sibling' if the import would add a sibling. "
     + "changed_at is the time of its latest version, in seconds on the cluster's clock.")]
 internal sealed record ImportChange(string Key, string State, double? ChangedAt)
 {
@@ -65,6 +66,7 @@ internal sealed record ImportChange(string Key, string State, double? ChangedAt)
     public const string Deleted = "deleted";
     public const string Missing = "missing";
     public const string Outdated = "outdated";
+    public const string Sibling = "sibling";
 }
 
 /// <summary>A key that an import with changed_from and list_skipped did not restore.</summary>
@@ -109,6 +111,20 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
         + "tombstone of a later delete, every imported key that it has no record of is counted.")]
     public long? MaybeDeleted { get; init; }
 
+    /// <summary>
+    /// The number of imported keys that also keep a value of the cluster as a sibling. Present only with overwrite=false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Siblings { get; init; }
+
+    /// <summary>The number of imported keys whose expiry was shortened to the limit. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Shortened { get; init; }
+
+    /// <summary>True if a member of a real cluster stores values. Present only in a dry run without lines.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? HasKeys { get; init; }
+
     /// <summary>True if nothing was written. Present only with dry_run=true.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? DryRun { get; init; }
@@ -143,7 +159,7 @@ internal sealed record ImportReplacements(long Newer, long Unknown);
 /// <summary>Counts of lines that were not written, by reason.</summary>
 [Description(
     "Each field counts the lines skipped for one reason. 'same' means that the cluster already has the values. "
-    + "'newer' means that the cluster has a newer value. 'deleted' means that the key was deleted after the exported "
-    + "value was written. 'unknown' means that the key exists, and the line does not specify when its value was "
-    + "written.")]
+    + "'newer' means that the cluster has a newer value. 'deleted' means that the key was deleted or expired after the "
+    + "exported value was written. 'unknown' means that the key has a value or a tombstone, and the line does not "
+    + "specify when its value was written.")]
 internal sealed record ImportSkips(long Same, long Newer, long Deleted, long Unknown);

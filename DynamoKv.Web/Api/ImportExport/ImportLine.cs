@@ -63,7 +63,7 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
 
     private static ImportLine Create(Key key, IReadOnlyList<ImportedVersion> versions, JsonElement line)
     {
-        var (context, exportedAt) = (ReadContext(key, line), ReadSeconds(line, "exported_at"));
+        var (context, exportedAt) = (ReadContext(key, line), ReadTimeOrUndated(line, "exported_at"));
         var currentAt = versions.Select(version => version.WrittenAt).Append(exportedAt).Max();
         return new(key, [.. versions.Select(version => version with { CurrentAt = currentAt })])
         {
@@ -94,23 +94,34 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         return [.. siblings.EnumerateArray().Select(ReadVersion)];
     }
 
-    private static ImportedVersion ReadVersion(JsonElement sibling) => new(ReadContent(sibling), ReadExpiry(sibling))
+    private static ImportedVersion ReadVersion(JsonElement sibling)
     {
-        WrittenAt = ReadSeconds(sibling, "timestamp"),
-        Dot = sibling.GetOptionalString("dot") is not { } text ? null
-            : Dot.TryParse(text, out var dot) ? dot
-            : throw ApiException.BadRequest(
-                $"Invalid dot '{InputExcerpt.Truncate(text)}'. Use the export's format, node/incarnation:counter."),
-    };
+        var version = new ImportedVersion(ReadContent(sibling), ReadTime(sibling, "expires_at"))
+        {
+            Dot = sibling.GetOptionalString("dot") is not { } text ? null
+                : Dot.TryParse(text, out var dot) ? dot
+                : throw ApiException.BadRequest(
+                    $"Invalid dot '{InputExcerpt.Truncate(text)}'. Use the export's format, node/incarnation:counter."),
+        };
 
-    private static double? ReadExpiry(JsonElement sibling)
+        // Older releases accepted milliseconds, so backups and exports, whose versions have dots, can contain them.
+        return version with
+        {
+            WrittenAt = version.Dot is null ? ReadTime(sibling, "timestamp") : ReadTimeOrUndated(sibling, "timestamp"),
+        };
+    }
+
+    private static double? ReadTime(JsonElement json, string name)
     {
-        var seconds = ReadSeconds(sibling, "expires_at");
+        var seconds = ReadSeconds(json, name);
         return seconds >= ApiDtoMapper.MaxSeconds
             ? throw ApiException.BadRequest(
-                "The field 'expires_at' is 10^11 or more, so it is probably in milliseconds. Specify Unix seconds.")
+                $"The field '{name}' is 10^11 or more, so it is probably in milliseconds. Specify Unix seconds.")
             : seconds;
     }
+
+    private static double? ReadTimeOrUndated(JsonElement json, string name) =>
+        ReadSeconds(json, name) is < ApiDtoMapper.MaxSeconds and var seconds ? seconds : null;
 
     private static WriteContent ReadContent(JsonElement sibling)
     {
@@ -149,6 +160,9 @@ internal readonly record struct ImportedVersion(WriteContent Content, double? Ex
 
     /// <summary>The latest write or export time in the version's line, or null if the line has none.</summary>
     public double? CurrentAt { get; init; }
+
+    /// <summary>Returns true if the expiry is later than the longest time to live allows.</summary>
+    public bool IsShortenedAt(Instant now) => ExpiresAt > ApiDtoMapper.ToSeconds(now + WriteContent.MaxTimeToLive);
 
     /// <summary>Returns the content with its origin and remaining time to live, or null if it has expired.</summary>
     public WriteContent? GetContentAt(Instant now)

@@ -21,6 +21,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
     private long _importedCount;
     private long _expiredCount;
     private long _failedCount;
+    private long _shortenedCount;
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
@@ -50,8 +51,8 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         {
             var (status, error) = ApiErrorMiddleware.MapException(problem);
             throw new ApiException(status,
-                $"{error} The import stopped at line {_pendingLineNumber:N0} ({_importedCount:N0} imported, {_failedCount:N0} failed). Up "
-                + $"to {ImportWindow.MaxLines} more lines may also have been written. Run the import again.");
+                $"{error} The import stopped at line {_pendingLineNumber:N0} of this request ({_importedCount:N0} "
+                + $"imported, {_failedCount:N0} failed). Up to {ImportWindow.MaxLines} more lines may also have been written. Run the import again.");
         }
         finally
         {
@@ -86,7 +87,10 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         try
         {
             _access.Require(AccessScope.Write); // The token may have been revoked while the line waited.
-            return await mode.ImportLineAsync(line);
+            var outcome = await mode.ImportLineAsync(line);
+            var isShortened = outcome == ImportOutcome.Imported && line.Versions.Any(one => one.IsShortenedAt(_target.Now));
+            Interlocked.Add(ref _shortenedCount, isShortened ? 1 : 0);
+            return outcome;
         }
         finally
         {
@@ -142,7 +146,11 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         {
             DryRun = _target.IsDryRun ? true : null,
             ChangesLeftOut = _target.IsDryRun ? _target.ChangesLeftOut : null,
+            Shortened = _shortenedCount,
             Cluster = cluster,
+            HasKeys = _target.IsDryRun && _lineCount == 0 && call.Session.Mode == SessionMode.Live
+                ? await _target.HasKeysAsync()
+                : null,
             ReapedUntil = ApiDtoMapper.ToSecondsOrNull(reapedUntil),
         };
         lines.Write(mode.AddCounts(summary), ApiJson.Default.ImportSummary);

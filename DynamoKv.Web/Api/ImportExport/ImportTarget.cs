@@ -40,6 +40,13 @@ internal sealed class ImportTarget(ApiRequestContext call)
         }
     }
 
+    public async Task<bool> HasKeysAsync()
+    {
+        var statuses = await Task.WhenAll(call.Session.Ring.Members.Select(
+            member => call.Session.QueryNodeStatusAsync(member.Id, call.CancellationToken)));
+        return Array.Exists(statuses, status => status?.Store.Keys > status?.Store.Tombstones);
+    }
+
     /// <summary>Reads a key with a quorum that overlaps every write quorum.</summary>
     /// <param name="isSloppy">Whether fallback nodes may respond, or null for the cluster's setting.</param>
     public async Task<ClientResponse.Read> ReadAsync(Key key, bool? isSloppy = null)

@@ -7,8 +7,6 @@ namespace DynamoKv.Web.Cli.Admin;
 /// <summary>Implements the admin commands that change a cluster: plan, quorum, commit, clear and repair.</summary>
 internal static class AdminChangeCommands
 {
-    private static readonly TimeSpan CancellationPeriod = TimeSpan.FromSeconds(10);
-
     public static async Task<int> PlanAsync(AdminCommandContext call)
     {
         if (call.Arguments is not ["join", ..] && (call.HasOption("tokens") || call.HasOption("rack")))
@@ -165,12 +163,7 @@ internal static class AdminChangeCommands
         await call.WarnAsync(preview.GetProperty("message").GetString());
         await call.WarnAsync(
             $"Warning: This commit gives up the hints and unreplicated rows of {string.Join(", ", members)}.");
-        if (call.Streams.IsTerminal())
-        {
-            var period = Task.Delay(CancellationPeriod, call.Time);
-            await call.WarnAsync($"Press Ctrl+C within {CancellationPeriod.Seconds} seconds to cancel the commit.");
-            await period;
-        }
+        await call.OfferToCancelAsync("commit");
     }
 
     public static Dictionary<string, object> BuildJoinRequest(AdminCommandContext call, string id, string address)

@@ -8,7 +8,11 @@ using DynamoKv.Web.Hosting.Configuration;
 namespace DynamoKv.Web.Cli.Admin;
 
 /// <summary>Thrown when the server cannot be reached. The request may or may not have taken effect.</summary>
-internal sealed class ServerUnreachableException(string message) : Exception(message);
+internal sealed class ServerUnreachableException(string message) : Exception(message)
+{
+    /// <summary>True if no connection was established, so the request had no effect.</summary>
+    public bool WasNeverConnected { get; init; }
+}
 
 /// <summary>Thrown when the server rejects a request or returns an unusable response.</summary>
 internal sealed class RequestRejectedException(string message) : Exception(message)
@@ -35,6 +39,7 @@ internal sealed class AdminClient : IDisposable
     private readonly string? _token;
     private readonly HttpClient _httpClient;
     private string[] _candidates;
+    private bool _hasResponded;
 
     public AdminClient(string? url, string? token, AdminConnectionOptions? options = null)
     {
@@ -44,7 +49,7 @@ internal sealed class AdminClient : IDisposable
         Url = _candidates[0];
         _httpClient = new HttpClient(_options.CreateHandler())
         {
-            Timeout = Timeout.InfiniteTimeSpan, // Only non-streaming requests have a timeout.
+            Timeout = System.Threading.Timeout.InfiniteTimeSpan, // Only non-streaming requests have a timeout.
         };
         if (!string.IsNullOrEmpty(token))
         {
@@ -56,6 +61,8 @@ internal sealed class AdminClient : IDisposable
 
     /// <summary>The server that receives the requests. If there are several, the first request selects one.</summary>
     public string Url { get; private set; }
+
+    public TimeSpan Timeout => _options.Timeout;
 
     /// <summary>Receives a note if the selected server is not the first one.</summary>
     public TextWriter Notes { get; init; } = TextWriter.Null;
@@ -110,6 +117,18 @@ internal sealed class AdminClient : IDisposable
         }
     }
 
+    /// <summary>Posts a body, and returns the response's text. Only an explicit timeout limits the wait.</summary>
+    public async Task<string> UploadAsync(string path, HttpContent body)
+    {
+        await SelectServerAsync();
+        using var timeout = _options.IsTimeoutExplicit ? new CancellationTokenSource(Timeout) : null;
+        using var response = await TranslateNetworkErrorsAsync(
+            () => _httpClient.PostAsync(BuildUri(path), body, timeout?.Token ?? CancellationToken.None));
+        return response.IsSuccessStatusCode
+            ? await response.Content.ReadAsStringAsync()
+            : throw await CreateRejectionExceptionAsync(response);
+    }
+
     public void Dispose() => _httpClient.Dispose();
 
     /// <summary>Masks the user name and password without parsing the URL, which may be malformed.</summary>
@@ -143,7 +162,10 @@ internal sealed class AdminClient : IDisposable
 
         if (selected != Url)
         {
-            Url = selected ?? throw new ServerUnreachableException(string.Join(Environment.NewLine, errors));
+            Url = selected ?? throw new ServerUnreachableException(string.Join(Environment.NewLine, errors))
+            {
+                WasNeverConnected = true,
+            };
             await Notes.WriteLineAsync($"{errors[0]} Using {Url} instead.");
         }
     }
@@ -201,7 +223,9 @@ internal sealed class AdminClient : IDisposable
     {
         try
         {
-            return await send();
+            var result = await send();
+            _hasResponded = true;
+            return result;
         }
         catch (OperationCanceledException canceled)
         {
@@ -210,8 +234,14 @@ internal sealed class AdminClient : IDisposable
         }
         catch (Exception error) when (error is HttpRequestException or IOException or SocketException)
         {
-            throw new ServerUnreachableException(
-                $"Cannot connect to {Url}: {(error.InnerException ?? error).Message.TrimEnd('.')}.{GetConnectionHint(error)}");
+            var cause = (error.InnerException ?? error).Message.TrimEnd('.');
+            throw new ServerUnreachableException(_hasResponded
+                ? $"The connection to {Url} was lost: {cause}."
+                : $"Cannot connect to {Url}: {cause}.{GetConnectionHint(error)}")
+            {
+                WasNeverConnected = (error as HttpRequestException)?.HttpRequestError is HttpRequestError.ConnectionError
+                    or HttpRequestError.NameResolutionError or HttpRequestError.SecureConnectionError,
+            };
         }
     }
 

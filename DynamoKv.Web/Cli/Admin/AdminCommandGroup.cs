@@ -63,11 +63,13 @@ internal sealed class AdminCommandGroup : Command
             "End of the period. Default and maximum: the start of the command on the server's clock."),
         CreateTextOption("--prefix", "Import only the keys that start with this text."),
         CliOptions.CreateFlag("--dry-run", "List the keys that an import would change, and write nothing."),
+        CliOptions.CreateString("--timeout", "value",
+            "Longest time without progress, in seconds. Default: no limit, and 5 to connect."),
         CliOptions.CreateFlag("--partial", "Import a backup even if it may lack acknowledged writes."),
         CliOptions.CreateFlag(RestoreMessages.OverrideOption,
             "With --changed-from or a stopped node, also restore deleted keys whose tombstones have been reaped."),
         CliOptions.CreateFlag("--accept-other-cluster",
-            "With --overwrite or a stopped node, accept a backup of another cluster."));
+            "Accept a backup of another cluster without a refusal or a warning."));
 
     // The common options are listed in the group's help, but they are accepted only after a subcommand.
     public override IEnumerable<CompletionItem> GetCompletions(CompletionContext context) =>

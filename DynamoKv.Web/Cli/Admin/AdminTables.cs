@@ -247,7 +247,7 @@ internal static class AdminTables
 
     /// <summary>Returns a property as text. Control characters are escaped, because the text is untrusted.</summary>
     private static string GetText(JsonElement json, string name) =>
-        json.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? VisibleText.Of(value.ToString()) : "";
+        json.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? TerminalText.Escape(value.ToString()) : "";
 
     private static string GetTextOrUnknown(JsonElement json, string name) =>
         GetText(json, name) is { Length: > 0 } text ? text : BuildInfo.Unknown;

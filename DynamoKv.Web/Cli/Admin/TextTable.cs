@@ -1,3 +1,5 @@
+using DynamoKv.Web.Sessions.Hosting;
+
 namespace DynamoKv.Web.Cli.Admin;
 
 /// <summary>Writes rows as aligned columns, for terminals and for tools such as awk.</summary>
@@ -62,18 +64,6 @@ internal sealed class TextTable(params string[] headers)
 
     private static string FormatCell(object? cell) =>
         Convert.ToString(cell, CultureInfo.InvariantCulture) is { Length: > 0 } text
-            ? ReplaceControlCharacters(text)
+            ? TerminalText.Escape(text)
             : "-";
-
-    /// <summary>Replaces control characters, so that untrusted text cannot inject terminal escape sequences.</summary>
-    private static string ReplaceControlCharacters(string text)
-    {
-        var clean = new StringBuilder(text.Length);
-        foreach (var character in text)
-        {
-            clean.Append(char.IsControl(character) ? '?' : character);
-        }
-
-        return clean.ToString();
-    }
 }

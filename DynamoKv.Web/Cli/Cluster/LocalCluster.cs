@@ -152,16 +152,21 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
     private ChildProcess StartNode(
         int number, NodeSettings shared, ClusterPorts ports, string[] logSettings, ClusterOutput log)
     {
-        // The last --node-port argument takes precedence, so this one overrides the port in the shared settings.
-        var peerPort = $"--node-port={ports.GetPeerPort(number)}";
         var memory = shared.Memory.IsDefault
             ? MemoryBudget.CreateDefault(MemoryBudget.AvailableBytes, NodeCount)
             : shared.Memory;
-        var start = ProgramStartInfo.Create(
-            [.. BuildNodeArguments(number, shared.Tokens, shared.Rack), peerPort, $"--memory={memory}", .. logSettings]);
+        string[] own =
+            [$"--DynamoKv:Node:NodePort={ports.GetPeerPort(number)}", $"--DynamoKv:Storage:Memory={memory}", .. logSettings];
+
+        // A node warns about a setting that it is given twice.
+        var others = BuildNodeArguments(number, shared.Tokens, shared.Rack)
+            .Where(argument => !own.Select(GetKey).Contains(GetKey(argument), StringComparer.OrdinalIgnoreCase));
+        var start = ProgramStartInfo.Create([.. others, .. own]);
         start.Environment.Remove(CommandLine.NodeIdVariable);
         start.Environment.Remove("PORT");
         return new ChildProcess(Process.Start(start)!, line => log.WriteNodeOutput($"node-{number}", line));
+
+        static string GetKey(string setting) => setting.Split('=')[0];
     }
 
     private static async Task WaitForNodesToExitAsync(List<ChildProcess> nodes, CancellationToken stop) =>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using DynamoKv.Client;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Data;
 
@@ -84,7 +85,7 @@ internal abstract class DataCommand : CliCommand
         "--json" or "--strict" when Options.Any(option => option.Name == name) =>
             $"Option {name} does not take a value.",
         _ when CommandSpecificOptions.Contains(name) => $"Option {name} does not apply to '{Name}'. {HelpHint}",
-        _ => $"Unknown option '{DataText.EscapeInvisible(name)}'. "
+        _ => $"Unknown option '{TerminalText.Escape(name)}'. "
             + SpellingSuggestions.FormatSuggestion(name, Options.Select(option => option.Name).Where(IsLong), HelpHint)
             + (Arguments.Count > 0 ? " If a key or value starts with '-', put '--' before it." : ""),
     });

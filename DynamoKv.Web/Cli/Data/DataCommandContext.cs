@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DynamoKv.Client;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Data;
 
@@ -25,7 +26,7 @@ internal sealed record DataCommandContext(
     public ValueTask PrintLineAsync(string line) => Output.WriteAsync(Encoding.UTF8.GetBytes(line + "\n"));
 
     public ValueTask PrintJsonAsync(JsonObject json) =>
-        PrintLineAsync(DataText.EscapeInvisible(json.ToJsonString(JsonOptions)));
+        PrintLineAsync(TerminalText.Escape(json.ToJsonString(JsonOptions)));
 
     public async Task<int> ReportMissingKeyAsync()
     {

@@ -2,6 +2,7 @@ using System.CommandLine;
 using DynamoKv.Client;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Data;
 
@@ -68,7 +69,7 @@ internal sealed class DataConnectionOptions
     };
 
     /// <summary>Describes an error. The library's message knows no command-line options, so this adds a hint.</summary>
-    public string Describe(DynamoKvException error) => DataText.EscapeInvisible(error.Message) + error.Error switch
+    public string Describe(DynamoKvException error) => TerminalText.Escape(error.Message) + error.Error switch
     {
         DynamoKvError.Unauthenticated => " Provide the access token with --token-file <file> or the "
             + $"{AdminClient.TokenEnvironmentVariable} environment variable.",

@@ -25,18 +25,6 @@ internal static class DataText
         .Any(character => char.IsControl(character) && character is not ('\n' or '\t'));
 
     /// <summary>Formats text as a JSON string.</summary>
-    public static string Quote(string text) => '"' + EscapeInvisible(
+    public static string Quote(string text) => '"' + TerminalText.Escape(
         text.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)) + '"';
-
-    /// <summary>Replaces control characters and other invisible characters with JSON escape sequences.</summary>
-    public static string EscapeInvisible(string text) => !ShellQuoting.HasInvisible(text)
-        ? text
-        : string.Concat(text.Select(character => character switch
-        {
-            '\n' => @"\n",
-            '\r' => @"\r",
-            '\t' => @"\t",
-            _ when ShellQuoting.IsInvisible(character) => $@"\u{(int)character:x4}",
-            _ => character.ToString(),
-        }));
 }

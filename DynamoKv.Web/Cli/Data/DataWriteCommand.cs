@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using DynamoKv.Client;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Data;
 
@@ -59,7 +60,7 @@ internal abstract class DataWriteCommand(string name, string description, params
         text => text.Length > 0 && text.All(character => character is > ' ' and <= '~')
             ? text
             : throw CliOptions.CreateInvalidValueError(
-                "--context", DataText.EscapeInvisible(text), "the context that 'get --json' prints"));
+                "--context", TerminalText.Escape(text), "the context that 'get --json' prints"));
 
     private static async Task<int> ReportAsync(DataCommandContext context, WriteResponse response)
     {

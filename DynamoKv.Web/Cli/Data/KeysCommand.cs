@@ -1,6 +1,7 @@
 using System.Net;
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Cli.Admin;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Data;
 
@@ -61,7 +62,7 @@ internal sealed class KeysCommand() : DataCommand(
         }
         catch (Exception failure) when (failure is RequestRejectedException or ServerUnreachableException)
         {
-            await context.Errors.WriteLineAsync(DataText.EscapeInvisible(failure.Message));
+            await context.Errors.WriteLineAsync(TerminalText.Escape(failure.Message));
             return failure is RequestRejectedException { Status: < HttpStatusCode.InternalServerError }
                 ? DataExitCodes.Rejected
                 : DataExitCodes.Unavailable;

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Grading;
 using DynamoKv.Web.Cli.Admin;
-using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 
@@ -191,16 +191,16 @@ internal sealed class GradeCommand : OfflineCommand
         foreach (var row in sheet.Rows)
         {
             table.Add(
-                DataText.EscapeInvisible(row.File), DataText.EscapeInvisible(row.Student), row.IsSolved ? "yes" : "no",
+                TerminalText.Escape(row.File), TerminalText.Escape(row.Student), row.IsSolved ? "yes" : "no",
                 GradeSheet.FormatPoints(row.Points),
-                DataText.EscapeInvisible(GradeText.Shorten(row.Reason, MaxPrintedReasonLength)));
+                TerminalText.Escape(GradeText.Shorten(row.Reason, MaxPrintedReasonLength)));
         }
 
         table.Write(output);
         output.WriteLine();
         foreach (var note in notes)
         {
-            output.WriteLine(DataText.EscapeInvisible(note));
+            output.WriteLine(TerminalText.Escape(note));
         }
     }
 
@@ -230,7 +230,7 @@ internal sealed class GradeCommand : OfflineCommand
         var roster = OpenRoster(result, grader, output);
         if (output.Prepare() is { } previous)
         {
-            await context.Error.WriteLineAsync($"Moved the earlier results to {DataText.EscapeInvisible(previous)}.");
+            await context.Error.WriteLineAsync($"Moved the earlier results to {TerminalText.Escape(previous)}.");
         }
 
         await context.Error.WriteLineAsync($"Grading {FormatCount(files.Count, "file", "files")}...");
@@ -241,7 +241,7 @@ internal sealed class GradeCommand : OfflineCommand
         var sheetPath = output.WriteSheet(sheet.ToCsv(), isComplete);
         if (!isComplete)
         {
-            await context.Error.WriteLineAsync(DataText.EscapeInvisible(FormatInvariant(
+            await context.Error.WriteLineAsync(TerminalText.Escape(FormatInvariant(
                 $"Grading was interrupted after {rows.Length:N0} of {files.Count:N0} files. See {sheetPath}.")));
             return ExitCodes.Inconclusive;
         }

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using DynamoKv.Engine.Grading;
-using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Grade;
 
@@ -57,7 +57,7 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
     }
 
     // Some scripts need invisible format characters, so text without control characters is left as it is.
-    private static string Clean(string text) => text.Any(char.IsControl) ? DataText.EscapeInvisible(text) : text;
+    private static string Clean(string text) => text.Any(char.IsControl) ? TerminalText.Escape(text) : text;
 
     // An untrusted file may trigger any defect in the simulator, and the other files must still be graded.
     private static string Describe(Exception error) => error is GradingException

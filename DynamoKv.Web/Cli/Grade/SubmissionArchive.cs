@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.IO.Hashing;
 using DynamoKv.Engine.Grading;
-using DynamoKv.Web.Cli.Data;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Grade;
 
@@ -53,7 +53,7 @@ internal static class SubmissionArchive
         }
 
         // The student did not cause a damaged download, so it must not become a grade of zero.
-        var damaged = new GradingException($"The entry '{DataText.EscapeInvisible(file.Name)}' is damaged or encrypted. Download the archive again, or extract it.");
+        var damaged = new GradingException($"The entry '{TerminalText.Escape(file.Name)}' is damaged or encrypted. Download the archive again, or extract it.");
         try
         {
             var content = new byte[entry.Length];

@@ -2,8 +2,8 @@ using System.CommandLine;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Hunting.Search;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Hunt;
 
@@ -105,11 +105,11 @@ internal sealed class HuntCommand : OfflineCommand
         if (folder.PreviousResults is { } previous)
         {
             await context.Error.WriteLineAsync(
-                $"Moved the results of an earlier hunt to {DataText.EscapeInvisible(previous)}.");
+                $"Moved the results of an earlier hunt to {TerminalText.Escape(previous)}.");
         }
 
         using var stop = new StopSignals(cancellationToken);
-        var isTerminal = ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
+        var isTerminal = TerminalSafeWriter.IsErrorTerminal(context.Error);
         var progress = new HuntProgressPrinter(context.Error, isTerminal, options.Time);
         var hunt = await ScenarioHunt.RunAsync(file, options, progress.Report, stop.Token);
         progress.ClearLine();
@@ -145,7 +145,7 @@ internal sealed class HuntCommand : OfflineCommand
     {
         foreach (var line in lines)
         {
-            await writer.WriteLineAsync(DataText.EscapeInvisible(line));
+            await writer.WriteLineAsync(TerminalText.Escape(line));
         }
     }
 

@@ -4,8 +4,8 @@ using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Storage.Files;
-using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Hunt;
 
@@ -47,7 +47,7 @@ internal sealed class HuntFolder : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new SettingException(DataText.EscapeInvisible(folder.DescribeWriteError(error)));
+            throw new SettingException(TerminalText.Escape(folder.DescribeWriteError(error)));
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed class HuntProgressPrinter(TextWriter output, bool isTerminal, Ti
         var text = Format(progress);
         if (isTerminal)
         {
-            output.Write($"\r{text[..Math.Min(text.Length, MaxTerminalLineLength)]}\e[K");
+            TerminalSafeWriter.ReplaceLine(output, text[..Math.Min(text.Length, MaxTerminalLineLength)]);
         }
         else
         {
@@ -36,7 +36,7 @@ internal sealed class HuntProgressPrinter(TextWriter output, bool isTerminal, Ti
     {
         if (isTerminal)
         {
-            output.Write("\r\e[K");
+            TerminalSafeWriter.ReplaceLine(output, "");
         }
     }
 

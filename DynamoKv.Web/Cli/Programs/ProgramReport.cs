@@ -2,7 +2,6 @@ using System.Diagnostics;
 using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Engine.Testing.Search;
-using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Programs;
@@ -52,7 +51,7 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
     {
         foreach (var line in lines)
         {
-            writer.WriteLine(DataText.EscapeInvisible(line));
+            writer.WriteLine(TerminalText.Escape(line));
         }
     }
 
@@ -81,7 +80,7 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
         var path = SavePage(FailureReport.RenderPage(
             result,
             string.Join(' ', notes.OfType<string>().Prepend($"{subject} fails {faults}.")),
-            string.Join('\n', programOutput.Prepend(cause).Select(DataText.EscapeInvisible)),
+            string.Join('\n', programOutput.Prepend(cause).Select(TerminalText.Escape)),
             $"dynamokv test {option} -- {string.Join(' ', commandLine.Select(ShellQuoting.Quote))}",
             namesHolders: true));
         Write(output, $"Repeat it with {option}{(path is null ? "" : $", or open {path}")}.");

@@ -105,7 +105,7 @@ internal sealed class TestCommand : CliCommand
 
         using var stop = new StopSignals(cancellationToken);
         await using var host = await TestClusterHost.StartAsync(program.RunAsync, timeout);
-        var isTerminal = ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
+        var isTerminal = TerminalSafeWriter.IsErrorTerminal(context.Error);
         var progress = new HuntProgressPrinter(context.Error, isTerminal, context.Time);
         var hunt = new ProgramHunt(host.Execute, progress.Report, context.Time, stop.Token);
         var (replay, runs) = (result.GetValue(_replayOption), result.GetValue(_runsOption) ?? DefaultRuns);

@@ -62,7 +62,10 @@ internal sealed class RealJobRunner(TextWriter errors, bool isTerminal, int? fir
         }
         finally
         {
-            await errors.WriteAsync(isTerminal ? "\r\e[K" : "");
+            if (isTerminal)
+            {
+                TerminalSafeWriter.ReplaceLine(errors, "");
+            }
         }
 
         var record = result.Record with { Scenario = job.File.Name, Cell = job.Cell.Title, Simulation = simulation };
@@ -85,7 +88,7 @@ internal sealed class RealJobRunner(TextWriter errors, bool isTerminal, int? fir
             if ((int)time.TotalSeconds > shown)
             {
                 shown = (int)time.TotalSeconds;
-                errors.Write(string.Create(CultureInfo.InvariantCulture, $"\r  {shown:N0} s\e[K"));
+                TerminalSafeWriter.ReplaceLine(errors, string.Create(CultureInfo.InvariantCulture, $"  {shown:N0} s"));
             }
         };
     }

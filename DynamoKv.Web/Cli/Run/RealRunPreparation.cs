@@ -1,12 +1,12 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Storage.Files;
-using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.ScenarioNodes;
 using DynamoKv.Web.RealRuns;
 using DynamoKv.Web.RealRuns.Calibration;
 using DynamoKv.Web.RealRuns.Faults;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -22,7 +22,7 @@ internal sealed class RealRunPreparation(RunArguments arguments, TextWriter erro
     {
         foreach (var source in sources.Where(source => arguments.Cell is null && !source.File.Sweep.IsEmpty))
         {
-            errors.WriteLine(DataText.EscapeInvisible(
+            errors.WriteLine(TerminalText.Escape(
                 $"Note: {source.Path}: Every cell of the sweep runs in turn. "
                 + CellOption.DescribeChoices(source.File)));
         }
@@ -110,7 +110,7 @@ internal sealed class RealRunPreparation(RunArguments arguments, TextWriter erro
         ];
         foreach (var line in lines)
         {
-            errors.WriteLine(DataText.EscapeInvisible(line));
+            errors.WriteLine(TerminalText.Escape(line));
         }
 
         return lines.Length;

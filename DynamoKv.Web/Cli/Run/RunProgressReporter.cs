@@ -37,7 +37,7 @@ internal sealed class RunProgressReporter(TextWriter output, bool isTerminal, in
     {
         if (isTerminal)
         {
-            output.Write("\r\e[K");
+            TerminalSafeWriter.ReplaceLine(output, "");
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed class RunProgressReporter(TextWriter output, bool isTerminal, in
         var text = FormatProgress(_completedRuns, runs, _simulatedTime, totalSimulatedTime, elapsed);
         if (isTerminal)
         {
-            output.Write($"\r{text}\e[K");
+            TerminalSafeWriter.ReplaceLine(output, text);
         }
         else
         {

@@ -20,7 +20,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
     /// <summary>Executes one run on real processes.</summary>
     public RealRunExecutor RunReal { get; init; } = RealScenarioRunner.RunAsync;
 
-    private bool IsTerminal => ReferenceEquals(context.Error, Console.Error) && !Console.IsErrorRedirected;
+    private bool IsTerminal => TerminalSafeWriter.IsErrorTerminal(context.Error);
 
     /// <summary>Runs the scenarios and returns the exit code.</summary>
     public async Task<int> RunAsync(CancellationToken cancellationToken)

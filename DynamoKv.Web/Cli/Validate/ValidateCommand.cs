@@ -3,9 +3,9 @@ using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Text;
-using DynamoKv.Web.Cli.Data;
 using DynamoKv.Web.Cli.Grade;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Validate;
 
@@ -54,7 +54,7 @@ internal sealed class ValidateCommand : OfflineCommand
                 : await CheckChallengeAsync(content, cancellationToken);
             foreach (var line in problems.DefaultIfEmpty(success))
             {
-                await context.Output.WriteLineAsync(DataText.EscapeInvisible($"{file}: {line}"));
+                await context.Output.WriteLineAsync(TerminalText.Escape($"{file}: {line}"));
             }
 
             exitCode = problems.IsEmpty ? exitCode : ExitCodes.Failure;

@@ -119,7 +119,7 @@ internal static class SettingsBinder
 
             return _text is null || (Value is not null && range?.IsValid(Value) != false) ? null
                 : FormatInvalidValue(Path, _text, Choices is not null ? $"one of: {string.Join(", ", Choices)}"
-                    : _type == typeof(TimeSpan) ? "a duration from 100ms to 960h, such as 30s, 10m or 24h"
+                    : _type == typeof(TimeSpan) ? "a duration from 100ms to 40d, such as 30s, 10m, 24h or 7d"
                     : $"{kind} from {range?.Minimum} to {range?.Maximum}");
         }
     }

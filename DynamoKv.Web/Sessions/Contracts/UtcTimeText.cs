@@ -1,4 +1,4 @@
-namespace DynamoKv.Engine.Primitives;
+namespace DynamoKv.Web.Sessions.Contracts;
 
 /// <summary>Formats the wall-clock times of real nodes, in a form that the commands' options accept.</summary>
 internal static class UtcTimeText

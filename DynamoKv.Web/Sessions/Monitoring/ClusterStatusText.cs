@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.Handoff;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Sessions.Monitoring;
 
@@ -46,7 +47,9 @@ internal static class ClusterStatusText
             ClockWarnings.Describe(own),
             .. statuses.Select(status => status.SeedWarning),
         ];
-        return lines.OfType<string>().Distinct();
+
+        // Names and messages from other members must not start a line of their own.
+        return lines.OfType<string>().Distinct().Select(TerminalText.Escape);
     }
 
     private static string? DescribeOverdueHints(NodeSnapshot[] statuses)

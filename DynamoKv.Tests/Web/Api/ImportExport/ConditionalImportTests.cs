@@ -3,10 +3,10 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Sessions;
+using DynamoKv.Web.Sessions.Monitoring;
 using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
-using DynamoKv.Web.Sessions.Monitoring;
 
 namespace DynamoKv.Tests.Api.ImportExport;
 

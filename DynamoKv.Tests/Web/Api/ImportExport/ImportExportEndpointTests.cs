@@ -230,7 +230,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
 
     [Slow]
     [Fact]
-    [Limit("Failed lines listed per import")]
+    [Limit("Failed lines listed")]
     public async Task Import_lists_the_first_1000_errors_and_counts_the_rest()
     {
         var results = ParseLines(await ImportAsync(server.CreateIsolatedRun(), string.Concat(Enumerable.Repeat("{}\n", 1_003))));

@@ -56,7 +56,11 @@ public sealed class AdminCommandFixture : IAsyncLifetime
     public static async Task<(int Code, string Output, string Errors)> RunAsync(string? token, params string[] arguments)
     {
         await using StringWriter output = new(), errors = new();
-        var code = await WithTimeout(CommandLine.ParseArguments(arguments).InvokeAsync(output, errors, name => name == "DYNAMOKV_TOKEN" ? token : null));
+        var command = CommandLine.ParseArguments(arguments) with
+        {
+            Streams = StandardStreams.OfProcess with { IsTerminal = () => false },
+        };
+        var code = await WithTimeout(command.InvokeAsync(output, errors, name => name == "DYNAMOKV_TOKEN" ? token : null));
         return (code, output.ToString(), errors.ToString());
     }
 }

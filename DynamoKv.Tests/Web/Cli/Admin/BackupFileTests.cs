@@ -146,8 +146,8 @@ public sealed class BackupFileTests : IAsyncLifetime
         var (code, output, errors) = await _fixture.RunAsAdminAsync("restore", "--file", BackupPath);
         Assert.Equal((0, ""), (code, errors));
         Assert.StartsWith("0 rows were imported", output, StringComparison.Ordinal);
-        Assert.Matches("1 row was skipped .*same data", output);
-        Assert.Matches("1 row was skipped .*newer value", output);
+        Assert.Matches("1 row was skipped .*same value", output);
+        Assert.Matches("1 row was skipped .*at least as new", output);
         Assert.Equal(["changed"], await _fixture.Host.GetValuesAsync("cart"));
 
         var all = await _fixture.RunAsAdminAsync("restore", "--file", BackupPath, "--overwrite");

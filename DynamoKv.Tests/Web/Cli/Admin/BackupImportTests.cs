@@ -42,6 +42,19 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
         Assert.Equal(["milk"], await node.Host.GetValuesAsync(_key));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(true, "--dry-run")]
+    [InlineData(false, "--accept-other-cluster")]
+    public async Task Another_clusters_backup_is_merged_with_a_warning(bool warns, params string[] options)
+    {
+        WriteBackup(new BackupText(TestRows.NodeA, 1) { Origin = new("00ff", SingleMember) }, (_key, TestRows.CreateValue("milk")));
+
+        var result = await RestoreAsync(options);
+
+        Assert.Equal((0, warns), (result.Code, result.Errors.Contains("from cluster 00ff", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task Values_that_were_set_aside_are_refused()
     {

@@ -1,4 +1,5 @@
 // Tests that "restore" and "backup --check" read gzip files and pipes.
+using System.Formats.Tar;
 using System.IO.Compression;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Web.Cli;
@@ -25,6 +26,37 @@ public sealed class CompressedBackupTests(AdminCommandFixture fixture) : IClassF
 
         Assert.StartsWith("2 rows were verified", check.Output, StringComparison.Ordinal);
         Assert.Contains("2 rows were added", restore.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("*.backup")]
+    [InlineData("*")]
+    [InlineData(".tar")]
+    [InlineData(".tar.gz")]
+    [InlineData(".zip")]
+    public async Task A_packed_folder_is_refused_with_the_advice_to_unpack_it(string packing)
+    {
+        await fixture.RunAsAdminAsync("backup", "--all", "--out", _path);
+        var target = packing.StartsWith('*') ? _path : _path + packing;
+        if (packing == ".zip")
+        {
+            await ZipFile.CreateFromDirectoryAsync(_path, target, Token);
+        }
+        else if (packing.StartsWith('.'))
+        {
+            using var tar = new MemoryStream();
+            await TarFile.CreateFromDirectoryAsync(_path, tar, includeBaseDirectory: true, Token);
+            await File.WriteAllBytesAsync(target, packing == ".tar" ? tar.ToArray() : Compress(tar.ToArray()), Token);
+        }
+
+        foreach (var file in Directory.GetFiles(_path, packing))
+        {
+            await File.WriteAllBytesAsync(file + ".gz", Compress(await File.ReadAllBytesAsync(file, Token)), Token);
+            File.Delete(file);
+        }
+
+        Assert.Contains("Unpack", (await fixture.RunAsAdminAsync("restore", "--file", target)).Errors, StringComparison.Ordinal);
+        Assert.Contains("Unpack", (await fixture.RunAsAdminAsync("backup", "--check", target)).Errors, StringComparison.Ordinal);
     }
 
     [Fact]

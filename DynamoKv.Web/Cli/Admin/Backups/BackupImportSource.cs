@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Cli.Data;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
@@ -21,6 +22,8 @@ internal sealed class BackupImportSource(
     public Instant? TakenAt => files.Min(file => file.CreatedAt);
 
     public IReadOnlyList<Key> RefusedKeys => _refusedKeys;
+
+    public long RepeatedKeyCount => 0;
 
     public static async Task<BackupImportSource> OpenFolderAsync(
         AdminCommandContext call, string folder, UndoPeriod? period)
@@ -63,7 +66,7 @@ internal sealed class BackupImportSource(
             {
                 _refusedKeys.Add(key);
                 warnings.WriteLine(
-                    $"The key {ImportReport.Quote(key.Text)} cannot be imported, because {problem}. To recover it, "
+                    $"The key {DataText.Quote(key.Text)} cannot be imported, because {problem}. To recover it, "
                     + "restore the backup into a stopped node, and merge the key's siblings there.");
                 continue;
             }

@@ -29,6 +29,7 @@ internal sealed class BackupInput(string name, string path, Stream? pipe, Tempor
         if (path != "-" && source.CanSeek)
         {
             await source.DisposeAsync();
+            await PackedBackup.RefuseArchiveAsync(name, name);
             return new BackupInput(name, name, null);
         }
 
@@ -79,6 +80,7 @@ internal sealed class BackupInput(string name, string path, Stream? pipe, Tempor
         {
             var target = CreateCopy(preferred, fallback);
             await CopyAndCloseAsync(name, source, target);
+            await PackedBackup.RefuseArchiveAsync(target.Name, name);
             return new BackupInput(name, target.Name, null, guard);
         }
         catch

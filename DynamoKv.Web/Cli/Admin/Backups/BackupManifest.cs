@@ -55,6 +55,7 @@ internal sealed record BackupManifest(
     {
         const string Advice = "You can still check each backup file in the folder individually.";
         var file = Path.Combine(folder, FileName);
+        PackedBackup.RefuseCompressedFiles(folder, [file]);
         try
         {
             return JsonSerializer.Deserialize<BackupManifest>(File.ReadAllText(file), JsonOptions) is { DynamokvBackupSet: FormatVersion, Members.Count: > 0, Missing: not null } manifest

@@ -58,6 +58,7 @@ internal static class BackupVerifier
     public static async Task<List<BackupContents>> VerifyFolderAsync(
         AdminCommandContext call, string folder, BackupManifest manifest, Action<SiblingSet>? inspectRow = null)
     {
+        PackedBackup.RefuseCompressedFiles(folder, manifest.Members.Select(part => part.GetPath(folder)));
         var (files, problems, incomplete) = (new List<BackupContents>(), new List<string>(), new List<string>());
         foreach (var part in manifest.Members)
         {

@@ -1,3 +1,4 @@
+using System.IO.Hashing;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.ImportExport;
@@ -7,6 +8,8 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>An export file, all of whose lines are validated before any is sent.</summary>
 internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : IImportSource
 {
+    private const int MaxListedProblems = 1_000;
+
     public string Noun => "export";
 
     public IReadOnlyList<string?> Clusters => [];
@@ -15,11 +18,15 @@ internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : 
 
     public IReadOnlyList<Key> RefusedKeys => [];
 
+    public long RepeatedKeyCount { get; private set; }
+
     public static async Task<ExportImportSource> OpenAsync(
         AdminCommandContext call, BackupInput input, UndoPeriod? period)
     {
         double? firstExportedAt = null;
-        var lines = await ValidateFileAsync(input, errorSuffix: " Nothing was imported.", line =>
+        var isDryRun = call.HasOption("dry-run");
+        var errorSuffix = isDryRun ? "" : " To list every invalid line, add --dry-run. Nothing was imported.";
+        var lines = await ValidateFileAsync(input, errorSuffix, listsAll: isDryRun, line =>
         {
             firstExportedAt = firstExportedAt < line.ExportedAt ? firstExportedAt : line.ExportedAt ?? firstExportedAt;
             period?.EnsureTakenEarlier(input.Name, ToInstant(line.ExportedAt ?? line.GetLatestWriteTime(period.ServerTime)));
@@ -35,12 +42,13 @@ internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : 
     }
 
     /// <summary>Validates and counts the lines of an export file.</summary>
+    /// <param name="listsAll">True to continue after an invalid line, so that the error names the others too.</param>
     public static async Task<ExportLineCounter> ValidateFileAsync(
-        BackupInput input, string errorSuffix, Action<ImportLine>? inspect = null)
+        BackupInput input, string errorSuffix, bool listsAll = false, Action<ImportLine>? inspect = null)
     {
-        var lines = new ExportLineCounter();
+        var (lines, problems) = (new ExportLineCounter(), new List<string>());
         await using var source = BackupFileReader.Open(input.Path);
-        var reader = new NdjsonLineReader(source, ImportLine.MaxBytes) { ReportsLongLineAtOnce = true };
+        var reader = new NdjsonLineReader(source, ImportLine.MaxBytes) { ReportsLongLineAtOnce = !listsAll };
         await foreach (var line in reader.ReadAsync(CancellationToken.None))
         {
             try
@@ -51,20 +59,38 @@ internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : 
             }
             catch (ApiException error)
             {
-                throw new RestoreRefusedException(
-                    $"Line {reader.LineNumber} of {Path.GetFileName(input.Name)}: {error.Message}{errorSuffix}");
+                problems.Add($"Line {reader.LineNumber} of {Path.GetFileName(input.Name)}: {error.Message}{errorSuffix}");
+                if (!listsAll || problems.Count == MaxListedProblems)
+                {
+                    break;
+                }
             }
         }
 
-        return lines;
+        if (listsAll && problems.Count > 0)
+        {
+            problems.Add($"The file has {CountedNoun.Format(problems.Count, "invalid line")}"
+                + (problems.Count == MaxListedProblems ? ", after which the check stopped" : "")
+                + ". Correct the file, and repeat the dry run.");
+        }
+
+        return problems is [] ? lines : throw new RestoreRefusedException(string.Join(Environment.NewLine, problems));
     }
 
-    public IEnumerable<SourceLine> ReadLines(string prefix) =>
-        from line in LineFile.ReadNumbered(BackupFileReader.Open(input.Path), input.Name, ImportLine.MaxBytes)
-        let bytes = Encoding.UTF8.GetBytes(line.Text)
-        let key = ImportLine.Parse(bytes).Key
-        where key.Text.StartsWith(prefix, StringComparison.Ordinal)
-        select new SourceLine(line.Number, key, bytes);
+    public IEnumerable<SourceLine> ReadLines(string prefix)
+    {
+        var keyHashes = new HashSet<ulong>(); // The keys themselves would need far more memory.
+        foreach (var line in LineFile.ReadNumbered(BackupFileReader.Open(input.Path), input.Name, ImportLine.MaxBytes))
+        {
+            var bytes = Encoding.UTF8.GetBytes(line.Text);
+            var key = ImportLine.Parse(bytes).Key;
+            if (key.Text.StartsWith(prefix, StringComparison.Ordinal))
+            {
+                RepeatedKeyCount += keyHashes.Add(XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(key.Text))) ? 0 : 1;
+                yield return new SourceLine(line.Number, key, bytes);
+            }
+        }
+    }
 
     // A handwritten time can be any number, such as milliseconds.
     private static Instant? ToInstant(double? seconds) => seconds is { } time

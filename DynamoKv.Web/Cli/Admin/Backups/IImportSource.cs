@@ -20,6 +20,9 @@ internal interface IImportSource
     /// <summary>The selected keys that were left out because an import would refuse them.</summary>
     IReadOnlyList<Key> RefusedKeys { get; }
 
+    /// <summary>The number of lines read so far that have the key of an earlier line.</summary>
+    long RepeatedKeyCount { get; }
+
     /// <summary>Reads the lines of the keys that start with a prefix. Enumerate them only once.</summary>
     IEnumerable<SourceLine> ReadLines(string prefix);
 }

@@ -10,23 +10,20 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 internal sealed class ImportReport(AdminCommandContext call, IImportSource source, bool isUndo, UndoRemainder? remainder)
 {
     private const string OverwriteAdvice = "Use --overwrite to replace the cluster's values.";
-    private const string SameData = "skipped because the cluster already has the same data.";
 
     private bool IsDryRun => call.HasOption("dry-run");
 
-    /// <summary>Formats a key as a JSON string, so that its characters cannot break a line.</summary>
-    public static string Quote(string key) => $"\"{JsonEncodedText.Encode(key, ApiJson.RelaxedWriterOptions.Encoder)}\"";
-
     /// <summary>Prints the errors and the changes in a response.</summary>
-    /// <param name="lineOffset">The number of lines in the earlier requests.</param>
-    public async Task PrintLinesAsync(IEnumerable<string> lines, long lineOffset)
+    /// <param name="sent">The lines of the request.</param>
+    public async Task PrintLinesAsync(IEnumerable<string> lines, List<SourceLine> sent)
     {
+        sent.ForEach(line => remainder?.RecordSent(line.Key.Text));
         foreach (var line in lines)
         {
             if (BackupFileReader.ReadField(line, "error") is not null)
             {
                 var problem = JsonSerializer.Deserialize(line, ApiJson.Default.ImportProblem)!;
-                await PrintJsonAsync(problem with { Line = problem.Line + lineOffset });
+                await PrintJsonAsync(problem with { Line = sent[(int)Math.Clamp(problem.Line, 1, sent.Count) - 1].Number });
             }
             else if (BackupFileReader.ReadField(line, "skipped_because") is not null)
             {
@@ -60,9 +57,19 @@ internal sealed class ImportReport(AdminCommandContext call, IImportSource sourc
         await (isUndo ? undo.PrintCountAsync(remaining) : Task.CompletedTask);
     }
 
+    /// <summary>With --json, prints what the server had confirmed when the import ended early.</summary>
+    public Task PrintUnfinishedSummaryAsync(ImportSummary? confirmed) => call.IsJsonOutput && confirmed is not null
+        ? PrintJsonSummaryAsync(confirmed with { Done = false }, remaining: null)
+        : Task.CompletedTask;
+
     private Task PrintJsonSummaryAsync(ImportSummary summary, List<RemainingKey>? remaining)
     {
         var json = JsonSerializer.SerializeToNode(summary, ApiJson.Default.ImportSummary)!;
+        if (source.RepeatedKeyCount > 0)
+        {
+            json["repeated"] = source.RepeatedKeyCount;
+        }
+
         if (remaining is not null)
         {
             json["remaining_keys"] = UndoReport.ToJson(remaining);
@@ -83,16 +90,31 @@ internal sealed class ImportReport(AdminCommandContext call, IImportSource sourc
             }
         }
 
+        if (source.RepeatedKeyCount > 0)
+        {
+            await call.Output.WriteLineAsync(DescribeRepeatedKeys());
+        }
+
         await call.WarnAsync(summary.MaybeDeleted is not > 0 ? null : string.Create(
             CultureInfo.InvariantCulture,
-            $"The cluster had no record of {summary.MaybeDeleted} of the imported keys, and it may have reaped "
-            + $"tombstones since the {source.Noun}. If any of those keys had been deleted, they "
+            $"The cluster had no record of {summary.MaybeDeleted} of the imported keys, and it has reaped tombstones, "
+            + $"possibly of deletes since the {source.Noun}. If any of those keys had been deleted, they "
             + $"{(IsDryRun ? "would reappear" : "have now reappeared")}."));
-        await call.WarnAsync(summary.Failed == 0 ? null : Format(summary.Failed, "left out because of the errors above."));
+        await call.WarnAsync(summary.Failed == 0 ? null
+            : IsDryRun ? Format(summary.Failed, "left out because of the errors above.")
+            : $"{Format(summary.Failed, "not confirmed because of the errors above.")} A row that timed out or missed "
+                + $"its quorum may have been written. {ImportProgress.DescribeRepeat(call)}");
     }
 
+    private string DescribeRepeatedKeys() =>
+        $"The file has {CountedNoun.Format(source.RepeatedKeyCount, "line")} with the key of an earlier line. "
+            + (isUndo ? "An undo restores the first one."
+                : call.HasOption("overwrite") ? "The last one wins."
+                : "Such a line replaces the earlier one only if it has a later timestamp.")
+            + (IsDryRun ? " The dry run counts each line as if it were the first." : "");
+
     private static string Format(ImportChange change) =>
-        $"{ChangedKeyQuery.FormatColumns(change.ChangedAt, change.State)}  {Quote(change.Key)}";
+        $"{ChangedKeyQuery.FormatColumns(change.ChangedAt, change.State)}  {DataText.Quote(change.Key)}";
 
     private string Format(long rows, string outcome) => IsDryRun
         ? string.Create(CultureInfo.InvariantCulture, $"{rows} {(rows == 1 ? "row" : "rows")} would be {outcome}")
@@ -100,23 +122,27 @@ internal sealed class ImportReport(AdminCommandContext call, IImportSource sourc
 
     private (long? Count, string Outcome)[] ListOutcomes(ImportSummary summary) =>
     [
+        (summary.Siblings,
+            "imported as a sibling of the cluster's value, because neither write has seen the other. " + OverwriteAdvice),
+        (summary.Shortened, "imported with an earlier expiry, because the longest time to live is ten years."),
         (summary.Expired, "skipped because the time to live had expired."),
         (summary.Replaced?.Newer, $"imported even though the key was updated or deleted after the {source.Noun}."),
-        (summary.Replaced?.Unknown, "imported, replacing a different value that may have been newer."),
-        (summary.Skipped?.Same, SameData),
+        (summary.Replaced?.Unknown, "imported over a value or a delete that may have been newer."),
+        (summary.Skipped?.Same, "skipped because the cluster already has the same value."),
         (summary.Skipped?.Newer,
-            $"skipped because the cluster has a newer value, or an imported value of unknown age. {OverwriteAdvice}"),
-        (summary.Skipped?.Deleted,
-            $"skipped because the key was deleted after the {source.Noun}. To undo a mistake, use --overwrite with "
-            + "--changed-from."),
-        (summary.Skipped?.Unknown,
-            $"skipped because the key already exists, and the {source.Noun} has no timestamp to show which value is newer. "
+            "skipped because the cluster has a version that is at least as new, or an imported value of unknown age. "
             + OverwriteAdvice),
-        (summary.Unselected?.Same, SameData),
+        (summary.Skipped?.Deleted,
+            "skipped because the key was deleted or expired after that value was written. To undo a mistake, use "
+            + "--overwrite with --changed-from."),
+        (summary.Skipped?.Unknown,
+            $"skipped because the key has a value or was deleted, and the {source.Noun} has no timestamp to show which "
+            + $"is newer. {OverwriteAdvice}"),
+        (summary.Unselected?.Same, "skipped because the cluster already has the same data."),
         (summary.Unselected?.Before, "skipped because the key has a version that was written before the period."),
         (summary.Unselected?.After, "skipped because the key was written or deleted after the period."),
         (summary.Unselected?.Missing,
-            "skipped because the key is missing and has no tombstone, so the time of its deletion is unknown. "
+            "skipped because the key is missing and has no tombstone, so the time of any deletion is unknown. "
             + $"{RestoreMessages.OverrideOption} restores every such key, even if it was deleted on purpose."),
     ];
 

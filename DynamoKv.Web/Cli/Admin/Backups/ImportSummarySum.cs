@@ -14,6 +14,8 @@ internal static class ImportSummarySum
         Failed = first.Failed + second.Failed,
         ErrorsLeftOut = first.ErrorsLeftOut + second.ErrorsLeftOut,
         MaybeDeleted = first.MaybeDeleted + second.MaybeDeleted,
+        Siblings = first.Siblings + second.Siblings,
+        Shortened = first.Shortened + second.Shortened,
         Replaced = Add(first.Replaced, second.Replaced),
         Skipped = Add(first.Skipped, second.Skipped),
         Unselected = Add(first.Unselected, second.Unselected),

@@ -47,7 +47,7 @@ internal sealed class UndoRemainder
 
     public void RecordSent(string key)
     {
-        if (_keys.TryGetValue(key, out var known) && known.Reason == NotInBackup)
+        if (_keys.TryGetValue(key, out var known))
         {
             _keys[key] = (known.Change, null);
         }

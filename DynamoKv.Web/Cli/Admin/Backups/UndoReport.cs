@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Cli.Data;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
@@ -49,7 +50,7 @@ internal sealed class UndoReport(AdminCommandContext call, IImportSource source)
         foreach (var ((key, change, changedAt), reason) in IsDryRun ? keys : [])
         {
             await call.Output.WriteLineAsync(
-                $"{ChangedKeyQuery.FormatColumns(changedAt, change)}  {ImportReport.Quote(key)} would be left: "
+                $"{ChangedKeyQuery.FormatColumns(changedAt, change)}  {DataText.Quote(key)} would be left: "
                 + Describe(reason));
         }
     }
