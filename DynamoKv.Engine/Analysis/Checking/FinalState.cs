@@ -36,4 +36,6 @@ internal sealed record FinalState(
     /// because they could resurrect deleted keys. Their writes must still be served, or be exempt.
     /// </summary>
     public Func<NodeId, bool> MustDeliverHints { get; init; } = _ => true;
+
+    public IReadOnlyDictionary<Key, ForgottenKey> ForgottenKeys { get; init; } = ImmutableDictionary<Key, ForgottenKey>.Empty;
 }

@@ -1,3 +1,6 @@
+using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Planning;
+
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Describes the settings that change a result even if the scenario file does not mention them.</summary>
@@ -5,6 +8,9 @@ internal static class ScenarioAssumptions
 {
     /// <summary>The timeout of each attempt if a scenario has "workload.retry" without a timeout.</summary>
     public static readonly TimeSpan DefaultRetryTimeout = TimeSpan.FromMilliseconds(250);
+
+    public const string FreeFailover =
+        "Clients avoid a crashed node at no cost, so a crash does not show a machine or site that goes silent. Use a pause for that.";
 
     /// <summary>Returns "as real nodes" or "as in the paper", which are the experiment form's words.</summary>
     public static string NameProtocol(ProtocolProfile profile) =>
@@ -44,6 +50,11 @@ internal static class ScenarioAssumptions
             ? $"Clients time out after {timeout} per attempt (workload.retry.timeout)."
             : $"Where retries are set without a timeout, clients time out after {timeout} per attempt.";
     }
+
+    /// <summary>Returns true if <see cref="FreeFailover"/> affects any of the cells.</summary>
+    public static bool AssumesFreeFailover(IEnumerable<ScenarioFile> cells) => cells.Any(cell =>
+        cell is { Workload.Clients: > 0 } or { Background: not null }
+        && cell.ListActions().Any(action => action is PlannedAction.Crash or PlannedAction.Do { Action: CrashAction }));
 
     /// <summary>Returns the sentence about the protocol, and the one about the retry timeout if it applies.</summary>
     public static ImmutableArray<string> Describe(params IReadOnlyCollection<ScenarioFile> cells) =>

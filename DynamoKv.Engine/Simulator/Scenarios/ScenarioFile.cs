@@ -66,6 +66,8 @@ public sealed record ScenarioFile
     /// <summary>The metrics that the experiment shows, most important first. Empty for the default metrics.</summary>
     internal ImmutableArray<string> Charts { get; init; } = [];
 
+    internal ServiceTarget Target { get; init; } = ServiceTarget.None;
+
     /// <summary>The limits on the faults that a hunt generates, or null for the defaults.</summary>
     internal HuntPart? Hunt { get; init; }
 

@@ -134,6 +134,12 @@ public sealed class SimulationRun : IDisposable
 
     internal ImmutableArray<NodeId> NodesRestartedAtEnd => _world.FaultScheduler.RestartedNodes;
 
+    /// <inheritdoc cref="Runtime.Faults.FaultScheduler.ForgottenKeys"/>
+    internal IReadOnlyDictionary<Key, ForgottenKey> ForgottenKeys => _world.FaultScheduler.ForgottenKeys;
+
+    /// <inheritdoc cref="ServiceQueue.MaxDelayedLength"/>
+    internal int MaxDelayedQueueLength => _world.Processes.Max(node => node.MaxDelayedQueueLength);
+
     /// <summary>Returns an error message, or null if the scenario is valid.</summary>
     public static string? Validate(Scenario scenario)
     {

@@ -97,7 +97,11 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
 
         SweepExperiment CreateSweep(ScenarioSource source)
         {
-            var sweep = new SweepExperiment(source.File) { Drawn = metrics };
+            var sweep = new SweepExperiment(source.File)
+            {
+                Drawn = metrics,
+                Redrawn = Directory.Exists(arguments.OutputFolder) ? [.. ReportFiles.ListFigures(arguments.OutputFolder)] : [],
+            };
             _sources.Add(sweep, source);
             return sweep;
         }

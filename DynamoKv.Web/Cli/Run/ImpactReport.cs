@@ -58,10 +58,12 @@ internal static class ImpactReport
     {
         const string Blank = " "; // The table would print an empty cell as a dash.
         string[] keys = impact.IsPaired ? ["Cell", "Source"] : ["Cell"];
-        var table = new TextTable([.. keys, .. impact.Columns.Select(GetHeading)]) { KeyColumns = keys.Length };
+        string[] target = impact.HasTarget ? [TargetVerdict.Heading] : [];
+        var table = new TextTable([.. keys, .. target, .. impact.Columns.Select(GetHeading)]) { KeyColumns = keys.Length };
         foreach (var row in impact.Rows)
         {
             var cells = impact.Columns.Select(column => new ImpactCell(row, column).Lines).ToList();
+            cells.InsertRange(0, target.Select(_ => GetLines(row.Target)));
             string[] labels = impact.IsPaired ? [GetLabel(row), row.Source] : [GetLabel(row)];
             table.Add([.. labels, .. cells.Select(lines => lines[0].Text)]);
             if (cells.Exists(lines => lines.Length > 1))
@@ -73,6 +75,9 @@ internal static class ImpactReport
 
         return table;
     }
+
+    private static ImmutableArray<ImpactLine> GetLines(TargetVerdict? verdict) =>
+        verdict?.Addition is { } addition ? [new(verdict.Text), new(addition)] : [new(verdict?.Text ?? "")];
 
     private static string GetHeading(Harm column) =>
         column == Harm.LostWrites ? "Lost writes per run" : column.GetColumnHeading();

@@ -27,6 +27,12 @@ internal static class ReportFiles
         AtomicFile.Write(Path.Combine(folder, ReportPage.FileName), ReportPage.Render([.. sections]));
     }
 
+    /// <summary>Lists the figures that earlier commands wrote, so that new runs do not leave them outdated.</summary>
+    public static IEnumerable<string> ListFigures(string folder) =>
+        from source in ScenarioSource.ReadAll(folder)
+        from path in Directory.GetFiles(folder, $"{source.File.Name}-*.svg").Order(StringComparer.Ordinal)
+        select Path.GetFileNameWithoutExtension(path)[(source.File.Name.Length + 1)..];
+
     /// <summary>Writes the tables and plots of one experiment or scenario to files that start with its name.</summary>
     public static void Write(string folder, IExperiment experiment, ExperimentReport report)
     {

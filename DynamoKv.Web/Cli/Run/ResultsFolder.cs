@@ -210,7 +210,7 @@ internal sealed class ResultsFolder
     public static void WriteSummary(
         string folder, PooledRuns runs, ImmutableArray<string> metrics, bool keepsHistories = false)
     {
-        var sweeps = RunSweeps.FromFolder(folder, runs, [.. metrics]);
+        var sweeps = RunSweeps.FromFolder(folder, runs, [.. metrics.Union(ReportFiles.ListFigures(folder))]);
         WriteTables(folder, sweeps, keepsHistories);
         ReportFiles.WritePage(folder, sweeps);
         foreach (var (file, report) in sweeps.Reports)

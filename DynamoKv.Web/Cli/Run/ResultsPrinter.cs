@@ -7,6 +7,8 @@ namespace DynamoKv.Web.Cli.Run;
 /// <param name="printsDetails">True to print every table in a terminal too. Redirected output always has them.</param>
 internal sealed class ResultsPrinter(CommandContext context, bool printsDetails)
 {
+    private static readonly string[] TableFiles = ["impact.csv", "results.csv", "means.csv", "timeline.csv"];
+
     // Null if the output is redirected.
     private readonly int? _width = context.Streams.GetOutputWidth();
 
@@ -35,6 +37,12 @@ internal sealed class ResultsPrinter(CommandContext context, bool printsDetails)
     public async Task PrintReportPathAsync(string? folder)
     {
         await context.Output.WriteLineAsync();
+        if (folder is not null)
+        {
+            var tables = TableFiles.Where(name => File.Exists(Path.Combine(folder, name)));
+            await PrintLineAsync($"Tables to load, such as with pandas: {string.Join(", ", tables)}");
+        }
+
         await context.Output.WriteLineAsync(folder is null
             ? Fit("Nothing was saved. Add '--out results' to save a report with charts.")
             : $"Report: {Path.Combine(folder, ReportPage.FileName)}");

@@ -12,7 +12,7 @@ internal readonly record struct PreviewRunKey(string Setup, ulong Seed)
     public static string HashSetup(ScenarioFile cell)
     {
         var untitled = cell with { Name = "run", Title = "", Summary = "", Explanation = "", Theme = "" };
-        var setup = untitled with { Charts = [], Repeat = 1, Seed = 0 };
+        var setup = untitled with { Charts = [], Target = ServiceTarget.None, Repeat = 1, Seed = 0 };
         var text = ScenarioWriter.Write(setup) + cell.RemovedFaults;
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }

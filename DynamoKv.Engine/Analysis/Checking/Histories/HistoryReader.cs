@@ -15,7 +15,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     private readonly Dictionary<OperationId, (WorldEvent.ClientAsked Asked, LogEntry Entry)> _inFlightRequests = [];
     // Requests that the client gave up on before they reached a node.
     private readonly List<(OperationId Operation, WorldEvent.ClientAsked Asked, LogEntry Begin, LogEntry End)> _abandonedRequests = [];
-    private readonly Dictionary<OperationId, FailureCause> _abandonmentCauses = [];
+    private readonly Dictionary<OperationId, (FailureCause Cause, Instant At)> _abandonments = [];
     private readonly Dictionary<NodeId, Instant?> _restartTimes = []; // Null while the node is down.
 
     public static History Read(IEnumerable<LogEntry> log, HistoryReaderOptions? options = null)
@@ -73,7 +73,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
 
     public History ToHistory()
     {
-        List<HistoryRow> rows = [.. _operations.Select(operation => operation.ToRow(_options, _abandonmentCauses))];
+        List<HistoryRow> rows = [.. _operations.Select(operation => operation.ToRow(_options, _abandonments))];
         var asked = rows.Count;
         for (var index = 0; index < asked; index++)
         {
@@ -131,7 +131,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
                 && (restart is null || restart > lost.Entry.At);
         }
 
-        _abandonmentCauses[operation] = FailureClassifier.Classify(reason, wasNodeDown);
+        _abandonments[operation] = (FailureClassifier.Classify(reason, wasNodeDown), entry.At);
     }
 
     private HistoryClient? FindClient(OperationId operation) =>
@@ -171,7 +171,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         Invoked = begin.At,
         Returned = end?.At,
         Outcome = end is null ? HistoryOutcome.Info : HistoryOutcome.Fail,
-        FailureCause = _abandonmentCauses.GetValueOrDefault(request.Operation, FailureCause.Other),
+        FailureCause = _abandonments.TryGetValue(request.Operation, out var left) ? left.Cause : FailureCause.Other,
         BeginLine = begin.Number,
         EndLine = end?.Number ?? 0,
         TieBreak = TieBreak.FromEvents(begin.Number, end?.Number ?? 0),

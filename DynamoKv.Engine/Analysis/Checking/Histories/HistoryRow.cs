@@ -54,6 +54,9 @@ public sealed record HistoryRow
     /// <summary>The time at which the response arrived, or null if it never did.</summary>
     public Instant? Returned { get; init; }
 
+    /// <summary>The time at which the client stopped waiting for a response, if it did.</summary>
+    internal Instant? AbandonedAt { get; init; }
+
     public required HistoryOutcome Outcome { get; init; }
 
     /// <summary>Why the attempt did not succeed. It has no meaning for a successful attempt.</summary>

@@ -54,9 +54,10 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
     private ClientResponse? DeliveredResponse => IsResponseUndelivered ? null : Response;
 
     /// <summary>Creates the history row, treating the key as a register.</summary>
-    /// <param name="abandoned">The operations whose clients stopped waiting, and why they did.</param>
-    public HistoryRow ToRow(HistoryReaderOptions options, Dictionary<OperationId, FailureCause> abandoned)
+    /// <param name="abandoned">The operations whose clients stopped waiting, and why and when they did.</param>
+    public HistoryRow ToRow(HistoryReaderOptions options, Dictionary<OperationId, (FailureCause Cause, Instant At)> abandoned)
     {
+        var isAbandoned = abandoned.TryGetValue(request.Operation, out var left);
         var kind = GetKind();
         var dots = GetDots();
         return new HistoryRow
@@ -71,8 +72,9 @@ internal sealed class LoggedOperation(int number, ClientRequest request, Instant
             Invoked = Client?.Invoked ?? receivedAt,
             Intended = Client?.Intended,
             Returned = IsResponseUndelivered ? null : _responseReceivedAt ?? ResponseSentAt,
+            AbandonedAt = isAbandoned ? left.At : null,
             Outcome = GetOutcome(Response) is var outcome && IsResponseUndelivered && outcome == HistoryOutcome.Ok ? HistoryOutcome.Info : outcome,
-            FailureCause = abandoned.GetValueOrDefault(request.Operation, FailureClassifier.Classify(Response)),
+            FailureCause = isAbandoned ? left.Cause : FailureClassifier.Classify(Response),
             IsRefused = DeliveredResponse
                 is ClientResponse.Overloaded or ClientResponse.QuorumMissed { MayBeSeen: false }
                 or ClientResponse.Refused { Code: RejectionCode.NotInCluster },

@@ -68,6 +68,13 @@ internal sealed class PooledLatencies
     /// <summary>Returns a quantile in milliseconds, or NaN if there are no latencies.</summary>
     public double GetQuantile(double share) => Total == 0 ? double.NaN : Find(share).Bucket.Longest / 1000.0;
 
+    /// <summary>Returns the share of the latencies up to a time. A bucket counts by its longest latency.</summary>
+    public RatioSums GetShareWithin(double milliseconds) => ToSums(_buckets
+        .Take(CountBucketsBelow((long)Math.Round(milliseconds * 1000) + 1))
+        .Aggregate(default(Step), (sum, bucket) => sum + bucket.All));
+
+    public long CountAbove(double milliseconds) => Total - GetShareWithin(milliseconds).Numerator;
+
     /// <summary>Like <see cref="GetObservedInterval"/>, but open if there are too few samples for a bound.</summary>
     public Interval? GetInterval(double share) => GetObservedInterval(share) is not { } interval ? null
         : Total < GetSamplesForUpperBound(share) ? interval with { High = double.PositiveInfinity }

@@ -88,6 +88,14 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
     /// <summary>The puts, set additions and deletes. Empty if an older version stored the run.</summary>
     public RequestCounts WriteRequests { get; init; }
 
+    /// <summary>How long the reads that did not succeed waited. Only the impact table's periods have any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PackedLatencies? FailedReadWaits { get; init; }
+
+    /// <summary>Like <see cref="FailedReadWaits"/>, for puts, set additions and deletes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PackedLatencies? FailedWriteWaits { get; init; }
+
     public int Attempts { get; init; }
 
     /// <summary>The successful operations that ended in the window, whenever they were scheduled.</summary>
@@ -117,4 +125,6 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
     public long GetLength() => PooledLength ?? Until - From;
 
     public PackedLatencies GetLatencies(bool isPut) => isPut ? Puts : Gets;
+
+    public PackedLatencies GetFailedWaits(bool isPut) => (isPut ? FailedWriteWaits : FailedReadWaits) ?? PackedLatencies.Empty;
 }

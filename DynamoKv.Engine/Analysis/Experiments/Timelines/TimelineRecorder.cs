@@ -29,7 +29,7 @@ internal static class TimelineRecorder
     /// <param name="countAt">Returns the time whose window counts an operation.</param>
     public static IEnumerable<(TKey Key, RunSlice Slice)> RecordPooled<TKey>(
         History history, IReadOnlyList<(long From, long Until, TKey Key)> windows,
-        IReadOnlyList<ClusterSample> samples, Func<HistoryIntent, Instant> countAt)
+        IReadOnlyList<ClusterSample> samples, Func<HistoryIntent, Instant> countAt, Instant runEnd)
         where TKey : notnull
     {
         var groups = windows.GroupBy(window => window.Key).ToList();
@@ -39,7 +39,7 @@ internal static class TimelineRecorder
             windows.Select(window => new Window(window.From, window.Until, null) { Pool = pools[window.Key] }));
         foreach (var operation in history.Operations)
         {
-            sequence.AddOperation(MeasuredOperation.FromHistory(operation), countAt(operation));
+            sequence.AddOperation(MeasuredOperation.FromHistory(operation, runEnd), countAt(operation));
         }
 
         CountReads(history, sequence);
@@ -196,6 +196,7 @@ internal static class TimelineRecorder
     {
         private readonly List<long> _gets = [];
         private readonly List<long> _puts = [];
+        private List<long>? _failedReads, _failedWrites;
         private int _operations, _succeeded, _unknown, _attempts, _completed;
         private int _reads, _staleReads, _readsWithValue, _readsWithOneVersion;
         private RequestCounts _readRequests, _writeRequests;
@@ -229,6 +230,10 @@ internal static class TimelineRecorder
                 };
                 latencies?.Add(end.Microseconds - operation.ScheduledAt.Microseconds);
             }
+            else if (operation.FailedAfter is { } wait)
+            {
+                (operation.Kind == HistoryKind.Read ? _failedReads ??= [] : _failedWrites ??= []).Add(wait);
+            }
         }
 
         public void AddRead(int versions)
@@ -249,6 +254,8 @@ internal static class TimelineRecorder
                 Unknown = _unknown,
                 ReadRequests = _readRequests,
                 WriteRequests = _writeRequests,
+                FailedReadWaits = _failedReads is null ? null : PackedLatencies.Create(_failedReads),
+                FailedWriteWaits = _failedWrites is null ? null : PackedLatencies.Create(_failedWrites),
                 Attempts = _attempts,
                 Completed = _completed,
                 Reads = _reads,

@@ -20,14 +20,15 @@ internal sealed class Conclusion
         Names = new CellNames([.. Table.Rows.Select(row => row.Cell)]);
         if (cells.Any(cell => cell.Impact!.Impact is null))
         {
-            Headline = cells.Any(cell => cell.Runs == 0)
+            HarmHeadline = cells.Any(cell => cell.Runs == 0)
                 ? "Some rows have no runs yet."
                 : "The impact was not measured, because an older version stored these runs. Run the scenario again.";
             return;
         }
 
         Claims = HeadlineClaims.Select(Table);
-        (Headline, Subhead) = new HeadlineWriter(Table, Names).Write(Claims);
+        TargetHeadline = TargetWording.Describe(Table, Names);
+        (HarmHeadline, Subhead) = new HeadlineWriter(Table, Names).Write(Claims);
         string?[] notes =
         [
             DescribeRestarts(), Table.Rows.Any(HasBlindWrites) ? BlindWrites : null, UnmeasuredHarm.Describe(Table),
@@ -41,7 +42,7 @@ internal sealed class Conclusion
     /// <summary>Creates a conclusion whose text has already been written.</summary>
     public Conclusion(ImpactTable table, string headline, ImmutableArray<string> notes, ImmutableArray<string> warnings)
     {
-        (Table, Headline, Notes, Warnings) = (table, headline, notes, warnings);
+        (Table, HarmHeadline, Notes, Warnings) = (table, headline, notes, warnings);
         Names = new CellNames([.. table.Rows.Select(row => row.Cell)]);
     }
 
@@ -53,7 +54,12 @@ internal sealed class Conclusion
     public ImmutableArray<HeadlineClaim> Claims { get; } = [];
 
     /// <summary>Sentences on the red cells or, if there are none, on the harm that was not seen.</summary>
-    public string Headline { get; }
+    public string HarmHeadline { get; }
+
+    /// <summary>Sentences on the rows that meet the target, or null without one.</summary>
+    public string? TargetHeadline { get; }
+
+    public string Headline => TargetHeadline is null ? HarmHeadline : $"{TargetHeadline} {HarmHeadline}";
 
     /// <summary>The headline's second line, with the gray cells and their baselines. Null if there are none.</summary>
     public string? Subhead { get; }
@@ -105,7 +111,7 @@ internal sealed class Conclusion
     {
         var canCompare = Table is { IsComplete: true, Rows.Length: > 1 }
             && Table.Rows.All(row => row.Impact!.Runs >= RowComparer.MinSeeds)
-            && !Claims.Any(claim => claim.NamesRow);
+            && !Claims.Any(claim => claim.NamesRow) && Table.Rows.DistinctBy(row => row.Target?.Outcome).Count() == 1;
         return canCompare && !RowComparer.Differ(Table.Rows) ? NoDifference : null;
     }
 

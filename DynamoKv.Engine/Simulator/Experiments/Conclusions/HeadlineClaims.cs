@@ -30,7 +30,7 @@ internal static class HeadlineClaims
             .OrderBy(harm => (RepeatsRedP99(harm), !HasRedCell(harm), harm.IsMedian())).Take(MaxOtherMeasures);
         var stated = marked.Where(IsAlwaysStated).Concat(others).Order().ToList();
         var all = stated.SelectMany(harm => SelectInColumn(rows, harm, stated.Count)).ToList();
-        var claims = all.FindAll(claim => !all.Exists(other => IsRedundant(claim, other)));
+        var claims = all.FindAll(claim => !all.Exists(other => IsP99(other) && IsRedundant(claim, other)));
 
         // An unmarked row is stated only for comparison with a red one.
         var red = claims.Where(claim => rows[claim.Row][claim.Harm].IsRed).Select(claim => claim.Harm).ToHashSet();
@@ -40,12 +40,15 @@ internal static class HeadlineClaims
         var omitted = stated.Except(claims.Select(claim => claim.Harm)).ToList();
         return omitted.Count == 0 ? [.. claims] : Select(rows, [.. marked.Except(omitted)]);
 
+        // A longest wait says nothing about a typical request, so it does not replace a median.
+        bool IsP99(HeadlineClaim claim) => rows[claim.Row][claim.Harm].LongestWait is null;
+
         bool HasRedCell(Harm harm) => rows.Any(row => row[harm].IsRed);
 
         bool RepeatsRedP99(Harm harm) => harm.GetP99() is { } p99 && HasRedCell(p99);
     }
 
-    public static bool IsAlwaysStated(Harm harm) => harm is Harm.LostWrites or Harm.Recovery;
+    public static bool IsAlwaysStated(Harm harm) => harm is Harm.LostWrites or Harm.Throughput or Harm.Recovery;
 
     // A gray p99 does not replace a red median, which would then be missing from the first line.
     private static bool IsRedundant(HeadlineClaim median, HeadlineClaim p99) =>

@@ -58,7 +58,7 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
     private string Describe(HeadlineClaim claim, string place)
     {
         var statement = (claim.Harm == Harm.Recovery ? DescribeRecovery(claim) : DescribeValue(claim)) + place;
-        string?[] candidates = [DescribeEarlierMedian(claim), DescribeBaseline(claim), DescribeOtherRows(claim)];
+        string?[] candidates = [DescribeEarlierValue(claim), DescribeBaseline(claim), DescribeOtherRows(claim)];
         string[] asides = [.. candidates.OfType<string>().Distinct()];
         return asides.Length == 0 ? statement : $"{statement} ({string.Join("; ", asides)})";
     }
@@ -72,6 +72,9 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
         var lost = !isExact && value.IsLowerBound ? "known to be lost" : "lost";
         return claim.Harm switch
         {
+            _ when value.LongestWait is not null =>
+                $"{(claim.Harm == Harm.WriteLatency ? "writes" : "reads")} wait up to {number}",
+            Harm.Throughput => $"throughput falls {(isExact ? "to" : "as low as")} {number}",
             Harm.LostWrites => $"{amount} {(number == "1" ? "write is" : "writes are")} {lost} per run",
             Harm.FailedWrites => $"{amount} of writes fail",
             Harm.FailedReads => $"{amount} of reads fail",
@@ -103,15 +106,15 @@ internal sealed class HeadlineWriter(ImpactTable table, CellNames names)
             : $"{statement} ({share} runs in the worst row)";
     }
 
-    // A median is marked for its rise, so the value alone can make the fastest row look like the worst.
-    private string? DescribeEarlierMedian(HeadlineClaim claim)
+    // A median or a throughput is marked for its change, so the value alone can make the fastest row look like the worst.
+    private string? DescribeEarlierValue(HeadlineClaim claim)
     {
         var row = table.Rows[claim.Row];
         var value = row[claim.Harm];
         var change = !row.HasFaults ? "the rate changed" : row.Cell.File.Faults.Length > 1 ? "the faults" : "the fault";
         return value switch
         {
-            _ when !claim.Harm.IsMedian() => null,
+            _ when !claim.Harm.IsMedian() && claim.Harm != Harm.Throughput => null,
             { Before: { } before } => $"{value.Format(before)} before {change}",
             { Baseline: { } baseline } => $"{value.Format(baseline)} {row.BaselineLabel}",
             _ => "earlier value unknown",

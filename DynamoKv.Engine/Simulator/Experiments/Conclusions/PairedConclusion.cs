@@ -34,7 +34,7 @@ internal static class PairedConclusion
         // The note on similar rows would seem to compare the two rows of a pair.
         var notes = real.Notes.Remove(Conclusion.NoDifference);
         return new Conclusion(
-            table, PairedHeadline.Write(simulated, real),
+            table, DescribeTarget(simulated, real) + PairedHeadline.Write(simulated, real),
             [.. DescribeLeftOut(table), .. DescribeEmptyRows(table), Method, .. notes],
             [
                 .. real.Warnings.Intersect(simulated.Warnings),
@@ -42,6 +42,10 @@ internal static class PairedConclusion
                 .. simulated.Warnings.Except(real.Warnings).Select(warning => $"In the simulation: {warning}"),
             ]);
     }
+
+    private static string DescribeTarget(Conclusion simulated, Conclusion real) => real.TargetHeadline is null ? ""
+        : real.TargetHeadline == simulated.TargetHeadline ? $"{real.TargetHeadline} "
+        : $"On real processes: {real.TargetHeadline} In the simulation: {simulated.TargetHeadline} ";
 
     private static IEnumerable<string> DescribeLeftOut(ImpactTable table)
     {

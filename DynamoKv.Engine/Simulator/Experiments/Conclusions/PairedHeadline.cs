@@ -11,10 +11,10 @@ internal static class PairedHeadline
         var claimed = simulated.Claims.Concat(real.Claims).Select(claim => claim.Harm).Distinct().ToList();
         if (claimed.Count == 0)
         {
-            return simulated.Headline == real.Headline
-                ? $"In the simulation and on real processes, {Uncapitalize(real.Headline)}"
-                : $"In the simulation, {Uncapitalize(simulated.Headline)} "
-                    + $"On real processes, {Uncapitalize(real.Headline)}";
+            return simulated.HarmHeadline == real.HarmHeadline
+                ? $"In the simulation and on real processes, {Uncapitalize(real.HarmHeadline)}"
+                : $"In the simulation, {Uncapitalize(simulated.HarmHeadline)} "
+                    + $"On real processes, {Uncapitalize(real.HarmHeadline)}";
         }
 
         var others = claimed.Where(harm => !HeadlineClaims.IsAlwaysStated(harm))
@@ -50,9 +50,11 @@ internal static class PairedHeadline
             return "but this is unknown";
         }
 
-        var amount = (values.Exists(value => value.Amount != worst.Amount) ? "up to " : "") + worst.Format(size);
+        var isBound = worst.LongestWait is not null || values.Exists(value => value.Amount != worst.Amount);
+        var amount = (!isBound ? "" : claim.Harm == Harm.Throughput ? "as low as " : "up to ") + worst.Format(size);
         return worst switch
         {
+            { LongestWait: not null } => $"and waits of {amount}",
             { RecoveryLimit: not null } => $"and {worst.Note}",
             { Harm: Harm.Recovery } => $"but in sync after {amount}",
             { IsLowerBound: true } => $"and at least {worst.Format(size)}",

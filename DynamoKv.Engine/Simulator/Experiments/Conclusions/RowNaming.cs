@@ -21,6 +21,13 @@ internal static class RowNaming
             return true;
         }
 
+        // A longest wait has no value per seed and no interval, so only a row that is far from all others is named.
+        if (measured.Exists(row => row[harm].LongestWait is not null))
+        {
+            var sizes = measured.Select(row => row[harm].Size).OrderDescending().ToList();
+            return sizes[0] >= 2 * sizes[1];
+        }
+
         var values = measured.ConvertAll(row => GetSeedValues(row, harm));
         var seeds = values[0].Keys.Where(seed => values.TrueForAll(row => row.ContainsKey(seed))).ToList();
         if (seeds.Count < RowComparer.MinSeeds)

@@ -42,6 +42,9 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ["workload.keys.count"] = Named("{0} keys"),
         ["workload.keys.pick"] = new("{0} key popularity", ValueWords.FormatPopularity),
         ["workload.retry.max"] = Named("{0} retries"),
+        ["workload.retry.timeout"] = Choice("a client timeout of {0}", ("", "none")),
+        ["target.success"] = new("a target of {0}", value => value.Length == 0 ? "any" : ValueWords.FormatPercent(value)),
+        ["target.p99"] = Choice("a target of {0}", ("", "any")),
         ["workload.retry.budget"] =
             new("{0} for retries", value => value is "1" or "100%" ? "no limit" : $"{ValueWords.FormatPercent(value)} budget"),
         ["workload.coordination"] =

@@ -37,6 +37,11 @@ internal static class UnmeasuredHarm
         var main = periods.Where(period => period.Id is { Kind: RunPeriod.During or RunPeriod.All, Piece: <= 1 }).ToList();
         foreach (var harm in (Harm[])[Harm.WriteLatency, Harm.ReadLatency])
         {
+            if (row[harm].LongestWait is not null)
+            {
+                continue; // The cell shows the worst that is known.
+            }
+
             var extended = main.Select(period => PeriodPieces.Extend(period, periods, harm.GetMetric()));
             var hasOnlyMedian = row[harm].Value is null && row[harm.GetMedian()!.Value].Value is not null;
             if (hasOnlyMedian || extended.Any(period => period[harm] is null && HasSuccesses(period, harm)))

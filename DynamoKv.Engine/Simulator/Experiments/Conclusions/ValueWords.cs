@@ -16,7 +16,7 @@ internal static partial class ValueWords
             : value;
 
     public static string FormatPercent(string value) => double.TryParse(value, CultureInfo.InvariantCulture, out var share)
-        ? share.ToString("0.##%", CultureInfo.InvariantCulture)
+        ? share.ToString("0.####%", CultureInfo.InvariantCulture)
         : value;
 
     public static string FormatRate(string value) => value.EndsWith("/s", StringComparison.Ordinal)

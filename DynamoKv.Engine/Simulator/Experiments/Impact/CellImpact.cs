@@ -52,6 +52,9 @@ internal sealed record CellImpact
     /// <summary>The kinds of harm that at least one real run could not observe.</summary>
     public ImmutableArray<Harm> Unobserved { get; init; } = [];
 
+    /// <summary>The times in which a target is checked. They do not depend on the target.</summary>
+    public ImmutableArray<TargetPeriod> TargetPeriods { get; init; } = [];
+
     public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
 
     /// <summary>The number of periods with a fault. Its pieces count once, also if older runs have it whole.</summary>
@@ -93,7 +96,14 @@ internal sealed record PeriodImpact(
 
     public required PooledLatencies Puts { get; init; }
 
+    /// <summary>How long the reads that failed or never finished waited.</summary>
+    public PooledLatencies FailedReadWaits { get; init; } = new();
+
+    public PooledLatencies FailedWriteWaits { get; init; } = new();
+
     public PooledLatencies GetLatencies(bool isPut) => isPut ? Puts : Gets;
+
+    public PooledLatencies GetFailedWaits(bool isPut) => isPut ? FailedWriteWaits : FailedReadWaits;
 
     /// <summary>
     /// Returns the estimate of one of <see cref="ImpactColumns.OverTime"/>, or null if there is none.

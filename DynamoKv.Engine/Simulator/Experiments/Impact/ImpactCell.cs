@@ -31,17 +31,18 @@ internal sealed record ImpactCell(ImpactRow Row, Harm Column)
         }
     }
 
-    private static string FormatLatency(ImpactValue value) =>
-        $"{(value.Harm.IsMedian() ? "median" : "p99")} {(value.Value is { } time ? value.Format(time) : "–")}";
+    private static string FormatLatency(ImpactValue value) => value.LongestWait is not null
+        ? value.Amount!
+        : $"{(value.Harm.IsMedian() ? "median" : "p99")} {(value.Value is { } time ? value.Format(time) : "–")}";
 
-    private static string FormatAmount(ImpactValue value) => value switch
+    private string FormatAmount(ImpactValue value) => value switch
     {
         { RecoveryLimit: { } limit } => $"over {value.Format(limit)}",
         { AtLeast: { } least } => $"at least {value.Format(least)}",
         { Harm: Harm.LostWrites, Value: null, Note: not ImpactRow.NotMeasured } => "unknown",
         { IsRuledOut: true } => "ruled out",
         { Guarantee: not null } => "none seen",
-        { IsRare: true } => $"{value.PerRunText} per run",
+        { IsRare: true } when Row.Target is null || !value.Harm.IsFailure() => $"{value.PerRunText} per run",
         _ => value.Amount ?? "",
     };
 
@@ -52,6 +53,7 @@ internal sealed record ImpactCell(ImpactRow Row, Harm Column)
             : null,
         { Harm: Harm.Siblings, Value: > 0 } when Row.Impact!.MostSiblings is { } most =>
             string.Create(CultureInfo.InvariantCulture, $"up to {most}"),
+        { Harm: Harm.Throughput, IsMarked: true, Before: { } before } => $"from {value.Format(before)}",
         { FailedPerRunText: { } count, MatchesBaseline: false } => $"{count} per run",
         { IsMarked: true, WithoutFaults: { Size: { } size } baseline } =>
             $"normally {(baseline.IsLowerBound ? "≥ " : "")}{value.Format(size)}",

@@ -19,6 +19,9 @@ internal enum Harm
 
     /// <summary>The p99 of reads.</summary>
     ReadLatency,
+
+    /// <summary>The successful requests per second of closed-loop clients, which send less while they wait.</summary>
+    Throughput,
     Recovery,
 }
 
@@ -33,9 +36,9 @@ internal static class ImpactColumns
 
     public static ImmutableArray<Harm> All { get; } = [.. Enum.GetValues<Harm>()];
 
-    /// <summary>The kinds of harm that are measured per period and have a time series.</summary>
+    /// <summary>The shares and latencies, which are measured per period and have a time series.</summary>
     public static ImmutableArray<Harm> OverTime { get; } =
-        All.RemoveRange([Harm.LostWrites, Harm.Siblings, Harm.Recovery]);
+        All.RemoveRange([Harm.LostWrites, Harm.Siblings, Harm.Throughput, Harm.Recovery]);
 
     public static MetricDefinition GetMetric(this Harm harm) => harm switch
     {
@@ -48,6 +51,7 @@ internal static class ImpactColumns
         Harm.WriteLatency => MetricCatalog.PutP99,
         Harm.ReadMedian => MetricCatalog.GetP50,
         Harm.ReadLatency => MetricCatalog.GetP99,
+        Harm.Throughput => MetricCatalog.Throughput,
         _ => MetricCatalog.InSyncAfter,
     };
 

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation.Clients;
 
 namespace DynamoKv.Engine.Experiments.Impact;
 
@@ -10,9 +11,17 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool i
     // The upper end of the 95% interval of a Poisson count of zero.
     private const double UnseenEvents = 3.689;
 
+    // In a period in which fewer requests are due, chance could halve the rate.
+    private const int MinExpectedRequests = 30;
+
     /// <summary>Estimates a harm in its worst period.</summary>
-    public ImpactValue Estimate(Harm harm) =>
-        Estimate(harm, ImpactColumns.OverTime.Contains(harm) ? FindWorstPeriod(harm) : null);
+    public ImpactValue Estimate(Harm harm)
+    {
+        var value = Estimate(harm, ImpactColumns.OverTime.Contains(harm) ? FindWorstPeriod(harm) : null);
+        return harm.GetMedian() is null || cell.Unobserved.Contains(harm)
+            ? value
+            : new LongWaits(cell).Find(value, Estimate(harm.GetFailures()).IsMarked) ?? value;
+    }
 
     /// <summary>Estimates a harm in a given period. Lost writes, siblings and recovery cover the whole run.</summary>
     public ImpactValue Estimate(Harm harm, PeriodImpact? period) => harm switch
@@ -21,6 +30,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool i
         Harm.LostWrites => EstimateLostWrites(),
         Harm.Siblings => EstimateSiblings(),
         Harm.Recovery => EstimateRecovery(),
+        Harm.Throughput => EstimateThroughput(),
         _ => EstimateInPeriod(harm, period),
     };
 
@@ -106,6 +116,38 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool i
         var guarantee = Restrict(HarmGuarantee.ForLostWrites(file));
         var high = guarantee.IsRuledOut ? 0 : UnseenEvents / cell.Runs;
         return value with { Value = 0, Interval = new Interval(0, high), Guarantee = guarantee };
+    }
+
+    // The time before the clients start, or after they stop, does not lower their rate.
+    private ImpactValue EstimateThroughput()
+    {
+        if (file.Workload is not { Clients: > 0, Pace: ClientPace.Closed } workload)
+        {
+            return new ImpactValue(Harm.Throughput);
+        }
+
+        var (start, stop) = (workload.Start.TotalSeconds, (workload.Stop ?? file.Until).TotalSeconds);
+        var before = cell.Before is { } first && first.Estimates.Until > start ? GetRate(first) : null;
+        var worst = cell.Periods
+            .Where(period => period.Estimates.From < stop && period.Estimates.Until > start)
+            .Where(period => period == cell.Before || !(before * GetActiveSeconds(period) * cell.Runs < MinExpectedRequests))
+            .MinBy(period => GetRate(period) ?? double.MaxValue);
+        return worst is null || GetRate(worst) is not { } rate ? new(Harm.Throughput) { Note = "unknown" } : new(Harm.Throughput)
+        {
+            Value = rate,
+            Interval = GetActiveSeconds(worst) == worst.Seconds ? worst[Harm.Throughput]?.Interval : null,
+            Period = worst.Id,
+            LastPiece = worst.LastPiece,
+            Seconds = worst.Id.Kind == RunPeriod.All ? null : worst.Seconds,
+            Before = before,
+        };
+
+        double? GetActiveSeconds(PeriodImpact period) =>
+            period.Seconds - Math.Max(0, start - period.Estimates.From) - Math.Max(0, period.Estimates.Until - stop);
+
+        double? GetRate(PeriodImpact period) => GetActiveSeconds(period) is > 0 and var seconds
+            ? period[Harm.Throughput]?.Value * (period.Seconds / seconds)
+            : null;
     }
 
     // The versions of a set are merged before its reads are recorded.

@@ -12,6 +12,7 @@ internal sealed class ImpactPool
 
     private readonly Dictionary<PeriodId, PeriodPool> _periods = [];
     private readonly SortedList<ulong, SeedImpact> _seeds = [];
+    private readonly TargetPeriodPool _targetPeriods = new();
     private CellImpact _sums = new();
     private bool _hasUnmeasuredRun;
 
@@ -35,12 +36,13 @@ internal sealed class ImpactPool
         {
             var pool = _periods.GetValueOrDefault(period) ?? (_periods[period] = new PeriodPool());
             pool.Add(slice);
-            foreach (var harm in ImpactColumns.OverTime)
+            foreach (var harm in ImpactColumns.OverTime.Append(Harm.Throughput))
             {
                 seed[harm, period] = harm.GetMetric().Measure(slice);
             }
         }
 
+        _targetPeriods.Add(run.ListPeriods(timeline));
         if (_seeds.Count > MaxComparedSeeds)
         {
             _seeds.RemoveAt(MaxComparedSeeds);
@@ -60,6 +62,7 @@ internal sealed class ImpactPool
                     .ThenBy(period => period.Id.Piece),
             ],
             Seeds = [.. _seeds.Values],
+            TargetPeriods = _targetPeriods.Estimate(),
         };
 
     private void AddToSums(RunImpact run, Proportion siblings) => _sums = new CellImpact
@@ -85,12 +88,15 @@ internal sealed class ImpactPool
         private readonly SlicePool _slices = new();
         private readonly Dictionary<Harm, Proportion> _counts = [];
         private readonly Dictionary<(Harm, FailureCause), long> _causes = [];
+        private readonly PooledLatencies _failedReadWaits = new(), _failedWriteWaits = new();
         private long? _length = 0;
 
         public void Add(RunSlice slice)
         {
             _slices.Add(slice);
             _length += slice.PooledLength;
+            _failedReadWaits.Add(slice.GetFailedWaits(isPut: false).ToNumbers());
+            _failedWriteWaits.Add(slice.GetFailedWaits(isPut: true).ToNumbers());
             AddRequests(Harm.FailedWrites, slice.WriteRequests);
             AddRequests(Harm.FailedReads, slice.ReadRequests);
             Count(Harm.StaleReads, new Proportion(slice.StaleReads, slice.Reads));
@@ -102,6 +108,8 @@ internal sealed class ImpactPool
                 Seconds = _length / 1e6 / _slices.Runs,
                 Gets = PooledLatencies.Combine([_slices.GetLatencies(isPut: false)]), // The pool keeps changing.
                 Puts = PooledLatencies.Combine([_slices.GetLatencies(isPut: true)]),
+                FailedReadWaits = PooledLatencies.Combine([_failedReadWaits]),
+                FailedWriteWaits = PooledLatencies.Combine([_failedWriteWaits]),
             };
 
         private void AddRequests(Harm harm, RequestCounts requests)

@@ -25,7 +25,7 @@ internal static class ImpactRecorder
         Instant? transfersEndedAt)
     {
         var (history, seed) = (evidence.ClientHistory, evidence.Scenario.Seed);
-        var periods = new PeriodRecorder(evidence.File, timeline, seed).Record(history, samples);
+        var periods = new PeriodRecorder(evidence.File, timeline, seed).Record(history, samples, evidence.EndTime);
         var before = periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before)?.Slice;
         var warmUp = new Instant((before ?? timeline.Intervals.FirstOrDefault())?.Until ?? 0);
         var lost = canCountLosses ? LossCounter.Count(evidence) : null;

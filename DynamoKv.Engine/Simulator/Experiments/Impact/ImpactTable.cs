@@ -53,6 +53,11 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
         init;
     }
 
+    /// <summary>Whether the row meets its scenario's target, or null if the scenario has none.</summary>
+    public TargetVerdict? Target => cell.File.Target == ServiceTarget.None
+        ? null
+        : field ??= TargetVerdict.Decide(cell.File.Target, impact, this[Harm.LostWrites].IsMarked);
+
     public ImpactValue this[Harm harm] => Values[(int)harm];
 
     private ImpactValue Estimate(Harm harm)
@@ -62,7 +67,13 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
             return new ImpactValue(harm) { Note = NotMeasured };
         }
 
-        var value = new ImpactEstimator(cell.File, impact, IsReal).Estimate(harm);
+        var value = AddBaseline(new ImpactEstimator(cell.File, impact, IsReal).Estimate(harm));
+        return value.LongestWait is { } wait ? value with { LongestWait = wait with { P99 = AddBaseline(wait.P99) } } : value;
+    }
+
+    private ImpactValue AddBaseline(ImpactValue value)
+    {
+        var harm = value.Harm;
         if (!value.NeedsBaseline || Baseline is null)
         {
             return value;
@@ -74,7 +85,7 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
             return value with { WithoutFaults = estimator.Estimate(harm) };
         }
 
-        return Baseline.FindSameTime(impact.Find(value.Period, value.LastPiece)!) is { } same
+        return Baseline.FindSameTime(impact!.Find(value.Period, value.LastPiece)!) is { } same
             ? value with { WithoutFaults = estimator.Estimate(harm, same) }
             : value;
     }
@@ -95,8 +106,11 @@ internal sealed record ImpactTable(ImmutableArray<ImpactRow> Rows, bool IsComple
 
     /// <summary>The columns to show. Each p99 stands for a column that also has the median.</summary>
     public ImmutableArray<Harm> Columns => field.IsDefault
-        ? field = ImpactColumns.All.RemoveAll(harm => harm.IsMedian() || (harm == Harm.Siblings && !ShowsSiblings))
+        ? field = ImpactColumns.All.RemoveAll(harm => harm.IsMedian() || (harm == Harm.Siblings && !ShowsSiblings)
+            || (harm == Harm.Throughput && Rows.All(row => row[harm].Value is null)))
         : field;
+
+    public bool HasTarget => Rows.Any(row => row.Target is not null);
 
     private bool ShowsSiblings => RowComparer.DifferInSiblings(Rows) || Rows.Any(row =>
         row.Cell.File.Charts.Any(chart => chart == MetricCatalog.SingleVersionReads.Word || chart == MetricCatalog.MostSiblings.Word)

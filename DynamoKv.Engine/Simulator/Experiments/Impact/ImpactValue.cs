@@ -1,8 +1,14 @@
+// The values of the impact table.
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
 
 namespace DynamoKv.Engine.Experiments.Impact;
+
+/// <summary>Says that a latency value is the longest wait of a period, instead of a p99.</summary>
+/// <param name="P99">The worst p99 that could be measured, which the wait replaces.</param>
+/// <param name="IsBeyondChance">True if chance cannot explain the period's long waits.</param>
+internal sealed record LongestWait(ImpactValue P99, bool IsBeyondChance);
 
 /// <summary>One value of the impact table.</summary>
 internal sealed record ImpactValue(Harm Harm)
@@ -38,6 +44,8 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>A lower bound from the runs that have a value, if others have none.</summary>
     public double? AtLeast { get; init; }
 
+    public LongestWait? LongestWait { get; init; }
+
     /// <summary>The value before the first fault, or null if there is no such period.</summary>
     public double? Before { get; init; }
 
@@ -69,17 +77,22 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>The estimate or its lower bound.</summary>
     public double? Size => Value ?? AtLeast;
 
-    /// <summary>The number by which the cells of a column are compared.</summary>
-    public double? Magnitude => RecoveryLimit ?? Size;
+    /// <summary>The number by which the cells of a column are compared. A higher one is worse.</summary>
+    public double? Magnitude => Harm == Harm.Throughput ? -Size : RecoveryLimit ?? Size;
 
     /// <summary>True for a share below 0.1% or below one request per run, which is shown as a count.</summary>
     public bool IsRare => Harm.IsShare() && Value > 0 && (Value < MinMarkedShare || PerRun < 1);
 
     public bool IsRuledOut => Guarantee is { IsRuledOut: true };
 
-    /// <summary>True for lost data, a share that is not rare, a doubled latency, and an unfinished recovery.</summary>
+    /// <summary>
+    /// True for lost data, a share that is not rare, a doubled latency, a halved throughput, and an
+    /// unfinished recovery.
+    /// </summary>
     public bool IsMarked => Harm switch
     {
+        _ when LongestWait is { } wait => wait.IsBeyondChance,
+        Harm.Throughput => Value < Before / 2,
         _ when Harm.IsMedian() => HasDoubled && IsNoticeableRise,
         _ when Harm.IsLatency() => HasDoubled,
         Harm.Siblings => false,
@@ -88,7 +101,7 @@ internal sealed record ImpactValue(Harm Harm)
     };
 
     /// <summary>True for a latency that only a baseline can be compared with.</summary>
-    public bool LacksEarlierLatency => Harm.IsLatency() && this is { Value: not null, Before: null };
+    public bool LacksEarlierLatency => Harm.IsLatency() && this is { Value: not null, Before: null, LongestWait: null };
 
     public bool NeedsBaseline => IsMarked || LacksEarlierLatency;
 
@@ -96,9 +109,12 @@ internal sealed record ImpactValue(Harm Harm)
     /// True for a marked cell if at least 80% of its harm also occurs without the faults, or at least half of it and
     /// the confidence intervals overlap.
     /// </summary>
-    public bool OccursWithoutFaults => IsMarked && (Harm == Harm.Recovery
-        ? WithoutFaults?.UnrecoveredRuns >= MatchingBaselineShare * UnrecoveredRuns
-        : WithoutFaults?.Size >= MatchingBaselineShare * Size || WithoutFaults?.Resembles(this) == true);
+    public bool OccursWithoutFaults => IsMarked && Harm switch
+    {
+        Harm.Recovery => WithoutFaults?.UnrecoveredRuns >= MatchingBaselineShare * UnrecoveredRuns,
+        Harm.Throughput => Before - WithoutFaults?.Size >= MatchingBaselineShare * (Before - Size),
+        _ => WithoutFaults?.Size >= MatchingBaselineShare * Size || WithoutFaults?.Resembles(this) == true,
+    };
 
     /// <summary>True for a marked cell that is shown in gray. Lost data never is, whatever its cause.</summary>
     public bool MatchesBaseline => OccursWithoutFaults && Harm != Harm.LostWrites;
@@ -117,7 +133,9 @@ internal sealed record ImpactValue(Harm Harm)
     public string? FailedPerRunText => Harm.IsFailure() && IsMarked ? PerRunText : null;
 
     /// <summary>The value without its period, or the reason why there is none.</summary>
-    public string? Amount => Value is { } number ? (IsLowerBound ? "at least " : "") + Format(number) : Note;
+    public string? Amount => Value is { } number
+        ? (IsLowerBound ? "at least " : LongestWait is null ? "" : "up to ") + Format(number)
+        : Note;
 
     private bool HasDoubled => Value > 0 && Value >= 2 * (Before ?? Baseline);
 
@@ -129,8 +147,9 @@ internal sealed record ImpactValue(Harm Harm)
     /// Returns true if this value reads like a larger one, or is at least half of it and their confidence intervals
     /// overlap. Wide intervals alone do not show that two values are alike.
     /// </summary>
-    public bool Resembles(ImpactValue larger) =>
-        Amount == larger.Amount || (Size >= MinSimilarShare * larger.Size && Interval?.High >= larger.Interval?.Low);
+    public bool Resembles(ImpactValue larger) => Amount == larger.Amount || (Harm == Harm.Throughput
+        ? larger.Size >= MinSimilarShare * Size && larger.Interval?.High >= Interval?.Low
+        : Size >= MinSimilarShare * larger.Size && Interval?.High >= larger.Interval?.Low);
 
     public string Format(double number) => ImpactNumbers.Format(Harm.GetMetric().Unit, number);
 }

@@ -64,6 +64,8 @@ internal static class PeriodPieces
             Counts = first.Counts.ToDictionary(one => one.Key, one => one.Value + next.Counts[one.Key]),
             Gets = PooledLatencies.Combine([first.Gets, next.Gets]),
             Puts = PooledLatencies.Combine([first.Puts, next.Puts]),
+            FailedReadWaits = PooledLatencies.Combine([first.FailedReadWaits, next.FailedReadWaits]),
+            FailedWriteWaits = PooledLatencies.Combine([first.FailedWriteWaits, next.FailedWriteWaits]),
         };
         var values = MetricCatalog.OverTime.Select(metric => metric.Quantile is { } quantile
             ? SlicePool.EstimatePercentile(joined.GetLatencies(metric.IsForWrites), quantile)

@@ -43,9 +43,9 @@ internal sealed class PeriodRecorder
             Repeats = span.Repeats is not null,
         };
 
-    public ImmutableArray<PeriodSlice> Record(History history, IReadOnlyList<ClusterSample> samples) =>
+    public ImmutableArray<PeriodSlice> Record(History history, IReadOnlyList<ClusterSample> samples, Instant runEnd) =>
     [
-        .. TimelineRecorder.RecordPooled(history, _windows, samples, GetCountedTime)
+        .. TimelineRecorder.RecordPooled(history, _windows, samples, GetCountedTime, runEnd)
             .Select(period => new PeriodSlice(period.Key, period.Slice)),
     ];
 

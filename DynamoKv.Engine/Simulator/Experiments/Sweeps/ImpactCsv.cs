@@ -33,8 +33,7 @@ internal static class ImpactCsv
         ("baseline_notes", row => row.BaselineOmission ?? ""),
     ];
 
-    // Programs may read columns by position, so new ones go at the end of this list.
-    private static readonly (string Name, Func<ImpactRow, string> Read)[] LastColumns =
+    private static readonly (string Name, Func<ImpactRow, string> Read)[] DetailColumns =
     [
         ("failed_writes_per_run", row => SweepTables.FormatNumber(row[Harm.FailedWrites].PerRun)),
         ("failed_reads_per_run", row => SweepTables.FormatNumber(row[Harm.FailedReads].PerRun)),
@@ -51,6 +50,17 @@ internal static class ImpactCsv
         ("interrupted_runs", row => row.IsReal ? SweepTables.FormatNumber(row.LeftOut.Interrupted) : ""),
     ];
 
+    // Programs may read columns by position, so new ones go at the end of this list.
+    private static readonly (string Name, Func<ImpactRow, string> Read)[] LastColumns =
+    [
+        ("put_longest_wait_ms", row => FormatLongestWait(row[Harm.WriteLatency])),
+        ("get_longest_wait_ms", row => FormatLongestWait(row[Harm.ReadLatency])),
+        ("lowest_operations_a_second", row => SweepTables.FormatNumber(row[Harm.Throughput].Value)),
+        ("earlier_operations_a_second", row => SweepTables.FormatNumber(row[Harm.Throughput].Before)),
+        ("target", row => row.Target?.Text ?? ""),
+        ("target_seeds_needed", row => SweepTables.FormatNumber(row.Target?.SeedsNeeded)),
+    ];
+
     /// <summary>Returns a table with one row per report, of which a cell with real runs has two.</summary>
     public static string Format(IReadOnlyList<(string Scenario, ImmutableArray<SweepCellReport> Cells)> sweeps)
     {
@@ -58,8 +68,8 @@ internal static class ImpactCsv
         var hasBaselines = sweeps.SelectMany(sweep => sweep.Cells)
             .Any(cell => cell.Impact?.Baseline is not null || cell.Impact?.BaselineOmission is not null);
         var hasRealRuns = cells.Any(one => one.Cell.Impact is { IsReal: true });
-        var columns = Columns.Concat(hasBaselines ? BaselineColumns : []).Concat(LastColumns)
-            .Concat(hasRealRuns ? RealRunColumns : []).ToList();
+        var columns = Columns.Concat(hasBaselines ? BaselineColumns : []).Concat(DetailColumns)
+            .Concat(hasRealRuns ? RealRunColumns : []).Concat(LastColumns).ToList();
         var names = columns.Select(column => column.Name);
         var text = new StringBuilder(
             Csv.Row("\n", ["scenario", .. parameters, "runs", "during_from_s", "during_until_s", .. names]));
@@ -94,34 +104,40 @@ internal static class ImpactCsv
     private static IEnumerable<(string, Func<ImpactRow, string>)> GetColumns(Harm harm)
     {
         var metric = harm.GetMetric();
-        yield return (metric.Column, row => SweepTables.FormatNumber(row[harm].Value));
-        yield return ($"{metric.Column}_low", row => SweepTables.FormatNumber(row[harm].Interval?.Low));
-        yield return ($"{metric.Column}_high", row => SweepTables.FormatNumber(row[harm].Interval?.High));
+        yield return (metric.Column, row => SweepTables.FormatNumber(Read(row, harm).Value));
+        yield return ($"{metric.Column}_low", row => SweepTables.FormatNumber(Read(row, harm).Interval?.Low));
+        yield return ($"{metric.Column}_high", row => SweepTables.FormatNumber(Read(row, harm).Interval?.High));
         if (ImpactColumns.OverTime.Contains(harm))
         {
-            yield return ($"{metric.Column}_period", IfMeasured(row => TimelineTables.GetName(row[harm].Period.Kind)));
+            yield return ($"{metric.Column}_period", IfMeasured(row => TimelineTables.GetName(Read(row, harm).Period.Kind)));
         }
 
         if (harm is Harm.LostWrites or Harm.StaleReads)
         {
-            yield return ($"{metric.Word}_ruled_out", row => row[harm].IsRuledOut ? "true" : "false");
+            yield return ($"{metric.Word}_ruled_out", row => Read(row, harm).IsRuledOut ? "true" : "false");
         }
 
         foreach (var cause in harm.IsFailure() ? Enum.GetValues<FailureCause>() : [])
         {
             yield return ($"{metric.Word}_{cause.GetName().Replace(' ', '_')}", IfMeasured(row =>
-                SweepTables.FormatNumber(row[harm].Causes.FirstOrDefault(one => one.Cause == cause).Count)));
+                SweepTables.FormatNumber(Read(row, harm).Causes.FirstOrDefault(one => one.Cause == cause).Count)));
         }
     }
 
     private static (string, Func<ImpactRow, string>) GetFaultColumn(Harm harm) =>
-        ($"{harm.GetMetric().Column}_fault", row => row[harm].Period.Fault ?? "");
+        ($"{harm.GetMetric().Column}_fault", row => Read(row, harm).Period.Fault ?? "");
 
     private static (string, Func<ImpactRow, string>) GetLengthColumn(Harm harm) =>
-        ($"{harm.GetMetric().Column}_period_s", row => SweepTables.FormatNumber(row[harm].Seconds));
+        ($"{harm.GetMetric().Column}_period_s", row => SweepTables.FormatNumber(Read(row, harm).Seconds));
 
     private static (string, Func<ImpactRow, string>) GetBaselineColumn(Harm harm) =>
-        ($"{harm.GetMetric().Column}_baseline", row => SweepTables.FormatNumber(row[harm].Baseline));
+        ($"{harm.GetMetric().Column}_baseline", row => SweepTables.FormatNumber(Read(row, harm).Baseline));
+
+    // The columns of a p99 keep their meaning if the table shows a longest wait instead.
+    private static ImpactValue Read(ImpactRow row, Harm harm) => row[harm].LongestWait?.P99 ?? row[harm];
+
+    private static string FormatLongestWait(ImpactValue value) =>
+        SweepTables.FormatNumber(value.LongestWait is null ? null : value.Value);
 
     private static string FormatLoss(ImpactRow row, Func<LossKinds, long> select) =>
         row[Harm.LostWrites].Value is not null && row.Impact is { LossKinds: { } kinds } impact
@@ -133,6 +149,7 @@ internal static class ImpactCsv
 
     private static string FormatNotes(ImpactRow row) => row.Impact is null
         ? ImpactRow.NotMeasured
-        : string.Join("; ", row.Values.Where(value => value.Note is not null && !value.Harm.IsMedian())
+        : string.Join("; ", ImpactColumns.All.Select(harm => Read(row, harm))
+            .Where(value => value.Note is not null && !value.Harm.IsMedian() && value.Harm != Harm.Throughput)
             .Select(value => $"{value.Harm.GetMetric().Column}: {value.Note}"));
 }

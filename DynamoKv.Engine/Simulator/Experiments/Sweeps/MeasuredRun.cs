@@ -42,6 +42,11 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
         var impact = ImpactRecorder.Record(runner.Run, evidence, metrics.Timeline!, _sampler.IntervalSamples);
         metrics = metrics with { Impact = impact };
         var warnings = ModelWarnings.Detect(runner.File, outcome.History, metrics, _sampler.MaxBackgroundRows);
+        if (runner.Run.MaxDelayedQueueLength >= ModelWarnings.MinGrowingQueueLength)
+        {
+            warnings = warnings.Add(ModelWarnings.SlowNodeQueue);
+        }
+
         Result = (outcome, figures, metrics with { Warnings = warnings });
         return false;
     }

@@ -19,6 +19,10 @@ internal static class ModelWarnings
     public const string MultipliedClients = "workload.put";
     public const string FreeHotKey = "cluster.service.time";
     public const string UnretriedRefusals = "workload.retry.policy";
+    public const string SlowNodeQueue = "faults.slow.by";
+
+    /// <summary>A slow node that keeps up seldom has so many requests waiting.</summary>
+    public const int MinGrowingQueueLength = 20;
 
     private const double MaxQueueFactor = 1.5;
 
@@ -69,6 +73,8 @@ internal static class ModelWarnings
             + "filled a key with siblings. Set 'workload.clients' to a number, or 'workload.put: { modify: replace }'.",
         FreeHotKey => $"Unlimited capacity{where} hides the cost of a hot key. "
             + "Set 'cluster.service.time' to the time per request.",
+        SlowNodeQueue => $"A slow node{where} could not keep up, because 'slow.by' makes it serve one request at a "
+            + "time, so its queue grew. To add only a delay, use a 'link' fault with 'delay'.",
         UnretriedRefusals => $"Clients{where} retried only timeouts, and not the requests that a node refused. "
             + "Set 'workload.retry.policy: dotnet_client' to retry as the .NET client does.",
         _ => $"The confidence intervals{where} hold for only one placement of the keys. "

@@ -31,6 +31,9 @@ public sealed class SweepExperiment : IExperiment
     /// <summary>The metrics to plot, chosen from <see cref="KnownFigures"/>.</summary>
     public ImmutableArray<string> Drawn { get; init; } = UsualFigures;
 
+    /// <summary>Further metrics to plot, because a results folder has their figures from fewer runs.</summary>
+    internal ImmutableArray<string> Redrawn { get; init; } = [];
+
     public ImmutableArray<SweepCell> SweptCells { get; }
 
     /// <inheritdoc/>
@@ -75,7 +78,7 @@ public sealed class SweepExperiment : IExperiment
     {
         ArgumentNullException.ThrowIfNull(results);
         return SweepReportBuilder.Build(
-            [.. ReadCells(results)], [.. Parts.Take(_file.Repeat).Select(part => part.Seed)], Drawn);
+            [.. ReadCells(results)], [.. Parts.Take(_file.Repeat).Select(part => part.Seed)], Drawn.Union(Redrawn));
     }
 
     /// <summary>Pools the stored results of the parts that have finished.</summary>

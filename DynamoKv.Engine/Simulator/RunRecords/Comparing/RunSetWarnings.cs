@@ -96,6 +96,7 @@ internal static class RunSetWarnings
             Seed = 0,
             Repeat = 1,
             Sweep = [],
+            Target = ServiceTarget.None,
             Hunt = null,
         });
 }

@@ -51,6 +51,8 @@ internal static class ScenarioGrammar
             new ListCodec<HandAction>(ManualActionGrammar.Action, isBlock: true), file => file.ManualActions, (file, lines) => file with { ManualActions = lines }),
         ScenarioFields.Define("assert", "Assertions to check.", new ListCodec<Assertion>(AssertionGrammar.Assertion, isBlock: true), file => file.Assertions,
             (file, assertions) => file with { Assertions = assertions }),
+        ScenarioFields.Define("target", "Success rate and latency that each row of the impact table is checked against.",
+            TargetGrammar.Target, file => file.Target, (file, target) => file with { Target = target }),
         ScenarioFields.Define("repeat", "Number of times to run the scenario, using consecutive seeds.",
             ScalarCodecs.Integer(1, ScenarioFile.MaxRepeat), file => file.Repeat, (file, repeat) => file with { Repeat = repeat }),
         ScenarioFields.Define("sweep", "Fields to vary, such as `faults.ahead.clock.offset: [1s, 5s]`. Refer to list items by ID or position. Every combination of values runs with the same seeds.",

@@ -140,7 +140,8 @@ internal sealed record RunEvidence
     private static HistoryRow CreateFinalRead(FinalState disks, Key key, int number, Instant end, bool isSet, bool hasCausality)
     {
         var held = disks.Nodes.Select(node => node.GetRow(key)).Concat(disks.Nodes.SelectMany(node => node.GetHints(key).Select(hint => hint.Versions)));
-        var siblings = held.SelectMany(versions => versions.Siblings).DistinctBy(sibling => (sibling.Dot, sibling.Past)).OrderBy(sibling => sibling.Dot).ToArray();
+        var all = held.SelectMany(versions => versions.Siblings);
+        var siblings = (disks.ForgottenKeys.GetValueOrDefault(key)?.Correct(all) ?? all).DistinctBy(sibling => (sibling.Dot, sibling.Past)).OrderBy(sibling => sibling.Dot).ToArray();
         var context = siblings.Aggregate(VectorClock.Empty, (clock, sibling) => clock.Merge(sibling.Clock));
         var live = siblings.Where(sibling => !siblings.Any(other => Supersedes(other, sibling))).DistinctBy(sibling => sibling.Dot);
         return new HistoryRow

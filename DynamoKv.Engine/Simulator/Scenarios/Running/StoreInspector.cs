@@ -6,8 +6,11 @@ namespace DynamoKv.Engine.Scenarios.Running;
 /// <summary>Inspects node data by reading the stores directly rather than the event log.</summary>
 internal static class StoreInspector
 {
-    public static FinalState CaptureState(SimulationRun run) =>
-        CaptureDisks(new ObservedSimulation(run)) with { MerkleRoots = CollectMerkleRoots(run) };
+    public static FinalState CaptureState(SimulationRun run) => CaptureDisks(new ObservedSimulation(run)) with
+    {
+        MerkleRoots = CollectMerkleRoots(run),
+        ForgottenKeys = run.ForgottenKeys,
+    };
 
     /// <summary>Returns the rows and hints of the nodes that are up, without Merkle roots.</summary>
     public static FinalState CaptureDisks(IObservedCluster run) => new(

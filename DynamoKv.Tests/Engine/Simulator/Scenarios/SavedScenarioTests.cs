@@ -155,7 +155,11 @@ public sealed class SavedScenarioTests
     [Fact]
     public void Every_action_and_command_type_round_trips_through_a_scenario_file()
     {
-        ScenarioAction[] actions = [.. RandomManualActions.SampleActions, new LoadAction(2.5)];
+        ScenarioAction[] actions =
+        [
+            .. RandomManualActions.SampleActions, new LoadAction(2.5), new DisconnectAction("ann", OnResponse: true),
+            new SuspendAction(TimeSpan.FromSeconds(3)),
+        ];
         var file = SmallScenario with
         {
             Workload = null,

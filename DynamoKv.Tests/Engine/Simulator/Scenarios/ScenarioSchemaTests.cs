@@ -35,7 +35,7 @@ public sealed class ScenarioSchemaTests
 
         Assert.Equal(
             ["dynamokv", "name", "title", "summary", "explanation", "theme", "seed", "until", "settle", "cluster",
-                "network", "workload", "background", "faults", "by_hand", "assert", "repeat", "sweep",
+                "network", "workload", "background", "faults", "by_hand", "assert", "target", "repeat", "sweep",
                 "adapt_to_sweep", "charts", "hunt"],
             schema["properties"]!.AsObject().Select(property => property.Key));
         Assert.False(schema["additionalProperties"]!.GetValue<bool>());

@@ -25,7 +25,7 @@ public sealed class MissingRunDetectorTests : IDisposable
 
         Assert.Equal(ExitCodes.Inconclusive, code);
         Assert.Collection(
-            output.TrimEnd().Split('\n')[^4..^2],
+            output.TrimEnd().Split('\n')[^5..^3],
             line => Assert.Matches("^Shard 2 of 3 .* 1 of 2 runs.*--resume", line),
             line => Assert.Matches(@"^Shard 3 of 3 .*\(2 runs\).*--shard 3/3", line));
     }

@@ -64,7 +64,10 @@ public sealed class RunPrintingTests : IDisposable
         var output = await RunAsync(Outage, terminalWidth: null, "--out", Folder, "--profile", "plain");
 
         Assert.All(DetailHeadings, heading => Assert.Contains(heading, output, StringComparison.Ordinal));
-        Assert.Equal($"\n{Read("summary.txt")}\nReport: {Path.Combine(Folder, "report.html")}\n", output);
+        Assert.Equal(
+            $"\n{Read("summary.txt")}\nTables to load, such as with pandas: impact.csv, results.csv, means.csv, timeline.csv\n"
+                + $"Report: {Path.Combine(Folder, "report.html")}\n",
+            output);
     }
 
     [Fact]
@@ -131,7 +134,8 @@ public sealed class RunPrintingTests : IDisposable
         Assert.EndsWith("Without the fault: 0%.", FindInReport("<dd>(.*?)</dd>")[0], StringComparison.Ordinal);
         Assert.Equal("Successful requests over time", FindInReport("<svg[^>]*>\n<title>(.*?)</title>")[0]);
         Assert.Equal([Outage], FindInReport("<pre[^>]*>(.*?)</pre>"));
-        Assert.DoesNotMatch("<script|<link|src=|href=", Read("report.html"));
+        Assert.DoesNotMatch("<script|<link|src=", Read("report.html"));
+        Assert.Contains("/manual/", Assert.Single(FindInReport("href=\"(.*?)\"")), StringComparison.Ordinal);
     }
 
     [Slow]

@@ -14,7 +14,7 @@ public sealed class ComparedValueTests
     [Fact]
     public void Comparing_nodes_adapts_partitions_racks_joins_and_rolling_restarts() => AssertSameAsByHand(
         AddFaults(
-            FaultLaneText.AddPartition, FaultLaneText.AddLostRack, FaultLaneText.AddJoin,
+            FaultLaneText.AddPartition, FaultLaneText.AddCrashedRack, FaultLaneText.AddJoin,
             FaultLaneText.AddRollingRestart),
         ExperimentSettings.Nodes);
 

@@ -223,7 +223,7 @@ public sealed class ExperimentDraftTests
     {
         var draft = Open();
         Assert.Null(draft.Set(ExperimentSettings.Sites, "3"));
-        AddFault(draft, FaultLaneText.AddLostSite);
+        AddFault(draft, FaultLaneText.AddCrashedSite);
 
         Assert.Null(draft.Set(ExperimentSettings.Sites, "1"));
 
@@ -306,6 +306,26 @@ public sealed class ExperimentDraftTests
         Assert.Null(draft.Set(ExperimentSettings.SiteLatency, "9ms"));
 
         Assert.Equal(TimeSpan.FromMilliseconds(9), Assert.Single(draft.File.Network.Links).Added!.Median);
+    }
+
+    [Fact]
+    public void A_review_is_set_up_without_yaml_and_its_target_changes_no_run()
+    {
+        var draft = Open();
+        Assert.Null(draft.Set(ExperimentSettings.Sites, "3"));
+        AddFault(draft, FaultLaneText.AddSilentSite);
+        Assert.Null(draft.Set(ExperimentSettings.ClientTimeout, "50 ms"));
+        var setup = PreviewRunKey.HashSetup(draft.File);
+
+        Assert.Null(draft.Set(ExperimentSettings.TargetSuccess, "99.9%"));
+        Assert.Null(draft.Set(ExperimentSettings.TargetP99, "50ms"));
+
+        Assert.Equal(new ServiceTarget(0.999, TimeSpan.FromMilliseconds(50)), draft.File.Target);
+        Assert.Equal((0, 50), (draft.File.Workload!.Retry!.Max, draft.File.Workload.Retry.Timeout.TotalMilliseconds));
+        Assert.Equal(setup, PreviewRunKey.HashSetup(draft.File));
+        Assert.Null(draft.Set(ExperimentSettings.TargetSuccess, "") ?? draft.Set(ExperimentSettings.TargetP99, ""));
+        Assert.Null(draft.Set(ExperimentSettings.ClientTimeout, "") ?? draft.Compare(0, ExperimentSettings.ClientTimeout));
+        Assert.Equal((ServiceTarget.None, 3), (draft.File.Target, draft.File.Sweep[0].Values.Length));
     }
 
     private static void AddFault(ExperimentDraft draft, string label) =>

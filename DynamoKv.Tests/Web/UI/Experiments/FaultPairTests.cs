@@ -53,7 +53,7 @@ public sealed class FaultPairTests
     [Fact]
     public void A_join_gets_a_rack_whichever_fault_comes_first()
     {
-        var addRack = FaultTemplates.All.Single(template => template.Label == FaultLaneText.AddLostRack).AddTo;
+        var addRack = FaultTemplates.All.Single(template => template.Label == FaultLaneText.AddCrashedRack).AddTo;
         var file = ScenarioReader.Require(Cluster);
 
         Assert.Empty(Check(addRack(FaultTemplates.AddJoin(file))));

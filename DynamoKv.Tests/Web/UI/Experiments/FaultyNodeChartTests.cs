@@ -39,7 +39,7 @@ public sealed class FaultyNodeChartTests
         });
         Assert.All(
             NodeMetricCatalog.All.Where(NodeMetricCatalog.DescribesResponses),
-            metric => Assert.Equal("C", NodeHotSpot.Find(runs, metric)?.Node ?? "C"));
+            metric => Assert.All(NodeHotSpot.Find(runs, metric)?.Nodes ?? [], node => Assert.Equal("C", node)));
     }
 
     [Fact]

@@ -5,6 +5,7 @@ internal sealed class ClientSessionTracker(KeyRows key)
 {
     private readonly List<HistoryRow> _writes = [];
     private readonly List<HistoryRow> _reads = [];
+    private Dictionary<Dot, HistoryRow>? _firstReadsOfTombstones;
     private HistoryRow[]? _deletes;
     private VectorClock _readClock = VectorClock.Empty;
     private VectorClock _writeClock = VectorClock.Empty;
@@ -19,6 +20,14 @@ internal sealed class ClientSessionTracker(KeyRows key)
         else if (row.Context is { } context)
         {
             _reads.Add(row);
+            foreach (var value in row.Seen)
+            {
+                if (value is { IsTombstone: true, Dot: { } dot })
+                {
+                    (_firstReadsOfTombstones ??= []).TryAdd(dot, row);
+                }
+            }
+
             _readClock = _readClock.Merge(context);
         }
     }
@@ -44,6 +53,24 @@ internal sealed class ClientSessionTracker(KeyRows key)
 
             var earlier = ownWrites ? write : KeyRows.ClockCoversWrite(_readClock, write) ? _reads.Find(read => read.Observes(write)) : null;
             if (earlier is not null && !MayHaveBeenReaped(write, later))
+            {
+                return (earlier, write);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Finds a write whose value a read returns although an earlier read found it expired. An expired value keeps its
+    /// dot, so the contexts do not show this.
+    /// </summary>
+    public (HistoryRow Earlier, HistoryRow Write)? FindUnexpiredWrite(HistoryRow later)
+    {
+        foreach (var value in later.Seen)
+        {
+            if (value is { IsTombstone: false, Dot: { } dot } && _firstReadsOfTombstones?.GetValueOrDefault(dot) is { } earlier
+                && key.WriterOf(value) is { } write)
             {
                 return (earlier, write);
             }

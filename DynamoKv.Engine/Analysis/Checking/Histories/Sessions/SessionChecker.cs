@@ -59,6 +59,9 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
             SessionGuarantee.ReadYourWrites =>
                 $"{FormatCapitalizedOperation(later)} by {client} returned {FormatReadResult(later)} for '{later.Key}', although {client}'s own {FormatOperation(missing)} was "
                 + $"acknowledged {FormatElapsed(missing, later)} earlier",
+            SessionGuarantee.MonotonicReads when later.Observes(missing) =>
+                $"{FormatCapitalizedOperation(later)} by {client} returned {FormatReadResult(later)} for '{later.Key}', although {client}'s "
+                + $"{FormatOperation(earlier)} had found that value expired {FormatElapsed(earlier, later)} earlier",
             SessionGuarantee.MonotonicReads =>
                 $"{FormatCapitalizedOperation(later)} by {client} returned {FormatReadResult(later)} for '{later.Key}' and missed {FormatOperation(missing)}, "
                 + $"which {client}'s {FormatOperation(earlier)} had observed {FormatElapsed(earlier, later)} earlier",
@@ -95,6 +98,10 @@ public sealed class SessionChecker(SessionGuarantee guarantee) : HistoryChecker
         if (mustCheck && row.Context is { } context && state.FindMissingWrite(row, context, TracksOwnWrites) is { } missing)
         {
             result.Findings.Add(new Finding(row, missing.Earlier, missing.Write));
+        }
+        else if (mustCheck && guarantee == SessionGuarantee.MonotonicReads && state.FindUnexpiredWrite(row) is { } expired)
+        {
+            result.Findings.Add(new Finding(row, expired.Earlier, expired.Write));
         }
 
         if (row.IsOk)

@@ -1,15 +1,18 @@
 namespace DynamoKv.Engine.Experiments.Timelines.ByNode;
 
-/// <summary>How far the highest node stood out from the median node, in every run of a cell.</summary>
-/// <param name="Node">The node, or null unless one and the same node was the highest in every run.</param>
-/// <param name="Moves">True if no node had the highest value in every run, even in a tie.</param>
+/// <summary>How far the highest nodes stood out from the median node, in every run of a cell.</summary>
+/// <param name="Nodes">
+/// The nodes that stood out in every run, in name order. Empty if another node was ever about as high as one of them.
+/// </param>
+/// <param name="Moves">True if no node stood out in every run.</param>
 /// <param name="IsRatio">False if a median was negligible, in which case the range is that of the values.</param>
-internal sealed record NodeHotSpot(string? Node, bool Moves, bool IsRatio, double Low, double High)
+internal sealed record NodeHotSpot(ImmutableArray<string> Nodes, bool Moves, bool IsRatio, double Low, double High)
 {
     /// <summary>With fewer runs, a node often stands out by chance.</summary>
     public const int MinRuns = 3;
 
     private const double MinRatio = 1.5;
+    private const double MinLead = 1.2;
     private const double MaxRatio = 100;
     private const double Tolerance = 1e-9;
 
@@ -21,35 +24,39 @@ internal sealed record NodeHotSpot(string? Node, bool Moves, bool IsRatio, doubl
     /// <summary>Returns null unless a node stands out in every run. Nodes without a value are ignored.</summary>
     public static NodeHotSpot? Find(IEnumerable<IEnumerable<(string Node, double? Value)>> runs)
     {
-        List<(double Highest, double Median, List<string> Leaders)> peaks = [];
-        foreach (var run in runs)
-        {
-            var nodes = run.Where(one => one.Value is not null)
-                .Select(one => (one.Node, Value: one.Value.GetValueOrDefault())).OrderBy(one => one.Value).ToList();
-            if (nodes is not [.., { Value: > 0 and var highest }])
-            {
-                return null;
-            }
-
-            var median = (nodes[(nodes.Count - 1) / 2].Value + nodes[nodes.Count / 2].Value) / 2;
-            if (highest + Tolerance < MinRatio * median)
-            {
-                return null;
-            }
-
-            peaks.Add((highest, median, nodes.FindAll(one => one.Value >= highest).ConvertAll(one => one.Node)));
-        }
-
-        if (peaks.Count == 0)
+        var all = runs.Select(run => new Run(
+            run.Where(one => one.Value is not null).ToDictionary(one => one.Node, one => one.Value.GetValueOrDefault()))).ToList();
+        if (all.Count == 0 || !all.TrueForAll(run => run.Values.Keys.Any(run.StandsOut)))
         {
             return null;
         }
 
-        var constant = peaks[0].Leaders.FindAll(node => peaks.TrueForAll(peak => peak.Leaders.Contains(node)));
-        var isNamed = constant.Count == 1 && peaks.TrueForAll(peak => peak.Leaders.Count == 1);
-        var isRatio = peaks.TrueForAll(peak => peak.Highest <= MaxRatio * peak.Median);
-        var amounts = peaks.ConvertAll(peak => isRatio ? peak.Highest / peak.Median : peak.Highest);
+        var constant = all[0].Values.Keys.Where(node => all.TrueForAll(run => run.StandsOut(node))).ToList();
+        var named = constant.OrderBy(node => all.Sum(run => run.Values[node])).ToList();
+        while (named.Count > 0 && !all.TrueForAll(run => run.Leads(named)))
+        {
+            named.RemoveAt(0);
+        }
+
+        var peaks = all.SelectMany(
+            run => named.Count == 0 ? [run.Values.Values.Max()] : named.Select(node => run.Values[node]),
+            (run, value) => (Value: value, run.Median)).ToList();
+        var isRatio = peaks.TrueForAll(peak => peak.Value <= MaxRatio * peak.Median);
+        var amounts = peaks.ConvertAll(peak => isRatio ? peak.Value / peak.Median : peak.Value);
         return new NodeHotSpot(
-            isNamed ? constant[0] : null, constant.Count == 0, isRatio, amounts.Min(), amounts.Max());
+            [.. named.Order(StringComparer.Ordinal)], constant.Count == 0, isRatio, amounts.Min(), amounts.Max());
+    }
+
+    private sealed record Run(Dictionary<string, double> Values)
+    {
+        public double Median { get; } = Values.Values.Order().ToList() is [_, ..] sorted
+            ? (sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2
+            : 0;
+
+        public bool StandsOut(string node) =>
+            Values.GetValueOrDefault(node) is > 0 and var value && value + Tolerance >= MinRatio * Median;
+
+        public bool Leads(List<string> nodes) => nodes.Min(node => Values[node])
+            >= MinLead * Values.ExceptBy(nodes, one => one.Key).Select(one => one.Value).DefaultIfEmpty().Max();
     }
 }

@@ -1,5 +1,7 @@
+using DynamoKv.Engine.Checking;
 using DynamoKv.Engine.Simulation.Events;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 using DynamoKv.Engine.Simulation.Runtime.Validation;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Faults;
@@ -69,6 +71,9 @@ internal sealed class FaultScheduler : IScheduledTask
     /// <summary>The nodes that were still down when all faults were healed.</summary>
     public ImmutableArray<NodeId> RestartedNodes { get; private set; } = [];
 
+    /// <summary>The keys with versions that only removed nodes held when all faults were healed.</summary>
+    public IReadOnlyDictionary<Key, ForgottenKey> ForgottenKeys { get; private set; } = ImmutableDictionary<Key, ForgottenKey>.Empty;
+
     public static bool RequiresEventListener(Scenario scenario) =>
         scenario.Faults.Concat(scenario.ManualActions.Select(line => line.Action).OfType<PlanFaultAction>().Select(plan => plan.Fault))
             .Any(fault => fault.IsBoundToEvents);
@@ -76,6 +81,7 @@ internal sealed class FaultScheduler : IScheduledTask
     /// <summary>Heals every fault, restarts crashed nodes and resumes paused nodes.</summary>
     public void Run(in ScheduledEvent due)
     {
+        RecordForgottenKeys();
         foreach (var runner in _scenarioFaults.Concat(_manualFaults))
         {
             runner.CancelFutureStarts();
@@ -98,6 +104,19 @@ internal sealed class FaultScheduler : IScheduledTask
                 _world.Apply(new ResumeAction(process.Id));
             }
         }
+    }
+
+    // A removed node that is down or cut off has not learned of its removal, unlike one that has left.
+    private void RecordForgottenKeys()
+    {
+        var former = _world.Membership.GetNewestPlacement()?.Former ?? [];
+        var nodes = _world.Processes.ToLookup(node => former.Contains(node.Id) && node.Placement?.HasMember(node.Id) != false);
+        if (nodes.Contains(true))
+        {
+            ForgottenKeys = ForgottenKey.Find(nodes[true].Select(ReadDisk), nodes[false].Select(ReadDisk));
+        }
+
+        static DiskState ReadDisk(SimulatedNode node) => new(node.Id, node.ReadRows(), node.ReadHints());
     }
 
     /// <summary>Returns the reason a manual fault cannot be injected now, or null if injection is allowed.</summary>

@@ -24,6 +24,9 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
     public bool HasCapacity => _queue.Count < (world.Scenario.Service?.MaxWaiting ?? world.Options.MaxWaitingInputs);
 
+    /// <summary>The longest that the queue has been while a fault added time to each request.</summary>
+    public int MaxDelayedLength { get; private set; }
+
     private DeterministicRandom RowRandom => field ??= world.RootRandom.Stream($"background/{process.Id}");
 
     public bool RequiresService(object? input) =>
@@ -35,6 +38,11 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
     {
         AddElapsedTime();
         _queue.Enqueue(request);
+        if (_queue.Count > MaxDelayedLength && !process.IsPaused && _delays.Exists(delay => !delay.IsZero))
+        {
+            MaxDelayedLength = _queue.Count;
+        }
+
         ServeNext();
     }
 

@@ -17,6 +17,9 @@ internal sealed partial class SimulatedNode
 
     public bool HasCapacityFor(object? input) => _inputQueue.Count < world.Options.MaxWaitingInputs && (!ServiceQueue.RequiresService(input) || ServiceQueue.HasCapacity);
 
+    /// <inheritdoc cref="ServiceQueue.MaxDelayedLength"/>
+    public int MaxDelayedQueueLength => _serviceQueue?.MaxDelayedLength ?? 0;
+
     public NodeWork MeasureWork()
     {
         var (busy, waiting) = _serviceQueue?.MeasureTimes() ?? default;

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Conclusions;
+using DynamoKv.Engine.Experiments.Impact;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
 namespace DynamoKv.Tests.Experiments.Conclusions;
@@ -49,11 +50,11 @@ public sealed class ConclusionTests
         Assert.Empty(Run(Crash, "sweep: { cluster.admission: [off, on] }").Conclude().Notes);
 
     [Fact]
-    public void A_fault_that_is_too_short_for_a_p99_is_noted_although_another_has_one() => Assert.Contains(
-        "Write p99 and read p99 could not be measured in some rows or periods.",
+    public void A_fault_that_is_too_short_for_a_p99_shows_its_longest_wait_although_another_has_one() => Assert.Matches(
+        @"^up to (1\d\d|200) ms$",
         Run("faults: [ { id: a, at: 1s, for: 1s, crash: { node: C } }, "
             + "{ id: b, at: 2500ms, for: 200ms, pause: { node: C } } ]")
-            .Conclude().Notes);
+            .Conclude().Table.Rows[0][Harm.WriteLatency].Amount);
 
     [Fact]
     public void A_latency_that_cannot_be_compared_is_noted() => Assert.Equal(

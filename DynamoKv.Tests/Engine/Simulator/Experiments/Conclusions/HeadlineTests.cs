@@ -19,6 +19,8 @@ public sealed class HeadlineTests
         (Harm.StaleReads, @"(\S+) of reads are stale"),
         (Harm.WriteMedian, @"the median write takes (?:up to )?(\S+ m?s)"),
         (Harm.WriteLatency, @"write p99 reaches (?:up to )?(\S+ m?s)"),
+        (Harm.WriteLatency, @"writes wait up to (\S+ m?s)"),
+        (Harm.ReadLatency, @"reads wait up to (\S+ m?s)"),
         (Harm.ReadMedian, @"the median read takes (?:up to )?(\S+ m?s)"),
         (Harm.ReadLatency, @"read p99 reaches (?:up to )?(\S+ m?s)"),
         (Harm.Recovery, @"the replicas are not in sync within (\S+ m?s)"),

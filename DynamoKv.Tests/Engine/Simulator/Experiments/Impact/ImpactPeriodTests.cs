@@ -165,14 +165,14 @@ public sealed class ImpactPeriodTests
     }
 
     [Fact, Slow]
-    public void A_p99_is_unknown_if_the_median_of_a_short_fault_is_above_every_known_p99()
+    public void The_longest_wait_replaces_the_p99_if_the_median_of_a_short_fault_is_above_every_known_p99()
     {
         var conclusion = Run("faults: [ { id: f, at: 2s, for: 400ms, link: { delay: 30ms } } ]").Conclude();
 
         var row = conclusion.Table.Rows[0];
         Assert.True(row[Harm.WriteMedian].Value > row.Impact!.Before![Harm.WriteLatency]!.Value);
-        Assert.Equal((null, "too few"), (row[Harm.WriteLatency].Value, row[Harm.WriteLatency].Note));
-        Assert.Contains("Write p99 and read p99 could not be measured.", conclusion.Notes);
+        Assert.Equal(("up to 124 ms", true), (row[Harm.WriteLatency].Amount, row[Harm.WriteLatency].IsMarked));
+        Assert.Null(row[Harm.WriteLatency].LongestWait!.P99.Value);
     }
 
     [Fact, Slow]

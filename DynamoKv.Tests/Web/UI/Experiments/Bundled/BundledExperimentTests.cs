@@ -144,7 +144,7 @@ public sealed class BundledExperimentTests
     [Fact]
     public void The_slow_node_is_the_busiest_in_every_run() => Assert.All(
         Find("one-node-is-slow").Results.Reports,
-        row => Assert.Equal("C", NodeHotSpot.Find(row.Timeline.NodeRuns, NodeMetricCatalog.TimeBusy)?.Node));
+        row => Assert.Equal(["C"], NodeHotSpot.Find(row.Timeline.NodeRuns, NodeMetricCatalog.TimeBusy)!.Nodes));
 
     [Fact]
     [Explains("ask-every-replica")]

@@ -19,7 +19,8 @@ internal static class FaultTemplates
         (FaultLaneText.AddPause, AddPause),
         (FaultLaneText.AddRollingRestart, AddRollingRestart),
         (FaultLaneText.AddPartition, AddPartition),
-        (FaultLaneText.AddLostRack, AddLostRack),
+        (FaultLaneText.AddCrashedRack, AddCrashedRack),
+        (FaultLaneText.AddSilentRack, AddSilentRack),
         (FaultLaneText.AddSlowNode, AddSlowNode),
         (FaultLaneText.AddLossyLinks, file => Add(file, "loss", new PlannedAction.Link(null, null, Latency.Constant(TimeSpan.Zero), 0.05))),
         (FaultLaneText.AddSlowLinks, file => Add(file, "delay", new PlannedAction.Link(null, null, Latency.Constant(TimeSpan.FromMilliseconds(50))))),
@@ -31,8 +32,9 @@ internal static class FaultTemplates
 
     /// <summary>Returns the faults with the names that fit a scenario, whose racks may be sites.</summary>
     public static IEnumerable<(string Label, Func<ScenarioFile, ScenarioFile> AddTo)> GetMenu(ScenarioFile file) =>
-        All.Select(template => template.AddTo == AddLostRack && SiteLayout.Count(file) > 1
-            ? (FaultLaneText.AddLostSite, template.AddTo)
+        All.Select(template => SiteLayout.Count(file) <= 1 ? template
+            : template.AddTo == AddCrashedRack ? (FaultLaneText.AddCrashedSite, template.AddTo)
+            : template.AddTo == AddSilentRack ? (FaultLaneText.AddSilentSite, template.AddTo)
             : template);
 
     public static ScenarioFile AddCrash(ScenarioFile file) =>
@@ -75,7 +77,12 @@ internal static class FaultTemplates
         return Add(file, "partition", new PlannedAction.Partition([NodeSelector.Named(nodes[..majority]), NodeSelector.Named(nodes[majority..])]));
     }
 
-    private static ScenarioFile AddLostRack(ScenarioFile file)
+    private static ScenarioFile AddCrashedRack(ScenarioFile file) =>
+        AddRackFault(file, rack => new PlannedAction.Crash(rack, CrashLoss.Unsynced));
+
+    private static ScenarioFile AddSilentRack(ScenarioFile file) => AddRackFault(file, rack => new PlannedAction.Pause(rack));
+
+    private static ScenarioFile AddRackFault(ScenarioFile file, Func<NodeSelector, PlannedAction> createAction)
     {
         var racks = file.Cluster.Racks is [_, ..] known ? known :
         [
@@ -87,7 +94,7 @@ internal static class FaultTemplates
         return Add(
             AssignRacksToJoins(file with { Cluster = file.Cluster with { Racks = racks } }),
             SiteLayout.Count(file) > 1 ? "site" : "rack",
-            new PlannedAction.Crash(new NodeSelector.Rack(lost.Name), CrashLoss.Unsynced));
+            createAction(new NodeSelector.Rack(lost.Name)));
     }
 
     // A cluster with racks refuses a node without one.

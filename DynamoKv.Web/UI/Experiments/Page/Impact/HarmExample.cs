@@ -10,7 +10,7 @@ internal sealed record HarmExample(ulong Seed, long From, long Until)
     /// <summary>Returns null if no request shows the value.</summary>
     public static HarmExample? Find(CellResults cell, ImpactValue value)
     {
-        if (value.Harm is Harm.Recovery or Harm.Siblings || value.Size is not > 0)
+        if (value.Harm is Harm.Recovery or Harm.Siblings or Harm.Throughput || value.Size is not > 0)
         {
             return null;
         }
@@ -46,7 +46,11 @@ internal sealed record HarmExample(ulong Seed, long From, long Until)
             return requests[main.Cause] > 0;
         }
 
-        var measured = value.Harm.GetMetric().Measure(slice);
+        var metric = value.Harm.GetMetric();
+        var measured = value.LongestWait is null
+            ? metric.Measure(slice)
+            : new[] { slice.GetLatencies(metric.IsForWrites), slice.GetFailedWaits(metric.IsForWrites) }
+                .Max(waits => waits.GetQuantile(1));
         return value.Harm.IsLatency() ? measured >= 0.9 * value.Value : measured > 0;
     }
 }

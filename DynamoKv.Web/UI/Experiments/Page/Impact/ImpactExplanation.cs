@@ -15,7 +15,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
 
     public string Heading => _value switch
     {
-        { Value: null } => $"{harm.GetHeading()}: {_value.Note}",
+        { Value: null } => $"{harm.GetHeading()}: {_value.Note ?? ImpactText.OpenLoop}",
         { IsRuledOut: true } => TextTemplate.Format(ImpactText.RuledOutHeading, harm.GetHeading()),
         { Guarantee: not null } => TextTemplate.Format(
             harm == Harm.LostWrites ? ImpactText.NoLossSeen : ImpactText.NoStaleReadSeen,
@@ -28,6 +28,9 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     private string Statement => TextTemplate.Format(
         harm switch
         {
+            _ when _value.LongestWait is not null =>
+                harm == Harm.WriteLatency ? ImpactText.StateWriteWait : ImpactText.StateReadWait,
+            Harm.Throughput => ImpactText.StateThroughput,
             Harm.LostWrites => ImpactText.StateLost,
             Harm.FailedWrites => ImpactText.StateFailedWrites,
             Harm.FailedReads => ImpactText.StateFailedReads,
@@ -43,7 +46,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
 
     /// <summary>True for a latency that says little, because most requests of its kind failed in some period.</summary>
     public bool OmitsMostRequests =>
-        harm.IsLatency() && _value.Value is not null && row[harm.GetFailures()].Value > MostlyFailedShare;
+        harm.IsLatency() && _value is { Value: not null, LongestWait: null } && row[harm.GetFailures()].Value > MostlyFailedShare;
 
     /// <summary>The time of the value, the faults that were active then, and the kinds of harm.</summary>
     public string Findings => Join(
@@ -67,6 +70,8 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     private string? DescribeReason() => _value switch
     {
         { IsRuledOut: true } => _value.Guarantee!.Reason,
+        { LongestWait: not null } => ImpactText.WaitMeaning,
+        { Harm: Harm.Throughput } => ImpactText.ThroughputMeaning,
         { Harm: Harm.LostWrites, Size: null } => ImpactText.LossUnknown,
         { Harm: Harm.LostWrites } => HarmGuarantee.ForLostWrites(row.Cell.File).Reason
             + (row.MayHideLosses ? $" {ImpactTable.HiddenLossNote}" : ""),
@@ -121,7 +126,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
                 !row.HasFaults ? ImpactText.BeforeRateChange
                 : row.Cell.File.Faults.Length > 1 ? ImpactText.BeforeFaults
                 : ImpactText.BeforeFault,
-                _value.Format(before))
+                (_value.LongestWait is null ? "" : "p99 ") + _value.Format(before))
             : null;
 
     private string? DescribeBaseline() => _value.BaselineText is { } text

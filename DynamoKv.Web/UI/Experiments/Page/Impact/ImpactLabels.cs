@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Impact;
 
@@ -16,6 +17,16 @@ internal static class ImpactLabels
             table.Rows.Any(row => row.Cell.File.Faults.Length > 1) ? ImpactText.AfterFaults : ImpactText.AfterFault,
         _ => table.Rows.Any(row => row.HasPeriods) ? ImpactText.AtWorst : ImpactText.WholeRun,
     };
+
+    /// <summary>Returns the words under the target's heading, or an empty string if the rows' targets differ.</summary>
+    public static string GetTargetScope(ImpactTable table) =>
+        table.Rows.Select(row => row.Cell.File.Target).Distinct().ToList() is [var target] ? Describe(target) : "";
+
+    public static string Describe(ServiceTarget target) => string.Join(", ", new[]
+    {
+        target.Success is { } share ? TextTemplate.Format(ImpactText.TargetSuccess, share) : null,
+        target.P99 is { } time ? TextTemplate.Format(ImpactText.TargetP99, DurationText.Exact(time)) : null,
+    }.OfType<string>());
 
     /// <summary>Capitalizes a line that is only words, such as "Ruled out".</summary>
     public static string Format(ImpactLine line) => line is { Value: not null } && !line.Text.Any(char.IsAsciiDigit)

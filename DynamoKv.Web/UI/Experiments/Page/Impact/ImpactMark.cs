@@ -14,4 +14,11 @@ internal readonly record struct ImpactMark(string? Style, string? Symbol)
         { IsRuledOut: true } => new("is-ruled-out", "✓"),
         _ => default,
     };
+
+    public static ImpactMark ChooseForTarget(TargetVerdict? verdict) => verdict?.Outcome switch
+    {
+        TargetOutcome.Met => new("is-ruled-out", "✓"),
+        TargetOutcome.Missed => new("is-harm", "×"),
+        _ => new("is-undecided", null),
+    };
 }

@@ -13,7 +13,7 @@ internal sealed class ImpactTime(ImpactRow row, ImpactValue value)
 
     // A share of zero is the same in every period.
     private readonly PeriodImpact? _period =
-        value.Period.Kind != RunPeriod.All && (value.Value > 0 || (value.Harm.IsLatency() && value.Value is not null))
+        value.Period.Kind != RunPeriod.All && (value.Value > 0 || (!value.Harm.IsShare() && value.Value is not null))
             ? row.Impact?.Find(value.Period, value.LastPiece)
             : null;
 

@@ -24,6 +24,7 @@ internal static class ReportImpactTable
         .impact td.is-lost>*{color:Canvas}
         .impact td>.is-harm{color:light-dark(#b3261e,#ff8a80)}
         .impact td>.is-ruled-out{color:light-dark(#00693e,#5fd39a)}
+        .impact td>.is-undecided{width:7rem;white-space:normal}
         .impact td>.is-baseline{color:light-dark(#555e6d,#b4bbc6)}
         .impact td>:is(.is-slight,.is-baseline,.is-ruled-out){font-weight:400}
         .impact tr>th.source{min-width:0;font-weight:400;color:light-dark(#555e6d,#b4bbc6)}
@@ -43,6 +44,9 @@ internal static class ReportImpactTable
         var heading = conclusion.Names.Heading;
         html.Append("<table><thead><tr>").Append(heading.Length == 0 ? "<td>" : $"<th scope=\"col\">{Encode(heading)}");
         html.Append(table.IsPaired ? "<td>" : "");
+        html.Append(table.HasTarget
+            ? $"<th scope=\"col\">{TargetVerdict.Heading} <small>{ImpactLabels.GetTargetScope(table)}</small>"
+            : "");
         foreach (var column in table.Columns)
         {
             var scope = ImpactLabels.GetScope(table, column);
@@ -53,7 +57,7 @@ internal static class ReportImpactTable
         foreach (var (index, row) in table.Rows.Index())
         {
             var name = heading.Length == 0 ? names[index] : conclusion.Names.GetShortName(index);
-            html.Append("<tr>").Append(RenderRowHeadings(name, row, table))
+            html.Append("<tr>").Append(RenderRowHeadings(name, row, table)).Append(table.HasTarget ? RenderTarget(row.Target) : "")
                 .AppendJoin("", table.Columns.Select(column => RenderCell(new ImpactCell(row, column)))).Append('\n');
         }
 
@@ -68,6 +72,13 @@ internal static class ReportImpactTable
             : $"<th scope=\"row\" rowspan=\"2\">{Encode(name)}{source}";
     }
 
+    private static string RenderTarget(TargetVerdict? verdict)
+    {
+        var mark = ImpactMark.ChooseForTarget(verdict);
+        return $"<td><span{RenderClass(mark)}{RenderSymbol(mark)}>{ValueWords.Capitalize(verdict?.Text ?? "")}</span>"
+            + (verdict?.Addition is { } addition ? $"<small>{addition}</small>" : "");
+    }
+
     private static string RenderCell(ImpactCell cell)
     {
         var headings = cell.Values.Select(value => new ImpactExplanation(cell.Row, value.Harm).Heading);
@@ -79,9 +90,11 @@ internal static class ReportImpactTable
     {
         var mark = ImpactMark.Choose(line.Value);
         var element = index == 0 ? "span" : "small";
-        var symbol = mark.Symbol is null ? "" : $" data-symbol=\"{Encode(mark.Symbol)}\"";
-        return $"<{element}{RenderClass(mark)}{symbol}>{Encode(ImpactLabels.Format(line))}</{element}>";
+        return $"<{element}{RenderClass(mark)}{RenderSymbol(mark)}>{Encode(ImpactLabels.Format(line))}</{element}>";
     }
+
+    private static string RenderSymbol(ImpactMark mark) =>
+        mark.Symbol is null ? "" : $" data-symbol=\"{Encode(mark.Symbol)}\"";
 
     private static string RenderClass(ImpactMark mark) => mark.Style is null ? "" : $" class=\"{mark.Style}\"";
 

@@ -2,8 +2,10 @@ using System.Net;
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Report;
 
@@ -109,7 +111,17 @@ internal sealed class ReportPage
             AppendTable("Metrics", section.Metrics);
         }
 
-        AppendNote("Latencies cover only successful requests, from their scheduled start.");
+        AppendNote("Latencies cover only successful requests, from their scheduled start."
+            + (section.Conclusion?.Table.Rows.Any(row => row.Values.Any(value => value.LongestWait is not null)) == true
+                ? " \"Up to\" is the longest wait, and includes failed requests."
+                : ""));
+        if (ScenarioAssumptions.AssumesFreeFailover(section.Cells.Select(cell => cell.File)))
+        {
+            var address = Encode(new Uri(section.Server, ManualAddress.Of("experiment/simulator-limits")).AbsoluteUri);
+            _page.Append($"<p class=\"note\">{ScenarioAssumptions.FreeFailover} See <a href=\"{address}\">the simulator's ")
+                .Append("limits</a> in the manual, which a running server provides.</p>\n");
+        }
+
         if (AssertionRows.List("Cell", names.Zip(section.Report.Cells)) is { Length: > 1 } assertions)
         {
             AppendElement("h2", "Assertions");

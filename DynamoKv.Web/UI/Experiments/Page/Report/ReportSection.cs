@@ -15,6 +15,9 @@ internal sealed record ReportSection(ScenarioFile File, string Text, ExperimentR
 
     public bool IsReal { get; init; }
 
+    /// <summary>The base address of the manual. The default is that of the simulator on the reader's machine.</summary>
+    public Uri Server { get; init; } = new("http://localhost:8080/");
+
     /// <summary>The preformatted summary of the real runs, if any.</summary>
     public string RealRunSummary { get; init; } = "";
 

@@ -29,11 +29,12 @@ internal static class NodeChartWording
         var amount = spot.IsRatio
             ? TextTemplate.Format(NodeChartText.Ratio, range, DescribePeriod(row.Timeline), noun)
             : TextTemplate.Format(NodeChartText.Value, range, DescribePeriod(row.Timeline));
-        var template = spot.Node is not null ? NodeChartText.Named
+        var template = spot.Nodes.Length == 1 ? NodeChartText.Named
+            : spot.Nodes.Length > 1 ? NodeChartText.NamedSeveral
             : spot.Moves ? NodeChartText.Moving
             : NodeChartText.Unnamed;
         return TextTemplate.Format(
-            template, runs.Length, CountedNoun.Format(runs.Length, "run"), subject, amount, spot.Node);
+            template, runs.Length, CountedNoun.Format(runs.Length, "run"), subject, amount, NameNodes(spot.Nodes, row));
 
         string FormatAmount(double value) => spot.IsRatio
             ? TextTemplate.Format("{0:0.#}", value)
@@ -51,6 +52,19 @@ internal static class NodeChartWording
         NodeMetricCatalog.NeedsCapacity(metric) && cell.Cluster.Service is null
             ? NodeChartText.Unlimited
             : NodeChartText.NotRecorded;
+
+    private static string NameNodes(ImmutableArray<string> nodes, SweepCellReport row)
+    {
+        if (nodes.Length < 2)
+        {
+            return string.Concat(nodes);
+        }
+
+        var names = CaptionFormat.JoinWithAnd([.. nodes.Select(node => new NodeId(node))]);
+        var rack = row.Impact?.Cell.File.Cluster.Racks
+            .FirstOrDefault(one => one.Value.Select(node => node.Value).ToHashSet().SetEquals(nodes)).Name;
+        return rack is null ? names : TextTemplate.Format(NodeChartText.FillRack, names, rack);
+    }
 
     private static string DescribePeriod(CellTimeline timeline)
     {

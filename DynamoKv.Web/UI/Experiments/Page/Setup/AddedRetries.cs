@@ -7,7 +7,7 @@ namespace DynamoKv.Web.UI.Experiments.Page.Setup;
 internal static class AddedRetries
 {
     private const string Section = "workload.retry";
-    private const string Max = $"{Section}.max";
+    private const string Budget = $"{Section}.budget";
 
     // Holds the policy while the number of retries is compared.
     private static readonly ClientRetry Placeholder =
@@ -29,7 +29,7 @@ internal static class AddedRetries
 
     // A budget needs a retry to limit.
     private static ClientRetry AddPolicy(ClientRetry? retry, string path) => retry is null
-        ? Placeholder with { Max = path == Max ? 0 : 1 }
+        ? Placeholder with { Max = path == Budget ? 1 : 0 }
         : retry with { Policy = Placeholder.Policy };
 
     private static bool ComparesRetries(ImmutableArray<SweepAxis> sweep) => sweep.Any(axis => IsRetryField(axis.Path));

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Text;
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
@@ -45,6 +46,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         "cluster.nodes" => TextTemplate.Format("{0}", File.Cluster.Nodes.Length),
         "workload.rate.open" when File.Workload?.Pace is not Engine.Simulation.Clients.ClientPace.Open => "",
         "workload.retry.max" when File.Workload?.Retry is { } retry => Tree.Get(setting.Path) ?? "1",
+        "workload.retry.timeout" when File.Workload?.Retry is { } retry => ScenarioValueFormatter.FormatDuration(retry.Timeout),
         "workload.keys.count" when File.Workload is { Keys.Names: [_, ..] names } => TextTemplate.Format("{0}", names.Length),
         _ when setting == ExperimentSettings.Sites => TextTemplate.Format("{0}", SiteLayout.Count(File)),
         _ when setting == ExperimentSettings.SiteLatency => FindSiteLatency() ?? "",
@@ -84,6 +86,11 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         if (DeclaredLoss.FindCrash(File, setting.Path) is { } crash)
         {
             return Apply(File, [(setting.Path, value), .. DeclaredLoss.Retarget(File, crash, value)]);
+        }
+
+        if (setting == ExperimentSettings.ClientTimeout && value.Length == 0)
+        {
+            return File.Workload?.Retry is { Max: > 0 } ? SetupText.RetriesNeedTimeout : Apply(File, ("workload.retry", ""));
         }
 
         return setting == ExperimentSettings.N && isCount ? SetReplicas(count)

@@ -55,7 +55,7 @@ internal sealed class ExperimentExplanation
 
     private static bool AreSameExperiment(ScenarioFile one, ScenarioFile other) => Describe(one) == Describe(other);
 
-    // Names, charts and the number of seeds do not change why a result occurs.
+    // Names, charts, the target and the number of seeds do not change why a result occurs.
     private static string Describe(ScenarioFile file) => ScenarioWriter.Write(
-        file with { Name = "any", Title = "", Summary = "", Theme = "", Charts = [], Repeat = 1 });
+        file with { Name = "any", Title = "", Summary = "", Theme = "", Charts = [], Target = ServiceTarget.None, Repeat = 1 });
 }

@@ -86,6 +86,21 @@ internal static class ExperimentSettings
         AcceptsOther = false,
     };
 
+    public static ExperimentSetting TargetSuccess { get; } = new(
+        "target.success", SetupText.TargetSuccess, "", "", "0.99", "0.999", "0.9999");
+
+    public static ExperimentSetting TargetP99 { get; } = new("target.p99", SetupText.TargetP99, "", "", "20ms", "50ms", "200ms", "1s")
+    {
+        Note = ImpactText.TargetMeaning,
+    };
+
+    /// <summary>The timeout of each attempt. An empty value stands for clients that wait without a limit.</summary>
+    public static ExperimentSetting ClientTimeout { get; } = new(
+        "workload.retry.timeout", SetupText.ClientTimeout, "", "", "20ms", "50ms", "250ms", "1s")
+    {
+        Compared = ["50ms", "250ms", "1s"],
+    };
+
     public static ExperimentSetting Duration { get; } = new("until", SetupText.Duration, "60s", "10s", "30s", "60s", "120s");
 
     /// <summary>The settings under "More settings", each with a short label.</summary>
@@ -104,6 +119,7 @@ internal static class ExperimentSettings
             Compared = ["0ms", "50ms", "never"],
             Note = SetupText.HedgingNote,
         }),
+        (SetupText.ClientTimeout, ClientTimeout),
         (SetupText.Retries, new("workload.retry.max", SetupText.ClientRetries, "0", "0", "1", "3", "10")),
         (SetupText.RetryBudget, new("workload.retry.budget", SetupText.RetryBudget, "1", "0.1", "0.5", "1")),
         (SetupText.Transfers, new("cluster.transfers.keys_per_second", SetupText.TransferRate, "", "15", "30", "100", "1000")),
