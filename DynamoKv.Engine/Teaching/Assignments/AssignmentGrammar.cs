@@ -98,6 +98,8 @@ internal static class AssignmentGrammar
             "'count' applies only to an item with 'questions'. Remove it."),
         { Challenge: { } challenge, Lesson: null, Topic: null } =>
             new AssignmentItem.OfChallenge(challenge) { Id = draft.Id ?? challenge.Id, Points = draft.Points },
+        { Lesson: { IsLecture: false } lesson } when !lesson.Steps.Any(step => step.HasTask) => ConversionResult<AssignmentItem>.Failure(
+            "The lesson has nothing to grade. Add a prediction, a question or a task."),
         { Challenge: null, Lesson: { } lesson, Topic: null } =>
             new AssignmentItem.OfLesson(lesson) { Id = draft.Id ?? lesson.Id, Points = draft.Points },
         { Challenge: null, Lesson: null, Topic: { } topic } => new AssignmentItem.OfQuestions(topic, draft.Count ?? 1)

@@ -55,7 +55,7 @@ public sealed record Lesson
 
     public ImmutableArray<LessonStep> Steps { get; init; } = [];
 
-    /// <summary>True if the steps are written as slides, so the file needs no tasks.</summary>
+    /// <summary>True if the steps are written as slides.</summary>
     internal bool IsLecture { get; init; }
 
     /// <summary>The seed with which the questions were varied for one student, or 0 if they were not.</summary>

@@ -19,6 +19,9 @@ public sealed record LessonMoment(IReadOnlyList<LogEntry> Log, long Since, Clust
     /// <summary>Looks up the key placement at an earlier log entry. If unset, the current placement is used.</summary>
     public Func<long, Placement>? PlacementAt { get; init; }
 
+    /// <summary>Limits and cancels the checks of a lesson's test. Null for a student's checks.</summary>
+    internal LessonWorkLimit? Work { get; init; }
+
     public Instant BeganAt => Since == 0 ? Instant.Zero : Log[(int)Since - 1].At;
 
     /// <summary>The log entries since the step began.</summary>

@@ -42,6 +42,8 @@ public sealed class LessonPlayer : IDisposable
     /// <summary>The name of the client that sent each request played so far.</summary>
     internal ImmutableDictionary<OperationId, string> ClientNames { get; private set; } = [];
 
+    internal LessonWorkLimit? Work { get; init; }
+
     /// <summary>The number of the latest log entry.</summary>
     public long Head => Run.Log.Count;
 
@@ -97,7 +99,7 @@ public sealed class LessonPlayer : IDisposable
                     Run.Apply(Run.WithNextId(done.Action));
                     break;
                 case LessonAct.Wait wait:
-                    Run.RunUntil(Run.Now + wait.Time);
+                    LessonWorkLimit.RunUntil(Run, Run.Now + wait.Time, Work);
                     break;
                 default:
                     throw new InvalidOperationException($"The action '{act}' cannot be played.");
@@ -110,10 +112,11 @@ public sealed class LessonPlayer : IDisposable
     {
         while (_snapshot.EventNumber < Run.Log.Count)
         {
+            Work?.ThrowIfCanceled();
             _snapshot = _snapshot.Apply(Run.Log[(int)_snapshot.EventNumber]);
         }
 
-        return LessonMoment.Of(_runner, since, _snapshot);
+        return LessonMoment.Of(_runner, since, _snapshot) with { Work = Work };
     }
 
     /// <inheritdoc/>
@@ -128,7 +131,9 @@ public sealed class LessonPlayer : IDisposable
         var deadline = Run.Now + ResponseTimeout;
         while (Run.NextAt is { } next && next <= deadline)
         {
+            var before = Head;
             Run.Step();
+            Work?.Add(Math.Max(1, Head - before));
             if (Run.TakeResponses().FirstOrDefault(answer => answer.Operation == request.Operation) is { } response)
             {
                 Clients.Learn(ask.Client, ask.Key, response);

@@ -22,7 +22,7 @@ public static class LessonReference
         tables.WriteMapping("Lesson", LessonGrammar.File.Mappings.First());
         tables.WriteUnionCases(
             "Steps",
-            "A lesson starts with a `hook`, ends with a `sandbox` and an optional `recap`, and needs at least one `bet`, `do` and `point` in between.",
+            "A lesson needs at least one step.",
             StepGrammar.Step);
         tables.WriteUnionCases(
             "Questions",

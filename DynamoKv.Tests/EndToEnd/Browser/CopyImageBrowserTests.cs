@@ -34,7 +34,7 @@ public sealed class CopyImageBrowserTests(BrowserFixture fixture) : BrowserTest
 
         await Expect(page.GetByText(RunPageText.ImageCopied)).ToBeVisibleAsync();
         var copied = await page.EvaluateAsync<int[]>(ReadClipboardImageScript);
-        Assert.Equal([1200, 630], copied[..2]);
+        Assert.Equal([1600, 840], copied[..2]);
         Assert.True(copied[2] > 5, $"{copied[2]} colors: the image does not show the ring.");
         watched.AssertNoErrors();
     }

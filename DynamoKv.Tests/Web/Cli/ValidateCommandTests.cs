@@ -1,10 +1,12 @@
+using DynamoKv.Engine.Lessons.Authoring;
 using DynamoKv.Tests.Challenges;
+using DynamoKv.Tests.Scenarios;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli;
 
-/// <summary>Tests the 'validate' command with challenge files.</summary>
+/// <summary>Tests the 'validate' command with challenges and lessons.</summary>
 public sealed class ValidateCommandTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -42,6 +44,31 @@ public sealed class ValidateCommandTests : IDisposable
     }
 
     [Theory]
+    [InlineData("[A, C, E]", "[A, C, E]", 0, "mine.yaml: Valid.")]
+    [InlineData("[A, C, E]", "[A, C, E]", 0, "mine.yaml: Advice: line 13, column 1: End with a 'sandbox'")]
+    [InlineData("[A, C, E]", "[A]", 1, "mine.yaml: line 30, column 5: Expected: After 'reveal'")]
+    [InlineData("kind: bet", "kind: bett", 1, "mine.yaml: line 19,")]
+    [InlineData("steps:", "steps: [", 1, "Invalid YAML")]
+    public async Task Tests_a_lesson(string original, string replacement, int code, string line)
+    {
+        var (exitCode, output) = await ValidateAsync(LessonSnippets.FirstLesson.Replace(original, replacement, StringComparison.Ordinal));
+
+        Assert.Equal(code, exitCode);
+        Assert.Contains(line, output, StringComparison.Ordinal);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task Warns_about_a_key_that_only_a_goal_names()
+    {
+        var (exitCode, output) = await ValidateAsync(ChallengeFiles.Edit(
+            "stale-read", "- { see: verdict,", "- { see: not, that: { see: blind_put, key: \"cart:yuo\" } }\n          - { see: verdict,"));
+
+        Assert.Equal(0, exitCode);
+        MessageAssert.ContainsInOrder(output, "Warning: line", "'cart:yuo'", "Did you mean 'cart:you'?");
+    }
+
+    [Theory]
     [InlineData("")]
     [InlineData("missing.yaml")]
     public async Task Refuses_a_path_without_files(string name)
@@ -49,6 +76,14 @@ public sealed class ValidateCommandTests : IDisposable
         var error = await Assert.ThrowsAsync<SettingException>(
             () => CliRunner.RunAndGetOutputAsync("validate", Path.Combine(_folder.Path, name)));
 
-        Assert.Contains("No challenge file", error.Message, StringComparison.Ordinal);
+        Assert.Contains("No lesson, challenge file", error.Message, StringComparison.Ordinal);
+    }
+
+    private async Task<(int ExitCode, string Output)> ValidateAsync(string text)
+    {
+        var path = Path.Combine(_folder.Path, "mine.yaml");
+        await File.WriteAllTextAsync(path, text, TestContext.Current.CancellationToken);
+        await using var output = new StringWriter();
+        return (await CliRunner.RunAsync(["validate", path], output, output), output.ToString());
     }
 }

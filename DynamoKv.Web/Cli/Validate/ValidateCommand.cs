@@ -1,27 +1,31 @@
 using System.CommandLine;
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
+using DynamoKv.Engine.Lessons;
+using DynamoKv.Engine.Lessons.Authoring;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Web.Cli.Grade;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Web.Cli.Validate;
 
-/// <summary>The 'validate' command, which parses challenges and assignments and plays their solutions.</summary>
+/// <summary>The 'validate' command, which parses lessons, challenges and assignments, and plays their solutions.</summary>
 internal sealed class ValidateCommand : OfflineCommand
 {
     private readonly Argument<string> _pathArgument = new("path")
     {
-        Description = "A challenge file, an assignment file, or a folder of such files.",
+        Description = "A lesson, challenge or assignment file, or a folder of such files.",
     };
 
     public ValidateCommand()
-        : base("validate", "Check challenge and assignment files, and play their solutions.") =>
+        : base("validate", "Check lesson, challenge and assignment files, and play their solutions.") =>
         Add(_pathArgument);
 
     public override string HelpNotes => """
+        A lesson takes the same test as in the editor. Warnings and advice do not change the exit code.
         Each challenge must start unsolved, and its solution must work in the original and in a sample of variants.
         In an assignment, the inline challenges and lessons are played.
 
@@ -41,18 +45,19 @@ internal sealed class ValidateCommand : OfflineCommand
         if (!Path.Exists(path) || ScenarioSource.ListFiles(path) is not [_, ..] files)
         {
             throw new SettingException(
-                $"No challenge file or assignment was found at '{path}'. Specify a YAML file or its folder.");
+                $"No lesson, challenge file or assignment was found at '{path}'. Specify a YAML file or its folder.");
         }
 
         var exitCode = ExitCodes.Success;
         foreach (var file in files)
         {
             var content = InputFile.Read(file, YamlText.MaxLength);
-            var (problems, success) = AssignmentReader.IsAssignment(content)
+            var (problems, success, notes) = AssignmentReader.IsAssignment(content)
                 ? await CheckAssignmentAsync(content, cancellationToken)
-                : IsScenario(content) ? (FindScenarioProblems(content), "")
+                : HomeworkText.Declares(content, "dynamokv_lesson") ? CheckLesson(content, cancellationToken)
+                : IsScenario(content) ? new(FindScenarioProblems(content), "", [])
                 : await CheckChallengeAsync(content, cancellationToken);
-            foreach (var line in problems.DefaultIfEmpty(success))
+            foreach (var line in problems.DefaultIfEmpty(success).Concat(notes))
             {
                 await context.Output.WriteLineAsync(TerminalText.Escape($"{file}: {line}"));
             }
@@ -69,32 +74,55 @@ internal sealed class ValidateCommand : OfflineCommand
     private static ImmutableArray<string> FindScenarioProblems(byte[] content) =>
     [
         .. ScenarioReader.Read(content).Problems.Select(problem => problem.ToString()),
-        "This file is a scenario, not a challenge or an assignment. Use 'dynamokv run' to check its assertions.",
+        "This file is a scenario, not a challenge, a lesson or an assignment. Use 'dynamokv run' to check its assertions.",
     ];
 
-    private static async Task<(ImmutableArray<string> Problems, string Success)> CheckChallengeAsync(
+    private static Findings CheckLesson(byte[] content, CancellationToken cancellationToken)
+    {
+        var (lesson, errors) = LessonReader.Read(content, name => BuiltInScenarios.Default.Find(name)?.ParseResult.File);
+        if (lesson is null)
+        {
+            return new([.. errors.Select(error => error.ToString())], "", []);
+        }
+
+        var source = new LessonSource(TextDecoding.Show(content));
+        return new(
+            [.. LessonTester.Run(lesson, cancellationToken).Problems.Select(problem => $"{source.Locate(problem.Place)}: {problem}")],
+            "Valid.",
+            LessonStyle.Review(lesson).Select(advice => $"Advice: {source.Locate(advice.Place)}: {advice.Text}"));
+    }
+
+    private static IEnumerable<string> FindWarnings(Challenge? challenge) =>
+        challenge is null ? [] : GoalKeyWarnings.Find(challenge).Select(warning => $"Warning: {warning}");
+
+    private static async Task<Findings> CheckChallengeAsync(
         byte[] content, CancellationToken cancellationToken)
     {
         var (challenge, errors) = ChallengeReader.Read(content);
         var problems = challenge is null
             ? [.. errors.Select(error => error.ToString())]
             : await ChallengeTrial.FindProblemsAsync(challenge, new ChallengeJudge(), cancellationToken);
-        return (problems, challenge?.Solution is null ? "Valid, but it has no solution to play." : "Valid.");
+        return new(problems, challenge?.Solution is null ? "Valid, but it has no solution to play." : "Valid.", FindWarnings(challenge));
     }
 
-    private static async Task<(ImmutableArray<string> Problems, string Success)> CheckAssignmentAsync(
+    private static async Task<Findings> CheckAssignmentAsync(
         byte[] content, CancellationToken cancellationToken)
     {
         var (assignment, errors) = AssignmentReader.Read(content, GradeCommand.BuiltInSources);
         if (assignment is null)
         {
-            return ([.. errors.Select(error => error.ToString())], "");
+            return new([.. errors.Select(error => error.ToString())], "", []);
         }
 
         var unplayed = string.Join(", ", assignment.Items
             .Where(item => item is AssignmentItem.OfChallenge { Challenge.Solution: null }).Select(item => item.Id));
-        return (
+        return new(
             await AssignmentTrial.FindProblemsAsync(assignment, GradeCommand.BuiltInSources, cancellationToken),
-            unplayed.Length == 0 ? "Valid." : $"Valid, but these items have no solution to play: {unplayed}.");
+            unplayed.Length == 0 ? "Valid." : $"Valid, but these items have no solution to play: {unplayed}.",
+            assignment.Items.OfType<AssignmentItem.OfChallenge>().SelectMany(item => FindWarnings(item.Challenge)));
     }
+
+    /// <param name="Success">The line to print if there are no problems.</param>
+    /// <param name="Notes">Warnings and advice, which do not make a file invalid.</param>
+    private sealed record Findings(ImmutableArray<string> Problems, string Success, IEnumerable<string> Notes);
 }

@@ -12,6 +12,7 @@ using DynamoKv.Web.UI.Course.Devices;
 using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Course.Lectures;
 using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Course.Lessons.Editing;
 using DynamoKv.Web.UI.Experiments;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Hunting;
@@ -69,6 +70,7 @@ public static class PageServices
         services.AddScoped<BrowserDrafts>();
         services.AddScoped<RunTitles>();
         services.AddScoped<LessonFileLauncher>();
+        services.TryAddSingleton<LessonTestQueue>();
         services.AddScoped<LectureBookmark>();
         services.AddScoped<BrowserProgressStore>();
         services.AddHomework();

@@ -29,13 +29,19 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
         {
-            var latencies = new RunFacts(moment.Options.VersionMode).Add(moment.Log).Operations
-                .Where(one => one.State == OperationState.Succeeded && (Kind is null || one.Kind == Kind) && one.EnteredAt >= moment.BeganAt)
-                .Select(one => (one.AnsweredAt!.Value - one.EnteredAt).TotalMilliseconds);
-            var sample = new Sample([.. latencies]);
+            var sample = Measure(moment);
             var found = sample.Quantile(Percentile / 100);
             return CheckResult.Now(sample.Count >= AtLeast && found >= Min.TotalMilliseconds && found <= (Max?.TotalMilliseconds ?? double.MaxValue), moment);
         }
+
+        internal override string Observe(LessonMoment moment) => Measure(moment) is { Count: > 0 } sample
+            ? string.Create(CultureInfo.InvariantCulture,
+                $"The p{Percentile:0.##} latency over {FormatCount(sample.Count, "request")} is {sample.Quantile(Percentile / 100):0.#} ms.")
+            : "No such request succeeded.";
+
+        private Sample Measure(LessonMoment moment) => new([.. new RunFacts(moment.Options.VersionMode).Add(moment.Log).Operations
+            .Where(one => one.State == OperationState.Succeeded && (Kind is null || one.Kind == Kind) && one.EnteredAt >= moment.BeganAt)
+            .Select(one => (one.AnsweredAt!.Value - one.EnteredAt).TotalMilliseconds)]);
     }
 
     /// <summary>
@@ -53,16 +59,19 @@ public abstract partial record LessonCheck
         public override bool RunsAgain => true;
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment)
-        {
-            if (moment.Repeat() is not { } file)
-            {
-                return CheckResult.Not;
-            }
+        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(
+            Compare(moment) is var (predicted, measured) && measured.Trials >= AtLeast && measured.Wilson(ConfidenceZScore).Contains(predicted),
+            moment);
 
-            using var runner = ScenarioReplay.RunUntil(file, moment.Snapshot.Now);
-            var (predicted, measured) = FreshnessAssertions.CompareWithModel(runner.GatherEvidence());
-            return CheckResult.Now(measured.Trials >= AtLeast && measured.Wilson(ConfidenceZScore).Contains(predicted), moment);
+        internal override string Observe(LessonMoment moment) => Compare(moment) is (var predicted, { Trials: > 0 } measured)
+            ? string.Create(CultureInfo.InvariantCulture,
+                $"{100 * measured.Share:0.#}% of {measured.Trials:N0} reads were fresh, and the model predicts {100 * predicted:0.#}%.")
+            : "No read was measured.";
+
+        private static (double Predicted, Proportion Measured)? Compare(LessonMoment moment)
+        {
+            using var runner = moment.Repeat() is { } file ? ScenarioReplay.RunUntil(file, moment.Snapshot.Now, moment.Work) : null;
+            return runner is null ? null : FreshnessAssertions.CompareWithModel(runner.GatherEvidence());
         }
     }
 
@@ -81,16 +90,21 @@ public abstract partial record LessonCheck
         public override bool RunsAgain => true;
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment)
+        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(Replay(moment, replay => That.Look(replay).Holds), moment);
+
+        internal override string Observe(LessonMoment moment) =>
+            Replay(moment, replay => $"In the replay: {That.Observe(replay)}") ?? "The run cannot be replayed.";
+
+        private T? Replay<T>(LessonMoment moment, Func<LessonMoment, T> look)
         {
             if (moment.Repeat() is not { } file)
             {
-                return CheckResult.Not;
+                return default;
             }
 
-            using var runner = ScenarioReplay.RunUntil(SweepCells.Of(file with { Sweep = With, Repeat = 1 })[0].File, moment.Snapshot.Now);
+            using var runner = ScenarioReplay.RunUntil(SweepCells.Of(file with { Sweep = With, Repeat = 1 })[0].File, moment.Snapshot.Now, moment.Work);
             var since = moment.Since == 0 ? 0 : runner.Run.Log.Count(entry => entry.At <= moment.BeganAt);
-            return CheckResult.Now(That.Look(LessonMoment.Of(runner, since)).Holds, moment);
+            return look(LessonMoment.Of(runner, since) with { Work = moment.Work });
         }
 
         /// <inheritdoc/>

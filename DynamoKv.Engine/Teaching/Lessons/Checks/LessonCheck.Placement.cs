@@ -21,7 +21,7 @@ public abstract partial record LessonCheck
                 return CheckResult.Not;
             }
 
-            var assigned = moment.Snapshot.Nodes.Values.SelectMany(GetLiveKeys).Distinct().Where(key => moment.PrimariesOf(key).Contains(Node)).ToHashSet();
+            var assigned = GetAssignedKeys(moment).ToHashSet();
             return CheckResult.Now(assigned.SetEquals(Keys) && assigned.SetEquals(GetLiveKeys(view)), moment);
         }
 
@@ -30,6 +30,16 @@ public abstract partial record LessonCheck
 
         /// <inheritdoc/>
         public override int GetHashCode() => Node.GetHashCode();
+
+        internal override string Observe(LessonMoment moment) => moment.Snapshot.Nodes.TryGetValue(Node, out var view)
+            ? $"{Node} holds {List(GetLiveKeys(view))}. The ring assigns it {List(GetAssignedKeys(moment))}."
+            : $"{Node} is not a node in the cluster.";
+
+        private static string List(IEnumerable<Key> keys) =>
+            keys.Select(key => key.Text).Order(StringComparer.Ordinal).ToList() is [_, ..] names ? RequestDescriber.List(names) : "no keys";
+
+        private IEnumerable<Key> GetAssignedKeys(LessonMoment moment) =>
+            moment.Snapshot.Nodes.Values.SelectMany(GetLiveKeys).Distinct().Where(key => moment.PrimariesOf(key).Contains(Node));
 
         private static IEnumerable<Key> GetLiveKeys(NodeView view) =>
             view.Rows.Where(row => row.Value.HasLiveValue).Select(row => row.Key);
@@ -82,7 +92,7 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
         {
-            var loads = moment.Placement.Current.Members.ToDictionary(member => member.Id, member => (double)(moment.Snapshot.Nodes.GetValueOrDefault(member.Id)?.KeyCount ?? 0));
+            var loads = GetLoads(moment);
             var mean = loads.Values.DefaultIfEmpty(0).Average();
             if (mean == 0)
             {
@@ -94,5 +104,11 @@ public abstract partial record LessonCheck
             var hasRequiredLoad = Node is not { } node || (loads.TryGetValue(node, out var load) && load >= MinTimes * mean);
             return CheckResult.Now(hasRequiredLoad && outside >= MinOutside && outside <= (MaxOutside ?? int.MaxValue) && efficiency >= MinEfficiency && efficiency <= MaxEfficiency, moment);
         }
+
+        internal override string Observe(LessonMoment moment) => "The nodes hold these numbers of keys: "
+            + RequestDescriber.List([.. GetLoads(moment).Select(load => string.Create(CultureInfo.InvariantCulture, $"{load.Key} {load.Value:N0}"))]) + ".";
+
+        private static Dictionary<NodeId, double> GetLoads(LessonMoment moment) => moment.Placement.Current.Members
+            .ToDictionary(member => member.Id, member => (double)(moment.Snapshot.Nodes.GetValueOrDefault(member.Id)?.KeyCount ?? 0));
     }
 }

@@ -34,6 +34,9 @@ public abstract partial record LessonCheck
 
             return CheckResult.Not;
         }
+
+        internal override string Observe(LessonMoment moment) =>
+            RequestDescriber.DescribeMatches(moment, OperationKind.Put, Key, namesContexts: true);
     }
 
     public sealed record BlindPut(Key? Key) : LessonCheck
@@ -44,6 +47,9 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) => FindFirstRequest(
             moment, studentRequest => studentRequest is { Request: ClientRequest.Put { Context: null } put, Response: ClientResponse.Written } && MatchesKey(Key, put.Key));
+
+        internal override string Observe(LessonMoment moment) =>
+            RequestDescriber.DescribeMatches(moment, OperationKind.Put, Key, namesContexts: true);
     }
 
     /// <summary>Checks that a student's request got a matching response. Null fields match anything.</summary>
@@ -81,6 +87,9 @@ public abstract partial record LessonCheck
         public override CheckResult Look(LessonMoment moment) => FindFirstRequest(moment, studentRequest => studentRequest.Response is { } response
             && MatchesRequest(studentRequest) && MatchesResponse(response));
 
+        internal override string Observe(LessonMoment moment) =>
+            RequestDescriber.DescribeMatches(moment, Kind, Key, namesCoordinators: Coordinator is not null);
+
         private bool MatchesRequest(StudentRequest studentRequest) =>
             (Kind is null || studentRequest.Request.Kind == Kind) && MatchesKey(Key, studentRequest.Request.Key)
                 && (Via is null || studentRequest.Node == Via)
@@ -105,13 +114,20 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
         {
-            var since = moment.Since == 0 ? Instant.Zero : moment.Log[(int)moment.Since - 1].At;
+            var (reads, stale) = Count(moment);
+            return CheckResult.Now(reads >= AtLeast && stale >= MinStale && stale <= (MaxStale ?? int.MaxValue), moment);
+        }
+
+        internal override string Observe(LessonMoment moment) => Count(moment) is (> 0 and var reads, var stale)
+            ? $"{FormatCount(reads, "read")} succeeded, including {FormatCount(stale, "stale read")}."
+            : "No read succeeded.";
+
+        private static (int Reads, int Stale) Count(LessonMoment moment)
+        {
             var reads = new RunFacts(moment.Options.VersionMode).Add(moment.Log).Operations
                 .Where(operation => operation is { Kind: OperationKind.Get, State: OperationState.Succeeded }
-                    && operation.EnteredAt >= since).ToArray();
-            var stale = reads.Count(read => read.IsStale == true);
-            return CheckResult.Now(reads.Length >= AtLeast && stale >= MinStale
-                && stale <= (MaxStale ?? int.MaxValue), moment);
+                    && operation.EnteredAt >= moment.BeganAt).ToArray();
+            return (reads.Length, reads.Count(read => read.IsStale == true));
         }
     }
 

@@ -21,24 +21,35 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
             (IsEver ? moment.Log : moment.Entries).Where(Event.Fits).Skip(Event.Nth - 1).FirstOrDefault() is { } found ? CheckResult.At(found.Number) : CheckResult.Not;
+
+        internal override string Observe(LessonMoment moment) =>
+            (IsEver ? moment.Log : moment.Entries).Count(Event.Fits) is > 0 and var count
+                ? $"The event occurred {FormatCount(count, "time")}."
+                : "The event did not occur.";
     }
 
     /// <summary>Checks that a node crashed during the step with the given kind of data loss.</summary>
     public sealed record Crashed(NodeId? Node, CrashLoss Loss) : LessonCheck
     {
         /// <inheritdoc/>
-        public override string Words => (Node?.Value ?? "a node") + Loss switch
-        {
-            CrashLoss.Memory => " crashed and lost its memory",
-            CrashLoss.Unsynced => " lost power and the data that was not yet on disk",
-            _ => " lost its disk",
-        };
+        public override string Words => Describe(Node, Loss);
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
             moment.Entries.FirstOrDefault(entry => entry.What is WorldEvent.NodeCrashed crash && crash.Loss == Loss && (Node is null || crash.Node == Node)) is { } found
                 ? CheckResult.At(found.Number)
                 : CheckResult.Not;
+
+        internal override string Observe(LessonMoment moment) => RequestDescriber.JoinLast(
+            [.. moment.Entries.Select(entry => entry.What).OfType<WorldEvent.NodeCrashed>().Select(crash => $"{Describe(crash.Node, crash.Loss)}.")],
+            "No node crashed.");
+
+        private static string Describe(NodeId? node, CrashLoss loss) => (node?.Value ?? "a node") + loss switch
+        {
+            CrashLoss.Memory => " crashed and lost its memory",
+            CrashLoss.Unsynced => " lost power and the data that was not yet on disk",
+            _ => " lost its disk",
+        };
     }
 
     public sealed record NodeIs(NodeId Node, NodeCondition Condition) : LessonCheck
@@ -53,6 +64,10 @@ public abstract partial record LessonCheck
         public override CheckResult Look(LessonMoment moment) =>
             CheckResult.Now(moment.Snapshot.Nodes.TryGetValue(Node, out var view)
                 && view.Condition == Condition, moment);
+
+        internal override string Observe(LessonMoment moment) => moment.Snapshot.Nodes.TryGetValue(Node, out var view)
+            ? $"{Node} is {view.Condition.ToString().ToLowerInvariant()}."
+            : $"{Node} is not a node in the cluster.";
     }
 
     /// <summary>Checks that exactly these nodes hold a live version of the key. Hints do not count.</summary>
@@ -65,9 +80,14 @@ public abstract partial record LessonCheck
         public override bool IsOfPicture => true;
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(
-            moment.Snapshot.Nodes.Values.Where(view => view.Rows.TryGetValue(Key, out var held)
-                && held.HasLiveValue).Select(view => view.Id).SequenceEqual(Nodes.Order()), moment);
+        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(FindHolders(moment).SequenceEqual(Nodes.Order()), moment);
+
+        internal override string Observe(LessonMoment moment) => FindHolders(moment).ToList() is [_, ..] holders
+            ? $"{Key} is stored on {string.Join(", ", holders)}."
+            : $"No node stores {Key}.";
+
+        private IEnumerable<NodeId> FindHolders(LessonMoment moment) => moment.Snapshot.Nodes.Values
+            .Where(view => view.Rows.TryGetValue(Key, out var held) && held.HasLiveValue).Select(view => view.Id);
 
         /// <inheritdoc/>
         public bool Equals(HeldBy? other) => other is not null && Key == other.Key && Nodes.SequenceEqual(other.Nodes);
@@ -86,12 +106,14 @@ public abstract partial record LessonCheck
         public override bool IsOfPicture => true;
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment)
-        {
-            var held = moment.Snapshot.Nodes.Values.Select(view => view.Rows.GetValueOrDefault(Key, SiblingSet.Empty));
-            var merged = held.Aggregate(SiblingSet.Empty, moment.Options.VersionRules.Merge);
-            return CheckResult.Now(merged.LiveCount == Count, moment);
-        }
+        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(Merge(moment).LiveCount == Count, moment);
+
+        internal override string Observe(LessonMoment moment) => Merge(moment) is { LiveCount: > 0 } merged
+            ? $"{Key} has {FormatCount(merged.LiveCount, "live version")}: {RequestDescriber.ListValues(merged)}."
+            : $"{Key} has no value.";
+
+        private SiblingSet Merge(LessonMoment moment) => moment.Snapshot.Nodes.Values
+            .Select(view => view.Rows.GetValueOrDefault(Key, SiblingSet.Empty)).Aggregate(SiblingSet.Empty, moment.Options.VersionRules.Merge);
     }
 
     /// <summary>Checks that some node has a live version with a vector clock such as "[(A,2),(B,1)]".</summary>
@@ -104,12 +126,19 @@ public abstract partial record LessonCheck
         public override bool IsOfPicture => true;
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment)
+        public override CheckResult Look(LessonMoment moment) =>
+            CheckResult.Now(ListClocks(moment).Contains(Text.Replace(" ", "", StringComparison.Ordinal)), moment);
+
+        internal override string Observe(LessonMoment moment) => ListClocks(moment).Distinct().ToList() switch
         {
-            var held = moment.Snapshot.Nodes.Values.SelectMany(view => view.Rows.GetValueOrDefault(Key, SiblingSet.Empty).Siblings);
-            return CheckResult.Now(held.Any(version => !version.IsTombstone
-                && version.Clock.ToString() == Text.Replace(" ", "", StringComparison.Ordinal)), moment);
-        }
+            [] => $"{Key} has no value.",
+            [var only] => $"The vector clock of {Key} is {only}.",
+            var clocks => $"The vector clocks of {Key} are {RequestDescriber.List(clocks)}.",
+        };
+
+        private IEnumerable<string> ListClocks(LessonMoment moment) => moment.Snapshot.Nodes.Values
+            .SelectMany(view => view.Rows.GetValueOrDefault(Key, SiblingSet.Empty).Siblings)
+            .Where(version => !version.IsTombstone).Select(version => version.Clock.ToString());
     }
 
     /// <summary>Checks that a key's preference list consists of these nodes, in order.</summary>
@@ -121,6 +150,9 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
             CheckResult.Now(moment.PrimariesOf(Key).SequenceEqual(Nodes), moment);
+
+        internal override string Observe(LessonMoment moment) =>
+            $"The preference list of {Key} is {string.Join(", ", moment.PrimariesOf(Key))}.";
 
         /// <inheritdoc/>
         public bool Equals(Replicas? other) => other is not null && Key == other.Key
@@ -138,14 +170,20 @@ public abstract partial record LessonCheck
             ? $"all replicas of {key} are identical" : "the replicas of every key are identical";
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment)
-        {
-            var keys = Key is { } one ? [one] : moment.Snapshot.Nodes.Values.SelectMany(view => view.Rows.Keys).Distinct();
-            return CheckResult.Now(keys.All(key => AreReplicasIdentical(key, moment)), moment);
-        }
+        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(FindDifferingKey(moment) is null, moment);
 
-        private static bool AreReplicasIdentical(Key key, LessonMoment moment) =>
-            moment.PrimariesOf(key).Select(node => moment.Snapshot.Nodes[node].Rows.GetValueOrDefault(key, SiblingSet.Empty)).Distinct().Count() == 1;
+        internal override string Observe(LessonMoment moment) => FindDifferingKey(moment) is { } key
+            ? $"The replicas of {key} differ: "
+                + string.Join("; ", moment.PrimariesOf(key).Select(node => $"{node} has {RequestDescriber.ListValues(GetRow(node, key, moment))}")) + "."
+            : "The replicas are identical.";
+
+        private static SiblingSet GetRow(NodeId node, Key key, LessonMoment moment) =>
+            moment.Snapshot.Nodes[node].Rows.GetValueOrDefault(key, SiblingSet.Empty);
+
+        private Key? FindDifferingKey(LessonMoment moment) =>
+            (Key is { } one ? [one] : moment.Snapshot.Nodes.Values.SelectMany(view => view.Rows.Keys).Distinct())
+                .Where(key => moment.PrimariesOf(key).Select(node => GetRow(node, key, moment)).Distinct().Count() != 1)
+                .Cast<Key?>().FirstOrDefault();
     }
 
     /// <summary>Checks that a node holds a hint (Dynamo paper, section 4.6). Null fields match any node.</summary>
@@ -161,6 +199,10 @@ public abstract partial record LessonCheck
         public override CheckResult Look(LessonMoment moment) => CheckResult.Now(
             moment.Snapshot.Nodes.Values.Any(view => (Holder is null || view.Id == Holder)
                 && view.KeptHints.Any(kept => Target is null || kept.Target == Target)), moment);
+
+        internal override string Observe(LessonMoment moment) => RequestDescriber.JoinLast(
+            [.. moment.Snapshot.Nodes.Values.SelectMany(view => view.KeptHints.Select(kept => $"{view.Id} holds a hint for {kept.Target}.")).Distinct()],
+            "No node holds a hint.");
     }
 
     /// <summary>Checks the verdict of a scenario assertion.</summary>
@@ -182,8 +224,7 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
         {
-            var faultCount = moment.Entries.Count(entry => entry.What is WorldEvent.FaultInjected or WorldEvent.NodeCrashed or WorldEvent.NodePaused or WorldEvent.BitFlipped);
-            if (faultCount > (MaxFaults ?? int.MaxValue))
+            if (CountFaults(moment) > (MaxFaults ?? int.MaxValue))
             {
                 return CheckResult.Not;
             }
@@ -194,6 +235,13 @@ public abstract partial record LessonCheck
                 : verdict.Outcome != Outcome ? CheckResult.Not
                 : CheckResult.At(verdict.Lines.IsEmpty ? moment.Snapshot.EventNumber : verdict.Lines[^1]);
         }
+
+        internal override string Observe(LessonMoment moment) =>
+            CountFaults(moment) is var faults && faults > MaxFaults ? $"The step has {FormatCount(faults, "fault")}."
+            : moment.Judge().FirstOrDefault(one => one.Id == Assertion)?.Sentence ?? $"The scenario has no assertion with the ID '{Assertion}'.";
+
+        private static int CountFaults(LessonMoment moment) => moment.Entries
+            .Count(entry => entry.What is WorldEvent.FaultInjected or WorldEvent.NodeCrashed or WorldEvent.NodePaused or WorldEvent.BitFlipped);
 
         private CheckResult CheckCounterexample(AssertionVerdict verdict, LessonMoment moment)
         {

@@ -18,16 +18,20 @@ public abstract partial record LessonCheck
             ? "have equal roots" : $"differ in {FormatCount(count, "key")}");
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment)
-        {
-            if (moment.Options.AntiEntropy is not { } trees)
-            {
-                return CheckResult.Not;
-            }
+        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(
+            Compare(moment) is { Ranges.IsEmpty: false } found && (Keys is { } count ? found.DifferingKeys == count : found.DifferingKeys > 0), moment);
 
-            var found = ReplicaComparison.Of(moment.Snapshot, moment.Placement, Left, Right, moment.Options.Quorum.N, trees.Leaves);
-            return CheckResult.Now(!found.Ranges.IsEmpty && (Keys is { } count ? found.DifferingKeys == count : found.DifferingKeys > 0), moment);
-        }
+        internal override string Observe(LessonMoment moment) => Compare(moment) switch
+        {
+            null => "Anti-entropy is off, so the nodes have no Merkle trees.",
+            { Ranges.IsEmpty: true } => $"{Left} and {Right} share no range.",
+            { DifferingKeys: 0 } => $"The trees of {Left} and {Right} are equal.",
+            var found => $"The trees of {Left} and {Right} differ in {FormatCount(found.DifferingKeys, "key")}.",
+        };
+
+        private ReplicaComparison? Compare(LessonMoment moment) => moment.Options.AntiEntropy is { } trees
+            ? ReplicaComparison.Of(moment.Snapshot, moment.Placement, Left, Right, moment.Options.Quorum.N, trees.Leaves)
+            : null;
     }
 
     /// <summary>Checks that two nodes completed an anti-entropy exchange using fewer bytes than a full copy.</summary>
@@ -43,8 +47,16 @@ public abstract partial record LessonCheck
         public override CheckResult Look(LessonMoment moment) =>
             moment.Entries.FirstOrDefault(IsMatchingExchange) is { } found ? CheckResult.At(found.Number) : CheckResult.Not;
 
-        private bool IsMatchingExchange(LogEntry entry) => entry.What is TraceEvent.ExchangeEnded ended && ended.IsDryRun == IsDryRun
-            && ((entry.Node == Left && ended.Peer == Right) || (entry.Node == Right && ended.Peer == Left))
+        internal override string Observe(LessonMoment moment) =>
+            moment.Entries.LastOrDefault(IsBetweenNodes)?.What is TraceEvent.ExchangeEnded ended
+                ? string.Create(CultureInfo.InvariantCulture,
+                    $"The last {(ended.IsDryRun ? "dry run" : "exchange")} found differences in {ended.Counts.Differing:N0} keys, and sent {ended.Counts.Bytes:N0} bytes. A full copy takes {ended.FullCopyBytes:N0}.")
+                : $"{Left} and {Right} finished no exchange.";
+
+        private bool IsBetweenNodes(LogEntry entry) => entry.What is TraceEvent.ExchangeEnded ended
+            && ((entry.Node == Left && ended.Peer == Right) || (entry.Node == Right && ended.Peer == Left));
+
+        private bool IsMatchingExchange(LogEntry entry) => entry.What is TraceEvent.ExchangeEnded ended && ended.IsDryRun == IsDryRun && IsBetweenNodes(entry)
             && ended.Counts.Differing >= AtLeast && ended.Counts.Bytes < ended.FullCopyBytes;
     }
 
@@ -57,6 +69,9 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
             CheckResult.Now(moment.Snapshot.Nodes.Values.Any(view => view.Buffered.ContainsKey(Key)), moment);
+
+        internal override string Observe(LessonMoment moment) =>
+            $"{(Look(moment).Holds ? "A" : "No")} node has a version of {Key} that is only in memory.";
     }
 
     /// <summary>
@@ -71,11 +86,24 @@ public abstract partial record LessonCheck
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment)
         {
-            LogEntry[] membershipEvents = [.. moment.Log.Where(entry => entry.What is TraceEvent.OfMembership)];
-            var up = moment.Snapshot.Nodes.Values.Where(view => view.Condition is NodeCondition.Up or NodeCondition.Paused);
-            HashSet<NodeId>[] views = [.. up.Select(view => new NodeMemory(view.Id).Apply(membershipEvents)).Select(memory => memory.Members.Union(memory.Next).ToHashSet())];
+            var views = GetViews(moment);
             var areEqual = views.All(view => view.SetEquals(views[0]));
             return CheckResult.Now(areEqual == AreEqual && (Member is not { } member || !AreEqual || views.All(view => view.Contains(member))), moment);
+        }
+
+        internal override string Observe(LessonMoment moment) =>
+            GetViews(moment).Select(view => string.Join(", ", view.Order())).Distinct().ToList() switch
+            {
+                [] => "No node is running.",
+                [var only] => $"All nodes know the members {only}.",
+                var views => $"The nodes have different lists of members: {string.Join("; ", views)}.",
+            };
+
+        private static HashSet<NodeId>[] GetViews(LessonMoment moment)
+        {
+            LogEntry[] membershipEvents = [.. moment.Log.Where(entry => entry.What is TraceEvent.OfMembership)];
+            var up = moment.Snapshot.Nodes.Values.Where(view => view.Condition is NodeCondition.Up or NodeCondition.Paused);
+            return [.. up.Select(view => new NodeMemory(view.Id).Apply(membershipEvents)).Select(memory => memory.Members.Union(memory.Next).ToHashSet())];
         }
     }
 
@@ -85,10 +113,11 @@ public abstract partial record LessonCheck
         public override string Words => $"{Node} reports the status of {Peer} as {Status.ToString().ToLowerInvariant()}";
 
         /// <inheritdoc/>
-        public override CheckResult Look(LessonMoment moment)
-        {
-            var membershipEvents = moment.Log.Where(entry => entry.What is TraceEvent.OfMembership or WorldEvent.NodeCrashed);
-            return CheckResult.Now(new NodeMemory(Node).Apply(membershipEvents).OpinionOf(Peer).Status == Status, moment);
-        }
+        public override CheckResult Look(LessonMoment moment) => CheckResult.Now(GetStatus(moment) == Status, moment);
+
+        internal override string Observe(LessonMoment moment) => $"{(this with { Status = GetStatus(moment) }).Words}.";
+
+        private PeerStatus GetStatus(LessonMoment moment) => new NodeMemory(Node)
+            .Apply(moment.Log.Where(entry => entry.What is TraceEvent.OfMembership or WorldEvent.NodeCrashed)).OpinionOf(Peer).Status;
     }
 }

@@ -41,6 +41,9 @@ public abstract partial record LessonCheck
 
     public abstract CheckResult Look(LessonMoment moment);
 
+    /// <summary>Says in whole sentences what the check sees, whether it passes or not.</summary>
+    internal virtual string Observe(LessonMoment moment) => Look(moment).Holds ? "The check passes." : "The check fails.";
+
     /// <summary>
     /// Returns the number of the last log entry that satisfies the check, or 0 if no single entry does.
     /// <see cref="Look"/> returns the first such entry.
@@ -54,6 +57,15 @@ public abstract partial record LessonCheck
         }
 
         return last;
+    }
+
+    private static string ObserveEach(IEnumerable<LessonCheck> checks, LessonMoment moment) =>
+        string.Join(' ', checks.Select(check => check.Observe(moment)).Distinct());
+
+    private CheckResult LookIfNotCanceled(LessonMoment moment)
+    {
+        moment.Work?.ThrowIfCanceled();
+        return Look(moment);
     }
 
     /// <summary>Passes if all nested checks pass, citing the latest log entry that any of them cites.</summary>
@@ -71,7 +83,7 @@ public abstract partial record LessonCheck
             var evidence = 0L;
             foreach (var check in Of)
             {
-                if (check.Look(moment) is not { Holds: true } found)
+                if (check.LookIfNotCanceled(moment) is not { Holds: true } found)
                 {
                     return CheckResult.Not;
                 }
@@ -84,6 +96,9 @@ public abstract partial record LessonCheck
 
         /// <inheritdoc/>
         public override long LastEvidence(LessonMoment moment) => Of.Select(check => check.LastEvidence(moment)).DefaultIfEmpty().Max();
+
+        internal override string Observe(LessonMoment moment) =>
+            ObserveEach(Of.Where(check => !check.LookIfNotCanceled(moment).Holds).ToList() is [_, ..] failed ? failed : Of, moment);
     }
 
     public sealed record Any(ImmutableArray<LessonCheck> Of) : LessonCheck
@@ -96,7 +111,10 @@ public abstract partial record LessonCheck
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) =>
-            Of.Select(check => check.Look(moment)).FirstOrDefault(found => found.Holds);
+            Of.Select(check => check.LookIfNotCanceled(moment)).FirstOrDefault(found => found.Holds);
+
+        internal override string Observe(LessonMoment moment) =>
+            ObserveEach(Of.Where(check => check.LookIfNotCanceled(moment).Holds).ToList() is [_, ..] passed ? passed : Of, moment);
     }
 
     public sealed record Not(LessonCheck Of) : LessonCheck
@@ -109,6 +127,8 @@ public abstract partial record LessonCheck
 
         /// <inheritdoc/>
         public override CheckResult Look(LessonMoment moment) => CheckResult.Now(!Of.Look(moment).Holds, moment);
+
+        internal override string Observe(LessonMoment moment) => Of.Observe(moment);
     }
 
     public sealed record InOrder(ImmutableArray<LessonCheck> Of) : LessonCheck
@@ -125,7 +145,7 @@ public abstract partial record LessonCheck
             var last = CheckResult.Not;
             foreach (var check in Of)
             {
-                last = check.Look(moment.After(last.Evidence));
+                last = check.LookIfNotCanceled(moment.After(last.Evidence));
                 if (!last.Holds)
                 {
                     return CheckResult.Not;
@@ -133,6 +153,22 @@ public abstract partial record LessonCheck
             }
 
             return last;
+        }
+
+        internal override string Observe(LessonMoment moment)
+        {
+            var after = moment;
+            foreach (var (index, check) in Of.Index())
+            {
+                if (check.LookIfNotCanceled(after) is not { Holds: true } found)
+                {
+                    return index == 0 ? check.Observe(after) : $"After {Of[index - 1].NestedDescription}: {check.Observe(after)}";
+                }
+
+                after = moment.After(found.Evidence);
+            }
+
+            return ObserveEach(Of, moment);
         }
     }
 }

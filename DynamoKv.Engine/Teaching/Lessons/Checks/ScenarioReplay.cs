@@ -10,11 +10,19 @@ internal static class ScenarioReplay
     /// Runs a scenario up to the given time. Manual actions are replayed by time, because step numbers change with the
     /// settings.
     /// </summary>
-    public static ScenarioRunner RunUntil(ScenarioFile file, Instant until)
+    public static ScenarioRunner RunUntil(ScenarioFile file, Instant until, LessonWorkLimit? work = null)
     {
         var timed = file with { ManualActions = [.. file.ManualActions.Select(line => line with { AfterStep = null })] };
         var runner = new ScenarioRunner(timed, timed.Seed, new MemoryStoreFactory());
-        runner.Run.RunUntil(until);
-        return runner;
+        try
+        {
+            LessonWorkLimit.RunUntil(runner.Run, until, work);
+            return runner;
+        }
+        catch (OperationCanceledException)
+        {
+            runner.Dispose();
+            throw;
+        }
     }
 }

@@ -10,6 +10,8 @@ namespace DynamoKv.Engine.Lessons.Grammar;
 /// <summary>Defines the syntax of the checks in a lesson file.</summary>
 internal static class CheckGrammar
 {
+    public const string TitlePrefix = "checks: ";
+
     private const int MaxReads = 100_000;
 
     private static readonly ListCodec<LessonCheck> CheckList = new(new DeferredCodec<LessonCheck>("a check", () => Check!));
@@ -142,7 +144,7 @@ internal static class CheckGrammar
 
     internal static TaggedUnionCase<LessonCheck> DefineCheck<T>(string name, string summary, T empty, Func<MappingFieldFactory<T>, MappingField<T>[]> createFields)
         where T : LessonCheck =>
-        TaggedUnionCase<LessonCheck>.ForSubtype(name, new MappingCodec<T>($"checks: {name}", summary, empty, createFields(new MappingFieldFactory<T>(empty))));
+        TaggedUnionCase<LessonCheck>.ForSubtype(name, new MappingCodec<T>(TitlePrefix + name, summary, empty, createFields(new MappingFieldFactory<T>(empty))));
 
     private static MappingField<T> NestedChecksField<T>(MappingFieldFactory<T> fields, Func<T, ImmutableArray<LessonCheck>> get, Func<T, ImmutableArray<LessonCheck>, T> set) =>
         fields.Define("of", "Checks to combine.", CheckList, get, set, isRequired: true);

@@ -33,7 +33,7 @@ internal static class LessonGrammar
         LessonFields.Define("fast_track", "Whether the lesson is included in the short course.", ScalarCodecs.Boolean,
             x => x.IsFastTrack, (x, v) => x with { IsFastTrack = v }),
         LessonFields.Define("lecture",
-            "Whether the steps are slides, with pictures at full width. A lecture needs no tasks.",
+            "Whether the steps are slides, with pictures at full width.",
             ScalarCodecs.Boolean, x => x.IsLecture, (x, v) => x with { IsLecture = v }),
         LessonFields.Define("scenario", "Scenario that the lesson runs. Write it inline, or name a scenario in the library.",
             new LessonScenarioCodec(), x => new LessonScenarioSource(x.ScenarioName, x.Scenario),
@@ -72,13 +72,7 @@ internal static class LessonGrammar
         : null;
 
     private static string? ValidateSteps(Lesson lesson) =>
-        lesson.Steps is not ([LessonStep.Hook, .., LessonStep.Sandbox]
-            or [LessonStep.Hook, .., LessonStep.Sandbox, LessonStep.Recap])
-            ? "The first step must have 'kind: hook', and the last step must have 'kind: sandbox'. Only a 'recap' step may follow the sandbox."
-        : lesson.Steps.SkipLast(1).Any(step => step is LessonStep.Recap) ? "A 'recap' step must be the last step."
-        : !lesson.Steps.Any(step => step is LessonStep.Bet) ? "A lesson needs at least one prediction. Add a step with 'kind: bet'."
-        : !lesson.Steps.Any(step => step is LessonStep.Do) ? "A lesson needs at least one task. Add a step with 'kind: do'."
-        : !lesson.Steps.Any(step => step is LessonStep.Point) ? "A lesson needs at least one step that explains an idea from the Dynamo paper. Add a step with 'kind: point'."
+        lesson.Steps.IsEmpty ? "A lesson needs at least one step."
         : lesson.Steps.Any(step => step.OpensChapter) ? "Only a lecture can have a 'chapter'. Add 'lecture: true'."
         : null;
 }

@@ -84,10 +84,9 @@ internal static class StepGrammar
                     x => x.Check, (x, v) => x with { Check = v }, isRequired: true),
                 fields.Define("says", "Feedback shown when the student completes the task.", ScalarCodecs.Text, x => x.Says, (x, v) => x with { Says = v }),
                 fields.Define("otherwise", "Feedback shown when the check fails and none of the `mistakes` applies.", ScalarCodecs.Text,
-                    x => x.Otherwise, (x, v) => x with { Otherwise = v }, isRequired: true),
+                    x => x.Otherwise, (x, v) => x with { Otherwise = v }),
                 fields.Define("mistakes", "Common mistakes. The student sees the feedback for the first one that applies. Mistakes in the student's latest request take priority.",
-                    new ListCodec<LessonMistake>(CreateMistakeCodec()), x => x.Mistakes, (x, v) => x with { Mistakes = v },
-                    isRequired: true),
+                    new ListCodec<LessonMistake>(CreateMistakeCodec()), x => x.Mistakes, (x, v) => x with { Mistakes = v }),
                 fields.Define("good", "Actions that solve the task.", ActionList, x => x.Good, (x, v) => x with { Good = v }, isRequired: true),
             ],
             ValidateTask),
@@ -95,7 +94,7 @@ internal static class StepGrammar
             fields =>
             [
                 fields.Define("paper", "Sections of the Dynamo paper that the step explains.",
-                    SharedLessonCodecs.PaperSections, x => x.Paper, (x, v) => x with { Paper = v }, isRequired: true),
+                    SharedLessonCodecs.PaperSections, x => x.Paper, (x, v) => x with { Paper = v }),
                 fields.Define("experiment", "Scenario in the library that the step links to as an experiment.",
                     SharedLessonCodecs.Name, x => x.Experiment, (x, v) => x with { Experiment = v }),
             ]),
@@ -124,14 +123,14 @@ internal static class StepGrammar
                 fields.Define("title", "Step title.", ScalarCodecs.Text,
                     x => x.Title, (x, v) => (T)(x with { Title = v }), isRequired: true),
                 fields.Define("text", "Step text. Supports paragraphs, `code` and *emphasis*.",
-                    ScalarCodecs.Text, x => x.Text, (x, v) => (T)(x with { Text = v }), isRequired: true),
+                    ScalarCodecs.Text, x => x.Text, (x, v) => (T)(x with { Text = v })),
                 fields.Define("views", "Views to open in this step.", SharedLessonCodecs.Views,
                     x => x.Views, (x, v) => (T)(x with { Views = v })),
                 fields.Define("shows", "Key, nodes and plot that the views show in this step.", CreateFocusCodec(),
                     x => x.Shows, (x, v) => (T)(x with { Shows = v })),
                 fields.DefineOptional("speed", "Playback speed for this step. Overrides the lesson's `speed`.", ScalarCodecs.Number,
                     x => x.Speed, (x, v) => (T)(x with { Speed = v })),
-                fields.Define("needs", "Check that must pass when the step starts. *Test lesson* verifies it.",
+                fields.Define("needs", "Check that must pass when the step starts. The lesson's test verifies it.",
                     CheckGrammar.DeferredCheck,
                     x => x.Needs, (x, v) => (T)(x with { Needs = v })),
                 fields.Define("picture", "What the picture must show when the run has stopped.", CreatePictureCodec(),
@@ -159,7 +158,7 @@ internal static class StepGrammar
         OptionFields.Define("right", "Whether this answer is correct.", ScalarCodecs.Boolean,
             x => x.IsRight, (x, v) => x with { IsRight = v }),
         OptionFields.Define("says", "Feedback for this answer.", ScalarCodecs.Text,
-            x => x.Says, (x, v) => x with { Says = v }, isRequired: true));
+            x => x.Says, (x, v) => x with { Says = v }));
 
     private static MappingCodec<StepFocus> CreateFocusCodec() => new(
         "steps: shows", "Key, nodes and plot that the views show in this step.", FocusFields.Defaults,
@@ -225,11 +224,8 @@ internal static class StepGrammar
         : prediction is not ({ FigurePositions.IsEmpty: true } or { Figure: not null, FigurePositions.Length: 2 })
             ? "A prediction with 'positions' needs a 'figure' and exactly two positions."
         : prediction.Options.Count(option => option.IsRight) != 1 ? "Exactly one option of a prediction must have 'right: true'."
-        : prediction.Options.FirstOrDefault(option => string.IsNullOrWhiteSpace(option.Says)) is { } unexplained ? $"The option '{unexplained.Text}' has no explanation. Add one in 'says'."
         : null;
 
     private static string? ValidateTask(LessonStep.Do task) =>
-        task.Mistakes.IsEmpty ? "A task must list at least one common mistake in 'mistakes'."
-        : task.Good.IsEmpty ? "A task must list the actions that solve it in 'good'."
-        : null;
+        task.Good.IsEmpty ? "A task must list the actions that solve it in 'good'." : null;
 }

@@ -71,7 +71,7 @@ public sealed class AssignmentReaderTests
         var problems = await AssignmentTrial.FindProblemsAsync(
             assignment, Sources, TestContext.Current.CancellationToken);
 
-        Assert.StartsWith("sample: save: ", Assert.Single(problems), StringComparison.Ordinal);
+        Assert.StartsWith("sample: save: Expected: After 'good'", problems[0], StringComparison.Ordinal);
     }
 
     [Theory]

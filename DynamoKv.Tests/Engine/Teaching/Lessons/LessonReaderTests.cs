@@ -19,7 +19,6 @@ public sealed class LessonReaderTests
     [InlineData("    id: butter\n", "    id: butter\n    speed: 0\n", "'speed'", "greater than 0", "100")]
     [InlineData("right: true, ", "", "Exactly one option", "'right: true'")]
     [InlineData("    id: butter", "    id: copies", "More than one step", "'copies'")]
-    [InlineData("steps:\n", "steps:\n  - { kind: sandbox, id: zero, title: x, text: x }\n", "first step", "hook", "last step", "sandbox")]
     public void Rejects_an_invalid_lesson_with_the_location_and_reason(string original, string replacement, params string[] parts)
     {
         Assert.Contains(original, ValidLessonText, StringComparison.Ordinal);

@@ -1,6 +1,7 @@
 // Checks that every lesson can be completed and that each listed mistake gets its explanation.
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
+using DynamoKv.Engine.Lessons.Authoring;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Scenarios;
 
@@ -44,11 +45,14 @@ public sealed class LessonTrialTests
     }
 
     [Theory]
-    [InlineData("key: \"cart:yuo\", node: C, with: B", "save: The 'shows' field", "key cart:yuo,", "no node holds")]
-    [InlineData("key: \"cart:you\", node: C, with: X", "save: The 'shows' field", " X,", "not a node")]
-    [InlineData("key: \"cart:you\", node: C, with: E", "save: The 'shows' field", " E,", "does not mention")]
-    [InlineData("asks: \"cart:yuo\"", "save: The 'shows' field", " cart:yuo,", "does not mention")]
-    public void Reports_a_view_that_does_not_match_the_step_text(string wrong, params string[] parts)
+    [MemberData(nameof(LessonNames))]
+    public void Each_lesson_follows_every_rule_of_style(string name) =>
+        ProblemAssert.None(LessonStyle.Review(LessonFiles.Load(name)).Select(advice => $"{name}.yaml: {advice}"));
+
+    [Theory]
+    [InlineData("key: \"cart:yuo\", node: C, with: B", "save:", "key cart:yuo,", "No node holds")]
+    [InlineData("key: \"cart:you\", node: C, with: X", "save:", " X,", "A, B, C, D, E")]
+    public void Reports_a_view_that_does_not_match_the_run(string wrong, params string[] parts)
     {
         var text = SampleLesson.Text.Replace("key: \"cart:you\", node: C, with: B", wrong, StringComparison.Ordinal);
 

@@ -17,8 +17,6 @@ public sealed class StepGrammarTests
     [InlineData("id: paper", "id: paper\n    picture_then: { hides: [x] }", "steps[3]", "'picture_then'")]
     [InlineData("hides: [bread]", "hide: [bread]", "'hide'", "Did you mean 'hides'?")]
     [InlineData("means:", "mean:", "'mean'", "Did you mean 'means'?")]
-    [InlineData("  - kind: point", "  - { kind: recap, id: x, title: x, text: x, terms: [] }\n  - kind: point",
-        "'recap'", "last")]
     public void Rejects_a_misused_field(string original, string replacement, params string[] parts) =>
         MessageAssert.ContainsInOrder(string.Join('\n', Edit(original, replacement).Problems), parts);
 

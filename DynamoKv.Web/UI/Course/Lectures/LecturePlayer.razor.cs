@@ -44,6 +44,10 @@ public sealed partial class LecturePlayer
 
     [Inject] private PageRunTracker Runs { get; set; } = null!;
 
+    [Inject] private LessonFileLauncher Launcher { get; set; } = null!;
+
+    private string ExitUrl => (Lecture.IsFromFile ? Launcher.EditorUrl : null) ?? ClassAddress.TeachPath;
+
     private bool IsOpen => _shownPicture is not null && _player.Run.IsOpen && _player.UnavailableReason is null;
 
     private SlideStage Stage => _stage.Get(_player.Stage, _player.Stage.ToSlideStage);

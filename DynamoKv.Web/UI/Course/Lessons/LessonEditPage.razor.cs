@@ -1,29 +1,30 @@
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Engine.Lessons.Acts;
-using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Engine.Lessons.Authoring;
 using DynamoKv.Engine.Scenarios.Shapes;
+using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms;
+using DynamoKv.Web.UI.Course.Lessons.Editing;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Shared.Preferences;
 
 namespace DynamoKv.Web.UI.Course.Lessons;
 
 /// <summary>
-/// Edits a lesson with live validation, a preview and a trial run. Drafts are stored in the browser, and saved lessons
-/// on the server.
+/// Edits a lesson beside its player, and tests it after each change. Drafts are stored in the browser, and saved
+/// lessons on the server.
 /// </summary>
-public sealed partial class LessonEditPage
+public sealed partial class LessonEditPage : IDisposable
 {
     internal const string DraftStorageKeyPrefix = "dynamokv-own-lesson";
 
     private TextEditor? _editor;
-    private string _text = string.Empty;
+    private LessonDraft _draft = null!;
     private int _revision;
-    private LessonReading _parseResult = new(null, []);
-    private LessonProgress _progress = LessonProgress.Begin;
-    private IReadOnlyList<string>? _trialProblems;
-    private bool _isTrialRunning;
+    private int _caretLine = 1;
+    private int _step;
+    private bool _showsAnswer;
+    private bool _showsSnippets;
     private bool _hasDraft;
     private bool _isDraftLoaded;
     private LessonEntry? _savedLesson;
@@ -33,7 +34,10 @@ public sealed partial class LessonEditPage
     private readonly HashSet<string> _knownTexts = new(StringComparer.Ordinal);
     private LessonEntry? _conflict;
 
-    /// <summary>The ID of the lesson to start from, or null for the first lesson.</summary>
+    private bool _asksAboutProblems;
+    private bool _acceptsProblems;
+
+    /// <summary>The ID of the lesson to start from, or null for a new lesson.</summary>
     [SupplyParameterFromQuery(Name = "from")]
     public string? From { get; set; }
 
@@ -49,34 +53,54 @@ public sealed partial class LessonEditPage
     [Inject]
     private LessonAccess Access { get; set; } = null!;
 
+    [Inject]
+    private LessonTestQueue Tests { get; set; } = null!;
+
+    [Inject]
+    private HostingMode Hosting { get; set; } = null!;
+
     /// <summary>The storage key for the current draft. A separate draft is kept for each source lesson.</summary>
     private string DraftStorageKey => From is null ? DraftStorageKeyPrefix : $"{DraftStorageKeyPrefix}-{From}";
 
-    private Lesson? Lesson => _parseResult.Lesson;
+    /// <summary>The storage key for the version that this draft last saved, which a later visit may replace.</summary>
+    private string SavedStorageKey => $"{DraftStorageKey}:saved";
 
-    private bool IsValid => Lesson is not null && _trialProblems is null or { Count: 0 };
+    private string TemplateText => (From is null ? null : Library.Find(From))?.Text ?? LessonSnippets.FirstLesson;
+
+    private Lesson? Lesson => _draft.Lesson;
+
+    private bool HasProblems => !_draft.Problems.IsEmpty;
+
+    private bool CanPlay => Lesson is not null && _draft.Result is not { IsPlayable: false };
+
+    private ScenarioProblem[] MarkedLines => [.. _draft.Problems.Select(problem => new ScenarioProblem(problem.At, problem.Path, problem.Text))];
 
     private string? SaveDisabledReason => !Library.CanSave ? LessonText.SaveNeedsServer : Lesson is null ? LessonText.TestDisabledReason : Access.GetChangeDenialReason();
 
-    private string StatusText => _isTrialRunning ? LessonText.Testing
-        : _trialProblems is [var first, ..] ? first
-        : _trialProblems is not null ? LessonText.TestPassed
-        : Lesson is { } valid ? TextTemplate.Format(LessonText.EditValid, valid.Steps.Length)
-        : _parseResult.Problems is [var problem, ..] ? TextTemplate.Format(LessonText.EditProblem, _parseResult.Problems.Length, problem.At.Line, problem.Reason)
-        : string.Empty;
+    private string StatusText => _draft switch
+    {
+        { IsTesting: true } => LessonEditorText.Testing,
+        { Problems.Length: 1 } => LessonEditorText.OneProblem,
+        { Problems.Length: > 1 and var count } => TextTemplate.Format(LessonEditorText.Problems, count),
+        { Result: null } => LessonEditorText.Untested,
+        _ => LessonEditorText.Passed,
+    };
 
-    /// <summary>The previewed lesson, parsed from the most recent valid text.</summary>
-    private Lesson? PreviewLesson { get; set; }
+    private string? StatusDetail => _draft.Result is { IsPlayable: false } ? LessonEditorText.LaterStepsUntested
+        : Hosting.HasServer ? LessonEditorText.TestedAutomatically
+        : null;
 
-    private LessonStep PreviewStep => _progress.StepOf(PreviewLesson!);
-
-    private ImmutableArray<LessonAct> PreviewActions =>
-        PreviewStep is LessonStep.Hook hook ? hook.Play : PreviewStep.Path;
+    /// <inheritdoc/>
+    public void Dispose() => _draft.Dispose();
 
     /// <inheritdoc/>
     protected override void OnInitialized()
     {
-        ReplaceText(TemplateText);
+        _draft = new LessonDraft(Library, Tests, testsEveryChange: Hosting.HasServer, onTested: () =>
+        {
+            MoveToLine(_caretLine);
+            StateHasChanged();
+        });
         if (From is not null && Library.Find(From) is { } opened)
         {
             _knownTexts.Add(opened.Text);
@@ -91,23 +115,24 @@ public sealed partial class LessonEditPage
             return;
         }
 
+        if (await Storage.ReadAsync(SavedStorageKey) is { } saved)
+        {
+            _knownTexts.Add(saved);
+        }
+
         if (await Storage.ReadAsync(DraftStorageKey) is { Length: > 0 } draft && draft != TemplateText)
         {
             _hasDraft = true;
             _knownTexts.Add(draft); // The draft may be the version that was saved before a reload.
-            ReplaceText(draft);
+            UpdateText(draft);
+        }
+        else
+        {
+            UpdateText(TemplateText);
         }
 
         _isDraftLoaded = true; // The editor opens only now, because it may restore even newer text.
         StateHasChanged();
-    }
-
-    private string TemplateText => ((From is null ? null : Library.Find(From)) ?? (Library.All is [var first, ..] ? first : null))?.Text ?? string.Empty;
-
-    private void ReplaceText(string text)
-    {
-        _revision++;
-        UpdateText(text);
     }
 
     private async Task SaveDraftAsync(string text)
@@ -117,38 +142,44 @@ public sealed partial class LessonEditPage
         await Storage.WriteAsync(DraftStorageKey, _hasDraft ? text : string.Empty);
     }
 
-    private Task DiscardDraftAsync()
+    private async Task DiscardDraftAsync()
     {
-        _revision++;
-        return SaveDraftAsync(TemplateText);
+        (_revision, _caretLine) = (_revision + 1, 1);
+        await SaveDraftAsync(TemplateText);
+
+        // A new lesson starts with the same ID as the previous one, which it must not replace silently.
+        _knownTexts.RemoveWhere(text => text != TemplateText);
+        await Storage.WriteAsync(SavedStorageKey, string.Empty);
     }
 
     private void UpdateText(string text)
     {
-        _text = text;
-        (_trialProblems, _saveError, _conflict) = (null, null, null);
-        _parseResult = Library.Parse(text);
-        if (Lesson is { } lesson)
-        {
-            // The edit may have removed the previewed step or the chosen answer.
-            (PreviewLesson, _progress) = (lesson, LessonProgress.Begin with { Step = _progress.Step });
-            GoToStep(lesson, _progress.Step);
-        }
+        (_saveError, _conflict, _asksAboutProblems, _acceptsProblems) = (null, null, false, false);
+        _draft.Update(text);
+        MoveToLine(_caretLine);
     }
 
-    private void ShowInputError(ScenarioProblem problem) => (_trialProblems, _parseResult) = (null, new LessonReading(null, [problem]));
+    private void MoveToLine(int line) => (_caretLine, _step) = (line, _draft.FindStep(line) ?? _step);
 
-    /// <summary>Goes to a step in the preview without requiring earlier steps to be completed.</summary>
-    private void GoToStep(Lesson lesson, int step)
+    private Task GoToAsync(LessonFinding finding)
     {
-        var shown = Math.Clamp(step, 0, lesson.Steps.Length - 1);
-        _progress = _progress with { Step = shown, Reached = Math.Max(shown, lesson.Steps.Length - 1) };
+        MoveToLine(finding.At.Line);
+        (_showsAnswer, _showsSnippets) = (finding.Expected is null ? _showsAnswer : finding.IsAfterAnswer, false);
+        return _editor?.MoveCaretAsync(finding.At.Line, finding.At.Column) ?? Task.CompletedTask;
     }
 
-    private static string FormatStep(Lesson lesson, int step) =>
-        TextTemplate.Format(CourseText.StepOption, step + 1, lesson.Steps.ElementAtOrDefault(step)?.Title);
+    private async Task PlayAsync()
+    {
+        // The player has no limit on its work, so it waits for a test in progress.
+        if ((_draft.IsTesting && await _draft.TestAsync() is null) || !CanPlay || _editor is null)
+        {
+            return;
+        }
 
-    private Task GoToProblemAsync(ScenarioProblem problem) => _editor?.MoveCaretAsync(problem.At.Line, problem.At.Column) ?? Task.CompletedTask;
+        await _editor.RememberPlaceAsync();
+        var url = From is null ? "lessons/edit" : $"lessons/edit?from={Uri.EscapeDataString(From)}";
+        await Launcher.PlayAsync(_draft.Text, url, _draft.FindStep(_caretLine));
+    }
 
     private Task DownloadAsync() => _editor?.DownloadAsync($"{Lesson?.Id ?? "lesson"}.yaml") ?? Task.CompletedTask;
 
@@ -158,11 +189,20 @@ public sealed partial class LessonEditPage
         return SaveAsync();
     }
 
+    private Task SaveAnywayAsync()
+    {
+        _acceptsProblems = true;
+        return SaveAsync();
+    }
+
     private async Task SaveAsync()
     {
+        var result = await _draft.TestAsync();
         await Access.RefreshAsync();
-        (_saveError, _conflict) = (SaveDisabledReason, null);
-        if (_saveError is not null)
+        _conflict = null;
+        _saveError = SaveDisabledReason ?? (result is null || !ReferenceEquals(result, _draft.Result) ? LessonEditorText.ChangedDuringTest : null);
+        _asksAboutProblems = _saveError is null && HasProblems && !_acceptsProblems;
+        if (_saveError is not null || _asksAboutProblems)
         {
             return;
         }
@@ -176,32 +216,14 @@ public sealed partial class LessonEditPage
 
         try
         {
-            _savedLesson = Library.Save(_text, replacedId: existing?.Id);
+            _savedLesson = Library.Save(_draft.Text, replacedId: existing?.Id);
             _knownTexts.Add(_savedLesson.Text);
-            await SaveDraftAsync(_text); // Drops a draft that now equals its source, so it cannot hide a later version.
+            await Storage.WriteAsync(SavedStorageKey, _savedLesson.Text);
+            await SaveDraftAsync(_draft.Text); // Drops a draft that now equals its source, so it cannot hide a later version.
         }
         catch (Exception exception) when (exception is SaveRejectedException or IOException or UnauthorizedAccessException)
         {
             _saveError = exception.Message;
-        }
-    }
-
-    private async Task RunTrialAsync()
-    {
-        if (Lesson is not { } lesson || _isTrialRunning)
-        {
-            return;
-        }
-
-        _isTrialRunning = true;
-        try
-        {
-            var problems = await Task.Run(() => LessonTrial.Problems(lesson));
-            _trialProblems = lesson == Lesson ? problems : null; // Discards the result if the text has changed.
-        }
-        finally
-        {
-            _isTrialRunning = false;
         }
     }
 }

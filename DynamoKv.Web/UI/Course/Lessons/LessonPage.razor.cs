@@ -31,6 +31,12 @@ public sealed partial class LessonPage : IAsyncDisposable
     /// <summary>Receives the student's work instead of the browser's storage if the lesson is graded.</summary>
     [Parameter] public ILessonRecorder? Recorder { get; set; }
 
+    /// <summary>The index of the step at which an author starts, or null to resume the saved progress.</summary>
+    [Parameter] public int? StartStep { get; set; }
+
+    /// <summary>The address of the editor that the lesson came from, if any.</summary>
+    [Parameter] public string? EditorUrl { get; set; }
+
     /// <summary>The run that the URL's event number refers to.</summary>
     [SupplyParameterFromQuery(Name = "run")] public string? RunName { get; set; }
 
@@ -48,7 +54,6 @@ public sealed partial class LessonPage : IAsyncDisposable
     private ViewArrangement Views => _player.Views;
     private LessonState Current => _player.Lesson;
     private LessonNavigator Navigator => _player.Navigator;
-    private LessonPlayback Playback => _player.Playback;
     private string StorageKey => Recorder?.StorageName ?? SavedLessonState.GetStorageKey(Given is null ? Id : "file:" + Id);
 
     private string PresentUrl =>
@@ -141,7 +146,9 @@ public sealed partial class LessonPage : IAsyncDisposable
         }
 
         var id = _restoringId = Id;
-        var text = await Storage.ReadAsync(StorageKey);
+        var text = StartStep is { } start
+            ? (SavedLessonState.None with { Progress = LessonProgress.Begin with { Step = start, Reached = start } }).Serialize()
+            : await Storage.ReadAsync(StorageKey);
         text = Recorder is null ? text : SavedLessonState.Parse(text).WithGraded(Recorder.GetProgress(), Current.Lesson);
         _restoringId = _restoringId == id ? null : _restoringId;
         if (id != Id || Workspace.Url.HasLeftPage || Workspace.Tasks.PageClosedToken.IsCancellationRequested)
@@ -151,7 +158,7 @@ public sealed partial class LessonPage : IAsyncDisposable
 
         var (saved, runName, query) = (SavedLessonState.Parse(text, Current.Lesson), RunName, _query);
         Current.Restore(saved);
-        Navigator.Resume(saved, isNew: Recorder is null ? text is null : Current.Step is LessonStep.Hook);
+        Navigator.Resume(saved, isNew: Recorder is null && StartStep is null ? text is null : Current.Step is LessonStep.Hook);
         // The views and selection in a link to another run may belong to another step.
         if (_player.Opener.Error is null && (runName is null || runName == saved.Run))
         {

@@ -11,7 +11,9 @@ internal sealed class LessonReferenceRun(Lesson lesson) : IDisposable
 {
     /// <summary>The state at the start of each step played so far, followed by the current state.</summary>
     private readonly List<(PlaybackPosition Position, (int All, int Planned) Actions)> _boundaries = [];
-    private bool _hasStudentMoves;
+
+    /// <summary>True if the run contains a student's moves, or part of a step whose action was rejected.</summary>
+    private bool _isOffScript;
 
     public Lesson Lesson => lesson;
 
@@ -25,7 +27,7 @@ internal sealed class LessonReferenceRun(Lesson lesson) : IDisposable
     /// <summary>Plays a student's moves from the start of their task. Returns false if they no longer fit.</summary>
     public bool TryRepeat(LessonStepAnswer.Moves moves)
     {
-        _hasStudentMoves = true;
+        _isOffScript = true;
         string? problem = null;
         return (UserFacingErrors.Capture(() => problem = LessonTaskReplay.Repeat(Player.Run, moves)) ?? problem) is null;
     }
@@ -33,9 +35,9 @@ internal sealed class LessonReferenceRun(Lesson lesson) : IDisposable
     /// <summary>Moves the player to the start of a step, which is also the end of the previous step.</summary>
     public void MoveTo(int step)
     {
-        if (_hasStudentMoves || (step < _boundaries.Count && _boundaries[step] != _boundaries[^1]))
+        if (_isOffScript || (step < _boundaries.Count && _boundaries[step] != _boundaries[^1]))
         {
-            _hasStudentMoves = false;
+            _isOffScript = false;
             Player.Dispose();
             Player = new LessonPlayer(lesson);
             _boundaries.Clear();
@@ -45,7 +47,9 @@ internal sealed class LessonReferenceRun(Lesson lesson) : IDisposable
         {
             if (_boundaries.Count > 0)
             {
+                _isOffScript = true;
                 Player.Play(lesson.Steps[_boundaries.Count - 1]);
+                _isOffScript = false;
             }
 
             var run = Player.Run;

@@ -12,6 +12,7 @@ namespace DynamoKv.Web.UI.Course.Lessons;
 internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
 {
     private string? _lessonId;
+    private Lesson? _given;
 
     public LessonEntry? Entry { get; private set; }
 
@@ -67,12 +68,12 @@ internal sealed class LessonState(DisplayedRun run, LessonLibrary library)
     /// <param name="given">The lesson to show instead of the one in the library, if any.</param>
     public bool SwitchTo(string id, Lesson? given)
     {
-        if (Entry?.Id == id)
+        if (Entry?.Id == id && ReferenceEquals(given, _given))
         {
             return false;
         }
 
-        (_lessonId, IsRestored) = (id, false);
+        (_lessonId, _given, IsRestored) = (id, given, false);
         Entry = given is null ? library.Find(id) : new LessonEntry(id, "", new LessonReading(given, []));
         return true;
     }

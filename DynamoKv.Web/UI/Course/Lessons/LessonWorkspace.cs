@@ -10,8 +10,8 @@ using DynamoKv.Web.UI.Views;
 namespace DynamoKv.Web.UI.Course.Lessons;
 
 /// <summary>
-/// Plays a lesson without a layout: its run, its current step and that step's picture. The student's page and a lecture
-/// each own one. The run is stopped unless a step or an action is playing.
+/// Plays a lesson without a layout: its run, its current step and that step's picture. The student's page, a lecture
+/// and the editor each own one. The run is stopped unless a step or an action is playing.
 /// </summary>
 internal sealed class LessonWorkspace : IAsyncDisposable
 {
@@ -30,7 +30,7 @@ internal sealed class LessonWorkspace : IAsyncDisposable
     {
         var contexts = services.GetRequiredService<RunContextRegistry>();
         _registry = services.GetRequiredService<AuthorizedRunRegistry>();
-        Workspace = RunWorkspace.Create(services, page);
+        (Workspace, Render) = (RunWorkspace.Create(services, page), page.Render);
         Views = new ViewArrangement(Run, Workspace.Url, page.Render);
         _viewHost = WorkspaceViewHost.Attach(Workspace, Views);
         Lesson = new LessonState(Run, services.GetRequiredService<LessonLibrary>())
@@ -67,6 +67,9 @@ internal sealed class LessonWorkspace : IAsyncDisposable
     }
 
     public RunWorkspace Workspace { get; }
+
+    /// <summary>Renders the component that owns this workspace.</summary>
+    public Action Render { get; }
 
     public ViewArrangement Views { get; }
 

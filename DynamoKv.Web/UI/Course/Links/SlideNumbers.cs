@@ -12,6 +12,9 @@ internal sealed class SlideNumbers
 
     private readonly List<string> _labels = [];
 
+    /// <summary>The labels 0, 0a and so on, if the slides do not show them. Links may still contain them.</summary>
+    private readonly List<string> _insertedLabels = [];
+
     public SlideNumbers(IEnumerable<LessonStep> steps)
     {
         var inserted = 0;
@@ -20,6 +23,13 @@ internal sealed class SlideNumbers
             (Last, inserted) = step.IsInserted && _labels.Count > 0 ? (Last, inserted + 1)
                 : (step.IsInserted ? 0 : Last + 1, 0);
             _labels.Add(TextTemplate.Format("{0}{1}", Last, FormatLetters(inserted)));
+        }
+
+        // An excerpt of inserted slides has no numbered slide to refer to.
+        if (Last == 0)
+        {
+            (_insertedLabels, Last) = (_labels, _labels.Count);
+            _labels = [.. Enumerable.Range(1, Last).Select(number => TextTemplate.Format("{0}", number))];
         }
     }
 
@@ -35,7 +45,9 @@ internal sealed class SlideNumbers
     /// <summary>Returns the position of the slide with a number, or null if there is none.</summary>
     public int? Find(string? label) =>
         _labels.IndexOf(ParseNumber(label) is { } number ? TextTemplate.Format("{0}", number) : label ?? "")
-            is >= 0 and var index ? index : null;
+            is >= 0 and var index ? index
+        : _insertedLabels.IndexOf(label ?? "") is >= 0 and var inserted ? inserted
+        : null;
 
     /// <summary>Returns the slide at which an address starts. A number past the end selects the last slide.</summary>
     public int FindStart(string? label) => Find(label) ?? (ParseNumber(label) > Last ? _labels.Count - 1 : 0);

@@ -48,6 +48,10 @@ public sealed partial class TextEditor : IAsyncDisposable
     [Parameter]
     public EventCallback<ScenarioProblem> TextRejected { get; set; }
 
+    /// <summary>Raised with the one-based line of the cursor, after the text that it refers to.</summary>
+    [Parameter]
+    public EventCallback<int> CaretMoved { get; set; }
+
     [Inject]
     private IJSRuntime Browser { get; set; } = null!;
 
@@ -55,6 +59,9 @@ public sealed partial class TextEditor : IAsyncDisposable
 
     [JSInvokable]
     public Task OnTextAsync(string text) => TextTyped.InvokeAsync(text);
+
+    [JSInvokable]
+    public Task OnCaretAsync(int line) => CaretMoved.InvokeAsync(line);
 
     /// <summary>Called from JavaScript when the text is too long to send to the server.</summary>
     /// <param name="length">The length of the text, in characters.</param>
@@ -67,6 +74,9 @@ public sealed partial class TextEditor : IAsyncDisposable
     }
 
     public Task MoveCaretAsync(int line, int column) => _editorScript.InvokeVoidAsync("goTo", line, column).AsTask();
+
+    /// <summary>Makes the next editor with this draft key open at the current cursor and scroll position.</summary>
+    public Task RememberPlaceAsync() => _editorScript.InvokeVoidAsync("rememberPlace").AsTask();
 
     /// <param name="name">The name of the file.</param>
     /// <param name="comment">A first line for YAML that does not contain it yet, or an empty string.</param>
@@ -81,7 +91,8 @@ public sealed partial class TextEditor : IAsyncDisposable
     {
         if (firstRender)
         {
-            await _editorScript.EnsureStartedAsync(Browser, () => [_textArea, _gutter, _editorScript.CreateCallbackTarget(this), SavedScenarioStore.MaxTextLength]);
+            await _editorScript.EnsureStartedAsync(
+                Browser, () => [_textArea, _gutter, _editorScript.CreateCallbackTarget(this), SavedScenarioStore.MaxTextLength, CaretMoved.HasDelegate]);
             (_displayedRevision, _saved) = (Revision, (DraftKey, SavedText));
             await _editorScript.InvokeVoidAsync("open", Text, DraftKey, SavedText);
         }

@@ -4,10 +4,13 @@ import * as drafts from './drafts.js';
 import { indent, outdent } from './indent.js';
 
 const debounceDelay = 250; // milliseconds
+const caretDelay = 120; // milliseconds
 const reconnectEvent = 'components-reconnect-state-changed';
 
-export function start(textArea, gutter, receiver, maxLength) {
+export function start(textArea, gutter, receiver, maxLength, reportsCaret) {
   let timer = 0;
+  let caretTimer = 0;
+  let reportedLine = 0;
   let tabMovesFocus = false; // after Escape, Tab moves the focus instead of indenting
   let markedLines = new Set();
   let draftKey = null;
@@ -36,6 +39,33 @@ export function start(textArea, gutter, receiver, maxLength) {
     gutter.scrollTop = textArea.scrollTop;
   };
 
+  const placeKey = () => `${draftKey}:place`;
+
+  // A line number means nothing until the server has the text that it refers to.
+  const sendCaret = () => {
+    const line = textArea.value.slice(0, textArea.selectionStart).split('\n').length;
+    if (!reportsCaret || timer !== 0 || line === reportedLine) return;
+    reportedLine = line;
+    receiver.invokeMethodAsync('OnCaretAsync', line);
+  };
+
+  const onSelection = () => {
+    if (document.activeElement !== textArea) return;
+    clearTimeout(caretTimer);
+    caretTimer = setTimeout(sendCaret, caretDelay);
+  };
+
+  const restorePlace = () => {
+    const place = drafts.read(placeKey());
+    if (place === null) return;
+    drafts.remove(placeKey());
+    const [offset, scrollTop] = place.split(' ').map(Number);
+    textArea.focus();
+    textArea.setSelectionRange(offset, offset);
+    textArea.scrollTop = scrollTop;
+    sendCaret();
+  };
+
   const sendText = () => {
     clearTimeout(timer);
     timer = 0;
@@ -45,12 +75,15 @@ export function start(textArea, gutter, receiver, maxLength) {
     } else {
       receiver.invokeMethodAsync('OnTooLongAsync', text.length, text.slice(0, maxLength).split('\n').length);
     }
+    sendCaret();
   };
 
   const setText = text => {
     clearTimeout(timer);
     timer = 0;
     textArea.value = text;
+    if (reportsCaret) textArea.setSelectionRange(0, 0);
+    reportedLine = 0;
     wasEdited = false;
     renderLineNumbers();
   };
@@ -85,6 +118,7 @@ export function start(textArea, gutter, receiver, maxLength) {
   textArea.addEventListener('blur', onBlur);
   textArea.addEventListener('scroll', onScroll);
   textArea.addEventListener('keydown', onKey);
+  document.addEventListener('selectionchange', onSelection);
   document.addEventListener(reconnectEvent, onReconnect, true);
   return {
     open: (text, key, saved) => {
@@ -94,6 +128,7 @@ export function start(textArea, gutter, receiver, maxLength) {
       setText(restoresDraft ? draft : text);
       setSaved(key, saved);
       textArea.readOnly = false;
+      restorePlace();
       if (restoresDraft) sendText();
     },
     show: (text, key, saved) => {
@@ -101,6 +136,7 @@ export function start(textArea, gutter, receiver, maxLength) {
       setSaved(key, saved);
     },
     setSaved,
+    rememberPlace: () => drafts.write(placeKey(), `${textArea.selectionStart} ${textArea.scrollTop}`),
     save: (name, comment) => save(name, addComment(comment, textArea.value)),
     mark: lines => {
       markedLines = new Set(lines);
@@ -115,6 +151,8 @@ export function start(textArea, gutter, receiver, maxLength) {
     },
     stop: () => {
       clearTimeout(timer);
+      clearTimeout(caretTimer);
+      document.removeEventListener('selectionchange', onSelection);
       document.removeEventListener(reconnectEvent, onReconnect, true);
       textArea.removeEventListener('input', onInput);
       textArea.removeEventListener('blur', onBlur);

@@ -88,10 +88,13 @@ async function loadImage(diagram) {
   return image;
 }
 
+const minPngWidth = 1600; // pixels, enough for a slide
+
 async function savePng(diagram, name) {
   const image = await loadImage(diagram);
   const canvas = document.createElement('canvas');
-  [canvas.width, canvas.height] = [diagram.width * 2, diagram.height * 2];
+  const scale = Math.max(2, minPngWidth / diagram.width);
+  [canvas.width, canvas.height] = [Math.round(diagram.width * scale), Math.round(diagram.height * scale)];
   canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
   canvas.toBlob(blob => save(blob, name));
 }
@@ -130,8 +133,10 @@ export async function copyPicture(selector, caption, name) {
   const image = await loadImage(diagram);
   const [width, height, margin] = [1200, 630, 40];
   const canvas = document.createElement('canvas');
-  [canvas.width, canvas.height] = [width, height];
+  const density = minPngWidth / width;
+  [canvas.width, canvas.height] = [minPngWidth, Math.round(height * density)];
   const context = canvas.getContext('2d');
+  context.scale(density, density);
   const style = getComputedStyle(document.querySelector('.shell') ?? document.body);
   context.fillStyle = style.getPropertyValue('--ground');
   context.fillRect(0, 0, width, height);

@@ -5,6 +5,7 @@ using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Course.Lessons.Editing;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
@@ -306,9 +307,9 @@ public sealed class HomeworkPageTests : LessonPageTestBase
         _page.WaitForAssertion(() =>
             Assert.Contains("The cluster is empty.", _page.Find(".lesson-pane").TextContent, StringComparison.Ordinal));
 
-        Click(CourseText.Play);
+        Click(LessonEditorText.Play);
 
-        _page.WaitForElement(".lesson[data-step=begin]");
+        _page.WaitForElement(".lesson[data-step=begin] a[href='lessons/edit']");
     }
 
     private async Task AnswerInAnotherTabAsync(string itemId, ItemAnswer answer)

@@ -28,6 +28,15 @@ public sealed class LectureReaderTests
         Assert.Equal(expected, string.Join(' ', Read(outline).Steps.Select(GetName)));
 
     [Fact]
+    public void An_excerpt_of_inserted_slides_counts_from_one_and_keeps_its_links()
+    {
+        var numbers = Read("versions-that-disagree:truncation,versions-that-disagree:truncation").Numbers;
+
+        Assert.Equal(("1", "2", 2), (numbers[0], numbers[1], numbers.Last));
+        Assert.Equal(1, numbers.FindStart("0a"));
+    }
+
+    [Fact]
     public void A_lesson_without_a_range_contributes_every_step() =>
         Assert.Equal(LessonFiles.Load("gossip").Steps.Select(step => step.Id), Read("gossip").Steps.Select(step => step.Step.Id));
 

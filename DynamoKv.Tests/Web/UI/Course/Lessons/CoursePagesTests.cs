@@ -94,53 +94,11 @@ public sealed class CoursePagesTests : LessonPageTestBase
         });
     }
 
-    [Fact]
-    public async Task The_editor_previews_any_step_with_its_actions()
-    {
-        Install(SmallestLesson.Text);
-        var page = Open("/lessons/edit", ".script");
-
-        await SelectStepAsync(page, 2);
-
-        Assert.Contains("Your turn", page.Find($"#{LessonPane.StepTitleId}").TextContent, StringComparison.Ordinal);
-        Assert.Equal("put(cart:me, context, butter)", page.Find(".script").TextContent.Trim());
-    }
-
-    [Fact]
-    public async Task The_editor_warns_about_a_long_step()
-    {
-        Install(SmallestLesson.Text);
-        var page = Open("/lessons/edit", ".script");
-        Assert.Empty(page.FindAll(".mud-alert"));
-        var text = SmallestLesson.Text.Replace(
-            "The cart is empty.", string.Join(' ', Enumerable.Repeat("word", 60)), StringComparison.Ordinal);
-
-        await page.InvokeAsync(() => page.FindComponent<TextEditor>().Instance.TextTyped.InvokeAsync(text));
-
-        Assert.Contains("69 words", page.Find(".mud-alert").TextContent, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void The_editor_reports_that_its_test_skips_picture_declarations()
-    {
-        Install(SmallestLesson.Text);
-        var page = Open("/lessons/edit", ".script");
-
-        page.Interact(it =>
-            it.FindAll("button").Single(button => button.TextContent.Trim() == LessonText.Test).Click());
-
-        page.WaitForAssertion(() =>
-            Assert.Equal(CourseText.PicturesNotTested, page.Find(".mud-alert").TextContent.Trim()));
-    }
-
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
         _folder.Delete(recursive: true);
     }
-
-    private static Task SelectStepAsync(IRenderedComponent<Routes> page, int step) =>
-        page.InvokeAsync(() => page.FindComponent<MudSelect<int>>().Instance.ValueChanged.InvokeAsync(step));
 
     /// <summary>Makes the text the only lesson, and returns the browser storage that holds its saved state.</summary>
     private BunitJSModuleInterop Install(string text, SavedLessonState? saved = null)

@@ -54,22 +54,6 @@ public sealed class LessonPagesTests : LessonPageTestBase
     }
 
     [Fact]
-    public void The_lesson_editor_shows_validation_errors_next_to_the_text()
-    {
-        var page = Open("/lessons/edit", ".result");
-        var steps = Tests.Lessons.LessonFiles.Load("two-calls").Steps.Length;
-        Assert.Equal("✓ " + TextTemplate.Format(LessonText.EditValid, steps), page.Find(".result").TextContent.Trim());
-        Assert.Empty(page.FindAll(".problems"));
-
-        var editor = page.FindComponent<DynamoKv.Web.UI.Experiments.Editing.TextEditor>().Instance;
-        page.InvokeAsync(() => editor.TextTyped.InvokeAsync("dynamokv_lesson: 1\nid: torn\nnumbre: 3\n"));
-
-        page.WaitForAssertion(() => Assert.StartsWith("! Errors found: ", page.Find(".result").TextContent.Trim(), StringComparison.Ordinal));
-        Assert.NotNull(page.Find(".result + .editor"));
-        Assert.NotEmpty(page.FindAll(".problems li"));
-    }
-
-    [Fact]
     public void An_unknown_lesson_shows_a_notice_with_a_link_to_the_lesson_list()
     {
         var page = Open("/lessons/nowhere", ".notice");
@@ -96,33 +80,9 @@ public sealed class LessonPagesTests : LessonPageTestBase
         Assert.Equal(run, Assert.Single(Harness.Runs.All, run => run.Name != "main")); // No additional run was opened.
     }
 
-    [Fact]
-    public async Task A_saved_lesson_can_be_started_or_taught_from_the_editor()
-    {
-        var library = new LessonLibrary(BuiltInScenarios.DefaultRoot, BuiltInScenarios.Default, Path.Combine(_folder.FullName, "own"));
-        BunitContext.Services.AddSingleton(library);
-        var page = Open("/lessons/edit", ".result");
-
-        Click(page, "Save");
-        // The editor starts with a built-in lesson, whose ID is already taken.
-        Assert.Contains("already", page.Find(".state-note").TextContent, StringComparison.Ordinal);
-        var text = Tests.Lessons.LessonFiles.ReadText("two-calls").Replace("id: two-calls", "id: my-own", StringComparison.Ordinal);
-        await page.InvokeAsync(() => page.FindComponent<TextEditor>().Instance.TextTyped.InvokeAsync(text));
-        Click(page, "Save");
-
-        Assert.Equal(text, library.Find("my-own")!.Text);
-        Assert.Equal(["lessons/my-own", "class/teach?about=lesson:my-own"], page.FindAll("p[role=status] a").Select(link => link.GetAttribute("href")));
-    }
-
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
         _folder.Delete(recursive: true);
     }
-
-    // The run keeps playing, so a render must not occur between finding the button and clicking it.
-    private static void Click(IRenderedComponent<Routes> page, string name) => page.Interact(it => FindButton(it, name).Click());
-
-    private static AngleSharp.Dom.IElement FindButton(IRenderedComponent<Routes> page, string name) =>
-        page.FindAll("button").Single(button => button.TextContent.Trim() == name);
 }

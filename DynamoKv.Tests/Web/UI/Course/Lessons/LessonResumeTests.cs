@@ -84,9 +84,9 @@ public sealed class LessonResumeTests : LessonPageTestBase
     }
 
     [Theory]
-    [InlineData("two-calls", "!")]
-    [SlowData("the-ring", "✓")]
-    public void The_editor_keeps_a_separate_draft_for_each_lesson(string opened, string expectedPrefix)
+    [InlineData("two-calls", true)]
+    [SlowData("the-ring", false)]
+    public void The_editor_keeps_a_separate_draft_for_each_lesson(string opened, bool hasProblems)
     {
         var browser = BunitContext.JSInterop.SetupModule("./js/settings.js");
         browser.Mode = JSRuntimeMode.Loose;
@@ -94,6 +94,6 @@ public sealed class LessonResumeTests : LessonPageTestBase
 
         var page = Open($"/lessons/edit?from={opened}", ".result");
 
-        page.WaitForAssertion(() => Assert.StartsWith(expectedPrefix, page.Find(".result").TextContent.Trim(), StringComparison.Ordinal));
+        Assert.Equal(hasProblems, page.FindAll(".problems li").Count > 0);
     }
 }

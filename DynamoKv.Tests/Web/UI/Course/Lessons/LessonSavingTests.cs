@@ -1,7 +1,9 @@
 // Tests saving a changed lesson from the editor.
 using Bunit;
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Engine.Lessons.Authoring;
 using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Course.Lessons.Editing;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
@@ -87,6 +89,46 @@ public sealed class LessonSavingTests : LessonPageTestBase
 
         Assert.Equal("Saved elsewhere", GetTitle(SavedId));
         Assert.Contains("Saved elsewhere", editor.Find(".state-note").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_saved_lesson_can_be_started_or_taught_from_the_editor()
+    {
+        var editor = Open("/lessons/edit", ".result");
+
+        await ClickAsync(editor, EditorText.Save);
+
+        Assert.Equal(LessonSnippets.FirstLesson, _library.Find("my-lesson")!.Text);
+        Assert.Equal(
+            ["lessons/my-lesson", "class/teach?about=lesson:my-lesson"],
+            editor.FindAll("p[role=status] a").Select(link => link.GetAttribute("href")));
+    }
+
+    [Fact]
+    public async Task A_lesson_that_fails_its_test_is_saved_only_after_a_confirmation_and_the_failure_stays()
+    {
+        var editor = Open($"/lessons/edit?from={SavedId}", ".result");
+        var failing = CreateText(SavedId, "Failing").Replace("op: put, key: \"cart:zoe\"", "op: delete", StringComparison.Ordinal);
+
+        await SaveAsync(editor, failing);
+        Assert.Equal("Original", GetTitle(SavedId));
+
+        await ClickAsync(editor, LessonEditorText.SaveAnyway);
+        Assert.Equal("Failing", CreateLibrary().Find(SavedId)!.Lesson!.Title);
+        Assert.Contains("No delete was sent.", editor.Find(".problems").TextContent, StringComparison.Ordinal);
+        Assert.Contains("failed its test", editor.Find(".saved").TextContent, StringComparison.Ordinal);
+
+        await SaveAsync(editor, failing.Replace("Failing", "Still failing", StringComparison.Ordinal));
+        Assert.Equal("Failing", GetTitle(SavedId));
+    }
+
+    [Fact]
+    public void Teach_offers_to_edit_every_lesson_and_notes_a_shared_number()
+    {
+        var page = Open("/class/teach", ".lesson-list");
+
+        Assert.Equal(2, page.FindAll(".lesson-list li a[href^='lessons/edit?from=']").Count);
+        Assert.Contains("2 lessons have the number 20.", page.Find(".lesson-list [role=note]").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
