@@ -20,7 +20,7 @@ internal static class AssignmentTrial
                     when !ReferenceEquals(own, sources.FindChallenge(own.Id)) =>
                     await ChallengeTrial.FindProblemsAsync(assignment.Widen(own), new ChallengeJudge(), cancellation),
                 AssignmentItem.OfLesson { Lesson: var own } when !ReferenceEquals(own, sources.FindLesson(own.Id)) =>
-                    LessonTrial.Problems(own, cancellation),
+                    LessonTrial.FindProblems(own, cancellation),
                 _ => [],
             };
             problems.AddRange(found.Select(problem => $"{item.Id}: {problem}"));

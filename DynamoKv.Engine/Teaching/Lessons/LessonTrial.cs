@@ -10,9 +10,9 @@ public static class LessonTrial
     public static ImmutableArray<string> Problems(Lesson lesson)
     {
         ArgumentNullException.ThrowIfNull(lesson);
-        return Problems(lesson, CancellationToken.None);
+        return FindProblems(lesson, CancellationToken.None);
     }
 
-    internal static ImmutableArray<string> Problems(Lesson lesson, CancellationToken cancellation) =>
+    internal static ImmutableArray<string> FindProblems(Lesson lesson, CancellationToken cancellation) =>
         [.. LessonTester.Run(lesson, cancellation).Problems.Select(problem => $"{lesson.Steps[problem.Place.Step!.Value].Id}: {problem}")];
 }

@@ -118,7 +118,7 @@ public abstract partial record LessonCheck
             return CheckResult.Now(reads >= AtLeast && stale >= MinStale && stale <= (MaxStale ?? int.MaxValue), moment);
         }
 
-        internal override string Observe(LessonMoment moment) => Count(moment) is (> 0 and var reads, var stale)
+        internal override string Observe(LessonMoment moment) => Count(moment) is var (reads, stale) && reads > 0
             ? $"{FormatCount(reads, "read")} succeeded, including {FormatCount(stale, "stale read")}."
             : "No read succeeded.";
 

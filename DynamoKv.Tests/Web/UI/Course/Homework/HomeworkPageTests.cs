@@ -5,7 +5,6 @@ using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Course.Lessons;
-using DynamoKv.Web.UI.Course.Lessons.Editing;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;

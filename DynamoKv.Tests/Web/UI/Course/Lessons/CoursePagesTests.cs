@@ -6,10 +6,7 @@ using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Course.Lessons.Thumbnails;
-using DynamoKv.Web.UI.Experiments.Editing;
-using DynamoKv.Web.UI.Layout;
 using Microsoft.Extensions.DependencyInjection;
-using MudBlazor;
 
 namespace DynamoKv.Tests.UI.Course.Lessons;
 

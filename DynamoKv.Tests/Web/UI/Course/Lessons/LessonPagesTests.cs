@@ -2,8 +2,6 @@
 using Bunit;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Course.Lessons;
-using DynamoKv.Web.UI.Experiments.Editing;
-using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

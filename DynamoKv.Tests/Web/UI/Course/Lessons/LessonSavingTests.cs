@@ -3,7 +3,6 @@ using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Authoring;
 using DynamoKv.Web.Sessions.Library;
-using DynamoKv.Web.UI.Course.Lessons.Editing;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
