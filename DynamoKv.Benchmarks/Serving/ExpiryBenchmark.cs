@@ -39,7 +39,7 @@ internal static class ExpiryBenchmark
         async Task<LoadRoundResult> MeasureAsync(string name, string fields, TimeSpan duration)
         {
             var result = await new LoadGenerator(port, number => LoadRequests.BuildJsonRequest(
-                $"PUT /api/v1/data/session:{unchecked((ulong)number * 0x9E3779B97F4A7C15):x16}",
+                "PUT " + LoadRequests.FormatPath($"session:{unchecked((ulong)number * 0x9E3779B97F4A7C15):x16}"),
                 $"{{\"value\":\"{LoadRequests.FormatValue(number)}\"{fields}}}")).RunAsync(duration, rate);
             var metrics = await ScrapedMetrics.ScrapeAsync([cluster.Nodes[0].ClientAddress]);
             writer.WriteLine($"  {name}: {result.Describe()}, {metrics["dynamokv_storage_keys"]:N0} rows");

@@ -22,10 +22,11 @@ internal static class LoadRequests
 
     public static LoadRequestFactory CreatePutFactory(KeySequence keys, int bytes = ValueLength) => number =>
         BuildJsonRequest(
-            $"PUT /api/v1/data/{FormatKey(keys.GetIndex(number))}", $"{{\"value\":\"{FormatValue(number, bytes)}\"}}");
+            $"PUT {FormatPath(FormatKey(keys.GetIndex(number)))}",
+            $"{{\"value\":\"{FormatValue(number, bytes)}\"}}");
 
-    public static LoadRequestFactory CreateGetFactory(KeySequence keys) => number => Encoding.ASCII.GetBytes(
-        $"GET /api/v1/data/{FormatKey(keys.GetIndex(number))} HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    public static LoadRequestFactory CreateGetFactory(KeySequence keys) =>
+        number => BuildBareGet(FormatPath(FormatKey(keys.GetIndex(number))));
 
     public static LoadRequestFactory CreateBatchFactory(KeySequence keys, int puts) => BatchLine.CreateFactory(
         FormatHead("POST /api/v1/data:batch", "application/x-ndjson", puts * BatchLine.Length), puts, "", keys);
@@ -46,7 +47,10 @@ internal static class LoadRequests
     public static byte[] BuildBareGet(string path) =>
         Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n");
 
-    public static string FormatKey(int index) => string.Create(CultureInfo.InvariantCulture, $"key:{index:D8}");
+    public static string FormatKey(int index) => string.Create(CultureInfo.InvariantCulture, $"user:{index:D8}/cart");
+
+    /// <summary>Returns the path of a key, escaped as the .NET client escapes it.</summary>
+    public static string FormatPath(string key) => "/api/v1/data/" + Uri.EscapeDataString(key);
 
     public static string FormatValue(long number, int bytes = ValueLength) =>
         number.ToString("x16", CultureInfo.InvariantCulture).PadRight(bytes, '.');

@@ -95,7 +95,7 @@ internal sealed class ApiRequestContext
     public string RouteRoot =>
         Http.Request.ToPublicPath(Http.Request.RouteValues.ContainsKey("run") ? $"/api/v1/runs/{RunName}" : "/api/v1");
 
-    /// <summary>Creates the context for a simple key request, which has no parameters besides the key.</summary>
+    /// <summary>Creates the context for a key request whose parameters are valid and do not include "via".</summary>
     public static ApiRequestContext CreateForMainRun(
         HttpContext http, IRunRegistry runs, TimeProvider time, IClusterSession session, Key key)
     {

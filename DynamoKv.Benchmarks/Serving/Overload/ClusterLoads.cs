@@ -43,12 +43,12 @@ internal static class ClusterLoads
     public static IReadOnlyList<ClusterLoad> All { get; } = [Batches, Puts, Gets, LargeGets, LargePuts];
 
     private static LoadRequestFactory CreateGetFactory(string prefix, KeySequence keys, string query) =>
-        number => LoadRequests.BuildBareGet($"/api/v1/data/{prefix}:{keys.GetIndex(number):D8}{query}");
+        number => LoadRequests.BuildBareGet(LoadRequests.FormatPath($"{prefix}:{keys.GetIndex(number):D8}") + query);
 
     // Overwrites one buffer, because allocating a megabyte per request would take CPU time from the nodes.
     private static LoadRequestFactory CreateReusingPutFactory(string prefix, KeySequence keys, int bytes)
     {
-        var start = $"PUT /api/v1/data/{prefix}:";
+        var start = "PUT " + LoadRequests.FormatPath($"{prefix}:");
         var request = LoadRequests.BuildRequest($"{start}{0:D8}", "text/plain", new string('.', bytes));
         return number =>
         {

@@ -72,7 +72,7 @@ public sealed class OverloadLedger(RealCluster cluster, string prefix)
         var key = FormatPutKey(number);
         _writes[key] = WriteVerdict.Unknown;
         return LoadRequests.BuildJsonRequest(
-            $"PUT /api/v1/data/{key}?timeout_ms={TimeoutMilliseconds}", $"{{\"value\":\"{key}\"}}");
+            $"PUT {LoadRequests.FormatPath(key)}?timeout_ms={TimeoutMilliseconds}", $"{{\"value\":\"{key}\"}}");
     }
 
     private ReadOnlyMemory<byte> BuildBatch(long number)

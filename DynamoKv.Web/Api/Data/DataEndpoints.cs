@@ -3,6 +3,7 @@ using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
+using DynamoKv.Web.Sessions.Access;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DynamoKv.Web.Api.Data;
@@ -27,12 +28,31 @@ internal static class DataEndpoints
         .WithRequiredFields("value")
         .OrContentType(RawContentType);
 
+    private static readonly KeyRoute Put = new(
+        "PUT", AccessScope.Write, PutAsync, ApiQueryParameters.WriteQuorum, ApiQueryParameters.PrimaryWriteQuorum,
+        ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.ViaNode,
+        ApiQueryParameters.TimeToLive, ApiQueryParameters.ExpiresAt);
+
+    private static readonly KeyRoute Get = new(
+        "GET", AccessScope.Read, GetAsync, ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum,
+        ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.RawValue, ApiQueryParameters.ViaNode);
+
+    private static readonly KeyRoute Delete = new(
+        "DELETE", AccessScope.Write, DeleteAsync, ApiQueryParameters.WriteQuorum, ApiQueryParameters.PrimaryWriteQuorum,
+        ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.ViaNode);
+
+    /// <summary>Returns the route of a get, put or delete, or null for another method.</summary>
+    public static KeyRoute? FindRoute(string method) => method switch
+    {
+        "GET" => Get,
+        "PUT" => Put,
+        "DELETE" => Delete,
+        _ => null,
+    };
+
     public static void Map(IEndpointRouteBuilder routes)
     {
-        routes.MapApi(
-            "PUT", KeyRoutePattern, PutAsync,
-            ApiQueryParameters.WriteQuorum, ApiQueryParameters.PrimaryWriteQuorum, ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.ViaNode,
-                ApiQueryParameters.TimeToLive, ApiQueryParameters.ExpiresAt)
+        MapKeyRoute(routes, Put)
             .Describe<PutAnswer>(ApiTag.Data, "putValue", "Write a value",
                 "Send a JSON body with \"value\" and, optionally, \"context\" and \"ttl_seconds\". With any other "
                 + "content type, the whole body is the value, and the context goes in the X-Dynamo-Context header. A "
@@ -45,11 +65,8 @@ internal static class DataEndpoints
                 + "simulation also warns there if the TTL exceeds the time that can pass between two requests.",
                 400, 409, 412, 413, 415, 503, 504)
             .WithMetadata(PutBody)
-            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance).RequireAuthorization(AccessPolicies.Write);
-        routes.MapApi(
-            "GET", KeyRoutePattern, GetAsync, ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum,
-            ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.RawValue,
-            ApiQueryParameters.ViaNode)
+            .RequireAuthorization(AccessPolicies.Write);
+        MapKeyRoute(routes, Get)
             .Describe<GetAnswer>(ApiTag.Data, "getValue", "Read a value",
                 "Returns the value and its context. If the key has concurrent versions, returns 300 with all "
                 + "siblings. A 404 response also returns a context, in the X-Dynamo-Context header. If the key has a "
@@ -58,33 +75,29 @@ internal static class DataEndpoints
                 + "version.",
                 400, 404, 409, 412, 503, 504)
             .ProducesResponse<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
-            .Produces(StatusCodes.Status304NotModified)
             // The raw=true response is described only in prose. OpenAPI cannot tie a media type to a query parameter,
             // so listing one here would make generated clients type every read as either JSON or bytes.
-            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
-        routes.MapApi(
-            "HEAD", KeyRoutePattern, GetAsync, ApiQueryParameters.ReadQuorum, ApiQueryParameters.PrimaryReadQuorum,
-            ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout, ApiQueryParameters.RawValue,
-            ApiQueryParameters.ViaNode)
+            .Produces(StatusCodes.Status304NotModified);
+        MapKeyRoute(routes, Get with { Method = "HEAD" })
             .Describe<GetAnswer>(ApiTag.Data, "getValue", "Read a value's headers",
                 "Same as GET, but returns no body.", 400, 404, 409, 412, 503, 504)
             .ProducesResponse<GetAnswer>(StatusCodes.Status300MultipleChoices, "application/json")
-            .Produces(StatusCodes.Status304NotModified)
-            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
-        routes.MapApi(
-            "DELETE", KeyRoutePattern, DeleteAsync, ApiQueryParameters.WriteQuorum,
-            ApiQueryParameters.PrimaryWriteQuorum, ApiQueryParameters.Sloppy, ApiQueryParameters.Timeout,
-            ApiQueryParameters.ViaNode)
+            .Produces(StatusCodes.Status304NotModified);
+        MapKeyRoute(routes, Delete)
             .Describe<DeleteAnswer>(ApiTag.Data, "deleteValue", "Delete a value",
                 "Deletes the versions returned by an earlier read. Send the context from that read in the "
                 + "X-Dynamo-Context header. Without a context, the server reads the key first and deletes exactly the "
                 + "versions that it finds. With If-Match, the delete succeeds only if the ETag matches the stored "
                 + "version.", 400, 404, 409, 412, 415, 503, 504)
             .WithMetadata(RequestBodyMetadata.Optional(("context", ApiValueKind.Text)))
-            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance).RequireAuthorization(AccessPolicies.Write);
+            .RequireAuthorization(AccessPolicies.Write);
     }
 
-    public static async Task<IResult> PutAsync(ApiRequestContext call)
+    private static RouteHandlerBuilder MapKeyRoute(IEndpointRouteBuilder routes, KeyRoute route) =>
+        routes.MapApi(route.Method, KeyRoutePattern, route.HandleAsync, route.Parameters)
+            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
+
+    private static async Task<IResult> PutAsync(ApiRequestContext call)
     {
         var options = ParseWriteOptions(call);
         var conditions = Preconditions.Parse(call.Http.Request.Headers);
@@ -100,15 +113,14 @@ internal static class DataEndpoints
             : DataResults.PreconditionFailed(call, response.GetContext(), failure);
     }
 
-    public static async Task<IResult> ReadAsync(ApiRequestContext call, RequestOptions options, bool isRaw)
+    private static async Task<IResult> GetAsync(ApiRequestContext call)
     {
-        var response = await call.Client.SubmitAsync(new ClientRequest.Get(default, call.Key, options), call.CancellationToken);
+        var get = new ClientRequest.Get(default, call.Key, ParseReadOptions(call));
+        var isRaw = call.Query.GetFlag(ApiQueryParameters.RawValue.Name);
+        var response = await call.Client.SubmitAsync(get, call.CancellationToken);
         OperationDetails.AddIfRequested(call, response);
         return ReadResults.FromRead(call, response, isRaw);
     }
-
-    private static Task<IResult> GetAsync(ApiRequestContext call) =>
-        ReadAsync(call, ParseReadOptions(call), call.Query.GetFlag(ApiQueryParameters.RawValue.Name));
 
     private static async Task<IResult> DeleteAsync(ApiRequestContext call)
     {

@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Unicode;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace DynamoKv.Web.Api.Data;
@@ -12,9 +14,10 @@ internal sealed class KeyPathMiddleware(RequestDelegate next, TimeProvider time)
     private const string Placeholder = "key";
     private const string DataSegment = "data/";
     private const string KeysSegment = "keys/";
+    private const string MainRunDataPrefix = "/api/v1/" + DataSegment;
     private const string DotSegmentAdvice =
         " Many HTTP clients remove the keys '.' and '..' when they normalize the path. With curl, use --path-as-is.";
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+    private const int MaxStackBytes = 128;
     private static readonly string[] KeyRouteSuffixes = ["/preference-list", "/replicas"];
 
     /// <summary>Returns the key extracted from the request path.</summary>
@@ -23,6 +26,24 @@ internal sealed class KeyPathMiddleware(RequestDelegate next, TimeProvider time)
         ? key
         : throw new ApiException(StatusCodes.Status404NotFound,
             "The path does not match the route exactly. Use /api/v1/data/{key}, with the part before the key in lowercase.");
+
+    /// <summary>
+    /// Returns the key of a request to /api/v1/data/{key}, and replaces it in the path as this middleware does. Returns
+    /// null for another path or an invalid key.
+    /// </summary>
+    public static Key? TakeMainRunKey(HttpContext context)
+    {
+        var path = GetRawPath(context);
+        if (!path.StartsWith(MainRunDataPrefix, StringComparison.Ordinal)
+            || !TryDecode(path.AsSpan(MainRunDataPrefix.Length), out var text)
+            || !Key.TryCreate(text, out var key, out _))
+        {
+            return null;
+        }
+
+        context.Request.Path = new PathString(MainRunDataPrefix + Placeholder);
+        return key;
+    }
 
     public Task InvokeAsync(HttpContext context)
     {
@@ -113,26 +134,26 @@ internal sealed class KeyPathMiddleware(RequestDelegate next, TimeProvider time)
         return end > Runs.Length ? path[..(end + 1)] : null;
     }
 
-    private static bool TryDecode(string raw, [NotNullWhen(true)] out string? text)
+    private static bool TryDecode(ReadOnlySpan<char> raw, [NotNullWhen(true)] out string? text)
     {
         text = null;
-        var bytes = new byte[StrictUtf8.GetMaxByteCount(raw.Length)];
+        var bytes = raw.Length <= MaxStackBytes ? stackalloc byte[MaxStackBytes] : new byte[raw.Length];
         var count = 0;
-        for (var index = 0; index < raw.Length; index++)
+        for (var index = 0; index < raw.Length; index++, count++)
         {
             if (raw[index] == '%')
             {
-                if (index + 2 >= raw.Length || !char.IsAsciiHexDigit(raw[index + 1]) || !char.IsAsciiHexDigit(raw[index + 2]))
+                if (index + 2 >= raw.Length
+                    || Convert.FromHexString(raw.Slice(index + 1, 2), bytes[count..], out _, out _) != OperationStatus.Done)
                 {
                     return false;
                 }
 
-                bytes[count++] = Convert.ToByte(raw.Substring(index + 1, 2), 16);
                 index += 2;
             }
             else if (char.IsAscii(raw[index]))
             {
-                bytes[count++] = (byte)raw[index];
+                bytes[count] = (byte)raw[index];
             }
             else
             {
@@ -140,20 +161,7 @@ internal sealed class KeyPathMiddleware(RequestDelegate next, TimeProvider time)
             }
         }
 
-        return TryReadUtf8(bytes.AsSpan(0, count), out text);
-    }
-
-    private static bool TryReadUtf8(ReadOnlySpan<byte> bytes, [NotNullWhen(true)] out string? text)
-    {
-        try
-        {
-            text = StrictUtf8.GetString(bytes);
-            return true;
-        }
-        catch (DecoderFallbackException)
-        {
-            text = null;
-            return false;
-        }
+        text = Utf8.IsValid(bytes[..count]) ? Encoding.UTF8.GetString(bytes[..count]) : null;
+        return text is not null;
     }
 }

@@ -19,21 +19,31 @@ internal sealed record AllowedQueryParameters(IReadOnlyList<QueryParameter> Para
     /// <summary>Rejects unknown or repeated query parameters instead of ignoring them.</summary>
     public void Validate(IQueryCollection query)
     {
+        if (FindProblem(query) is { } problem)
+        {
+            throw ApiException.BadRequest(problem);
+        }
+    }
+
+    /// <summary>Describes the first unknown or repeated query parameter, or returns null if there is none.</summary>
+    public string? FindProblem(IQueryCollection query)
+    {
         foreach (var (name, values) in query)
         {
             if (!Parameters.Any(parameter => string.Equals(parameter.Name, name, StringComparison.OrdinalIgnoreCase)))
             {
-                throw ApiException.BadRequest(Parameters.Count == 0
+                return Parameters.Count == 0
                     ? $"Unknown query parameter '{name}'. This route does not accept query parameters."
-                    : InputExcerpt.FormatUnknownName("query parameter", name, [.. Parameters.Select(parameter => parameter.Name)]));
+                    : InputExcerpt.FormatUnknownName("query parameter", name, [.. Parameters.Select(parameter => parameter.Name)]);
             }
 
             if (values.Count > 1)
             {
-                throw ApiException.BadRequest(
-                    $"The query parameter '{name}' appears {values.Count} times. Specify it only once.");
+                return $"The query parameter '{name}' appears {values.Count} times. Specify it only once.";
             }
         }
+
+        return null;
     }
 }
 

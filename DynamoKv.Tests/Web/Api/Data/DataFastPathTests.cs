@@ -11,6 +11,8 @@ namespace DynamoKv.Tests.Api.Data;
 
 public sealed class DataFastPathTests(SharedServer server, AuthenticatedServer authenticated) : IClassFixture<AuthenticatedServer>
 {
+    private const string Routed = "/api/v1/runs/main/data";
+
     /// <summary>
     /// Response fields that can differ between two identical writes, such as timestamps and version identifiers.
     /// </summary>
@@ -50,7 +52,7 @@ public sealed class DataFastPathTests(SharedServer server, AuthenticatedServer a
     public async Task Fast_path_put_returns_the_same_response_as_the_full_pipeline(string body)
     {
         var fast = await PutAsync("/api/v1/data/short", body);
-        var full = await PutAsync("/api/v1/data/short?w=2", body);
+        var full = await PutAsync($"{Routed}/short", body);
 
         Assert.Equal(Normalize(full), Normalize(fast));
         Assert.Equal(full.Headers.Keys.Order(), fast.Headers.Keys.Order());
@@ -61,7 +63,7 @@ public sealed class DataFastPathTests(SharedServer server, AuthenticatedServer a
     {
         byte[] body = [.. "{\"value\":\""u8, 0xff, 0xfe, .. "\"}"u8];
 
-        Assert.Equal(Normalize(await PutAsync("/api/v1/data/short?w=2", body)), Normalize(await PutAsync("/api/v1/data/short", body)));
+        Assert.Equal(Normalize(await PutAsync($"{Routed}/short", body)), Normalize(await PutAsync("/api/v1/data/short", body)));
     }
 
     [Fact]
@@ -71,7 +73,7 @@ public sealed class DataFastPathTests(SharedServer server, AuthenticatedServer a
 
         foreach (var path in new[] { "/api/v1/data/short-get", "/api/v1/data/nobody-wrote-this" })
         {
-            var (fast, full) = (await server.GetAsync(path), await server.GetAsync(path + "?r=2"));
+            var (fast, full) = (await server.GetAsync(path), await server.GetAsync(path.Replace("/api/v1/data", Routed, StringComparison.Ordinal)));
             Assert.Equal(Normalize(full), Normalize(fast));
             Assert.Equal(full.Headers.Keys.Order(), fast.Headers.Keys.Order());
             Assert.Equal(full.Headers.GetValueOrDefault("ETag"), fast.Headers.GetValueOrDefault("ETag"));
@@ -96,7 +98,7 @@ public sealed class DataFastPathTests(SharedServer server, AuthenticatedServer a
             foreach (var headers in new (string, string)[][] { [], [("Authorization", "Bearer nobody-knows-this-token")], [("Authorization", "Basic x")] })
             {
                 var fast = await authenticated.SendAsync(method, "/api/v1/data/short", CreateJsonContent(body), headers);
-                var full = await authenticated.SendAsync(method, "/api/v1/data/short?timeout_ms=1000", CreateJsonContent(body), headers);
+                var full = await authenticated.SendAsync(method, $"{Routed}/short", CreateJsonContent(body), headers);
                 Assert.Equal(401, fast.Status);
                 Assert.Equal(Normalize(full), Normalize(fast));
             }
@@ -109,22 +111,29 @@ public sealed class DataFastPathTests(SharedServer server, AuthenticatedServer a
         Assert.Equal(200, (await authenticated.SendWithTokenAsync(HttpMethod.Put, "/api/v1/data/short-scope", "writer", CreateJsonContent("""{"value": "v"}"""))).Status);
         Assert.Equal(200, (await authenticated.SendWithTokenAsync(HttpMethod.Get, "/api/v1/data/short-scope", "reader")).Status);
         (await authenticated.SendWithTokenAsync(HttpMethod.Put, "/api/v1/data/short-scope", "reader", CreateJsonContent("""{"value": "v"}"""))).AssertProblem(403, "write");
+        (await authenticated.SendWithTokenAsync(HttpMethod.Delete, "/api/v1/data/short-scope", "reader")).AssertProblem(403, "write");
         (await authenticated.SendWithTokenAsync(HttpMethod.Get, "/api/v1/data/short-scope", "writer")).AssertProblem(403, "read");
     }
 
     [Theory]
     [InlineData("GET", "/api/v1/data/plain", null, true)]
     [InlineData("PUT", "/api/v1/data/plain", """{"value": "v"}""", true)]
-    [InlineData("PUT", "/api/v1/data/plain?w=1", """{"value": "v"}""", false)]
-    [InlineData("GET", "/api/v1/data/plain?r=1", null, false)]
-    [InlineData("GET", "/api/v1/data/not%20plain", null, false)]
-    [InlineData("GET", "/api/v1/data/a/b", null, false)]
+    [InlineData("PUT", "/api/v1/data/plain?w=1&ttl_seconds=60&sloppy=false", """{"value": "v"}""", true)]
+    [InlineData("GET", "/api/v1/data/plain?r=1", null, true)]
+    [InlineData("GET", "/api/v1/data/user%3A123%2Fcart", null, true)]
+    [InlineData("GET", "/api/v1/data/a/b", null, true)]
+    [InlineData("DELETE", "/api/v1/data/plain?w=3", null, true)]
+    [InlineData("PUT", "/api/v1/data/plain?VIA=A", """{"value": "v"}""", false)]
+    [InlineData("GET", "/api/v1/data/plain?w=1", null, false)]
+    [InlineData("GET", "/api/v1/data/plain?r=1&r=2", null, false)]
+    [InlineData("GET", "/api/v1/data/bad%ff", null, false)]
+    [InlineData("GET", "/api/v1/data/bad%f", null, false)]
+    [InlineData("GET", Routed + "/plain", null, false)]
     [InlineData("GET", "/api/v1/data/", null, false)]
     [InlineData("GET", "/api/v1/data:batch", null, false)]
     [InlineData("HEAD", "/api/v1/data/plain", null, false)]
-    [InlineData("DELETE", "/api/v1/data/plain", null, false)]
     [InlineData("GET", "/api/v1/keys", null, false)]
-    public async Task Only_simple_gets_and_puts_use_the_fast_path(string method, string target, string? body, bool usesFastPath)
+    public async Task Only_valid_key_requests_without_via_use_the_fast_path(string method, string target, string? body, bool usesFastPath)
     {
         var calledNext = false;
         var middleware = new DataFastPath(
