@@ -82,7 +82,7 @@ internal static class ReplayHtmlRenderer
     private static List<long> AppendStory(
         StringBuilder page, IReadOnlyList<(TimeSpan At, string Text)> story, IReadOnlyList<LogEntry> log)
     {
-        page.Append("<h2>What happened</h2>\n<ol>\n");
+        page.Append("<h2>What happened</h2>\n<ol id=\"story\">\n");
         var (events, position) = (new List<long>(), 0);
         foreach (var (at, text) in story)
         {

@@ -134,9 +134,13 @@ internal static class ReplayTemplate
           const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10 }[event.key];
           if (step) { show(shown + step); event.preventDefault(); }
         };
-        function toLine(line) { let index = replay.frames.findIndex(frame => frame.n >= line); show(index < 0 ? replay.frames.length - 1 : index); by('ring').scrollIntoView({ block: 'center' }); }
+        function showLine(line) { let index = replay.frames.findIndex(frame => frame.n >= line); show(index < 0 ? replay.frames.length - 1 : index); }
+        function toLine(line) { showLine(line); by('ring').scrollIntoView({ block: 'center' }); }
         for (const link of document.querySelectorAll('[data-line]')) link.onclick = () => toLine(+link.dataset.line);
-        location.hash.length > 1 ? toLine(+location.hash.slice(1)) : show(0);
+        const story = document.querySelector('#story [data-line]');
+        if (location.hash.length > 1) toLine(+location.hash.slice(1));
+        else if (story) showLine(+story.dataset.line);
+        else show(replay.frames.findIndex(frame => frame.tone === 'request'));
 
         """;
 }

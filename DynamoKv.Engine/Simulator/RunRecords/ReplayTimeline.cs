@@ -11,7 +11,7 @@ internal sealed record ReplayFrame(Caption Caption, ClusterSnapshot Snapshot, bo
 
 /// <summary>
 /// The frames of a replay. A long log is reduced to its beginning and the events around each fault and verdict, so that
-/// important late events are still shown.
+/// important late events are still shown. The nodes' routine work before the first request or fault is omitted.
 /// </summary>
 internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool IsComplete)
 {
@@ -32,6 +32,7 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
         long[] keyEvents = [.. importantEvents.Distinct().Order()];
         List<(Caption Caption, ClusterSnapshot Seen, int Place)> leadingFrames = [], contextFrames = [];
         var (snapshot, captions, next) = (ClusterSnapshot.Before(nodes), 0, 0);
+        var isStartup = true;
         foreach (var entry in log)
         {
             while (next < keyEvents.Length && keyEvents[next] + ContextEventsAfter < entry.Number)
@@ -46,7 +47,8 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
 
             var caption = Narration.Of(entry, snapshot);
             snapshot = snapshot.Apply(entry);
-            if (caption is null)
+            isStartup &= caption?.Tone is not (CaptionTone.Request or CaptionTone.Fault);
+            if (caption is null || (isStartup && entry.What is TraceEvent.Started or TraceEvent.OfAntiEntropy))
             {
                 continue;
             }

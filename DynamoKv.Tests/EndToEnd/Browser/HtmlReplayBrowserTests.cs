@@ -1,5 +1,6 @@
 // Tests the HTML replay that a headless run exports, by opening the file from disk.
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Cli.Run;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -119,6 +120,23 @@ public sealed class HtmlReplayBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator("#ring").GetByText("down", new LocatorGetByTextOptions { Exact = true })).ToHaveCountAsync(1);
         await page.Locator("#captions li").Last.ClickAsync();
         await Expect(page.Locator("#faults")).ToHaveTextAsync("No active faults.");
+    }
+
+    [Fact]
+    public async Task A_replay_opens_at_the_first_line_of_its_story_or_else_at_the_first_request()
+    {
+        using var folder = new RunCommandWorkspace();
+        await using var watched = await MonitoredBrowserPage.CreateAsync(fixture, new BrowserNewContextOptions { Offline = true });
+        var page = await OpenAsync(watched.Page, folder);
+        await Expect(page.Locator("#said")).ToContainTextAsync(" asks ");
+
+        await CliRunner.RunAsync(
+            ["hunt", "sloppy-quorum-looks-safe", "--out", folder.GetPath("hunt")], TextWriter.Null, TextWriter.Null);
+        await page.GotoAsync($"file://{folder.GetPath("hunt/replay.html")}");
+
+        var firstTime = await page.Locator("#story a").First.TextContentAsync();
+        await Expect(page.Locator("#time")).ToContainTextAsync(firstTime!);
+        Assert.Equal(0, await page.EvaluateAsync<int>("scrollY"));
     }
 
     private static async Task<IPage> OpenAsync(IPage page, RunCommandWorkspace folder)

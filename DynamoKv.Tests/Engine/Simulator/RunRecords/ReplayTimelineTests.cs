@@ -7,6 +7,29 @@ namespace DynamoKv.Tests.RunRecords;
 
 public sealed class ReplayTimelineTests
 {
+    [Fact]
+    public void A_replay_omits_anti_entropy_before_the_first_fault_but_not_after_it()
+    {
+        using var runner = new ScenarioRunner(
+            ScenarioReader.Require("""
+                dynamokv: 1
+                name: quiet
+                until: 9s
+                faults: [ { id: f1, at: 5s, for: 1s, crash: { node: B, lose: memory } } ]
+                """),
+            1, new MemoryStoreFactory());
+        while (!runner.IsFinished)
+        {
+            runner.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        var (log, frames) = (runner.Run.Log, ReplayTimeline.FromLog(runner.Run.Nodes, runner.Run.Log, []).Frames);
+
+        Assert.Contains(log, entry => entry.What is TraceEvent.ExchangeEnded && entry.At.SinceStart.TotalSeconds < 5);
+        Assert.Equal((TimeSpan.FromSeconds(5), false), (frames[0].Caption.At.SinceStart, frames[0].IsAfterGap));
+        Assert.Contains(frames, frame => log[(int)frame.Caption.EventNumber - 1].What is TraceEvent.TreesBuilding);
+    }
+
     [Theory]
     [InlineData(20, true)]
     [InlineData(300, false)]
