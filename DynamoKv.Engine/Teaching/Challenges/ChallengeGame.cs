@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
+using DynamoKv.Engine.Lessons.Checks;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
@@ -19,6 +20,9 @@ internal sealed class ChallengeGame : IDisposable
     private readonly Challenge _challenge;
     private readonly BreakIt _rules;
     private readonly long _lastSetupEvent;
+
+    /// <summary>The request that each move sent, or null for a move that is not a request.</summary>
+    private readonly List<OperationId?> _operations = [];
     private ChallengeVerdict? _verdict;
 
     /// <summary>Starts the cluster and plays the setup.</summary>
@@ -76,6 +80,7 @@ internal sealed class ChallengeGame : IDisposable
             return failure;
         }
 
+        _operations.Add(recorded is LessonAct.Ask ? Player.LastRequest : null);
         (Answer, _verdict) = (new() { Moves = Answer.Moves.Add(recorded) }, null);
         return null;
     }
@@ -94,6 +99,7 @@ internal sealed class ChallengeGame : IDisposable
     private void Rewind(ImmutableArray<LessonAct> moves)
     {
         Player.Dispose();
+        _operations.RemoveRange(moves.Length, _operations.Count - moves.Length);
         (Player, Answer, _verdict) = (PlaySetup(), new() { Moves = moves }, null);
         foreach (var move in moves)
         {
@@ -152,20 +158,35 @@ internal sealed class ChallengeGame : IDisposable
             ? "This challenge does not allow writes without a context. Read the key first, and send its context."
             : null;
 
+    private ImmutableArray<string?> DescribeMoveResults(LessonMoment moment)
+    {
+        var requests = StudentRequest.FindAll(moment);
+        return
+        [
+            .. _operations.Select(operation => operation is null ? null : RequestDescriber.DescribeResult(
+                requests.LastOrDefault(sent => sent.Request.Operation == operation)?.Response)),
+        ];
+    }
+
     private ChallengeVerdict CheckGoals()
     {
         var moment = Player.Look(_lastSetupEvent);
         var verdicts = new Lazy<ImmutableArray<AssertionVerdict>>(moment.Judge);
         moment = moment with { Judge = () => verdicts.Value };
+        var moves = Answer.Moves.Length;
         ImmutableArray<GoalStatus> goals =
-            [.. _rules.Goals.Select(goal => new GoalStatus(goal.Text, goal.Check.Look(moment).Holds))];
-        var (moves, unmet) = (Answer.Moves.Length, goals.FirstOrDefault(goal => !goal.IsMet));
+        [
+            .. _rules.Goals.Select(goal => goal.Check.Look(moment).Holds ? new GoalStatus(goal.Text, IsMet: true)
+                : new GoalStatus(goal.Text, IsMet: false, moves == 0 ? "" : goal.Check.Observe(moment))),
+        ];
+        var unmet = goals.FirstOrDefault(goal => !goal.IsMet);
         var reason = moves == 0 ? "No moves were made."
             : unmet is not null ? $"This goal is not met: {unmet.PlainText}"
             : Invariant($"Solved in {moves} {(moves == 1 ? "move" : "moves")}. Par is {_rules.Par}.");
         return new(moves > 0 && unmet is null, moves, reason)
         {
             Goals = goals,
+            MoveResults = DescribeMoveResults(moment),
             Replay = SavedScenario.Of(_challenge.Scenario, Run),
         };
     }

@@ -15,6 +15,9 @@ internal sealed record ChallengeVerdict(bool IsSolved, int MovesUsed, string Rea
     /// <summary>The state of each goal, or of each guarantee and then each budget. Empty if rejected.</summary>
     public ImmutableArray<GoalStatus> Goals { get; init; } = [];
 
+    /// <summary>The result of each move, such as "timed out", or null for a move that is not a request.</summary>
+    public ImmutableArray<string?> MoveResults { get; init; } = [];
+
     /// <summary>A scenario that replays the answer, or the run that refutes it. Null if nothing was run.</summary>
     public ScenarioFile? Replay { get; init; }
 

@@ -39,6 +39,9 @@ public sealed class LessonPlayer : IDisposable
 
     public ClientContexts Clients { get; } = new();
 
+    /// <summary>The request that was played last, if any.</summary>
+    internal OperationId? LastRequest { get; private set; }
+
     /// <summary>The name of the client that sent each request played so far.</summary>
     internal ImmutableDictionary<OperationId, string> ClientNames { get; private set; } = [];
 
@@ -127,7 +130,7 @@ public sealed class LessonPlayer : IDisposable
         var via = ask.Via ?? GetFirstAvailableNode();
         var request = ask.ToRequest(Run.NextOperation(via), Clients.Of(ask.Client, ask.Key));
         Run.Apply(new RequestAction(via, request));
-        ClientNames = ClientNames.SetItem(request.Operation, clientName);
+        (ClientNames, LastRequest) = (ClientNames.SetItem(request.Operation, clientName), request.Operation);
         var deadline = Run.Now + ResponseTimeout;
         while (Run.NextAt is { } next && next <= deadline)
         {

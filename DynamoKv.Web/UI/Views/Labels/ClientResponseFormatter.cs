@@ -12,8 +12,11 @@ public static class ClientResponseFormatter
     /// <summary>The maximum number of bytes of a text value to show as the result of a get.</summary>
     public const int MaxReadBytes = 4_000;
 
-    /// <summary>Describes a response in one sentence, including advice if the request failed.</summary>
-    public static string FormatSummary(Key key, ClientResponse response) => response switch
+    /// <summary>Describes a response, followed by any advice that the user can follow.</summary>
+    public static string FormatSummary(Key key, ClientResponse response, Remedies remedies = Remedies.Usual) =>
+        FormatResult(key, response) + (ResponseAdvice.Format(response, remedies) is { } advice ? " " + advice : "");
+
+    private static string FormatResult(Key key, ClientResponse response) => response switch
     {
         ClientResponse.Read read => FormatRead(key, read.Versions),
         ClientResponse.Written => TextTemplate.Format(RequestText.ResultWritten, key, response.Replicas.Required),

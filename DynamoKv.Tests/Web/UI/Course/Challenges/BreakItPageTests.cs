@@ -17,7 +17,7 @@ public sealed class BreakItPageTests : ChallengePageTestBase
 
     private ViewContext Picture => Page.FindComponent<ViewPane>().Instance.Context;
 
-    private string[] Moves => ReadAll(".moves li");
+    private string[] Moves => ReadAll(".moves .move");
 
     [Slow]
     [Fact]
@@ -53,6 +53,19 @@ public sealed class BreakItPageTests : ChallengePageTestBase
         AdvanceTicks(10);
 
         Assert.Equal((end, end), (Picture.Now, Assert.Single(OpenRuns).Now));
+    }
+
+    [Fact]
+    public void Each_request_shows_its_result_and_an_unmet_goal_says_what_was_seen()
+    {
+        Store("outage", "\n[{ get: { key: cart, as: ann } }, { crash: { node: B } }, { put: { key: cart, value: tea, as: ann } }]");
+        OpenChallenge();
+
+        Assert.Equal(["It returned no value.", "It succeeded."], ReadAll(".move-result"));
+        Assert.Equal(["", "A is up."], ReadAll(".challenge-verdict .measured"));
+        Click(ChallengeText.Undo);
+        Assert.Equal(["It returned no value."], ReadAll(".move-result"));
+        Assert.Equal(["No put was sent.", "A is up."], ReadAll(".challenge-verdict .measured"));
     }
 
     [Fact]

@@ -149,7 +149,7 @@ public sealed class RequestPanelTests : ComponentTestBase
     {
         var missed = new ClientResponse.QuorumMissed(EventLogBuilder.FirstOperationId, EventLogBuilder.B, EventLogBuilder.TwoOfThreeParticipation, OperationKind.Put, true);
         Assert.Equal(
-            TextTemplate.Format(RequestText.ResultWriteUncertain, 2, 2),
+            TextTemplate.Format(RequestText.ResultWriteUncertain, 2, 2) + " " + RequestText.AdviceReadFirst,
             ClientResponseFormatter.FormatSummary(EventLogBuilder.Cart, missed));
     }
 
@@ -165,7 +165,11 @@ public sealed class RequestPanelTests : ComponentTestBase
             kind, false);
 
         var template = kind == OperationKind.Get ? RequestText.ResultTooFewForRead : RequestText.ResultTooFewForWrite;
-        Assert.Equal(TextTemplate.Format(template, 2, 3, EventLogBuilder.B), ClientResponseFormatter.FormatSummary(EventLogBuilder.Cart, missed));
+        var result = TextTemplate.Format(template, 2, 3, EventLogBuilder.B);
+        Assert.Equal(result, ClientResponseFormatter.FormatSummary(EventLogBuilder.Cart, missed, Remedies.None));
+        Assert.Equal(
+            $"{result} Use a smaller {(kind == OperationKind.Get ? "R" : "W")}, or bring nodes back up.",
+            ClientResponseFormatter.FormatSummary(EventLogBuilder.Cart, missed));
         Assert.Equal(TextTemplate.Format(RequestText.ResultUnreachable, EventLogBuilder.B, EventLogBuilder.C), ClientResponseFormatter.FormatParticipants(missed));
     }
 
@@ -177,7 +181,8 @@ public sealed class RequestPanelTests : ComponentTestBase
             EventLogBuilder.FirstOperationId, EventLogBuilder.B, replicas, OperationKind.Put, MayBeSeen: false);
 
         Assert.Equal(
-            TextTemplate.Format(RequestText.ResultNoneReachable, EventLogBuilder.B),
+            TextTemplate.Format(RequestText.ResultNoneReachable, EventLogBuilder.B)
+                + " Send it to another node, or bring nodes back up.",
             ClientResponseFormatter.FormatSummary(EventLogBuilder.Cart, missed));
     }
 
