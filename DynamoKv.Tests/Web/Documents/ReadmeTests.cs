@@ -3,7 +3,7 @@ using System.Net;
 using DynamoKv.Tests.Cli;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Tests.Storage;
-using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Tests.Documents;
 

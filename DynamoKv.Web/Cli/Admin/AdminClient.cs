@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text.Json;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Admin;
 
@@ -31,7 +32,7 @@ internal sealed class AdminClient : IDisposable
 
     public const string UrlEnvironmentVariable = "DYNAMOKV_URL";
 
-    public const string TokenEnvironmentVariable = "DYNAMOKV_TOKEN";
+    public const string TokenEnvironmentVariable = ExampleRequests.TokenVariable;
 
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
 

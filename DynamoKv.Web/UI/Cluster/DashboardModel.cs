@@ -20,7 +20,7 @@ internal sealed class DashboardModel(IReadOnlyCluster session)
 
     /// <summary>The outages of members. A node that has left the cluster may stay off for good.</summary>
     public IEnumerable<ClusterJournal.Outage> Outages => Journal.Outages.Where(
-        outage => !Nodes.Any(node => node.View.Id == outage.Node && node.Health.Level == HealthLevel.Neutral));
+        outage => !Nodes.Any(node => node.View.Id == outage.Node && !node.Health.IsMember));
 
     public void Update(SessionTick tick)
     {

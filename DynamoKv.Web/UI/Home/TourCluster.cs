@@ -7,12 +7,18 @@ namespace DynamoKv.Web.UI.Home;
 /// <summary>The facts about the tour's key at one event, and the actions that follow from them.</summary>
 internal sealed class TourCluster(ClusterSnapshot snapshot, HashRing ring, Quorum quorum)
 {
-    /// <summary>The simulated clients do not use this key.</summary>
-    public static Key Key { get; } = Key.Of("cart:you");
+    /// <summary>
+    /// On the demo's ring, this key is followed by three wide shares of different nodes, so its replicas can be read
+    /// from the picture. The simulated clients do not use it.
+    /// </summary>
+    public static Key Key { get; } = Key.Of("tour/cart");
 
     public ClusterSnapshot Snapshot => snapshot;
 
     public int MemberCount => ring.Members.Length;
+
+    public NodeView[] Members =>
+        [.. ring.Members.Select(member => snapshot.Nodes.GetValueOrDefault(member.Id)).OfType<NodeView>()];
 
     public Quorum Quorum => quorum.LimitTo(MemberCount);
 

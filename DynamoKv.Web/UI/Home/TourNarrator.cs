@@ -117,10 +117,14 @@ internal sealed class TourNarrator(TourState state, TourCluster cluster)
     private string DescribeMissedWrite(NodeId entry)
     {
         var missed = cluster.Replicas.Except(cluster.GetSide(entry)).ToArray();
-        var copies = cluster.GetCopiesNear(entry).OrderBy(copy => copy.Target)
-            .Select(copy => TextTemplate.Format(StartText.KeepsCopy, copy.Keeper, copy.Target)).ToArray();
-        var template = copies.Length == 0 ? StartText.Missed : StartText.MissedButKept;
-        return missed.Length == 0 ? "" : TextTemplate.Format(template, Join(missed), Join(copies));
+        var copies = cluster.GetCopiesNear(entry);
+        return missed.Length == 0 ? "" : copies switch
+        {
+            [] => TextTemplate.Format(StartText.Missed, Join(missed)),
+            [var (keeper, target)] => TextTemplate.Format(StartText.MissedButKept, Join(missed), keeper, target),
+            _ => TextTemplate.Format(
+                StartText.MissedButKeptBySeveral, Join(missed), Join(copies.Select(copy => copy.Keeper))),
+        };
     }
 
     private string DescribeRestart()

@@ -5,6 +5,7 @@ using Dapper;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.RealRuns.Processes;
+using DynamoKv.Web.Sessions.Hosting;
 using Microsoft.Data.Sqlite;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 

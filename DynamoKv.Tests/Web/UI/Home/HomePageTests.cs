@@ -6,6 +6,7 @@ using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Home;
+using DynamoKv.Web.UI.Views.Ring;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -17,13 +18,26 @@ public sealed class HomePageTests : HomePageTestBase
     public void The_first_frame_shows_the_key_and_its_replicas()
     {
         var page = BunitContext.Render<HomePage>();
-        Assert.Equal("cart:you", page.Find(".key-name").TextContent);
+        Assert.Equal(TourCluster.Key.Text, page.Find(".key-name").TextContent);
         Assert.Equal(Replicas.Select(node => node.Value), page.FindAll(".node")
             .Where(node => node.QuerySelector(".node-role")!.TextContent.StartsWith("replica ", StringComparison.Ordinal))
             .Select(node => node.QuerySelector(".badge-name")!.TextContent));
         Assert.StartsWith(
             $"{LessonLibrary.BuiltInOnly.All.Count} lessons and {ChallengeLibrary.BuiltIn.All.Count} challenges",
             page.Find(".start-links span").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_three_shares_after_the_tours_key_belong_to_its_replicas_and_are_wide_enough_to_see()
+    {
+        var (ring, position) = (Harness.Main.Ring, RingPosition.OfKey(TourCluster.Key));
+        foreach (var replica in ring.PreferenceListOf(TourCluster.Key, 3))
+        {
+            var share = RingShare.Find(ring, position);
+            Assert.Equal(replica, share.Owner);
+            Assert.InRange(share.Length * 360, 8, 90);
+            position = new RingPosition((uint)(((share.Start + share.Length) * RingPosition.Count) + 2));
+        }
     }
 
     [Fact]

@@ -16,6 +16,8 @@ public sealed class LiveHomePageTests : LivePageTestBase
         var page = BunitContext.Render<HomePage>();
         Assert.Equal("Nodes up: 3 of 3", page.Find(".start-live h2").TextContent);
         Assert.Equal("cluster", page.Find(".start-live a").GetAttribute("href"));
+        Assert.StartsWith("lab/main", page.Find(".start-lab").GetAttribute("href"), StringComparison.Ordinal);
+        Assert.Empty(page.FindAll(".commands")); // The cluster has a key.
         page.Interact(it => it.Find(".node").Click());
         Assert.Empty(page.FindAll(".tour, .start-over, .node-menu, .can-partition"));
     }

@@ -87,7 +87,7 @@ public sealed class TourTests : HomePageTestBase
         Continue("are back");
 
         ShownRun.Controls!.Apply(new PartitionAction("own", [[Replicas[0]], [.. Snapshot.Nodes.Keys.Except(Replicas[..1])]]));
-        WaitForText($"The network is split: {Replicas[0]} cannot reach");
+        WaitForText($"cannot reach {Replicas[0]}.");
         Array.ForEach([StartText.SmallSide, "with “tea”", StartText.AskSiblings, StartText.Siblings], Continue);
     }
 

@@ -41,7 +41,7 @@ internal sealed class RepairReports(IReadOnlyCluster session)
     {
         _ages.Update(head);
         Nodes = [.. DashboardNode.List(session, head).OrderBy(node => node.View.Place)];
-        Members = [.. Nodes.Where(node => node.Health.Level != HealthLevel.Neutral)];
+        Members = [.. Nodes.Where(node => node.Health.IsMember)];
         States.Clear();
         foreach (var status in statuses)
         {

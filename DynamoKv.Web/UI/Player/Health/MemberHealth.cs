@@ -6,11 +6,14 @@ namespace DynamoKv.Web.UI.Player.Health;
 /// <param name="Words">The words that complete "The node is".</param>
 internal sealed record MemberHealth(HealthLevel Level, string Words)
 {
+    public bool IsMember { get; private init; } = true;
+
     public string Label => char.ToUpperInvariant(Words[0]) + Words[1..];
 
     public static MemberHealth Of(NodeView node, StopBlocker? blocker, bool isMember) => node.Condition switch
     {
-        _ when !isMember => new(HealthLevel.Neutral, HealthText.StateNotMember),
+        _ when !isMember => new(HealthLevel.Neutral, HealthText.StateNotMember) { IsMember = false },
+        _ when NodeConditionFormatter.IsAwaitingFirstStatus(node) => new(HealthLevel.Neutral, HealthText.StateUnknown),
         NodeCondition.Unknown => new(HealthLevel.Warning, HealthText.StateUnknown),
         _ when node.IsSilent => new(HealthLevel.Failure, HealthText.StateSilent),
         NodeCondition.Down => new(HealthLevel.Failure, HealthText.StateDown),

@@ -17,7 +17,7 @@ internal static class MembershipSentences
             return (HealthLevel.Warning, string.Join(' ', DescribeProgress(model).Concat(DescribePlan(model))));
         }
 
-        var isHealthy = model.Rows.All(row => row.State.Level is HealthLevel.Good or HealthLevel.Neutral);
+        var isHealthy = model.Rows.All(row => row.State is { Level: HealthLevel.Good } or { IsMember: false });
         var members = CountedNoun.Format(model.Placement.Current.Members.Length, "member");
         return (isHealthy ? HealthLevel.Good : HealthLevel.Neutral, TextTemplate.Format(MembershipText.Stable, members));
     }

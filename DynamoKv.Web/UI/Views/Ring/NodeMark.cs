@@ -49,8 +49,11 @@ public sealed record NodeMark(NodeView View, NodeStyle Style, int TokenCount, do
     /// <summary>True if the node is a replica of the selected key, or holds a version of it.</summary>
     public bool IsInvolved => PreferenceRank is not null || !ValueLabels.IsEmpty;
 
+    /// <summary>True if the node has not reported yet, which does not mean that it is down.</summary>
+    public bool IsUnasked => NodeConditionFormatter.IsAwaitingFirstStatus(View);
+
     public bool IsAbsent =>
-        View.Condition != NodeCondition.Up && !NodeConditionFormatter.IsStarting(View) && !HasDeparted;
+        View.Condition != NodeCondition.Up && !NodeConditionFormatter.IsStarting(View) && !IsUnasked && !HasDeparted;
 
     public string ConditionLabel => HasDeparted && (View.Condition is NodeCondition.Down or NodeCondition.Silent)
         ? RingText.ConditionStopped

@@ -46,7 +46,10 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
     internal string FullStatusText => StatusText + (IsJoining ? ", " + MemberStatusText.Joining : "")
         + (Suspicion is null ? "" : ", " + Suspicion);
 
-    internal bool IsAbsent => Condition is not (NodeCondition.Up or NodeCondition.Paused);
+    /// <summary>True if the node has not reported yet, which does not mean that it is down.</summary>
+    internal bool IsUnasked { get; init; }
+
+    internal bool IsAbsent => Condition is not (NodeCondition.Up or NodeCondition.Paused) && !IsUnasked;
 
     internal bool IsInvolved => Role.Length > 0 || !Values.IsEmpty;
 
@@ -71,6 +74,7 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
             {
                 Style = NodeStyle.ForNode(view),
                 Condition = NodeConditionFormatter.IsStarting(view) ? NodeCondition.Up : view.Condition,
+                IsUnasked = NodeConditionFormatter.IsAwaitingFirstStatus(view),
                 StatusText = NodeConditionFormatter.GetLabel(view),
                 SideText = TextTemplate.Format(TopologyText.OnSide, network.Model.GetSide(view.Id)!.Number),
                 IsSelected = context.Selection.Node == view.Id,

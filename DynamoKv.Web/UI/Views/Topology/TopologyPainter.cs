@@ -83,7 +83,7 @@ internal static class TopologyPainter
         var isUp = node.Condition == NodeCondition.Up;
         var role = isUp ? node.Role : node.StatusText;
         card.Text(head with { X = left }, PictureFont.Small.Choose(box.Right - left - 3, role, role.Split(' ')[0]),
-            PictureFont.Small, isUp ? "host-word ink-quiet" : "host-word ink-bad");
+            PictureFont.Small, isUp || node.IsUnasked ? "host-word ink-quiet" : "host-word ink-bad");
 
         var (row, width) = (head.Offset(0, 25), box.Width - (2 * CardPadding));
         if (isUp && node.Suspicion is { } suspicion)

@@ -80,10 +80,11 @@ public sealed class RingLayoutTests : ComponentTestBase
         var diagram = RenderRing(with => with.Add(it => it.Ring, Harness.Main.Ring)
             .Add(it => it.Scene, whole.Simplify(key)));
         Assert.Single(diagram.FindAll(".key-dot.is-selected"));
-        Assert.Equal(40, diagram.Find(".token").GetAttribute("d")!.Count('M'));
+        Assert.Equal(34, diagram.Find(".token").GetAttribute("d")!.Count('M')); // One for each change of owner.
         Assert.Empty(diagram.FindAll(".walk-stop"));
 
         diagram.Render(with => with.Add(it => it.Scene, whole));
+        Assert.Equal(40, diagram.Find(".token").GetAttribute("d")!.Count('M'));
         Assert.Equal(3, diagram.FindAll(".walk-stop").Count);
 
         var many = HypotheticalRing.WithTokensPerNode(Harness.Main.Ring, 150);

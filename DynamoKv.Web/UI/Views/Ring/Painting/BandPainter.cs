@@ -19,7 +19,7 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
         var walk = drawing.Group("walk");
         var tokens = ring.Tokens.Length > MaxSeparatedTokens ? [] : ring.Tokens;
         drawing.Path(
-            string.Concat(tokens.Select(token => RingGeometry.ToTurns(token.Position))
+            string.Concat(tokens.Where(HasSeparator).Select(token => RingGeometry.ToTurns(token.Position))
                 .Select(turn => $"M{frame.At(turn, -11)}L{frame.At(turn, 11)}")),
             "token stroke ink-stage is-thick");
         var (keys, labels) = (drawing.Group("keys"), drawing.Group("walk"));
@@ -56,6 +56,10 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
         }
     }
 
+    /// <summary>Beginners have not met tokens, so their picture separates only the shares of different nodes.</summary>
+    private bool HasSeparator(Token token) => !scene.IsSimplified
+        || RingSteps.OwnerOf(ring, token.Position) != RingSteps.OwnerOf(ring, new(unchecked(token.Position.Value + 1)));
+
     /// <summary>Prefers the token itself, then a place inside or outside it, and then a place beside it.</summary>
     private IEnumerable<Bounds> ListTokenNamePlaces(double turn) =>
         from sideways in TokenNameShifts
@@ -72,10 +76,12 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
         foreach (var step in scene.Walk.Where(step => step.Rank is not null))
         {
             var (range, turn) = (ring.PartitionOf(step.Token.Position), RingGeometry.ToTurns(step.Token.Position));
-            band.Path(
-                frame.Arc(RingGeometry.ToTurns(range.Start), (double)range.Length / RingPosition.Count),
-                "walk-range " + scene.GetStyle(RingSteps.OwnerOf(ring, range.End)).HueClass);
-            stops.Add((step, last = Math.Max(turn < start ? turn + 1 : turn, last + spacing)));
+            var share = scene.IsSimplified ? RingShare.Find(ring, step.Token.Position) : new RingShare(
+                RingSteps.OwnerOf(ring, range.End), RingGeometry.ToTurns(range.Start),
+                (double)range.Length / RingPosition.Count);
+            band.Path(frame.Arc(share.Start, share.Length), "walk-range " + scene.GetStyle(share.Owner).HueClass);
+            turn = (turn < start ? turn + 1 : turn) - (scene.IsSimplified ? GetTurnsPastMiddle(share, turn) : 0);
+            stops.Add((step, last = Math.Max(turn, last + spacing)));
         }
 
         if (frame.Insets.FirstOrDefault(inset => inset.IsMagnifier) is { } magnifier)
@@ -98,6 +104,9 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
                 frame.At(turn, offset), TextTemplate.Format("{0}", step.Rank), PictureFont.SmallBold, "ink-on-hue");
         }
     }
+
+    private static double GetTurnsPastMiddle(RingShare share, double turn) =>
+        ((turn - share.Start + 1) % 1) - (share.Length / 2);
 
     private void PaintKey(Drawing drawing, KeyMark key)
     {
@@ -122,12 +131,14 @@ internal sealed class BandPainter(RingLayout scene, HashRing ring, RingFrame fra
         var candidates =
             from column in Enumerable.Range(-3, 7)
             from row in Enumerable.Range(-reach, (2 * reach) + 1)
-            where row >= 0 || !scene.IsSimplified // The client's arrow passes above the key.
+            where row >= 0 || !scene.IsSimplified
             let box = Bounds.Around(center.Offset(column * ((width / 4) + 7), row * 11), width, 18)
             let isOutside = box.DistanceTo(frame.Center) > frame.Radius + clearance
             let coversBand = !isOutside && box.ReachFrom(frame.Center) >= frame.Radius - 10
             where !coversBand || (key.IsSelected && scene.Subject is not null) // A lesson's key must have a name.
-            orderby coversBand, box.DistanceTo(center) + (box.Center.DistanceTo(center) / 8) + (isOutside ? 0 : 25)
+            let meetsArrow = scene.IsSimplified && row < 3 // The client's arrow passes above and beside the key.
+            orderby coversBand, meetsArrow,
+                box.DistanceTo(center) + (box.Center.DistanceTo(center) / 8) + (isOutside ? 0 : 25)
             select box;
         if (_space.Take(candidates) is { } label)
         {

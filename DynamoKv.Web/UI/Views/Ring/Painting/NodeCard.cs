@@ -140,8 +140,7 @@ internal static class NodeCard
             notes.Add((move, ""));
         }
 
-        notes.AddRange(node.TagLines.Select(
-            line => (new[] { line, line.Split(' ')[0] }, "ink-warning")));
+        notes.AddRange(node.TagLines.Select(line => (new[] { line, RingText.TagSuspectedBrief }, "ink-warning")));
         return notes;
     }
 
@@ -181,7 +180,7 @@ internal static class NodeCard
     private static string[] GetRoles(NodeMark node, RingLayout scene, string? tag)
     {
         var state = node.HasDeparted ? RingText.Departed
-            : node.IsAbsent ? node.ConditionLabel
+            : node.IsAbsent || node.IsUnasked ? node.ConditionLabel
             : RingMemberStatuses.Format(node.MemberStatus);
         var target = node.ValueLabels.Select(value => value.HintTarget).FirstOrDefault(found => found is not null);
         string[] roles = node.PreferenceRank is { } rank && scene.HasRanks
@@ -201,10 +200,11 @@ internal static class NodeCard
             return roles is [] or [.., ""] ? [.. Combine(label), label, rack] : [.. Combine(label), .. Combine(rack)];
         }
 
-        return state is not null ? [.. Combine(state), state, state.Split(' ')[0]]
+        // A card that is too narrow for its state shows the state's icon, or nothing, instead of a fragment.
+        return state is not null ? [.. Combine(state), state, node.IsAbsent ? NodeConditionFormatter.GetIcon(node.View) : ""]
             : tag is null ? (roles.Length > 0 ? roles : [NodeConditionFormatter.FormatKeyCount(node.View), ""])
-            : roles.Length > 0 ? [.. Combine(tag), .. Combine(tag.Split(' ')[0]), .. roles]
-            : [tag, tag.Split(' ')[0]];
+            : roles.Length > 0 ? [.. Combine(tag), .. Combine(RingText.TagSuspectedBrief), .. roles]
+            : [tag, RingText.TagSuspectedBrief, ""];
     }
 
     private static bool IsReplica(NodeMark node, RingLayout scene) =>
