@@ -84,6 +84,7 @@ internal static class ServeCommand
                     "cpu" => new CpuPerOperationBenchmark(Console.Out, options, warmUp).RunAsync(folder.FullName),
                     "hints" => HintedHandoffBenchmark.RunAsync(table, folder.FullName),
                     "values" => LargeValueBenchmark.RunAsync(table, folder.FullName),
+                    "forms" => RequestFormBenchmark.RunAsync(table, folder.FullName),
                     "pinned" => CpuScalingBenchmark.RunAsync(table, folder.FullName),
                     "tail" => LatencyBreakdownBenchmark.RunAsync(warmUp, folder.FullName),
                     _ => NodeFootprintBenchmark.RunAsync(table, options, warmUp, folder.FullName),

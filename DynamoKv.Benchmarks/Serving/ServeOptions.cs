@@ -18,7 +18,7 @@ public sealed record ServeOptions
     private static readonly string[] PartNames =
     [
         "large", "memory", "durable", "batch", "trouble", "latency", "hints", "values", "size", "pinned", "tail",
-        "expiry", "overload", "cpu",
+        "expiry", "overload", "cpu", "forms",
     ];
 
     private static readonly string[] FormerNamesOfLarge = ["growth", "peers"];
