@@ -134,8 +134,8 @@ public sealed class HtmlReplayBrowserTests(BrowserFixture fixture) : BrowserTest
             ["hunt", "sloppy-quorum-looks-safe", "--out", folder.GetPath("hunt")], TextWriter.Null, TextWriter.Null);
         await page.GotoAsync($"file://{folder.GetPath("hunt/replay.html")}");
 
-        var firstTime = await page.Locator("#story a").First.TextContentAsync();
-        await Expect(page.Locator("#time")).ToContainTextAsync(firstTime!);
+        // This story's partition precedes its first request.
+        await Expect(page.Locator("#said")).ToContainTextAsync("Fault injected: a network partition");
         Assert.Equal(0, await page.EvaluateAsync<int>("scrollY"));
     }
 

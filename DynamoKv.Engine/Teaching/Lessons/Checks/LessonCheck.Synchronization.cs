@@ -50,7 +50,8 @@ public abstract partial record LessonCheck
         internal override string Observe(LessonMoment moment) =>
             moment.Entries.LastOrDefault(IsBetweenNodes)?.What is TraceEvent.ExchangeEnded ended
                 ? string.Create(CultureInfo.InvariantCulture,
-                    $"The last {(ended.IsDryRun ? "dry run" : "exchange")} found differences in {ended.Counts.Differing:N0} keys, and sent {ended.Counts.Bytes:N0} bytes. A full copy takes {ended.FullCopyBytes:N0}.")
+                    $"The last {(ended.IsDryRun ? "dry run" : "exchange")} found differences in {ended.Counts.Differing:N0} keys, "
+                    + $"and sent {ended.Counts.Bytes:N0} bytes. A full copy takes {ended.FullCopyBytes:N0}.")
                 : $"{Left} and {Right} finished no exchange.";
 
         private bool IsBetweenNodes(LogEntry entry) => entry.What is TraceEvent.ExchangeEnded ended

@@ -62,7 +62,7 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
 
     [Slow]
     [Fact]
-    [Limit("Batch and import lines in progress per node")]
+    [Limit("DynamoKv:Limits:MaxOpenBatchLines")]
     public async Task Batches_wait_for_node_capacity_while_single_requests_proceed()
     {
         var limiter = server.Cluster[LiveClusterHarness.N2].LocalNode.Limiter;

@@ -37,7 +37,7 @@ public sealed class DataPathEquivalenceTests
     public async Task Both_paths_give_the_same_responses_logs_and_metrics()
     {
         await using RecordingServer fast = new("/api/v1/data/"), routed = new("/api/v1/runs/main/data/");
-        var (random, statuses) = (new Random(Seed), new HashSet<int>());
+        var (random, statuses) = (new DeterministicRandom(Seed), new HashSet<int>());
         for (var number = 0; number < Requests; number++)
         {
             var request = CreateRequest(random, number);
@@ -54,11 +54,11 @@ public sealed class DataPathEquivalenceTests
         Assert.Equal(await routed.ReadOperationCountsAsync(), await fast.ReadOperationCountsAsync());
     }
 
-    private static DataRequest CreateRequest(Random random, int number)
+    private static DataRequest CreateRequest(DeterministicRandom random, int number)
     {
-        T Pick<T>(params T[] items) => items[random.Next(items.Length)];
+        T Pick<T>(params T[] items) => items[random.NextInt32(items.Length)];
         var method = Pick(HttpMethod.Get, HttpMethod.Get, HttpMethod.Put, HttpMethod.Put, HttpMethod.Delete);
-        var query = string.Join('&', random.GetItems(Options, Pick(0, 0, 1, 1, 2)));
+        var query = string.Join('&', Enumerable.Range(0, Pick(0, 0, 1, 1, 2)).Select(_ => Pick(Options)));
         return new(method, Pick(Keys), query, Pick(null, null, null, "If-Match", "If-None-Match"))
         {
             Tag = Pick(null, null, "*", "\"other\"", "malformed"),

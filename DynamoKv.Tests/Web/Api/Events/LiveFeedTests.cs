@@ -165,7 +165,7 @@ public sealed class LiveFeedTests : IAsyncDisposable
 
     [Slow]
     [Fact]
-    [Limit("WebSocket clients of /ws")]
+    [Limit("DynamoKv:Limits:MaxWebSocketReaders")]
     public async Task Websocket_connections_beyond_the_limit_get_503()
     {
         using var server = new SingleReaderServer();

@@ -47,7 +47,7 @@ public sealed class HttpProtocolTests : IClassFixture<HttpProtocolTests.ShortIdl
 
     [Slow]
     [Fact]
-    [Limit("Idle time between batch or import lines")]
+    [Limit("DynamoKv:Limits:BatchIdleMinutes")]
     public async Task A_batch_ends_with_a_408_result_when_the_client_goes_idle()
     {
         const string line = "{\"op\":\"get\",\"key\":\"k\"}\n";

@@ -35,7 +35,7 @@ public sealed class SpooledBodyStreamTests : IDisposable
     [Theory]
     [InlineData(0)]
     [InlineData(200_000)]
-    [Limit("Disk buffer for batches that are received before their responses are read")]
+    [Limit("DynamoKv:Limits:MaxBatchSpoolMebibytes")]
     public async Task Stops_spooling_at_the_space_limit(int bytes)
     {
         using var client = new MemoryStream(Payload);
