@@ -25,7 +25,7 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
         ("nginx", "operate/security", "run-behind-a-reverse-proxy"),
         ("which ports to open", "operate/start-a-cluster", "firewall-and-ports"),
         ("--tombstone-grace", "operate/install", "tombstones"),
-        ("DynamoKv:Limits:MaxClassMembers", "reference/limits", "lessons-and-classes"),
+        ("DynamoKv:Limits:MaxClassMembers", "reference/settings", "limits"),
         ("cluster.quorum.sloppy", "reference/scenario-fields", "cluster"),
         ("make a key expire", "reference/http-api", "time-to-live-ttl"),
         ("If-Match", "reference/http-api", "conditional-writes-optimistic-concurrency"),

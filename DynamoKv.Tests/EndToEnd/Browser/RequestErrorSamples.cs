@@ -2,7 +2,6 @@ using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Hosting.Requests;
 using DynamoKv.Engine.Node.Coordination;
-using DynamoKv.Engine.Node.Writes;
 using DynamoKv.Web.Live.Members;
 using DynamoKv.Web.Live.Overload;
 
@@ -63,9 +62,6 @@ internal static class RequestErrorSamples
         Refuse(RejectionText.EncodeNotInCluster(A)),
         Refuse(RejectionText.EncodeRingMismatch(A, B)),
         Refuse(Coordinator.ForeignContextMessage),
-        Refuse(WriteCoordinator.KeyMovedMessage),
-        Refuse((NodeOptions.AllFeatures with { Handoff = null })
-            .ValidateRequest(NodeOptions.AllFeatures.Quorum, new RequestOptions(IsSloppy: true))!),
     ];
 
     private static IEnumerable<string> GetHostRefusals()

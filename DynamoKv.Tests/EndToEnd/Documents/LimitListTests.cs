@@ -1,4 +1,4 @@
-// Checks docs/reference/limits.md against the settings and against the tests of the limits.
+// Checks the limits in docs/reference/limits.md and docs/reference/settings.md against their tests.
 using System.Reflection;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.Extensions.Configuration;
@@ -7,20 +7,28 @@ namespace DynamoKv.Tests.Documents;
 
 public sealed class LimitListTests
 {
-    private const string Header = "| Limit | Value | Setting |";
+    private const string Header = "| Limit | Value |";
 
-    private static readonly string[][] Rows =
+    private static readonly string[] FixedLimits =
     [
         .. File.ReadLines(Repository.GetPath("docs/reference/limits.md"))
             .Where(line => line != Header && line.StartsWith("| ", StringComparison.Ordinal))
             .Select(line => line.Replace("`", "", StringComparison.Ordinal).Replace("**", "", StringComparison.Ordinal))
-            .Select(line => line.Trim('|').Split('|', StringSplitOptions.TrimEntries)),
+            .Select(line => line.Split('|', StringSplitOptions.TrimEntries)[1]),
+    ];
+
+    private static readonly string[] Settings =
+    [
+        .. File.ReadLines(Repository.GetPath("docs/reference/settings.md"))
+            .Where(line => line.StartsWith("| `DynamoKv:Limits:", StringComparison.Ordinal)
+                || line.StartsWith("| `DynamoKv:Simulation:Max", StringComparison.Ordinal))
+            .Select(line => line.Split('`')[1]),
     ];
 
     [Fact]
     public void Every_documented_limit_has_a_test_and_every_tested_limit_is_documented()
     {
-        var documented = Rows.Select(row => row[0]).ToList();
+        var documented = FixedLimits.Concat(Settings).ToList();
         var tested = TestNames.Methods
             .SelectMany(method => method.GetCustomAttributes<LimitAttribute>()).Select(limit => limit.Name).ToList();
 
@@ -31,7 +39,7 @@ public sealed class LimitListTests
 
     [Fact]
     public void Every_limit_setting_rejects_a_non_numeric_value() => Assert.All(
-        Rows.Select(row => row[2]).Where(setting => setting.Length > 0),
+        Settings,
         setting => Assert.Contains($"'many' for the setting {setting}.", GetValidationError(setting), StringComparison.Ordinal));
 
     [Fact]
@@ -40,7 +48,7 @@ public sealed class LimitListTests
         var settings = typeof(ServerLimits).GetProperties().Where(property => property.CanWrite)
             .Select(property => $"DynamoKv:Limits:{property.Name}").ToList();
         Assert.NotEmpty(settings);
-        Assert.Empty(settings.Except(Rows.Select(row => row[2])));
+        Assert.Empty(settings.Except(Settings));
     }
 
     private static string GetValidationError(string setting) => Assert.Throws<SettingException>(() => OptionsReader.Read(

@@ -2,8 +2,8 @@ using Xunit.v3;
 
 namespace DynamoKv.Tests;
 
-/// <summary>Marks the test of a limit in docs/reference/limits.md. Every limit on that page needs one.</summary>
-/// <param name="name">The text in the first column of the limit's row, without Markdown.</param>
+/// <summary>Marks the test of a limit in docs/reference/limits.md or of a setting that is a limit.</summary>
+/// <param name="name">The setting, or the first column of the limit's row without Markdown.</param>
 [AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
 public sealed class LimitAttribute(string name) : Attribute, ITraitAttribute
 {

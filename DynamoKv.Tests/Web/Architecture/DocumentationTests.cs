@@ -1,5 +1,6 @@
 // Checks that the documentation's file references resolve, and that it justifies every package.
 using System.Text.RegularExpressions;
+using System.Xml.Linq;
 
 namespace DynamoKv.Tests.Architecture;
 
@@ -23,13 +24,12 @@ public sealed partial class DocumentationTests
         Assert.Equal(["DynamoKv.Engine/Nowhere.cs"], FindFileReferences("see `DynamoKv.Engine/Nowhere.cs` and `README.md`").Where(path => !Exists(path)));
 
     [Fact]
-    public void Every_package_is_listed_in_the_dependencies_ADR()
+    public void Every_package_has_a_comment_with_its_reason()
     {
-        var reasons = File.ReadAllText(Repository.GetPath("docs/adr/0004-dependencies.md"));
-        var packages = PackageRegex().Matches(File.ReadAllText(Repository.GetPath("Directory.Packages.props"))).Select(match => match.Groups[1].Value).ToArray();
+        var packages = XDocument.Load(Repository.GetPath("Directory.Packages.props")).Descendants("PackageVersion").ToArray();
 
         Assert.NotEmpty(packages);
-        ProblemAssert.None(packages.Where(package => !reasons.Contains($"| {package} |", StringComparison.Ordinal)));
+        ProblemAssert.None(packages.Where(package => package.PreviousNode is not XComment).Select(package => package.ToString()));
     }
 
     private static IEnumerable<string> FindFileReferences(string text) =>
@@ -39,7 +39,4 @@ public sealed partial class DocumentationTests
 
     [GeneratedRegex(@"`((?:[\w.-]+/)*[\w.-]+\.(?:cs|razor|js|css|md|json|sln|props|txt)|(?:DynamoKv\.\w+|docs|\.ci)(?:/[\w.-]+)*/?)`")]
     private static partial Regex FileNameRegex();
-
-    [GeneratedRegex("PackageVersion Include=\"([^\"]+)\"")]
-    private static partial Regex PackageRegex();
 }

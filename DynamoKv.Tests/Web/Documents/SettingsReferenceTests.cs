@@ -23,7 +23,9 @@ public sealed class SettingsReferenceTests
         | A file in the folder that `DYNAMOKV_SECRETS` names | A file named `DynamoKv__Security__ClusterSecret` |
         | The command line | `--DynamoKv:Quorum:N=2`, or the setting's option in `--help` |
 
-        The settings of ASP.NET Core, such as `Logging` and `Kestrel`, also apply. [Limits](limits.md) also lists the limits that have no setting.
+        The settings of ASP.NET Core, such as `Logging` and `Kestrel`, also apply. The `PORT` environment variable, like `--port`, sets the HTTP port.
+
+        [Limits](limits.md) lists the limits that have no setting.
         """;
 
     private static readonly XDocument Comments =

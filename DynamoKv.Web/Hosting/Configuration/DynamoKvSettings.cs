@@ -89,7 +89,7 @@ internal sealed class SimulationSection
     /// <summary>Time without viewers or requests after which a user's run closes.</summary>
     [Range(0.1, 1_440)] public double RunIdleMinutes { get; init; } = 30;
 
-    /// <summary>Maximum idle time that the main run simulates before it serves an API request.</summary>
+    /// <summary>Maximum idle time that the main run simulates before an API request. It skips the rest.</summary>
     [Range(0, 3_600)] public int MaxCatchUpSeconds { get; init; } = 60;
 }
 

@@ -4,7 +4,7 @@ using DynamoKv.Web.Sessions.Links;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
-/// <summary>The settings in the "DynamoKv:Limits" section. docs/reference/limits.md describes each limit.</summary>
+/// <summary>The settings in the "DynamoKv:Limits" section.</summary>
 public sealed record ServerLimits
 {
     public const int MaxRequestLineBytes = LinkLimits.MaxRequestLineLength;
@@ -16,19 +16,28 @@ public sealed record ServerLimits
     /// <summary>WebSocket clients of the event stream.</summary>
     [Range(1, 10_000)] public int MaxWebSocketReaders { get; init; } = 100;
 
-    /// <summary>Open HTTP connections.</summary>
+    /// <summary>
+    /// HTTP connections per listening socket, and as many WebSockets, which open pages use. A single client address can
+    /// use all of them.
+    /// </summary>
     [Range(1, 100_000)] public int MaxConnections { get; init; } = 2_500;
 
-    /// <summary>Open pages (Blazor circuits).</summary>
+    /// <summary>Open pages (Blazor circuits), including disconnected ones.</summary>
     [Range(1, 10_000)] public int MaxCircuits { get; init; } = 1_500;
 
     /// <summary>Idle time between two lines of a batch or an import.</summary>
     [Range(0.01, 1_440)] public double BatchIdleMinutes { get; init; } = 60;
 
-    /// <summary>Upper bound on the batch and import lines in progress per node.</summary>
+    /// <summary>
+    /// Upper bound on the batch and import lines in progress per node. Each 4 KiB that a line writes or reads counts as
+    /// an extra line. Other lines wait.
+    /// </summary>
     [Range(128, 8_192)] public int MaxOpenBatchLines { get; init; } = 2_048;
 
-    /// <summary>Disk buffer for batches that are received before their responses are read.</summary>
+    /// <summary>
+    /// Disk buffer for decompressed batches that are received before their responses are read. When it is full or free
+    /// disk space falls to 128 MiB, uploads pause until the client reads, and batches through nginx stall.
+    /// </summary>
     [Range(0, 1_000_000)] public int MaxBatchSpoolMebibytes { get; init; } = 256;
 
     /// <summary>Client requests in a real node's queue.</summary>
@@ -70,7 +79,10 @@ public sealed record ServerLimits
     /// <summary>Student runs per class.</summary>
     [Range(1, 1_000)] public int MaxClassRuns { get; init; } = 600;
 
-    /// <summary>Time without activity after which a class is idle. It keeps its code and results.</summary>
+    /// <summary>
+    /// Time without activity after which a class is idle or unattended. It keeps its code and results, but its
+    /// presented run can close.
+    /// </summary>
     [Range(0.1, 1_440)] public double ClassIdleMinutes { get; init; } = 60;
 
     /// <summary>How long a class and its results are kept after the last change.</summary>

@@ -102,8 +102,8 @@ public sealed class NodeHostTests : IAsyncLifetime
     }
 
     [Fact]
-    [Limit("Queued requests")]
-    [Limit("Queued messages")]
+    [Limit("DynamoKv:Limits:MaxWaitingRequests")]
+    [Limit("DynamoKv:Limits:MaxWaitingMessages")]
     public async Task Full_queue_rejects_requests_immediately_and_drops_messages()
     {
         await StartAsync(WithFounders(Node1) with { MaxWaitingRequests = 3, MaxWaitingMessages = 2 });
@@ -141,7 +141,7 @@ public sealed class NodeHostTests : IAsyncLifetime
     }
 
     [Fact]
-    [Limit("Outstanding requests")]
+    [Limit("DynamoKv:Limits:MaxOpenRequests")]
     public async Task Rejects_requests_above_the_in_flight_limit()
     {
         var time = new ManualTimeProvider();

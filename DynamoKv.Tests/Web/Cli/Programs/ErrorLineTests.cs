@@ -33,6 +33,7 @@ public sealed class ErrorLineTests
         Assert.NotEqual(new ProgramExit(1, "", "wrong").GetSignature(), new ProgramExit(2, "", "wrong").GetSignature());
 
     [Fact]
+    [Limit("Output that dynamokv test keeps")]
     public async Task Only_the_end_of_a_long_output_is_kept()
     {
         var text = string.Join('\n', Enumerable.Range(0, 100_000));

@@ -84,6 +84,7 @@ public sealed class ProgramHuntTests : IDisposable
     }
 
     [Fact]
+    [Limit("Shrinking a failed test")]
     public async Task Shrinking_stops_at_its_time_limit()
     {
         var (code, text) = await SearchAsync(async url =>

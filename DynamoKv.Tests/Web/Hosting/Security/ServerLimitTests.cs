@@ -56,7 +56,7 @@ public sealed class ServerLimitTests(SharedServer server)
 
     [Slow]
     [Fact]
-    [Limit("Connections")]
+    [Limit("DynamoKv:Limits:MaxConnections")]
     public async Task Closes_connections_above_the_connection_limit()
     {
         using var limited = new LowLimitServer();
@@ -74,7 +74,7 @@ public sealed class ServerLimitTests(SharedServer server)
 
     [Slow]
     [Fact]
-    [Limit("Open pages")]
+    [Limit("DynamoKv:Limits:MaxCircuits")]
     public async Task Page_request_returns_503_at_the_Blazor_circuit_limit()
     {
         using var limited = new LowLimitServer();

@@ -145,9 +145,9 @@ public sealed class RunArchiveTests
     }
 
     [Fact]
-    [Limit("Stored runs")]
-    [Limit("Total size of stored runs")]
-    [Limit("Retention of stored runs")]
+    [Limit("DynamoKv:Limits:MaxStoredRuns")]
+    [Limit("DynamoKv:Limits:MaxStoredMebibytes")]
+    [Limit("DynamoKv:Limits:MaxStoredDays")]
     public void Retention_deletes_the_oldest_runs_by_count_size_and_age()
     {
         using var database = ArchiveDatabase.InMemory();

@@ -113,9 +113,9 @@ public sealed class ExperimentSchedulerTests : IDisposable
     }
 
     [Fact]
-    [Limit("Queued experiments")]
-    [Limit("Retained experiments")]
-    [Limit("Runs per experiment")]
+    [Limit("DynamoKv:Limits:MaxWaitingExperiments")]
+    [Limit("DynamoKv:Limits:MaxKeptExperiments")]
+    [Limit("DynamoKv:Limits:MaxExperimentParts")]
     public async Task Scheduler_evicts_the_oldest_finished_experiment_at_its_limit()
     {
         using var small = new ExperimentScheduler(_store, TimeProvider.System, new ExperimentLimits { MaxWaiting = 2, MaxKept = 1, MaxParts = 3 });

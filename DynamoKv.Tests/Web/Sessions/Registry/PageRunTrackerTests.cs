@@ -6,7 +6,7 @@ namespace DynamoKv.Tests.Sessions.Registry;
 public sealed class PageRunTrackerTests
 {
     [Fact]
-    [Limit("Runs opened per page")]
+    [Limit("DynamoKv:Simulation:MaxRunsOfPage")]
     public void Page_at_its_run_limit_closes_the_run_that_it_has_not_used_for_longest()
     {
         using var harness = new SessionTestHarness();

@@ -31,7 +31,7 @@ public sealed class SessionRegistryTests
     }
 
     [Fact]
-    [Limit("Open runs, excluding main")]
+    [Limit("DynamoKv:Simulation:MaxRuns")]
     public void Server_at_its_run_limit_rejects_new_runs()
     {
         using var bench = new SessionTestHarness(new SimulationOptions { Speed = 1, MaxRuns = 1 });

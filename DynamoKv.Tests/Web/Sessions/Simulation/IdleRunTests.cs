@@ -82,7 +82,7 @@ public sealed class IdleRunTests
     }
 
     [Fact]
-    [Limit("Events per run")]
+    [Limit("DynamoKv:Limits:MaxLogEntries")]
     [Limit("Events per run (static site)")]
     public void Run_stops_at_its_event_limit()
     {

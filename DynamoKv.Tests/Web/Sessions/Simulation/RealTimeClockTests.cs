@@ -13,7 +13,7 @@ public sealed class RealTimeClockTests
     [InlineData(12, 12, 0)]
     [InlineData(60, 60, 0)]
     [InlineData(604_800, 60, 604_740)]
-    [Limit("Idle time simulated before an API request")]
+    [Limit("DynamoKv:Simulation:MaxCatchUpSeconds")]
     public void Main_run_simulates_at_most_a_minute_of_idle_time(int idle, int simulated, int skipped)
     {
         using var harness = new SessionTestHarness(new SimulationOptions()); // The playback speed has no effect.

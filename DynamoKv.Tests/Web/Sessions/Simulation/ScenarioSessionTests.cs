@@ -124,7 +124,7 @@ public sealed class ScenarioSessionTests
     }
 
     [Fact]
-    [Limit("Nodes per interactive run")]
+    [Limit("DynamoKv:Simulation:MaxNodes")]
     public void Rejects_a_scenario_that_exceeds_the_node_limit()
     {
         using var bench = new SessionTestHarness(new SimulationOptions { MaxNodes = 4 });

@@ -65,7 +65,7 @@ public sealed class WorldCaseShrinkerTests
     }
 
     [Fact]
-    [Limit("Shrinking a failed Simulate test")]
+    [Limit("Shrinking a failed test")]
     public void Stops_at_the_limit_on_runs()
     {
         var failing = Plain with { ClientFaults = [.. Enumerable.Range(1, 300).Select(Drop)] };

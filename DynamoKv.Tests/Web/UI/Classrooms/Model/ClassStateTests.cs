@@ -23,7 +23,7 @@ public sealed class ClassStateTests
     }
 
     [Fact]
-    [Limit("Students per class")]
+    [Limit("DynamoKv:Limits:MaxClassMembers")]
     public void A_full_class_rejects_new_members_but_allows_rejoining()
     {
         var classroom = Enumerable.Range(0, 3).Aggregate(

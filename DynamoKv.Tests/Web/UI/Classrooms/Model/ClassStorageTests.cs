@@ -178,7 +178,7 @@ public sealed class ClassStorageTests : IDisposable
     }
 
     [Fact]
-    [Limit("Retention of a class")]
+    [Limit("DynamoKv:Limits:ClassRetentionDays")]
     public void A_class_is_deleted_when_the_retention_time_has_passed_since_its_last_change()
     {
         var host = StartHost();

@@ -26,7 +26,7 @@ public sealed class ClassroomRegistryTests : IDisposable
     }
 
     [Fact]
-    [Limit("Concurrent classes")]
+    [Limit("DynamoKv:Limits:MaxClasses")]
     public void A_server_at_its_class_limit_rejects_new_classes()
     {
         using var classrooms = CreateRegistry(new ClassLimits { MaxClasses = 2 });
@@ -38,7 +38,7 @@ public sealed class ClassroomRegistryTests : IDisposable
     }
 
     [Fact]
-    [Limit("Idle timeout of an empty class")]
+    [Limit("DynamoKv:Limits:ClassIdleMinutes")]
     public void An_idle_class_continues_but_does_not_count_toward_the_class_limit()
     {
         using var classrooms = CreateRegistry(new ClassLimits { MaxClasses = 2 });

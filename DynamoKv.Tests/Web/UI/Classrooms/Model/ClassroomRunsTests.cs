@@ -65,7 +65,7 @@ public sealed class ClassroomRunsTests : IDisposable
     }
 
     [Fact]
-    [Limit("Student runs per class")]
+    [Limit("DynamoKv:Limits:MaxClassRuns")]
     public void Student_runs_share_a_per_class_limit()
     {
         StartExplorableTeacherRun();
