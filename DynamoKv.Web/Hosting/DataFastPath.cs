@@ -18,7 +18,7 @@ internal sealed class DataFastPath(RequestDelegate next, IRunRegistry runs, Acce
     public Task InvokeAsync(HttpContext context)
     {
         if (DataEndpoints.FindRoute(context.Request.Method) is not { } route
-            || KeyPathMiddleware.TakeMainRunKey(context) is not { } key
+            || KeyPathMiddleware.FindMainRunKey(context) is not { } key
             || !AcceptsQuery(route, context.Request)
             || !IsAuthorized(route, context.Request)
             || runs.Find(RunRegistry.MainName) is not ({ } session and not RestoringRun))
@@ -43,5 +43,5 @@ internal sealed class DataFastPath(RequestDelegate next, IRunRegistry runs, Acce
 
     /// <summary>Unauthorized requests go to the normal pipeline, which logs and rejects them.</summary>
     private bool IsAuthorized(KeyRoute route, HttpRequest request) => tokens.IsAuthenticationDisabled
-        || (tokens.Authenticate(request) is { } token && token.Scopes.HasFlag(route.Scope));
+        || (tokens.Find(AccessTokens.GetBearerToken(request)) is { } token && token.Scopes.HasFlag(route.Scope));
 }

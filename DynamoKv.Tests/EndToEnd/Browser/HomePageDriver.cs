@@ -32,7 +32,7 @@ internal static partial class HomePageDriver
     public static async Task ContinueInLabAsync(IPage page)
     {
         await WaitUntilLoadedAsync(page);
-        await page.GetByRole(AriaRole.Link, new() { Name = StartText.Continue }).ClickAsync();
+        await page.Locator(".start-foot a, .start-lab").ClickAsync();
         await LabPageDriver.WaitUntilReadyAsync(page);
         await LabPageDriver.OpenDrawerAsync(page, LabControlText.TabEvents);
         await Expect(GetCaptions(page).GetByRole(AriaRole.Listitem).First).ToBeVisibleAsync();

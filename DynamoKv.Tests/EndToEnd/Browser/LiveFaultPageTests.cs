@@ -49,7 +49,7 @@ public sealed class LiveFaultPageTests(BrowserFixture fixture) : BrowserTest
             browser, node.Address, "/", readServerLog: () => string.Join('\n', node.LogEntries));
         await watched.Page.GetByLabel("Access token").FillAsync(token);
         await watched.Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = "Sign in" }).ClickAsync();
-        await watched.Page.GetByRole(AriaRole.Link, new() { Name = StartText.Continue }).ClickAsync();
+        await watched.Page.GetByRole(AriaRole.Link, new() { Name = StartText.LiveLab }).ClickAsync();
         await LabPageDriver.WaitUntilReadyAsync(watched.Page);
         await LabPageDriver.OpenDrawerAsync(watched.Page, LabControlText.TabNodes);
         await HomePageDriver.GetNodeRow(watched.Page, "node-1").ClickAsync();

@@ -34,14 +34,16 @@ public class ServerFixture : WebApplicationFactory<Program>
     /// <summary>The maximum number of open runs, not counting the main run.</summary>
     protected virtual int MaxRuns => 40;
 
+    protected SimulationOptions Simulation =>
+        new() { Speed = 1_000, TickInterval = TimeSpan.FromMilliseconds(2), StoresInMemory = true, MaxRuns = MaxRuns };
+
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         builder.UseEnvironment("Production");
         // Otherwise startup probes port 8080, which another test may be using.
         builder.UseSetting("urls", "http://127.0.0.1:0");
         builder.UseSetting("DynamoKv:Storage:Kind", "memory");
-        builder.ConfigureTestServices(services => services.AddSingleton(
-            new SimulationOptions { Speed = 1_000, TickInterval = TimeSpan.FromMilliseconds(2), StoresInMemory = true, MaxRuns = MaxRuns }));
+        builder.ConfigureTestServices(services => services.AddSingleton(Simulation));
     }
 
     /// <summary>Creates a run for the exclusive use of one test and returns its base path.</summary>

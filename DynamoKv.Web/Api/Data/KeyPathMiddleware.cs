@@ -27,23 +27,12 @@ internal sealed class KeyPathMiddleware(RequestDelegate next, TimeProvider time)
         : throw new ApiException(StatusCodes.Status404NotFound,
             "The path does not match the route exactly. Use /api/v1/data/{key}, with the part before the key in lowercase.");
 
-    /// <summary>
-    /// Returns the key of a request to /api/v1/data/{key}, and replaces it in the path as this middleware does. Returns
-    /// null for another path or an invalid key.
-    /// </summary>
-    public static Key? TakeMainRunKey(HttpContext context)
-    {
-        var path = GetRawPath(context);
-        if (!path.StartsWith(MainRunDataPrefix, StringComparison.Ordinal)
-            || !TryDecode(path.AsSpan(MainRunDataPrefix.Length), out var text)
-            || !Key.TryCreate(text, out var key, out _))
-        {
-            return null;
-        }
-
-        context.Request.Path = new PathString(MainRunDataPrefix + Placeholder);
-        return key;
-    }
+    /// <summary>Returns the key of a request to /api/v1/data/{key}, or null for another path or an invalid key.</summary>
+    public static Key? FindMainRunKey(HttpContext context) =>
+        GetRawPath(context) is var path && path.StartsWith(MainRunDataPrefix, StringComparison.Ordinal)
+        && TryDecode(path.AsSpan(MainRunDataPrefix.Length), out var text) && Key.TryCreate(text, out var key, out _)
+            ? key
+            : null;
 
     public Task InvokeAsync(HttpContext context)
     {

@@ -42,9 +42,8 @@ public sealed class AccessTokens(IReadOnlyList<AccessToken> initial)
     internal static bool HasCredentials(HttpRequest request) => request.Headers.Authorization.ToString().Length > 0;
 
     /// <summary>
-    /// Returns the grant of the token in a request's Authorization header, or null. Both the authentication handler
-    /// and the data fast path call this method. Riak clients support only Basic authentication, so they send the
-    /// token as the password.
+    /// Returns the grant of the token in a request's Authorization header, or null. Riak clients support only Basic
+    /// authentication, so they send the token as the password.
     /// </summary>
     internal TokenGrant? Authenticate(HttpRequest request) =>
         GetBearerToken(request) is { } token ? Find(token)

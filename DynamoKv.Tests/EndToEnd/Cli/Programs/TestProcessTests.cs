@@ -98,6 +98,7 @@ public sealed class TestProcessTests : IDisposable
     [Theory]
     [InlineData("exit", 0)]
     [InlineData("sleep 600", null)]
+    [Limit("Real time per run of dynamokv test")]
     public async Task A_run_ends_the_children_of_the_program(string ending, int? code)
     {
         Requires.Linux("the 'setsid' command");

@@ -129,8 +129,8 @@ public sealed class DataPathEquivalenceTests
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             base.ConfigureWebHost(builder);
-            builder.UseSetting("DynamoKv:Quorum:W", "3");
-            builder.ConfigureTestServices(services => services.AddSingleton<ILoggerProvider>(this));
+            builder.ConfigureTestServices(services => services.AddSingleton<ILoggerProvider>(this)
+                .AddSingleton(Simulation with { Quorum = new Quorum(3, 2, 3) }));
         }
     }
 
