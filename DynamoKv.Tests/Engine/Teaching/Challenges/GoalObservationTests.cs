@@ -2,7 +2,7 @@ using DynamoKv.Engine.Challenges;
 
 namespace DynamoKv.Tests.Challenges;
 
-/// <summary>Tests what a player is told about the goals that are not met yet.</summary>
+/// <summary>Tests the observations that unmet goals show to the player.</summary>
 public sealed class GoalObservationTests
 {
     [Fact]

@@ -27,7 +27,7 @@ public sealed class ResponseAdviceTests
     }
 
     [Fact]
-    public void An_allowed_action_is_no_remedy_while_nothing_is_broken() => Assert.Equal(
+    public void Restart_and_heal_are_not_offered_without_a_fault() => Assert.Equal(
         Remedies.Read,
         ResponseAdvice.FindRemedies([ActKind.Get, ActKind.Restart, ActKind.Partition], ClusterSnapshot.Before([A, B])));
 

@@ -1,8 +1,8 @@
 namespace DynamoKv.Web.UI.Views.Ring;
 
 /// <summary>Neighboring ranges of the ring that have the same owner, and are therefore drawn as one arc.</summary>
-/// <param name="Start">Where the share begins, in turns.</param>
-/// <param name="Length">The share's length, in turns.</param>
+/// <param name="Start">Where the share begins, as a fraction of the ring.</param>
+/// <param name="Length">The share's length, as a fraction of the ring.</param>
 internal readonly record struct RingShare(NodeId Owner, double Start, double Length)
 {
     /// <summary>Returns the share that contains a position.</summary>
