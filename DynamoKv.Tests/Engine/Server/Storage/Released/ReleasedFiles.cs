@@ -36,7 +36,7 @@ namespace DynamoKv.Tests.Storage.Released;
 /// </remarks>
 internal static class ReleasedFiles
 {
-    private const string QuickTierCommit = "3fc690d13";
+    private const string QuickTierCommit = "e3651c05c";
 
     private static readonly string Folder = Repository.GetPath("DynamoKv.Tests/Engine/Server/Storage/Released");
 
