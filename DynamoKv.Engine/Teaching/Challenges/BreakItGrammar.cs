@@ -72,16 +72,16 @@ internal static class BreakItGrammar
         rules.Goals.SelectMany(goal => Flatten(goal.Check)).Select(check => check switch
         {
             { RunsAgain: true } => "A goal cannot use 'same_seed' or 'as_predicted', because they are too slow.",
-            LessonCheck.Verdict verdict => ChallengeGrammar.FindUnknownAssertion(verdict.Assertion, scenario),
+            VerdictCheck verdict => ChallengeGrammar.FindUnknownAssertion(verdict.Assertion, scenario),
             _ => null,
         }).FirstOrDefault(problem => problem is not null);
 
     private static IEnumerable<LessonCheck> Flatten(LessonCheck check) => (check switch
     {
-        LessonCheck.All all => all.Of,
-        LessonCheck.Any any => any.Of,
-        LessonCheck.InOrder ordered => ordered.Of,
-        LessonCheck.Not not => [not.Of],
+        AllCheck all => all.Of,
+        AnyCheck any => any.Of,
+        InOrderCheck ordered => ordered.Of,
+        NotCheck not => [not.Of],
         _ => [],
     }).SelectMany(Flatten).Prepend(check);
 

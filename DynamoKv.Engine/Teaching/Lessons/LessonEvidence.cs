@@ -28,8 +28,8 @@ public static class LessonEvidence
 
     private static long FindCandidateEntry(LessonCheck check, LessonMoment moment, ClusterSnapshot before) => check switch
     {
-        LessonCheck.All all => all.Of.Select(one => FindCandidateEntry(one, moment, before)).DefaultIfEmpty().Max(),
-        LessonCheck.Any any when any.Of.FirstOrDefault(one => one.Look(moment).Holds) is { } found => FindCandidateEntry(found, moment, before),
+        AllCheck all => all.Of.Select(one => FindCandidateEntry(one, moment, before)).DefaultIfEmpty().Max(),
+        AnyCheck any when any.Of.FirstOrDefault(one => one.Look(moment).Holds) is { } found => FindCandidateEntry(found, moment, before),
         { IsOfPicture: true } when check.Look(moment).Holds => FindLastTransitionToPassing(check, moment, before),
         _ => check.Look(moment) is { IsLasting: false } found ? found.Evidence : 0,
     };

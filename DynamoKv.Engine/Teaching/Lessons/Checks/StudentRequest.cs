@@ -33,4 +33,10 @@ internal sealed record StudentRequest(long RequestEntryNumber, NodeId? Node, Cli
 
     public static IEnumerable<StudentRequest> FindInCurrentStep(LessonMoment moment) =>
         FindAll(moment).Where(request => request.RequestEntryNumber > moment.Since);
+
+    /// <summary>Passes if a request of the current step matches, and cites the first one that does.</summary>
+    public static CheckResult FindFirst(LessonMoment moment, Func<StudentRequest, bool> predicate) =>
+        FindInCurrentStep(moment).FirstOrDefault(predicate) is { } found
+            ? CheckResult.At(Math.Max(found.RequestEntryNumber, found.ResponseEntryNumber))
+            : CheckResult.Not;
 }

@@ -32,19 +32,19 @@ internal static class CheckGrammar
 
     private static ImmutableArray<TaggedUnionCase<LessonCheck>> CommonChecks =>
     [
-        DefineCheck("all", "All of the listed checks pass.", new LessonCheck.All([]), fields => [NestedChecksField(fields, x => x.Of, (x, v) => x with { Of = v })]),
-        DefineCheck("any", "At least one of the listed checks passes.", new LessonCheck.Any([]), fields => [NestedChecksField(fields, x => x.Of, (x, v) => x with { Of = v })]),
-        DefineCheck("in_order", "The listed checks pass in the given order.", new LessonCheck.InOrder([]), fields => [NestedChecksField(fields,
+        DefineCheck("all", "All of the listed checks pass.", new AllCheck([]), fields => [NestedChecksField(fields, x => x.Of, (x, v) => x with { Of = v })]),
+        DefineCheck("any", "At least one of the listed checks passes.", new AnyCheck([]), fields => [NestedChecksField(fields, x => x.Of, (x, v) => x with { Of = v })]),
+        DefineCheck("in_order", "The listed checks pass in the given order.", new InOrderCheck([]), fields => [NestedChecksField(fields,
             x => x.Of, (x, v) => x with { Of = v })]),
-        DefineCheck("not", "Negates a check.", new LessonCheck.Not(LessonCheck.Never),
+        DefineCheck("not", "Negates a check.", new NotCheck(LessonCheck.Never),
             fields => [fields.Define("that", "Check to negate.", DeferredCheck, x => x.Of, (x, v) => x with { Of = v }, isRequired: true)]),
         DefineCheck("put_with_context", "A put succeeded using the context returned by the last get of the same key.",
-            new LessonCheck.PutWithContext(null),
+            new PutWithContextCheck(null),
             fields => [OptionalKeyField(fields, x => x.Key, (x, v) => x with { Key = v })]),
-        DefineCheck("blind_put", "A put without a context succeeded.", new LessonCheck.BlindPut(null), fields => [OptionalKeyField(fields,
+        DefineCheck("blind_put", "A put without a context succeeded.", new BlindPutCheck(null), fields => [OptionalKeyField(fields,
             x => x.Key, (x, v) => x with { Key = v })]),
         DefineCheck("answered", "One of the student's requests received a response and matches the given fields.",
-            new LessonCheck.Answered(null, null),
+            new ResponseCheck(null, null),
             fields =>
             [
                 fields.Define("op", "Operation type.", OperationKinds, x => x.Kind, (x, v) => x with { Kind = v }),
@@ -63,7 +63,7 @@ internal static class CheckGrammar
                     x => x.Value!, (x, v) => x with { Value = v }),
             ]),
         DefineCheck("reads", "Checks the number of reads and how many of them were stale. A read is stale if it misses a previously acknowledged write.",
-            new LessonCheck.Reads(1, 0, null),
+            new StaleReadsCheck(1, 0, null),
             fields =>
             [
                 fields.Define("at_least", "Minimum number of reads.", ScalarCodecs.Integer(1, MaxReads),
@@ -73,7 +73,7 @@ internal static class CheckGrammar
                 fields.DefineOptional("max_stale", "Maximum number of stale reads.", ScalarCodecs.Integer(0, MaxReads),
                     x => x.MaxStale, (x, v) => x with { MaxStale = v }),
             ]),
-        DefineCheck("event", "A given event occurred.", new LessonCheck.Happened(new EventFilter("")),
+        DefineCheck("event", "A given event occurred.", new EventCheck(new EventFilter("")),
             fields =>
             [
                 fields.Define("that", "Event to match. `nth: 3` requires three occurrences.", FaultGrammar.EventFilterCodec,
@@ -81,13 +81,13 @@ internal static class CheckGrammar
                 fields.Define("ever", "Whether events from before this step also count.", ScalarCodecs.Boolean,
                     x => x.IsEver, (x, v) => x with { IsEver = v }),
             ]),
-        DefineCheck("crashed", "A node crashed.", new LessonCheck.Crashed(null, CrashLoss.Memory),
+        DefineCheck("crashed", "A node crashed.", new CrashCheck(null, CrashLoss.Memory),
             fields =>
             [
                 fields.DefineOptional("node", "Node to check.", NameCodecs.Node, x => x.Node, (x, v) => x with { Node = v }),
                 fields.Define("lose", "Data that was lost in the crash.", FaultGrammar.CrashLossChoices, x => x.Loss, (x, v) => x with { Loss = v }, isRequired: true),
             ]),
-        DefineCheck("node", "A node is in a given state.", new LessonCheck.NodeIs(default, NodeCondition.Up),
+        DefineCheck("node", "A node is in a given state.", new NodeStateCheck(default, NodeCondition.Up),
             fields =>
             [
                 fields.Define("node", "Node to check.", NameCodecs.Node, x => x.Node, (x, v) => x with { Node = v }, isRequired: true),
@@ -95,29 +95,29 @@ internal static class CheckGrammar
                     (x, v) => x with { Condition = v }, isRequired: true),
             ]),
         DefineCheck("held_by", "The listed nodes, and no others, hold a live version of the key. Hints do not count.",
-            new LessonCheck.HeldBy(default, []),
+            new HeldByCheck(default, []),
             fields => [RequiredKeyField(fields, x => x.Key, (x, v) => x with { Key = v }), NodeListField(fields,
                 x => x.Nodes, (x, v) => x with { Nodes = v })]),
-        DefineCheck("siblings", "A key has a given number of siblings.", new LessonCheck.Siblings(default, 1),
+        DefineCheck("siblings", "A key has a given number of siblings.", new SiblingsCheck(default, 1),
             fields =>
             [
                 RequiredKeyField(fields, x => x.Key, (x, v) => x with { Key = v }),
                 fields.Define("count", "Number of live versions.", ScalarCodecs.Integer(0, 100),
                     x => x.Count, (x, v) => x with { Count = v }, isRequired: true),
             ]),
-        DefineCheck("clock", "A live version of the key has a given vector clock.", new LessonCheck.Clock(default, ""),
+        DefineCheck("clock", "A live version of the key has a given vector clock.", new ClockCheck(default, ""),
             fields =>
             [
                 RequiredKeyField(fields, x => x.Key, (x, v) => x with { Key = v }),
                 fields.Define("clock", "Vector clock, such as `[(A,2),(B,1)]`.", ScalarCodecs.Text,
                     x => x.Text, (x, v) => x with { Text = v }, isRequired: true),
             ]),
-        DefineCheck("replicas", "The listed nodes are the key's replicas, in preference list order.", new LessonCheck.Replicas(default, []),
+        DefineCheck("replicas", "The listed nodes are the key's replicas, in preference list order.", new ReplicasCheck(default, []),
             fields => [RequiredKeyField(fields, x => x.Key, (x, v) => x with { Key = v }), NodeListField(fields,
                 x => x.Nodes, (x, v) => x with { Nodes = v })]),
         DefineCheck("replicas_agree", "The replicas of the key (by default, every key) are identical.",
-            new LessonCheck.ReplicasAgree(null), fields => [OptionalKeyField(fields, x => x.Key, (x, v) => x with { Key = v })]),
-        DefineCheck("hint", "A node holds a hint.", new LessonCheck.HintKept(null, null),
+            new ReplicasAgreeCheck(null), fields => [OptionalKeyField(fields, x => x.Key, (x, v) => x with { Key = v })]),
+        DefineCheck("hint", "A node holds a hint.", new HintCheck(null, null),
             fields =>
             [
                 fields.DefineOptional("target", "Target node of the hint.", NameCodecs.Node,
@@ -125,7 +125,7 @@ internal static class CheckGrammar
                 fields.DefineOptional("holder", "Node that holds the hint.", NameCodecs.Node,
                     x => x.Holder, (x, v) => x with { Holder = v }),
             ]),
-        DefineCheck("verdict", "A scenario assertion has a given verdict.", new LessonCheck.Verdict("", VerdictOutcome.Pass, null, null),
+        DefineCheck("verdict", "A scenario assertion has a given verdict.", new VerdictCheck("", VerdictOutcome.Pass, null, null),
             fields =>
             [
                 fields.Define("assertion", "ID of the assertion.", ScalarCodecs.Text,

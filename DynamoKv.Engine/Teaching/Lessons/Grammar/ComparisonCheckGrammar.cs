@@ -15,7 +15,7 @@ internal static class ComparisonCheckGrammar
     public static ImmutableArray<TaggedUnionCase<LessonCheck>> All { get; } =
     [
         CheckGrammar.DefineCheck("trees", "The Merkle trees of two nodes differ in a given number of keys. Only ranges that both nodes replicate are compared.",
-            new LessonCheck.Trees(default, default, null),
+            new MerkleTreesCheck(default, default, null),
             fields =>
             [
                 RequiredNodeField(fields, "left", "First node to compare.", x => x.Left, (x, v) => x with { Left = v }),
@@ -24,7 +24,7 @@ internal static class ComparisonCheckGrammar
                     x => x.Keys, (x, v) => x with { Keys = v }),
             ]),
         CheckGrammar.DefineCheck("compared", "Two nodes finished an anti-entropy exchange that sent fewer bytes than a full copy of their shared data.",
-            new LessonCheck.Compared(default, default, 1, false),
+            new ComparisonCheck(default, default, 1, false),
             fields =>
             [
                 RequiredNodeField(fields, "left", "First node to compare.", x => x.Left, (x, v) => x with { Left = v }),
@@ -35,10 +35,10 @@ internal static class ComparisonCheckGrammar
                     x => x.IsDryRun, (x, v) => x with { IsDryRun = v }),
             ]),
         CheckGrammar.DefineCheck("waiting", "A version is in a node's memory but not yet on disk.",
-            new LessonCheck.Waiting(default),
+            new WriteBufferCheck(default),
             fields => [fields.Define("key", "Key to check.", NameCodecs.Key, x => x.Key, (x, v) => x with { Key = v }, isRequired: true)]),
         CheckGrammar.DefineCheck("views", "Compares the membership views of all running nodes.",
-            new LessonCheck.Views(true, null),
+            new MembershipViewsCheck(true, null),
             fields =>
             [
                 fields.Define("agree", "Whether the nodes must agree (`true`) or disagree (`false`) on the membership.", ScalarCodecs.Boolean,
@@ -47,7 +47,7 @@ internal static class ComparisonCheckGrammar
                     x => x.Member, (x, v) => x with { Member = v }),
             ]),
         CheckGrammar.DefineCheck("opinion", "A node reports a given status for a peer.",
-            new LessonCheck.Opinion(default, default, PeerStatus.Up),
+            new PeerStatusCheck(default, default, PeerStatus.Up),
             fields =>
             [
                 RequiredNodeField(fields, "node", "Node to check.", x => x.Node, (x, v) => x with { Node = v }),

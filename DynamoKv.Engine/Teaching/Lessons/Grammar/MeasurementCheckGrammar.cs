@@ -15,7 +15,7 @@ internal static class MeasurementCheckGrammar
     public static ImmutableArray<TaggedUnionCase<LessonCheck>> All { get; } =
     [
         CheckGrammar.DefineCheck("waited", "The latency of requests during this step is between `min` and `max`.",
-            new LessonCheck.Waited(null, 99.9, TimeSpan.Zero, null, 1),
+            new LatencyCheck(null, 99.9, TimeSpan.Zero, null, 1),
             fields =>
             [
                 fields.Define("op", "Operation type.", CheckGrammar.OperationKinds,
@@ -28,11 +28,11 @@ internal static class MeasurementCheckGrammar
             ]),
         CheckGrammar.DefineCheck("as_predicted",
             "The percentage of fresh reads matches the staleness model (PBS) within a 99% confidence interval. In a task, this check runs only when the student requests it.",
-            new LessonCheck.AsPredicted(100),
+            new PredictedStalenessCheck(100),
             fields => [fields.Define("reads", "Minimum number of reads.", ScalarCodecs.Integer(1, MaxRequests),
                 x => x.AtLeast, (x, v) => x with { AtLeast = v })]),
         CheckGrammar.DefineCheck("same_seed", "Replays the run with different settings. In a task, this check runs only when the student requests it.",
-            new LessonCheck.SameSeed([], LessonCheck.Never),
+            new SameSeedCheck([], LessonCheck.Never),
             fields =>
             [
                 fields.Define("with", "Scenario fields to change in the replay, as a mapping from field paths to values.", new SettingsCodec(),

@@ -12,7 +12,7 @@ internal static class PlacementCheckGrammar
     public static ImmutableArray<TaggedUnionCase<LessonCheck>> All { get; } =
     [
         CheckGrammar.DefineCheck("came_to", "A node holds exactly the listed keys, and these are the keys that the ring assigns to it.",
-            new LessonCheck.CameTo(default, []),
+            new KeyTransferCheck(default, []),
             fields =>
             [
                 fields.Define("node", "Node to check.", NameCodecs.Node, x => x.Node, (x, v) => x with { Node = v }, isRequired: true),
@@ -20,7 +20,7 @@ internal static class PlacementCheckGrammar
                     x => x.Keys, (x, v) => x with { Keys = v }, isRequired: true),
             ]),
         CheckGrammar.DefineCheck("balance", "Checks how evenly the load is spread. A node's load is the number of keys that it stores.",
-            new LessonCheck.Balance(LessonCheck.Balance.PaperShare),
+            new LoadBalanceCheck(LoadBalanceCheck.PaperShare),
             fields =>
             [
                 fields.Define("within", "A node is out of balance if its load deviates from the mean by more than this percentage.", ScalarCodecs.Fraction,

@@ -81,7 +81,7 @@ public sealed class ChallengeVariantTests
         var entries = OrderOf(original, 0).Zip(OrderOf(variant, 0), (was, now) => $"({now},{was[0] - 'A' + 1})");
         Assert.Equal(
             $"[{string.Join(',', entries.Order(StringComparer.Ordinal))}]",
-            Assert.IsType<LessonCheck.Clock>(variant.BreakIt!.Goals[0].Check).Text);
+            Assert.IsType<ClockCheck>(variant.BreakIt!.Goals[0].Check).Text);
     }
 
     [Fact]

@@ -17,7 +17,7 @@ public sealed class LessonCheckTests : IDisposable
     [Fact]
     public void Key_transfer_check_requires_exactly_the_keys_assigned_to_the_new_node()
     {
-        var (moment, transferCheck) = PlayStep<LessonCheck.CameTo>("the-ring", "joins");
+        var (moment, transferCheck) = PlayStep<KeyTransferCheck>("the-ring", "joins");
 
         Assert.True(transferCheck.Look(moment).Holds);
         Assert.False((transferCheck with { Keys = transferCheck.Keys.RemoveAt(0) }).Look(moment).Holds);
@@ -30,9 +30,9 @@ public sealed class LessonCheckTests : IDisposable
     {
         var (moment, _) = PlayStep<LessonCheck>("the-ring", "joins");
 
-        Assert.True(new LessonCheck.Views(AreEqual: true, new("Z")).Look(moment).Holds);
-        Assert.False(new LessonCheck.Views(AreEqual: false, null).Look(moment).Holds);
-        Assert.False(new LessonCheck.Views(AreEqual: true, new("Y")).Look(moment).Holds);
+        Assert.True(new MembershipViewsCheck(AreEqual: true, new("Z")).Look(moment).Holds);
+        Assert.False(new MembershipViewsCheck(AreEqual: false, null).Look(moment).Holds);
+        Assert.False(new MembershipViewsCheck(AreEqual: true, new("Y")).Look(moment).Holds);
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class LessonCheckTests : IDisposable
             pause,
         ]);
         var moment = player.Look(since);
-        var lost = new LessonCheck.Verdict("kept", VerdictOutcome.Fail, null, null) { Key = cart, IsMine = true };
+        var lost = new VerdictCheck("kept", VerdictOutcome.Fail, null, null) { Key = cart, IsMine = true };
 
         Assert.True(lost.Look(moment).Holds);
         Assert.True(moment.Log[(int)lost.Look(moment).Evidence - 1].Number > moment.Since);
@@ -66,8 +66,8 @@ public sealed class LessonCheckTests : IDisposable
     public void Replay_check_reproduces_the_lost_write_only_under_last_write_wins()
     {
         var (moment, _) = PlayStep<LessonCheck>("last-write-wins", "same-seed");
-        var dotted = ((LessonCheck.All)((LessonStep.Bet)FindStep("last-write-wins", "same-seed").Step).Holds).Of.OfType<LessonCheck.SameSeed>().Single();
-        var losing = (LessonCheck.Verdict)dotted.That with { Outcome = VerdictOutcome.Fail };
+        var dotted = ((AllCheck)((LessonStep.Bet)FindStep("last-write-wins", "same-seed").Step).Holds).Of.OfType<SameSeedCheck>().Single();
+        var losing = (VerdictCheck)dotted.That with { Outcome = VerdictOutcome.Fail };
 
         Assert.True(dotted.Look(moment).Holds);
         Assert.True((dotted with { With = [dotted.With[0] with { Values = [new TextNode.Scalar(default, "last_write_wins")] }], That = losing }).Look(moment).Holds);
@@ -77,8 +77,8 @@ public sealed class LessonCheckTests : IDisposable
     [Fact]
     public void Merkle_checks_detect_a_missed_write_and_its_repair()
     {
-        var (missed, differ) = PlayStep<LessonCheck.Trees>("merkle-trees", "missed");
-        var (previewed, preview) = PlayStep<LessonCheck.Compared>("merkle-trees", "preview");
+        var (missed, differ) = PlayStep<MerkleTreesCheck>("merkle-trees", "missed");
+        var (previewed, preview) = PlayStep<ComparisonCheck>("merkle-trees", "preview");
         var (repaired, _) = PlayStep<LessonCheck>("merkle-trees", "even-out");
 
         Assert.True(differ.Look(missed).Holds);
@@ -96,10 +96,10 @@ public sealed class LessonCheckTests : IDisposable
     {
         var (moment, _) = PlayStep<LessonCheck>("gossip", "silent");
 
-        Assert.True(new LessonCheck.Opinion(new("A"), new("C"), PeerStatus.Down).Look(moment).Holds);
-        Assert.False(new LessonCheck.Opinion(new("A"), new("B"), PeerStatus.Down).Look(moment).Holds);
-        Assert.False(new LessonCheck.Views(AreEqual: false, null).Look(moment).Holds);
-        Assert.True(new LessonCheck.Views(AreEqual: false, null).Look(PlayStep<LessonCheck>("gossip", "newcomer").Moment).Holds);
+        Assert.True(new PeerStatusCheck(new("A"), new("C"), PeerStatus.Down).Look(moment).Holds);
+        Assert.False(new PeerStatusCheck(new("A"), new("B"), PeerStatus.Down).Look(moment).Holds);
+        Assert.False(new MembershipViewsCheck(AreEqual: false, null).Look(moment).Holds);
+        Assert.True(new MembershipViewsCheck(AreEqual: false, null).Look(PlayStep<LessonCheck>("gossip", "newcomer").Moment).Holds);
     }
 
     // Node X finishes joining a few seconds after the prediction is revealed, possibly before the student reaches the
@@ -110,7 +110,7 @@ public sealed class LessonCheckTests : IDisposable
         var (moment, _) = PlayStep<LessonCheck>("gossip", "agree");
         var late = moment.After(moment.Log.Count);
         var task = (LessonStep.Do)FindStep("gossip", "agree").Step;
-        var ended = ((LessonCheck.All)task.Check).Of.OfType<LessonCheck.Happened>().Single();
+        var ended = ((AllCheck)task.Check).Of.OfType<EventCheck>().Single();
 
         Assert.True(task.Check.Look(late).Holds);
         Assert.False((ended with { IsEver = false }).Look(late).Holds);
@@ -125,7 +125,7 @@ public sealed class LessonCheckTests : IDisposable
         var since = player.Head;
         player.Play(task);
         var check = task is LessonStep.Bet prediction ? prediction.Holds : ((LessonStep.Do)task).Check;
-        return (player.Look(since), (T)(check is T ? check : ((LessonCheck.All)check).Of.OfType<T>().First()));
+        return (player.Look(since), (T)(check is T ? check : ((AllCheck)check).Of.OfType<T>().First()));
     }
 
     private static (Lesson Lesson, int Index, LessonStep Step) FindStep(string name, string step)

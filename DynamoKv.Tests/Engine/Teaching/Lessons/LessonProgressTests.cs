@@ -115,11 +115,11 @@ public sealed class LessonProgressTests
     public void A_check_that_replays_the_run_executes_only_on_request()
     {
         // The run has fewer reads than this, so the check fails.
-        LessonCheck.AsPredicted predicted = new(AtLeast: 10_000);
+        PredictedStalenessCheck predicted = new(AtLeast: 10_000);
         LessonCheck[] replayingChecks =
         [
-            predicted, new LessonCheck.All([LessonCheck.Never, predicted]), new LessonCheck.Any([predicted]), new LessonCheck.InOrder([predicted]),
-            new LessonCheck.Not(predicted), new LessonCheck.SameSeed([], LessonCheck.Never),
+            predicted, new AllCheck([LessonCheck.Never, predicted]), new AnyCheck([predicted]), new InOrderCheck([predicted]),
+            new NotCheck(predicted), new SameSeedCheck([], LessonCheck.Never),
         ];
         Assert.All(replayingChecks, check => Assert.True(check.RunsAgain));
         Assert.False(LessonCheck.Never.RunsAgain);

@@ -13,17 +13,17 @@ internal static class LessonTopicDetector
         var tasks = lesson.Steps.OfType<LessonStep.Do>().ToArray();
         var checks = lesson.Steps.OfType<LessonStep.Bet>().Select(prediction => prediction.Holds)
             .Concat(tasks.Select(task => task.Check)).SelectMany(Flatten).ToArray();
-        return Checks<LessonCheck.Trees>() || Checks<LessonCheck.Compared>() ? LessonTopic.MerkleTrees
-            : Checks<LessonCheck.Waiting>() ? LessonTopic.Latency
-            : Checks<LessonCheck.Opinion>() ? LessonTopic.Gossip
-            : Checks<LessonCheck.CameTo>() ? LessonTopic.Placement
-            : Checks<LessonCheck.Balance>() ? LessonTopic.Load
-            : Checks<LessonCheck.AsPredicted>() ? LessonTopic.Staleness
-            : Checks<LessonCheck.Reads>() ? LessonTopic.Quorums
-            : Checks<LessonCheck.HintKept>() ? LessonTopic.Handoff
+        return Checks<MerkleTreesCheck>() || Checks<ComparisonCheck>() ? LessonTopic.MerkleTrees
+            : Checks<WriteBufferCheck>() ? LessonTopic.Latency
+            : Checks<PeerStatusCheck>() ? LessonTopic.Gossip
+            : Checks<KeyTransferCheck>() ? LessonTopic.Placement
+            : Checks<LoadBalanceCheck>() ? LessonTopic.Load
+            : Checks<PredictedStalenessCheck>() ? LessonTopic.Staleness
+            : Checks<StaleReadsCheck>() ? LessonTopic.Quorums
+            : Checks<HintCheck>() ? LessonTopic.Handoff
             : lesson.Scenario.Cluster.Node.VersionMode == VersionMode.LastWriteWins ? LessonTopic.LastWriteWins
             : Allows(ActKind.Partition) ? LessonTopic.Partition
-            : Checks<LessonCheck.Clock>() ? LessonTopic.VectorClocks
+            : Checks<ClockCheck>() ? LessonTopic.VectorClocks
             : Allows(ActKind.Members) ? LessonTopic.Placement
             : LessonTopic.Replication;
 
@@ -34,10 +34,10 @@ internal static class LessonTopicDetector
 
     private static IEnumerable<LessonCheck> Flatten(LessonCheck check) => check switch
     {
-        LessonCheck.All all => all.Of.SelectMany(Flatten),
-        LessonCheck.Any any => any.Of.SelectMany(Flatten),
-        LessonCheck.InOrder inOrder => inOrder.Of.SelectMany(Flatten),
-        LessonCheck.Not negation => Flatten(negation.Of),
+        AllCheck all => all.Of.SelectMany(Flatten),
+        AnyCheck any => any.Of.SelectMany(Flatten),
+        InOrderCheck inOrder => inOrder.Of.SelectMany(Flatten),
+        NotCheck negation => Flatten(negation.Of),
         _ => [check],
     };
 }
