@@ -98,7 +98,7 @@ internal abstract class ServerCommand : CliCommand
     protected override string NormalizeFlag(Option flag, string value)
     {
         var option = (SettingOption)flag;
-        var isNegated = flag.Name == "--strict-quorum"; // The released --no-join=<value> sets Join to the value itself.
+        var isNegated = option.FlagValue == "false";
         return $"{option.Key}={(isNegated && bool.TryParse(value, out var isSet) ? !isSet : value)}";
     }
 

@@ -229,7 +229,6 @@ public static class DynamoKvServer
         services.AddSingleton(ScenarioLibrary.Create(options.Simulation.DataFolder));
         services.AddSingleton(LessonLibrary.Create(options.Simulation.DataFolder));
         services.AddSingleton(TimeProvider.System);
-        services.AddStableLogCategories();
         var limits = options.Limits;
         var spool = new SpoolSpace(options.Node?.NodeFolder ?? Path.GetTempPath(), limits.BatchSpoolBytes);
         services.AddApi(limits.MaxConnections, limits.MaxWebSocketReaders, limits.BatchIdleTimeout, spool);

@@ -23,11 +23,6 @@ internal static class ManualEndpoints
             return Results.LocalRedirect(folder + ManualPaths.Index);
         }
 
-        if (ManualRedirects.Targets.TryGetValue(path, out var target))
-        {
-            return Results.LocalRedirect(folder + target, permanent: true);
-        }
-
         // An upgrade changes the files but not their addresses, so browsers must revalidate their copies.
         context.Response.Headers.CacheControl = "private, no-cache";
         var manual = ManualSite.BuiltIn;

@@ -24,8 +24,6 @@ internal sealed class ManualSite
         _layout = new ManualLayout(ManualSection.FromIndex(pages));
         Files = sources.Where(source => !ManualPaths.IsMarkdown(source.Key))
             .Concat(pages.Values.Select(page => KeyValuePair.Create(page.Path, Render(page))))
-            .Concat(ManualRedirects.Targets.Keys
-                .Select(path => KeyValuePair.Create(path, Encoding.UTF8.GetBytes(ManualRedirects.Render(path)))))
             .Append(KeyValuePair.Create(ManualSearchIndex.Path, ManualSearchIndex.Serialize(pages.Values)))
             .ToImmutableSortedDictionary(StringComparer.Ordinal);
     }

@@ -78,7 +78,7 @@ public sealed class SecondaryPageBrowserTests(BrowserFixture fixture) : BrowserT
     [Fact]
     public async Task Settings_persist_across_a_reload()
     {
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/settings", new BrowserNewContextOptions { ColorScheme = ColorScheme.Light });
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", new BrowserNewContextOptions { ColorScheme = ColorScheme.Light });
         var page = watched.Page;
         await ChooseAsync(page, SettingsText.Theme, SettingsText.ThemeDark);
         await ChooseAsync(page, SettingsText.SingleKey, SettingsText.Off);

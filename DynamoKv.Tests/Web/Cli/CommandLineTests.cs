@@ -46,6 +46,12 @@ public sealed class CommandLineTests
             parsed.Arguments);
     }
 
+    [Theory]
+    [InlineData("--no-join=true", "--DynamoKv:Cluster:Join=False")]
+    [InlineData("--no-join=false", "--DynamoKv:Cluster:Join=True")]
+    public void The_value_of_a_negative_flag_turns_the_flag_on_or_off(string option, string setting) =>
+        Assert.Contains(setting, CommandLine.ParseArguments(["node", "--id", "a", option]).Arguments);
+
     [Fact]
     public void Node_id_environment_variable_selects_node_mode() =>
         Assert.Equal(["--DynamoKv:Mode=node", "--port=81"], CommandLine.ParseArguments(["--port=81"], nodeId: "node-1").Arguments);

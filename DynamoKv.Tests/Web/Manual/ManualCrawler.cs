@@ -16,7 +16,6 @@ internal sealed class ManualCrawler(HttpClient client, Uri application)
     private static readonly string[] UnlinkedFiles =
     [
         "search-box.js", "search.js", "search-index.json", "lib/minisearch.js", "lib/minisearch-license.txt",
-        "redirect.js",
     ];
 
     private readonly Uri _folder = new(application, ManualAddress.Folder);
@@ -29,7 +28,7 @@ internal sealed class ManualCrawler(HttpClient client, Uri application)
 
     public async Task CrawlAsync()
     {
-        foreach (var path in UnlinkedFiles.Concat(ManualRedirects.Targets.Keys).Prepend(ManualPaths.Index))
+        foreach (var path in UnlinkedFiles.Prepend(ManualPaths.Index))
         {
             await VisitAsync(new Uri(_folder, path), "the start");
         }

@@ -40,16 +40,6 @@ public sealed class ManualServerTests(SharedServer server)
     public async Task The_folder_redirects_to_the_index(string path) =>
         Assert.Equal("/help/manual/index.html", (await server.GetAsync(path)).Headers["Location"]);
 
-    [Theory]
-    [InlineData("operate/older-releases.html", "operate/upgrade.html")]
-    [InlineData("experiment/compare-real-runs.html", "experiment/real-runs.html")]
-    public async Task A_merged_page_redirects(string former, string current)
-    {
-        var response = await server.GetAsync($"/help/manual/{former}");
-
-        Assert.Equal((301, $"/help/manual/{current}"), (response.Status, response.Headers["Location"]));
-    }
-
     [Fact]
     public async Task The_Python_cart_is_served_as_text()
     {

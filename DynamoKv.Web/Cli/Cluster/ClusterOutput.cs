@@ -6,7 +6,7 @@ namespace DynamoKv.Web.Cli.Cluster;
 internal sealed class ClusterOutput(TextWriter output, bool isJson)
 {
     // The category is not derived from a type name, because users' log filters depend on its value.
-    private const string LogCategory = "DynamoKv.Web.Hosting.ClusterVerb";
+    private static readonly string LogCategory = typeof(ClusterOutput).FullName!;
 
     private readonly Lock _gate = new();
 

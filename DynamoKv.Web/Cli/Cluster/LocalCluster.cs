@@ -22,7 +22,7 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
 
     // Warnings and errors, plus the messages that report the end of a problem, such as a node that is reachable again.
     private static readonly string[] QuietLogLevels =
-        ["--Logging:LogLevel:Default=Warning", $"--Logging:LogLevel:{LogCategories.ClusterHealth}=Information"];
+        ["--Logging:LogLevel:Default=Warning", $"--Logging:LogLevel:{typeof(ClusterHealthLogger).FullName}=Information"];
 
     /// <summary>Runs until SIGINT or SIGTERM arrives, or until every node has exited. Returns the exit code.</summary>
     /// <exception cref="SettingException">A setting is invalid or a port is in use. No node is started.</exception>

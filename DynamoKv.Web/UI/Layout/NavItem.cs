@@ -19,7 +19,7 @@ public sealed record NavItem(string Path, string Text, params ImmutableArray<str
     public string Link => Path == "/" ? "./" : Path[1..];
 
     /// <summary>In a wide window, Help is a button at the end of the top bar.</summary>
-    public static NavItem Help => new("/help", NavText.Help, "/settings");
+    public static NavItem Help => new("/help", NavText.Help);
 
     /// <param name="hasServer">False on the static site, which has no classes.</param>
     public static IReadOnlyList<NavItem> Create(SessionMode mode, bool hasServer = true) => mode == SessionMode.Live

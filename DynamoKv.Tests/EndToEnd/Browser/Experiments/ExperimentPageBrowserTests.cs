@@ -106,13 +106,13 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
     });
 
     [Fact]
-    public Task A_saved_experiment_shows_the_same_answer_at_its_old_address() => RunAsync(async (page, user) =>
+    public Task A_saved_experiment_shows_the_same_answer_on_its_results_page() => RunAsync(async (page, user) =>
     {
         var answer = await user.Headline.InnerTextAsync();
 
         await user.ClickButtonAsync(ExperimentPageText.Save);
         await Expect(page).ToHaveURLAsync(new Regex(@"/experiments/saved/\d+$"));
-        await page.GotoAndWaitAsync(page.Url.Replace("saved/", "", StringComparison.Ordinal) + "/sweep");
+        await page.GotoAndWaitAsync(page.Url.Replace("saved/", "", StringComparison.Ordinal));
 
         await Expect(page.GetByText("4 of 4 seeds"))
             .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });

@@ -238,7 +238,7 @@ public sealed class LabKeyboardTests(BrowserFixture fixture) : BrowserTest
     public async Task Remapped_shortcuts_take_effect_and_survive_a_reload()
     {
         var run = LabPageDriver.CreateRun(fixture);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/settings");
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help");
         var (page, keys) = (watched.Page, watched.Page.Keyboard);
         var statusMessage = page.Locator(".key-said");
         var tableKey = page.GetByLabel(TextTemplate.Format(SettingsText.ShortcutLabel, ShortcutText.Table));

@@ -50,7 +50,7 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
         string name, string id, string[] texts)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/settings", new() { ViewportSize = new() { Width = 375, Height = 667 } });
+            fixture, "/help", new() { ViewportSize = new() { Width = 375, Height = 667 } });
         await watched.Page.Locator("main h1").WaitForAsync();
         var steps = LessonFiles.Load(name).Steps;
         var (index, step) = steps.Index().Single(one => one.Item.Id == id);
@@ -69,7 +69,7 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
 
     private async Task CheckStepsAsync(string name, ViewportSize size)
     {
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/settings", new() { ViewportSize = size });
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", new() { ViewportSize = size });
         await watched.Page.Locator("main h1").WaitForAsync();
         var (problems, marks) = (new List<string>(), LessonProgress.Begin.Marks);
         foreach (var (index, step) in LessonFiles.Load(name).Steps.Index())

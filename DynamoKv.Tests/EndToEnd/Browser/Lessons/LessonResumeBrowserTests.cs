@@ -21,7 +21,7 @@ public sealed class LessonResumeBrowserTests(BrowserFixture fixture) : BrowserTe
     public async Task A_step_that_is_opened_directly_draws_the_value_in_flight()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(
-            fixture, "/settings", new() { ViewportSize = new() { Width = 1280, Height = 720 } });
+            fixture, "/help", new() { ViewportSize = new() { Width = 1280, Height = 720 } });
         var step = LessonFiles.Load("two-calls").Steps.TakeWhile(one => one.Id != "copies").Count();
         var state = new SavedLessonState(LessonProgress.Begin with { Step = step, Reached = step }, null, 0).Serialize();
         await watched.Page.EvaluateAsync(

@@ -54,16 +54,14 @@ public sealed class StaticSiteManualTests(StaticSiteFixture fixture) : BrowserTe
     }
 
     [Fact]
-    public async Task A_merged_page_redirects_to_its_section_and_the_search_works()
+    public async Task The_search_opens_the_matching_section()
     {
         await using var watched = await MonitoredBrowserPage.CreateAsync(fixture.Browser, fixture.Address);
         var page = watched.Page;
         string GetAddress(string path, string section) => $"{fixture.Address}/{ManualAddress.Of(path, section)}";
 
-        await page.GotoAsync(
-            GetAddress("operate/older-releases", "from-030"), new() { WaitUntil = WaitUntilState.Commit });
+        await page.GotoAsync($"{fixture.Address}/{ManualAddress.Folder}operate/upgrade.html");
 
-        await Expect(page).ToHaveURLAsync(GetAddress("operate/upgrade", "from-030"));
         await page.GetByRole(AriaRole.Searchbox).FillAsync("disk is full");
         await page.Keyboard.PressAsync("Enter");
         await Expect(page).ToHaveURLAsync(GetAddress("operate/troubleshoot", "a-full-disk"));

@@ -32,18 +32,6 @@ public sealed class ServerLoggingTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
-    public void Log_level_settings_still_apply_under_old_category_names()
-    {
-        using var services = new ServiceCollection()
-            .AddLogging(logging => logging.AddProvider(_log).AddFilter("DynamoKv.Web.Hosting.Watching", LogLevel.Error))
-            .AddStableLogCategories()
-            .BuildServiceProvider();
-        var logger = services.GetRequiredService<ILogger<ClusterHealthLogger>>();
-        Assert.False(logger.IsEnabled(LogLevel.Warning));
-        Assert.True(logger.IsEnabled(LogLevel.Error));
-    }
-
     [Slow]
     [Fact]
     public async Task Startup_log_distinguishes_the_client_and_peer_ports()

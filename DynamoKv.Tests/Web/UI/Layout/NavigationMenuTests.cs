@@ -32,7 +32,6 @@ public sealed class NavigationMenuTests : ComponentTestBase
     [InlineData("/class", "Learn")]
     [InlineData("/class/teach", "Teach")]
     [InlineData("/lessons/edit", "Teach")]
-    [InlineData("/settings", "Help")]
     public void The_current_section_is_highlighted(string address, string name)
     {
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo(address);

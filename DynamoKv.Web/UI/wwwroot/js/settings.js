@@ -1,11 +1,10 @@
 // Stores the user's settings in the browser and exposes them to styles and scripts as data attributes on the root element.
 
 const storageKey = 'dynamokv-settings';
-const legacyThemeKey = 'dynamokv-theme'; // used by earlier versions
 
 export function read() {
   try {
-    return localStorage.getItem(storageKey) ?? readLegacyTheme();
+    return localStorage.getItem(storageKey);
   } catch {
     return null; // the browser may block storage
   }
@@ -14,7 +13,6 @@ export function read() {
 export function keep(text) {
   try {
     localStorage.setItem(storageKey, text);
-    localStorage.removeItem(legacyThemeKey);
   } catch {
     // Storage is unavailable, so the settings last only while this page is open.
   }
@@ -59,9 +57,4 @@ export function hearHelp(receiver) {
   };
   document.addEventListener('keydown', onKey);
   return { stop: () => document.removeEventListener('keydown', onKey) };
-}
-
-function readLegacyTheme() {
-  const theme = localStorage.getItem(legacyThemeKey);
-  return theme === null ? null : JSON.stringify({ theme });
 }
