@@ -1,6 +1,5 @@
 using System.CommandLine;
 using DynamoKv.Engine.Scenarios.Shapes;
-using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli;
@@ -74,13 +73,11 @@ internal static class CliOptions
             : throw CreateInvalidValueError(name, text, $"an integer from {min} to {max}");
 
     /// <summary>Parses a number of seconds, or a duration as in a scenario file. Returns null if invalid.</summary>
-    public static TimeSpan? ParsePositiveDuration(string text)
-    {
-        var scope = new ScenarioParseContext();
-        var scalar = new TextNode.Scalar(default, text is [.., >= '0' and <= '9'] ? text + "s" : text);
-        var duration = text.Length <= MaxDurationLength ? ScalarCodecs.Duration.Parse(scalar, scope) : TimeSpan.Zero;
-        return scope.ErrorCount == 0 && duration > TimeSpan.Zero ? duration : null;
-    }
+    public static TimeSpan? ParsePositiveDuration(string text) =>
+        text.Length <= MaxDurationLength
+        && ScalarCodecs.TryParseDuration(text is [.., >= '0' and <= '9'] ? text + "s" : text) is { Ticks: > 0 } duration
+            ? duration
+            : null;
 
     public static SettingException CreateInvalidValueError(string name, string text, string expected) =>
         new($"Invalid value '{text}' for {name}. Expected {expected}.");

@@ -10,7 +10,10 @@ namespace DynamoKv.Web.Api.Faults;
 /// <summary>Reads and validates the JSON fields of a fault. Errors name the invalid field.</summary>
 internal sealed class FaultFieldReader(string kind, JsonElement json)
 {
+    public const int MaxDurationDays = 366;
+
     private const int MaxNodes = 100;
+    private const string DurationDescription = "a duration such as \"300ms\", \"15s\", \"10m\" or \"1h\"";
 
     private const string DelayDescription =
         "a duration such as \"300ms\", or a distribution such as {\"dist\": \"exponential\", \"mean\": \"30ms\"}";
@@ -65,11 +68,16 @@ internal sealed class FaultFieldReader(string kind, JsonElement json)
             ? [.. list.EnumerateArray().Select(one => ParseNodeId(name, one))]
             : throw CreateInvalidFieldError(name, $"specified using arrays of 1 to {maxCount} node names");
 
+    public static TimeSpan ParseDuration(string field, string text) =>
+        ScalarCodecs.TryParseDuration(text) is { TotalDays: >= -MaxDurationDays and <= MaxDurationDays } duration
+            ? duration
+            : throw ApiException.BadRequest($"The field '{field}' must be {DurationDescription}.");
+
     public TimeSpan? GetDuration(string name) => GetField(name) switch
     {
         null => null,
-        { ValueKind: JsonValueKind.String } text => ApiDurationParser.Parse($"{kind}.{name}", text.GetString()!),
-        _ => throw CreateInvalidFieldError(name, ApiDurationParser.FormatDescription),
+        { ValueKind: JsonValueKind.String } text => ParseDuration($"{kind}.{name}", text.GetString()!),
+        _ => throw CreateInvalidFieldError(name, DurationDescription),
     };
 
     /// <summary>Reads a delay written as "300ms" or as a distribution of the scenario language.</summary>

@@ -43,7 +43,7 @@ internal static partial class FaultRequestParser
             "clock" => ParseClockFault(id, fields.AllowOnly("node", "offset", "drift_ppm")),
             _ => ParseDiskFault(id, fields.AllowOnly("node", "full", "slow")),
         };
-        return (fault, body.GetOptionalString("for") is { } duration ? ApiDurationParser.Parse("for", duration) : null);
+        return (fault, body.GetOptionalString("for") is { } duration ? FaultFieldReader.ParseDuration("for", duration) : null);
     }
 
     private static List<string> FindFaultKinds(JsonElement body) => [.. AllowedFields[2..].Where(name => body.TryGetProperty(name, out _))];

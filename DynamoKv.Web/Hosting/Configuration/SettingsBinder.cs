@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
-using DynamoKv.Web.Api.Faults;
+using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Web.Hosting.Security;
 
 namespace DynamoKv.Web.Hosting.Configuration;
@@ -99,7 +99,7 @@ internal static class SettingsBinder
             TypeCode.Int64 => long.TryParse(_text, Invariant, out var n) ? n : null,
             TypeCode.Double => double.TryParse(_text, NumberStyles.Float, Invariant, out var n) ? n : null,
             _ when _type == typeof(TimeSpan) =>
-                ApiDurationParser.TryParse(_text ?? "") is { TotalMilliseconds: >= 100, TotalDays: <= 40 } time ? time : null,
+                ScalarCodecs.TryParseDuration(_text ?? "") is { TotalMilliseconds: >= 100, TotalDays: <= 40 } time ? time : null,
             _ => Choices is null ? _text : Choices.Find(one => one.Equals(_text, StringComparison.OrdinalIgnoreCase)),
         };
 

@@ -136,10 +136,10 @@ internal static class RealRunSupport
 
     // The margin of a day leaves room for the drift that is added to the offset when a node restarts.
     private static string? FindClockProblem(TimeSpan offset, double driftPpm) =>
-        offset.Duration().TotalDays > ApiDurationParser.MaxDuration.Days - 1
+        offset.Duration().TotalDays > FaultFieldReader.MaxDurationDays - 1
         || Math.Abs(driftPpm) > FaultRequestParser.MaxDriftPpm
             ? FormattableString.Invariant(
-                $"A real node accepts an offset of at most {ApiDurationParser.MaxDuration.Days - 1}d and a drift of ")
+                $"A real node accepts an offset of at most {FaultFieldReader.MaxDurationDays - 1}d and a drift of ")
                 + FormattableString.Invariant($"at most {FaultRequestParser.MaxDriftPpm:N0} ppm. Use a smaller value.")
             : null;
 }

@@ -173,6 +173,10 @@ internal static class ScalarCodecs
         "duration", hint, text => ParseDuration(text, isSigned), FormatDuration,
         () => CreateAnyOfSchema(CreatePatternSchema(DurationPattern), new JsonObject { ["const"] = 0 }));
 
+    /// <summary>Parses a positive or negative duration outside a file. Returns null if it is invalid.</summary>
+    public static TimeSpan? TryParseDuration(string text) =>
+        ParseDuration(text, isSigned: true) is (true, var duration) ? duration : null;
+
     private static (bool, TimeSpan) ParseDuration(string text, bool isSigned)
     {
         if (text == "0")
