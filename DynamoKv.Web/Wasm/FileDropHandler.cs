@@ -30,9 +30,9 @@ internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage 
     [JSInvokable]
     public async Task OpenAsync(long size, string text)
     {
-        if (Encoding.UTF8.GetBytes(text) is var bytes && HomeworkSession.CanOpen(bytes))
+        if (HomeworkSession.CanOpen(Encoding.UTF8.GetBytes(text)))
         {
-            await homework.OpenFileAsync(bytes);
+            await homework.OpenFileAsync(text);
             navigation.NavigateTo(AssignmentLink.PagePath);
             return;
         }

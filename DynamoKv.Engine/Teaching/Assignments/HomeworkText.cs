@@ -10,7 +10,7 @@ internal static class HomeworkText
     /// <summary>Returns true if the file has the top-level field that holds a format's version.</summary>
     public static bool Declares(ReadOnlySpan<byte> bytes, string versionField)
     {
-        var text = TextDecoding.Show(bytes);
+        var text = TextDecoding.Preview(bytes);
         try
         {
             return text.Contains(versionField, StringComparison.OrdinalIgnoreCase)

@@ -89,7 +89,7 @@ internal static class PbsExperimentCommand
         try
         {
             var samples = LatencySamples.Read(
-                TextDecoding.Show(File.ReadAllBytes(path)), arguments.LatencyFile ?? LatencyCsvOptions.Default);
+                TextDecoding.Decode(File.ReadAllBytes(path)), arguments.LatencyFile ?? LatencyCsvOptions.Default);
             report.WriteLine($"{path}: {string.Join($"{report.NewLine}  ", samples.ReadingReport)}");
             return MeasuredLegs.ToScenario(name.Length == 0 ? "latencies" : name, samples, n, reads, writes);
         }

@@ -51,7 +51,8 @@ internal sealed class RosterFile(Gradebook book, List<string> notes)
         {
             return TextDecoding.Decode(bytes);
         }
-        catch (TextEncodingException) when (ByteOrderMark.Of(bytes) is null && !bytes.Contains((byte)0))
+        catch (TextEncodingException)
+            when (!bytes.AsSpan().StartsWith(Encoding.UTF8.Preamble) && !bytes.Contains((byte)0))
         {
             notes.Add("The roster is not UTF-8, so it was read as Windows-1252. Check the names before you import.");
             return CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetString(bytes);

@@ -12,7 +12,7 @@ internal static class ReportFiles
     public static void WritePage(string folder, RunSweeps sweeps)
     {
         var texts = ScenarioSource.ReadAll(folder).DistinctBy(source => source.File.Name)
-            .ToDictionary(source => source.File.Name, source => TextDecoding.Show(source.Bytes));
+            .ToDictionary(source => source.File.Name, source => TextDecoding.Decode(source.Bytes));
         var conclusions = sweeps.Conclude().ToDictionary(one => one.Scenario, one => one.Conclusion);
         var cells = RunTable.GroupByCell(sweeps.Records, sweeps).ToLookup(cell => cell.Runs[0].Scenario);
         var sections =

@@ -130,7 +130,7 @@ internal sealed class ResultsFolder
 
     // Older versions saved a reformatted copy of the scenario instead of the original bytes.
     private static bool IsGeneratedCopy(byte[] existing) =>
-        ScenarioReader.Read(existing).File is { } file && ScenarioWriter.Write(file) == TextDecoding.Show(existing);
+        ScenarioReader.Read(existing).File is { } file && ScenarioWriter.Write(file) == TextDecoding.Decode(existing);
 
     /// <summary>Reads a folder's run records. If a run was repeated, the last record wins.</summary>
     public static IReadOnlyList<RunRecord> ReadRecords(string folder) =>

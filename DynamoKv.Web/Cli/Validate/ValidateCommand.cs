@@ -85,7 +85,7 @@ internal sealed class ValidateCommand : OfflineCommand
             return new([.. errors.Select(error => error.ToString())], "", []);
         }
 
-        var source = new LessonSource(TextDecoding.Show(content));
+        var source = new LessonSource(TextDecoding.Decode(content));
         return new(
             [.. LessonTester.Run(lesson, cancellationToken).Problems.Select(problem => $"{source.Locate(problem.Place)}: {problem}")],
             "Valid.",

@@ -49,6 +49,6 @@ public sealed class BuiltInScenarios(string root)
     {
         var bytes = SchemaComment.Remove(File.ReadAllBytes(file));
         var folder = Path.GetRelativePath(root, Path.GetDirectoryName(file)!).Replace('\\', '/');
-        return new ScenarioEntry(Path.GetFileNameWithoutExtension(file), ScenarioOrigin.BuiltIn, folder == "." ? "" : folder, TextDecoding.Show(bytes), ScenarioReader.Read(bytes));
+        return new ScenarioEntry(Path.GetFileNameWithoutExtension(file), ScenarioOrigin.BuiltIn, folder == "." ? "" : folder, TextDecoding.Preview(bytes), ScenarioReader.Read(bytes));
     }
 }

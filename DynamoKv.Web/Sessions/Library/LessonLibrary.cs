@@ -140,5 +140,5 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     private LessonEntry? LoadSaved(string id) => _store!.Read(id) is { } bytes ? Parse(id, bytes, scenarios) with { IsUserSaved = true } : null;
 
     private static LessonEntry Parse(string file, byte[] bytes, BuiltInScenarios scenarios) =>
-        new(Path.GetFileNameWithoutExtension(file), TextDecoding.Show(bytes), LessonReader.Read(bytes, CreateScenarioResolver(scenarios)));
+        new(Path.GetFileNameWithoutExtension(file), TextDecoding.Preview(bytes), LessonReader.Read(bytes, CreateScenarioResolver(scenarios)));
 }

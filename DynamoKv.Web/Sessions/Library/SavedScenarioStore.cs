@@ -83,7 +83,7 @@ public sealed class SavedScenarioStore
         }
     }
 
-    private ScenarioEntry? LoadEntry(string name) => _store.Read(name) is { } bytes ? CreateEntry(name, TextDecoding.Show(bytes), ScenarioReader.Read(bytes)) : null;
+    private ScenarioEntry? LoadEntry(string name) => _store.Read(name) is { } bytes ? CreateEntry(name, TextDecoding.Preview(bytes), ScenarioReader.Read(bytes)) : null;
 
     private static ScenarioEntry CreateEntry(string name, string text, ScenarioReading parseResult) =>
         new(ScenarioEntry.UserSavedPrefix + name, ScenarioOrigin.UserSaved, "", text, parseResult);

@@ -42,21 +42,23 @@ public sealed class TextDecodingTests
         Assert.Matches("UTF-16.*incomplete character", exception.Cause);
     }
 
-    /// <summary>Byte sequences that look different in an editor must also be displayed differently.</summary>
-    [Slow]
-    [Fact]
-    public void Different_invalid_byte_sequences_are_displayed_differently() =>
-        Gen.Select(Gen.Byte.Array[0, 20], Gen.Byte.Array[0, 20])
-            .Where(
-                (one, other) => !one.SequenceEqual(other) && !one.Contains((byte)'\r') && !other.Contains((byte)'\r'))
-            .ForAll(
-            (one, other) => TextDecoding.Show([0xFF, .. one]) != TextDecoding.Show([0xFF, .. other]) || one is [0xFE, ..] || other is [0xFE, ..], iter: 1_000);
+    [Theory]
+    [InlineData("k\u00E4se")]
+    [InlineData("k\u00C3")]
+    public void Rejects_invalid_utf8_after_a_byte_order_mark(string text)
+    {
+        byte[] bytes = [.. Encoding.UTF8.Preamble, .. Encoding.Latin1.GetBytes(text)];
+        var exception = Assert.Throws<TextEncodingException>(() => TextDecoding.Decode(bytes));
+        Assert.Equal((1, 2), (exception.Line, exception.Column));
+    }
 
     [Fact]
-    public void ToUtf8_strips_the_byte_order_mark_without_copying()
-    {
-        var bytes = "{}"u8.ToArray();
-        Assert.True(TextDecoding.ToUtf8(bytes).Equals(bytes.AsMemory()));
-        Assert.Equal("{}"u8, TextDecoding.ToUtf8((byte[])[0xEF, 0xBB, 0xBF, .. bytes]).Span);
-    }
+    public void Keeps_a_replacement_character_and_separators_that_the_file_contains() =>
+        Assert.All(
+            TextFileVariant.All.Where(form => !form.HasExtraWhitespace),
+            form => Assert.Equal("a\uFFFD\f\u2028b\n", TextDecoding.Decode(form.Encode("a\uFFFD\f\u2028b"))));
+
+    [Fact]
+    public void A_preview_marks_invalid_bytes() =>
+        Assert.Equal("k\uFFFDse\n", TextDecoding.Preview(Encoding.Latin1.GetBytes("k\u00E4se\r\n")));
 }

@@ -3,11 +3,13 @@ using System.Text.Json;
 using CsCheck;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.Texts;
 using DynamoKv.Web.Api.Batch;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.Errors;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Sessions.Library;
 
 namespace DynamoKv.Tests.Api.Http;
 
@@ -89,6 +91,32 @@ public sealed class InputEncodingTests
         Assert.Matches(
             $"UTF-8.*0x{(int)letter:X2}.* column 10[.]",
             Assert.Throws<ApiException>(() => BatchLineParser.Parse(line)).Message);
+    }
+
+    [Fact]
+    public void An_import_line_with_a_damaged_utf16_character_is_rejected()
+    {
+        var utf16 = Encoding.Unicode;
+        using var stream = new MemoryStream(
+            [.. utf16.Preamble, .. utf16.GetBytes("{\"key\":\"a"), 0x3D, 0xD8, .. utf16.GetBytes("\",\"value\":\"x\"}")]);
+        var lines = new NdjsonLineReader(stream, 1_000).ReadAsync(CancellationToken.None)
+            .ToBlockingEnumerable(TestContext.Current.CancellationToken);
+        var line = Assert.Single(lines.Select(bytes => bytes!.Value.ToArray()));
+        Assert.Throws<ApiException>(() => ImportLine.Parse(line));
+    }
+
+    [Fact]
+    public void A_saved_scenario_that_is_not_utf8_is_listed_with_its_error_beside_the_others()
+    {
+        using var folder = new TemporaryFolder();
+        var store = new SavedScenarioStore(folder.Path);
+        store.Save("dynamokv: 1\nname: good\n", overwrite: false);
+        File.WriteAllText(Path.Combine(folder.Path, "bad.yaml"), "dynamokv: 1\nname: b\u00E4d\n", Encoding.Latin1);
+
+        var results = store.GetAll().Select(entry => entry.ParseResult).ToArray();
+
+        Assert.Equal([null, "good"], results.Select(result => result.File?.Name));
+        Assert.Contains("Save it as UTF-8", Assert.Single(results[0].Problems).Reason, StringComparison.Ordinal);
     }
 
     private static string NormalizeScenario(byte[] bytes) =>

@@ -11,8 +11,12 @@ namespace DynamoKv.Web.Api.Http.Bodies;
 internal sealed class NdjsonLineReader(Stream stream, int maxLineBytes)
 {
     private const int ReadBufferSize = 32 * 1024;
+    private const int MaxPreambleLength = 4;
     private const byte LineFeed = (byte)'\n';
     private const byte CarriageReturn = (byte)'\r';
+
+    // JSON allows no raw control character, so a line with a damaged character is rejected instead of altered.
+    private static readonly DecoderReplacementFallback DamageMarker = new("\u001A");
 
     private PipeReader? _reader;
     private ReadOnlySequence<byte> _unconsumed;
@@ -108,18 +112,26 @@ internal sealed class NdjsonLineReader(Stream stream, int maxLineBytes)
         while (true)
         {
             var read = await reader.ReadAsync(cancellation);
-            var start = read.Buffer.Slice(0, Math.Min(read.Buffer.Length, ByteOrderMark.MaxLength)).ToArray();
-            if (!read.IsCompleted && ByteOrderMark.MayFollow(start))
+            var start = read.Buffer.Slice(0, Math.Min(read.Buffer.Length, MaxPreambleLength)).ToArray();
+            if (!read.IsCompleted && start.Length < MaxPreambleLength && !start.Contains(LineFeed))
             {
                 reader.AdvanceTo(read.Buffer.Start, read.Buffer.End);
                 continue;
             }
 
-            var mark = ByteOrderMark.Of(start);
-            reader.AdvanceTo(read.Buffer.GetPosition(mark?.Length ?? 0));
-            return mark is null or { IsUtf8: true }
-                ? reader
-                : PipeReader.Create(Encoding.CreateTranscodingStream(reader.AsStream(leaveOpen: true), mark.Encoding, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false)));
+            using var text = new StreamReader(new MemoryStream(start));
+            _ = text.Peek();
+            var preamble = text.CurrentEncoding.GetPreamble();
+            reader.AdvanceTo(read.Buffer.GetPosition(start.AsSpan().StartsWith(preamble) ? preamble.Length : 0));
+            if (text.CurrentEncoding is UTF8Encoding)
+            {
+                return reader;
+            }
+
+            var source = Encoding.GetEncoding(
+                text.CurrentEncoding.CodePage, EncoderFallback.ExceptionFallback, DamageMarker);
+            return PipeReader.Create(
+                Encoding.CreateTranscodingStream(reader.AsStream(leaveOpen: true), source, Encoding.UTF8));
         }
     }
 

@@ -96,13 +96,10 @@ internal static class RequestBody
     /// <summary>Parses JSON strictly. The encoding is UTF-8 unless a byte order mark specifies another.</summary>
     public static JsonElement Parse(ReadOnlyMemory<byte> bytes, string subject = "The body", string example = """{"value":"..."}""")
     {
-        var text = TextDecoding.ToUtf8(bytes);
-        if (!Utf8.IsValid(text.Span))
-        {
-            // JsonDocument validates strings lazily, so invalid UTF-8 would be detected too late.
-            throw JsonErrorDiagnoser.Diagnose(text.Span, subject, example);
-        }
-
+        // JsonDocument rejects a byte order mark, and would detect invalid UTF-8 too late, when a string is read.
+        var text = Utf8.IsValid(bytes.Span) && !bytes.Span.StartsWith(Encoding.UTF8.Preamble)
+            ? bytes
+            : ConvertToUtf8(bytes.Span, subject, example);
         try
         {
             using var document = JsonDocument.Parse(text, StrictJsonOptions);
@@ -116,6 +113,18 @@ internal static class RequestBody
     }
 
     public static Task<ReadOnlyMemory<byte>> ReadBytesAsync(HttpContext http) => ReadBytesAsync(http, RequestBodyDecoder.OpenAsUtf8(http.Request));
+
+    private static ReadOnlyMemory<byte> ConvertToUtf8(ReadOnlySpan<byte> bytes, string subject, string example)
+    {
+        try
+        {
+            return Encoding.UTF8.GetBytes(TextDecoding.Decode(bytes));
+        }
+        catch (TextEncodingException)
+        {
+            throw JsonErrorDiagnoser.Diagnose(bytes, subject, example);
+        }
+    }
 
     private static async Task<ReadOnlyMemory<byte>> ReadValueAsync(HttpContext http, Stream source)
     {

@@ -43,7 +43,11 @@ internal static class JsonErrorDiagnoser
     /// <summary>Returns an error for bad encoding, a duplicate property or deep nesting; otherwise, null.</summary>
     private static ApiException? FindNonSyntaxError(ReadOnlySpan<byte> bytes, string subject)
     {
-        if (TextDecoding.ProblemOf(bytes) is { } encodingError)
+        try
+        {
+            _ = TextDecoding.Decode(bytes);
+        }
+        catch (TextEncodingException encodingError)
         {
             var position = encodingError.Line == 1 ? "" : $"line {encodingError.Line}, ";
             return ApiException.BadRequest($"{subject} is {encodingError.Cause} at {position}column {encodingError.Column}. Send it as UTF-8.");

@@ -81,17 +81,17 @@ public sealed partial class HomeworkPage : IDisposable
     private Task OpenLinkAsync(string address) =>
         AssignmentLink.IsLink(address) ? Session.OpenLinkAsync(address) : Task.CompletedTask;
 
-    private async Task OpenFileAsync(byte[] bytes)
+    private async Task OpenFileAsync(string text)
     {
         var before = Session.Assignment;
-        await Session.OpenFileAsync(bytes);
+        await Session.OpenFileAsync(text);
         if (!ReferenceEquals(before, Session.Assignment) && AssignmentLink.IsLink(Navigation.Uri))
         {
             Navigation.NavigateTo(Navigation.BaseUri + AssignmentLink.PagePath); // A reload would reopen the link.
         }
     }
 
-    private Task OpenSampleAsync() => OpenFileAsync(Encoding.UTF8.GetBytes(ExampleAssignment.Read()));
+    private Task OpenSampleAsync() => OpenFileAsync(ExampleAssignment.Read());
 
     private async Task SelectStudentAsync()
     {

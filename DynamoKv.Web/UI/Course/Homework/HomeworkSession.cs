@@ -67,11 +67,12 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
     }
 
     /// <summary>Opens an assignment, or continues the work in a submission.</summary>
-    public async Task OpenFileAsync(byte[] bytes)
+    public async Task OpenFileAsync(string text)
     {
         await RestoreAsync();
+        var bytes = Encoding.UTF8.GetBytes(text);
         var isSubmission = SubmissionReader.IsSubmission(bytes);
-        await (isSubmission ? ImportAsync(bytes) : OpenAssignmentAsync(TextDecoding.Show(bytes)));
+        await (isSubmission ? ImportAsync(bytes) : OpenAssignmentAsync(TextDecoding.WithLineFeeds(text)));
         Changed?.Invoke();
     }
 

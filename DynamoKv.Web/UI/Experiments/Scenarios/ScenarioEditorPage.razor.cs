@@ -201,25 +201,17 @@ public sealed partial class ScenarioEditorPage
         Navigation.NavigateTo(TextTemplate.Format("scenarios/{0}/edit", Uri.EscapeDataString(entry.Id)), replace: true);
     }
 
-    private void Import(byte[] bytes)
+    private void Import(string text)
     {
-        try
+        if (text.Length > SavedScenarioStore.MaxTextLength)
         {
-            var text = TextDecoding.Decode(bytes);
-            if (text.Length > SavedScenarioStore.MaxTextLength)
-            {
-                ShowImportError(
-                    TextTemplate.Format(EditorText.ImportTooLong, text.Length, SavedScenarioStore.MaxTextLength));
-                return;
-            }
+            ShowImportError(
+                TextTemplate.Format(EditorText.ImportTooLong, text.Length, SavedScenarioStore.MaxTextLength));
+            return;
+        }
 
-            _errorMessage = null;
-            Draft.Import(text);
-        }
-        catch (TextEncodingException exception)
-        {
-            ShowImportError(TextTemplate.Format(ControlText.ImportFailed, exception.Message));
-        }
+        _errorMessage = null;
+        Draft.Import(text);
     }
 
     private void ShowImportError(string message)

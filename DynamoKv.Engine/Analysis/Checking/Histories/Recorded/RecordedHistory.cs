@@ -64,7 +64,7 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
     private static void RejectOversizedCsvRow(ReadOnlySpan<byte> bytes, RecordedHistoryOptions options)
     {
         if (bytes.Length > CsvRowReader.MaxRowBytes
-            && (options.Format ?? DetectFormat(TextDecoding.Show(bytes[..CsvHeader.MaxEndOffset]))) is var format
+            && (options.Format ?? DetectFormat(TextDecoding.Preview(bytes[..CsvHeader.MaxEndOffset]))) is var format
             && format is RecordedFormat.Csv or RecordedFormat.Run
             && CsvRowReader.FindOversizedRow(bytes) is { } line)
         {

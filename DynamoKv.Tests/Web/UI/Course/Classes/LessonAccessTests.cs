@@ -268,8 +268,7 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     {
         var lesson = ClassLesson.Text.Replace("\n", "\n      ", StringComparison.Ordinal);
         var homework = BunitContext.Services.GetRequiredService<HomeworkSession>();
-        await homework.OpenFileAsync(
-            Encoding.UTF8.GetBytes($"{SampleAssignment.Header}items:\n  - lesson:\n      {lesson}"));
+        await homework.OpenFileAsync($"{SampleAssignment.Header}items:\n  - lesson:\n      {lesson}");
         await homework.SelectStudentAsync("Ann");
         await BunitContext.Services.GetRequiredService<LessonFileLauncher>().PlayAsync(ClassLesson.Text);
         var page = Open(address);

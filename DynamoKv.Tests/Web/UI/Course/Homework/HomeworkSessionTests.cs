@@ -121,7 +121,7 @@ public sealed class HomeworkSessionTests : IAsyncDisposable
         new(new HomeworkStorage(browser.Connect()), SampleAssignment.Sources);
 
     private static Task OpenAsync(HomeworkSession session, string text) =>
-        session.OpenFileAsync(Encoding.UTF8.GetBytes(text));
+        session.OpenFileAsync(text);
 
     private static async Task<HomeworkSession> StartAsync(FakeBrowserStorage browser, string student)
     {

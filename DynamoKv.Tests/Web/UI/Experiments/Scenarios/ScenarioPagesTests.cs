@@ -218,7 +218,7 @@ public sealed class ScenarioPagesTests : ComponentTestBase
 
         page.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary(Encoding.Latin1.GetBytes("dynamokv: 1\nname: x\nsummary: k\u00E4se\n"), "ansi.yaml"));
 
-        page.WaitForAssertion(() => Assert.Matches("Line 3 .*byte 0xE4.*Save .* as UTF-8", page.Markup));
+        page.WaitForAssertion(() => Assert.Matches("ansi.yaml: Line 3 .*byte 0xE4.*Save .* as UTF-8", page.Markup));
         Assert.Equal(before, GetEditorText(page));
     }
 
