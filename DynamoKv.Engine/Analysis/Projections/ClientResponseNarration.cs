@@ -33,7 +33,7 @@ internal static class ClientResponseNarration
             ClientResponse.QuorumMissed missed => (CaptionTone.Trouble, FormatWithCounts(GetQuorumFailureTemplate(missed), key, missed)),
             ClientResponse.TimedOut timedOut => (CaptionTone.Trouble, FormatWithCounts(GetTimeoutTemplate(timedOut), key, timedOut)),
             ClientResponse.Overloaded busy => (CaptionTone.Trouble, FillTemplate(NodeOverloaded, busy.Coordinator, busy.Limit)),
-            ClientResponse.Refused refused => (CaptionTone.Trouble, FillTemplate(RequestRejected, refused.DisplayReason)),
+            ClientResponse.Refused refused => (CaptionTone.Trouble, FillTemplate(RequestRejected, refused.Reason)),
             _ => throw new InvalidOperationException($"No caption is known for {response.GetType().Name}."),
         };
         return new(tone, text, response.Operation);

@@ -8,7 +8,7 @@ internal static class FaultViewReducer
         ImmutableSortedDictionary<string, FaultView> faults, LogEntry entry) => entry.What switch
         {
             WorldEvent.FaultInjected fault =>
-                faults.SetItem(fault.Fault, new FaultView(fault.Fault, fault.DisplayDescription, entry.At)
+                faults.SetItem(fault.Fault, new FaultView(fault.Fault, fault.Description, entry.At)
                 {
                     Barriers = fault.Barriers,
                     Link = fault.Link,

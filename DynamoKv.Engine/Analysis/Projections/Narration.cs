@@ -27,7 +27,7 @@ public static class Narration
             TraceEvent.RowDamaged damaged => new CaptionDraft(
                 CaptionTone.Fault, FillTemplate(RowCorrupted, entry.Node, damaged.Key), null),
             TraceEvent.WriteRefused refused => new CaptionDraft(
-                CaptionTone.Fault, FillTemplate(WriteRejected, entry.Node, refused.Key, refused.DisplayReason),
+                CaptionTone.Fault, FillTemplate(WriteRejected, entry.Node, refused.Key, refused.Reason),
                 refused.Operation),
             TraceEvent.Started { Incarnation: > 1 } started => new CaptionDraft(
                 CaptionTone.Mended, FillTemplate(NodeStarted, entry.Node, started.Incarnation, FormatKeyCount(started.Keys)), null),

@@ -21,15 +21,15 @@ internal static class TransferNarration
     public static Narration.CaptionDraft? Describe(LogEntry entry, TraceEvent.OfTransfer transferEvent) => transferEvent switch
     {
         TraceEvent.TransferOffered transfer => CreateProgressCaption(
-            FillTemplate(TransferOffered, transfer.DisplayReason, entry.Node, transfer.Target, FormatRangeCount(transfer.Ranges), FormatKeyEstimate(transfer.Keys))),
+            FillTemplate(TransferOffered, transfer.Reason, entry.Node, transfer.Target, FormatRangeCount(transfer.Ranges), FormatKeyEstimate(transfer.Keys))),
         TraceEvent.TransferStarted transfer => CreateProgressCaption(
-            FillTemplate(TransferStarted, transfer.DisplayReason, entry.Node, FormatRangeCount(transfer.Ranges), transfer.Source)),
+            FillTemplate(TransferStarted, transfer.Reason, entry.Node, FormatRangeCount(transfer.Ranges), transfer.Source)),
         TraceEvent.TransferResumed transfer => CreateRecoveryCaption(
             FillTemplate(TransferResumed, entry.Node, transfer.Source, FormatKeyCount(transfer.KeysDone))),
         TraceEvent.TransferBatchStored transfer => CreateProgressCaption(
             FillTemplate(BatchStored, entry.Node, FormatKeyCount(transfer.Keys), transfer.Source, transfer.KeysDone, transfer.KeysTotal)),
         TraceEvent.TransferCompleted transfer => new Narration.CaptionDraft(
-            CaptionTone.Success, FillTemplate(TransferCompleted, transfer.DisplayReason, entry.Node, transfer.Source, FormatKeyCount(transfer.KeysDone)), null),
+            CaptionTone.Success, FillTemplate(TransferCompleted, transfer.Reason, entry.Node, transfer.Source, FormatKeyCount(transfer.KeysDone)), null),
         TraceEvent.TransferSourceReplaced transfer => new Narration.CaptionDraft(
             CaptionTone.Trouble, FillTemplate(SourceReplaced, entry.Node, transfer.Source, JoinWithAnd(transfer.Others)), null),
         TraceEvent.StraysHandedOver transfer => CreateRecoveryCaption(FillTemplate(StrayKeysRemoved, entry.Node, FormatKeyCount(transfer.Keys))),

@@ -18,13 +18,13 @@ internal static class WorldNarration
         WorldEvent.NodePaused paused => CreateFaultCaption(FillTemplate(NodePaused, paused.Node)),
         WorldEvent.NodeResumed resumed => CreateRecoveryCaption(FillTemplate(NodeResumed, resumed.Node)),
         WorldEvent.BitFlipped flipped => CreateFaultCaption(FillTemplate(BitFlipped, flipped.Node, flipped.Key)),
-        WorldEvent.FaultInjected fault => CreateFaultCaption(FillTemplate(FaultInjected, fault.DisplayDescription)),
+        WorldEvent.FaultInjected fault => CreateFaultCaption(FillTemplate(FaultInjected, fault.Description)),
         WorldEvent.FaultPlanned planned => CreateFaultCaption(FillTemplate(FaultScheduled, planned.Plan)),
         WorldEvent.SelectorResolved { Nodes.IsEmpty: true } unmatched => CreateFaultCaption(
             FillTemplate(SelectorMatchedNoNodes, unmatched.Fault, unmatched.Selector)),
         WorldEvent.SelectorResolved resolved => CreateFaultCaption(
             FillTemplate(SelectorMatched, resolved.Fault, resolved.Selector, JoinWithAnd(resolved.Nodes))),
-        WorldEvent.FaultPassedOver skipped => CreateFaultCaption(FillTemplate(FaultSkipped, skipped.Fault, skipped.DisplayReason)),
+        WorldEvent.FaultPassedOver skipped => CreateFaultCaption(FillTemplate(FaultSkipped, skipped.Fault, skipped.Reason)),
         WorldEvent.FaultHealed healed => CreateRecoveryCaption(FillTemplate(FaultHealed, GetFaultDescription(healed.Fault, before))),
         _ => null,
     };

@@ -13,7 +13,7 @@ internal static class FailedResponses
         ClientResponse.Changed => (412, "The stored version does not satisfy the precondition."),
         ClientResponse.TooManySiblings many =>
             (409, $"The key has {many.Count} siblings, and the limit is {many.Limit}."),
-        ClientResponse.Refused refused => (refused.IsTransient ? 503 : 400, refused.DisplayReason),
+        ClientResponse.Refused refused => (refused.IsTransient ? 503 : 400, refused.Reason),
         ClientResponse.Overloaded overloaded => (503,
             $"Node {overloaded.Coordinator} is overloaded, so it did not start the request. Retry in a moment."),
         ClientResponse.QuorumMissed { IsKeyWithheld: true } missed => (503,

@@ -56,20 +56,22 @@ internal static class RequestOptionsExtensions
     /// <summary>Returns null if a request's options are valid, or an error that says what to change.</summary>
     public static string? ValidateRequest(this NodeOptions options, Quorum cluster, RequestOptions request)
     {
-        // Do not change these messages, because they affect the event log hash. LoggedText supplies the display text.
         var timeout = options.GetTimeout(request);
         if (request.IsSloppy == true && options.Handoff is null)
         {
-            return "The request asks for a sloppy quorum, and this cluster keeps no hints: leave it out.";
+            return "A sloppy quorum requires hinted handoff, which is disabled in this cluster. "
+                + "Send the request without the 'sloppy' option.";
         }
 
         if (request.Replicas > cluster.N)
         {
-            return $"The request asks {request.Replicas} replicas, and this cluster keeps {cluster.N} of a key: ask at most as many.";
+            return $"The request specifies {request.Replicas} replicas, but the replication factor (N) is "
+                + $"{cluster.N}. Specify at most {cluster.N}.";
         }
 
         return timeout > TimeSpan.Zero && timeout <= options.MaxRequestTimeout
-            ? cluster.WithOverrides(request).GetLoggedValidationError()
-            : $"The timeout is {timeout.TotalMilliseconds:0} ms: choose one above 0 and up to {options.MaxRequestTimeout.TotalMilliseconds:0} ms.";
+            ? cluster.WithOverrides(request).Validate()
+            : $"The timeout must be greater than 0 and at most {options.MaxRequestTimeout.TotalMilliseconds:0} ms, "
+                + $"but it is {timeout.TotalMilliseconds:0} ms.";
     }
 }

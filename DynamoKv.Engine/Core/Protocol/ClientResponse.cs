@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text.Json.Serialization;
 
 namespace DynamoKv.Engine.Protocol;
 
@@ -135,20 +136,16 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
         internal MissingResponse? Missing { get; init; }
     }
 
-    /// <summary>
-    /// The request was rejected and had no effect. Use <see cref="PassingRefusal"/> to distinguish a transient
-    /// rejection from an invalid request.
-    /// </summary>
+    /// <summary>The request was rejected and had no effect.</summary>
     public sealed record Refused(OperationId Operation, NodeId Coordinator, Participation Replicas, string Reason)
         : ClientResponse(Operation, Coordinator, Replicas)
     {
-        /// <summary>The code to base decisions on. Logs and the wire format encode it as a fixed text.</summary>
-        internal RejectionCode Code { get; } = RejectionText.Decode(Reason);
+        /// <summary>The code to base decisions on. Data from 0.11.0 or earlier has it only in the reason.</summary>
+        [JsonInclude]
+        internal RejectionCode Code { get; init; } = RejectionText.FindCode(Reason);
 
         /// <summary>True if the same request may succeed later.</summary>
-        internal bool IsTransient => Code != RejectionCode.InvalidRequest;
-
-        internal string DisplayReason => LoggedText.ForDisplay(Reason);
+        public bool IsTransient => Code != RejectionCode.InvalidRequest;
     }
 
     /// <summary>The node has too many operations in flight. The client can retry later.</summary>

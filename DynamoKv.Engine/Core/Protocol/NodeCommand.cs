@@ -16,8 +16,5 @@ public abstract partial record CommandAnswer(long Number)
     public sealed record Done(long Number, string Message) : CommandAnswer(Number);
 
     /// <summary>The command was rejected and had no effect. The reason tells the user how to fix the problem.</summary>
-    public sealed record Refused(long Number, string Reason) : CommandAnswer(Number)
-    {
-        internal string DisplayReason => LoggedText.ForDisplay(Reason);
-    }
+    public sealed record Refused(long Number, string Reason) : CommandAnswer(Number);
 }

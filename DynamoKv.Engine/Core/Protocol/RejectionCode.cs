@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Protocol;
 
-/// <summary>The reason that a node rejected a client's request.</summary>
+/// <summary>The reason that a node rejected a client's request. The numbers are stored and sent.</summary>
 internal enum RejectionCode
 {
     InvalidRequest,

@@ -7,17 +7,11 @@ public abstract partial record TraceEvent
 
     /// <summary>The node offered ranges to their new replica. Repeated offers are not reported.</summary>
     /// <param name="Keys">The estimated number of keys.</param>
-    /// <param name="Reason">The cause of the transfer, such as "F joins".</param>
-    public sealed record TransferOffered(NodeId Target, int Ranges, long Keys, string Reason) : OfTransfer
-    {
-        internal string DisplayReason => LoggedText.ForDisplay(Reason);
-    }
+    /// <param name="Reason">The cause of the transfer, such as "F is joining".</param>
+    public sealed record TransferOffered(NodeId Target, int Ranges, long Keys, string Reason) : OfTransfer;
 
     /// <summary>The node requested the first batch of an incoming transfer.</summary>
-    public sealed record TransferStarted(NodeId Source, int Ranges, string Reason) : OfTransfer
-    {
-        internal string DisplayReason => LoggedText.ForDisplay(Reason);
-    }
+    public sealed record TransferStarted(NodeId Source, int Ranges, string Reason) : OfTransfer;
 
     /// <summary>The node resumed an incoming transfer from its checkpoint.</summary>
     /// <param name="KeysDone">The number of keys received earlier.</param>
@@ -27,10 +21,7 @@ public abstract partial record TraceEvent
     /// <param name="KeysTotal">The estimated total number of keys.</param>
     public sealed record TransferBatchStored(NodeId Source, int Keys, long KeysDone, long KeysTotal) : OfTransfer;
 
-    public sealed record TransferCompleted(NodeId Source, long KeysDone, string Reason) : OfTransfer
-    {
-        internal string DisplayReason => LoggedText.ForDisplay(Reason);
-    }
+    public sealed record TransferCompleted(NodeId Source, long KeysDone, string Reason) : OfTransfer;
 
     /// <summary>A transfer's source appears to be down, so the node asks the other replicas instead.</summary>
     public sealed record TransferSourceReplaced(NodeId Source, ImmutableArray<NodeId> Others) : OfTransfer;

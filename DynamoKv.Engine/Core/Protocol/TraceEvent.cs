@@ -55,10 +55,7 @@ public abstract partial record TraceEvent
     /// <summary>A stored row failed its checksum and is treated as missing.</summary>
     public sealed record RowDamaged(Key Key) : TraceEvent;
 
-    public sealed record WriteRefused(OperationId? Operation, Key Key, string Reason) : TraceEvent
-    {
-        internal string DisplayReason => LoggedText.ForDisplay(Reason);
-    }
+    public sealed record WriteRefused(OperationId? Operation, Key Key, string Reason) : TraceEvent;
 }
 
 /// <summary>The reason a node stored versions.</summary>

@@ -16,8 +16,5 @@ public abstract partial record WorldEvent
     /// A scheduled fault injection or heal was skipped because it no longer applied. <c>What</c> is the skipped action
     /// in scenario syntax.
     /// </summary>
-    public sealed record FaultPassedOver(string Fault, string What, string Reason) : WorldEvent
-    {
-        internal string DisplayReason => LoggedText.ForDisplay(Reason);
-    }
+    public sealed record FaultPassedOver(string Fault, string What, string Reason) : WorldEvent;
 }

@@ -1,4 +1,6 @@
 // Events about messages, disks, node lifecycle and faults, and the log entry that records an event.
+using System.Text.Json.Serialization;
+
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The base type of events that occur outside the node logic: in the network, disks and processes.</summary>
@@ -19,8 +21,6 @@ public abstract partial record WorldEvent : TraceEvent
 
     public sealed record NodeCrashed(NodeId Node, CrashLoss Loss, string Cause) : WorldEvent
     {
-        internal string DisplayCause => LoggedText.ForDisplay(Cause);
-
         /// <summary>True if a snapshot replaces the disk. The following events list the snapshot's contents.</summary>
         internal bool IsRollback { get; init; }
     }
@@ -40,19 +40,19 @@ public abstract partial record WorldEvent : TraceEvent
         /// <summary>The link that the fault degrades, or null for other kinds of fault.</summary>
         public BadLink? Link { get; init; }
 
-        /// <summary>The effect on a node, or null for other kinds of fault. Logs store only the description.</summary>
+        /// <summary>The effect on a node, or null for other kinds of fault.</summary>
+        [JsonInclude]
         internal NodeEffect? Effect { get; init; }
 
         /// <summary>The reading of the simulated clock that the fault changes, or null. Logs do not store it.</summary>
         internal ClockReading? Clock { get; init; }
 
-        /// <summary>The effect on <see cref="Link"/>. Logs store only the description.</summary>
+        /// <summary>The effect on <see cref="Link"/>.</summary>
+        [JsonInclude]
         internal LinkEffect? LinkEffect { get; init; }
 
         /// <summary>The affected nodes that no other property names. Logs store only the description.</summary>
         internal ImmutableArray<NodeId> OtherTargets { get; init; } = [];
-
-        internal string DisplayDescription => LoggedText.ForDisplay(Description);
     }
 
     public sealed record FaultHealed(string Fault) : WorldEvent

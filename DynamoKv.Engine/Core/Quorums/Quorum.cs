@@ -37,16 +37,14 @@ public sealed record Quorum(int N, int R, int W, int PrimariesRead = 0, int Prim
         : $"Each key has only {CountedNoun.Format(members, "replica")}. A replication factor of {N} requires {N} members.";
 
     /// <summary>Returns an error message for the first value that is out of range, or null if valid.</summary>
-    public string? Validate() => LoggedText.ForDisplayOrNull(GetLoggedValidationError());
-
-    /// <summary>Returns the validation error as it appears in the response to a rejected request.</summary>
-    internal string? GetLoggedValidationError() =>
+    public string? Validate() =>
         CheckRange("n", N, 1, MaxReplicas) ?? CheckRange("r", R, 1, N) ?? CheckRange("w", W, 1, N)
         ?? CheckRange("pr", PrimariesRead, 0, R) ?? CheckRange("pw", PrimariesWrite, 0, W);
 
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     private static string? CheckRange(string name, int value, int min, int max) =>
-        value >= min && value <= max ? null : $"{name} is {value}: use {min} to {max}.";
+        value >= min && value <= max
+            ? null
+            : $"The value of '{name}' must be between {min} and {max}, but it is {value}.";
 
     // Former names, which existing programs may use.
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -13,8 +13,8 @@ public sealed record ClientCutAction(string Fault, ImmutableArray<string> Client
 {
     /// <inheritdoc/>
     public override string Description => IsOfAnswers
-        ? $"a cut: {ClientListText} can't hear {string.Join(", ", Nodes)}"
-        : $"a cut: {string.Join(", ", Nodes)} can't hear {ClientListText}";
+        ? $"a one-way network cut: {string.Join(", ", Nodes)} cannot send to {ClientListText}"
+        : $"a one-way network cut: {ClientListText} cannot send to {string.Join(", ", Nodes)}";
 
     /// <inheritdoc/>
     protected override string Words =>

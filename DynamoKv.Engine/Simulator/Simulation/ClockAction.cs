@@ -13,8 +13,8 @@ public sealed record ClockAction(string Fault, NodeId Node, TimeSpan Offset, dou
 {
     /// <inheritdoc/>
     public override string Description => DriftPpm == 0
-        ? $"a wrong clock at {Node}: {FormatDuration(Offset)}"
-        : $"a wrong clock at {Node}: {FormatDuration(Offset)} and {FormatNumber(DriftPpm)} ppm";
+        ? $"a skewed clock on {Node}: offset {FormatDuration(Offset)}"
+        : $"a skewed clock on {Node}: offset {FormatDuration(Offset)}, drift {FormatNumber(DriftPpm)} ppm";
 
     internal override NodeEffect Effect => new NodeEffect.ClockSkew(Node, Offset, DriftPpm);
 

@@ -8,7 +8,8 @@ namespace DynamoKv.Engine.Simulation;
 public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : FaultAction(Fault)
 {
     /// <inheritdoc/>
-    public override string Description => $"a slow disk at {Node}: {Delay} more a commit";
+    public override string Description =>
+        $"a slow disk on {Node}: each commit is delayed by {ScenarioValueFormatter.FormatDelay(Delay)}";
 
     internal override NodeEffect Effect =>
         Delay is ConstantLatency delay ? new NodeEffect.Slowdown(Node, delay.Value, IsDisk: true)
@@ -23,7 +24,7 @@ public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : 
 public sealed record FullDiskAction(string Fault, NodeId Node) : FaultAction(Fault)
 {
     /// <inheritdoc/>
-    public override string Description => $"a full disk at {Node}";
+    public override string Description => $"a full disk on {Node}";
 
     internal override NodeEffect Effect => new NodeEffect.FullDisk(Node);
 
@@ -51,7 +52,7 @@ public sealed record BitFlipAction(NodeId Node, Key Key) : ScenarioAction
 public sealed record FailCommitAction(NodeId Node) : FaultAction($"fail-commit-{Node}")
 {
     /// <inheritdoc/>
-    public override string Description => $"a failing disk at {Node}: the next commit fails";
+    public override string Description => $"a failing disk on {Node}: the next commit will fail";
 
     /// <inheritdoc/>
     protected override string Words => $"disk: {{ node: {ScenarioValueFormatter.FormatString(Node.Value)}, fail_commit: true }}";

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record FaultAction(string Fault) : ScenarioAction
 {
-    /// <summary>The description in the event log, without a trailing period. It is hashed and must not change.</summary>
+    /// <summary>The description, without a trailing period. Details follow a colon or are in parentheses.</summary>
     public abstract string Description { get; }
 
     /// <summary>The links that this fault blocks, or empty if the fault blocks none.</summary>
@@ -17,8 +17,6 @@ public abstract record FaultAction(string Fault) : ScenarioAction
     public virtual BadLink? Link => null;
 
     internal virtual NodeEffect? Effect => null;
-
-    internal string DisplayDescription => LoggedText.ForDisplay(Description);
 
     /// <inheritdoc/>
     public sealed override string ToScenarioLine() => $"id: {ScenarioValueFormatter.FormatString(Fault)}, {Words}";

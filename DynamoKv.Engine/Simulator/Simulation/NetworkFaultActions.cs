@@ -9,7 +9,8 @@ namespace DynamoKv.Engine.Simulation;
 public sealed record PartitionAction(string Fault, ImmutableArray<ImmutableArray<NodeId>> Groups) : FaultAction(Fault)
 {
     /// <inheritdoc/>
-    public override string Description => $"a partition between {string.Join(" and ", Groups.Select(group => string.Join(", ", group)))}";
+    public override string Description =>
+        $"a network partition between {string.Join(" and ", Groups.Select(group => string.Join(", ", group)))}";
 
     /// <inheritdoc/>
     public override ImmutableArray<LinkBarrier> Barriers =>
@@ -24,7 +25,7 @@ public sealed record PartitionAction(string Fault, ImmutableArray<ImmutableArray
 public sealed record CutAction(string Fault, NodeId Sender, ImmutableArray<NodeId> Receivers) : FaultAction(Fault)
 {
     /// <inheritdoc/>
-    public override string Description => $"a cut: {string.Join(", ", Receivers)} can't hear {Sender}";
+    public override string Description => $"a one-way network cut: {Sender} cannot send to {string.Join(", ", Receivers)}";
 
     /// <inheritdoc/>
     public override ImmutableArray<LinkBarrier> Barriers => [new([Sender], Receivers)];
@@ -42,8 +43,8 @@ public sealed record LinkAction(string Fault, NodeId? Sender, NodeId? Receiver, 
 {
     /// <inheritdoc/>
     public override string Description =>
-        $"a bad link from {Sender?.Value ?? "anyone"} to {Receiver?.Value ?? "anyone"}: "
-        + $"delay {Delay}, loss {FormatNumber(Loss)}, duplicates {FormatNumber(Duplicate)}";
+        $"a degraded link from {Sender?.Value ?? "any node"} to {Receiver?.Value ?? "any node"} "
+        + $"({string.Join(", ", DescribeEffects().DefaultIfEmpty("no effect"))})";
 
     /// <inheritdoc/>
     public override BadLink Link => new(Sender, Receiver);
@@ -57,4 +58,27 @@ public sealed record LinkAction(string Fault, NodeId? Sender, NodeId? Receiver, 
     private string EndpointFields =>
         (Sender is { } sender ? $"from: {FormatString(sender.Value)}, " : "")
         + (Receiver is { } receiver ? $"to: {FormatString(receiver.Value)}, " : "");
+
+    private IEnumerable<string> DescribeEffects()
+    {
+        if (Delay is not ConstantLatency constant)
+        {
+            yield return $"extra delay {Delay}";
+        }
+        else if (!constant.IsZero)
+        {
+            var time = FormatDuration(constant.Value);
+            yield return $"{time.Insert(time.TrimEnd('m', 's').Length, " ")} extra delay";
+        }
+
+        if (Loss != 0)
+        {
+            yield return FormattableString.Invariant($"{Loss:0.##%} message loss");
+        }
+
+        if (Duplicate != 0)
+        {
+            yield return FormattableString.Invariant($"{Duplicate:0.##%} duplicate messages");
+        }
+    }
 }

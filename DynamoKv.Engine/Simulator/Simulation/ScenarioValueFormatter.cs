@@ -16,6 +16,10 @@ internal static class ScenarioValueFormatter
             : string.Create(CultureInfo.InvariantCulture, $"{duration.Ticks / (decimal)TimeSpan.TicksPerMillisecond:0.####}ms");
     }
 
+    /// <summary>Formats a constant delay as a duration, and any other delay as its distribution.</summary>
+    internal static string FormatDelay(Latency delay) =>
+        delay is Latencies.ConstantLatency constant ? FormatDuration(constant.Value) : $"{delay}";
+
     /// <summary>Returns the shortest text that parses back to the same number.</summary>
     public static string FormatNumber(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 

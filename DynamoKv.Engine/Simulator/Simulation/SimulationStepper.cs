@@ -146,8 +146,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
 
     public string? Validate(ScenarioAction action) =>
         StopReason
-        ?? LoggedText.ForDisplayOrNull(
-            ScenarioActionValidator.ValidateArguments(action, world.Nodes) ?? ValidateCurrentState(action))
+        ?? ScenarioActionValidator.ValidateArguments(action, world.Nodes) ?? ValidateCurrentState(action)
         ?? (action is RequestAction { Request: var request } && !world.Clients.IsUnusedOperationId(request.Operation)
             ? $"Operation ID {request.Operation} has already been used. Use a new ID."
             : null);
@@ -178,7 +177,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
     public void EndReplay(int processedActionCount) =>
         (_isReplaying, ProcessedActionCount) = (false, processedActionCount);
 
-    // Only an intervention can heal a whole scenario fault. Log hashes depend on a planned heal being skipped.
+    // Only an intervention can heal a whole scenario fault. Saved runs depend on a planned heal being skipped.
     private string? ValidateCurrentState(ScenarioAction action) =>
         action is HealAction heal && world.FaultScheduler.IsScenarioFaultUnfinished(heal.Fault)
             ? null

@@ -9,7 +9,7 @@ public sealed record SlowNodeAction(string Fault, NodeId Node, Latency By) : Fau
 {
     /// <inheritdoc/>
     public override string Description => Times is null
-        ? $"a slow node {Node}: {DelayText} more a request"
+        ? $"a slowdown of node {Node}: each request is delayed by {FormatDelay(By)}"
         : $"a slowdown of node {Node}: {MultipliedTimeText}";
 
     /// <summary>The factor for request and background service times, or null. It does not multiply the delay.</summary>
@@ -23,10 +23,8 @@ public sealed record SlowNodeAction(string Fault, NodeId Node, Latency By) : Fau
     /// <inheritdoc/>
     protected override string Words => $"slow: {{ node: {FormatString(Node.Value)}, {FormatAmounts(By, Times)} }}";
 
-    private string DelayText => $"{(By is ConstantLatency constant ? FormatDuration(constant.Value) : By)}";
-
     private string MultipliedTimeText =>
-        $"{FormatNumber(Times ?? 1)} times the service time{(By.IsZero ? "" : $", plus {DelayText} per request")}";
+        $"{FormatNumber(Times ?? 1)} times the service time{(By.IsZero ? "" : $", plus {FormatDelay(By)} per request")}";
 
     /// <summary>Formats the 'by' and 'times' fields of a scenario file.</summary>
     internal static string FormatAmounts(Latency by, double? times) =>

@@ -59,8 +59,8 @@ internal static class RequestErrorSamples
         new ClientResponse.Overloaded(default, A, Participation.None, 1_000),
         Miss(OperationKind.Put, RefusedByTwo) with { IsDiskFull = true },
         Miss(OperationKind.Delete, RefusedByTwo) with { IsDiskFull = true },
-        Refuse(RejectionText.EncodeNotInCluster(A)),
-        Refuse(RejectionText.EncodeRingMismatch(A, B)),
+        RejectionText.NotInCluster(default, A, Participation.None),
+        RejectionText.RingMismatch(default, A, B, Participation.None),
         Refuse(Coordinator.ForeignContextMessage),
     ];
 

@@ -78,6 +78,6 @@ internal static class MembershipDtoMapper
 
     private static TransferInfo ToTransferInfo(TransferView transfer) => new(
         transfer.Source.Value, transfer.Target.Value, transfer.Ranges == 1 ? "1 range" : $"{transfer.Ranges} ranges",
-        transfer.DisplayReason, transfer.KeysDone,
+        transfer.Reason, transfer.KeysDone,
         transfer.KeysTotal, (long)transfer.BytesPerSecond, transfer.State.ToString().ToLowerInvariant(), transfer.Problem);
 }

@@ -60,7 +60,7 @@ internal sealed class WebSocketFrameBuilder(TimeProvider time)
         TraceEvent.ClientAnswered answered => BuildOperationFrame(answered.Response, entry),
         TraceEvent.OperationSettled { Response: ClientResponse.Read { Versions.Siblings.Length: > 1 } read } => BuildConflictFrame(read, entry),
         WorldEvent.NodeCrashed crashed => BuildFaultFrame(entry, crashed.Node,
-            $"Node {crashed.Node} crashed: {crashed.DisplayCause}"),
+            $"Node {crashed.Node} crashed: {crashed.Cause}"),
         WorldEvent.NodeRestarted restarted => BuildFaultFrame(entry, restarted.Node, $"Node {restarted.Node} was restarted."),
         WorldEvent.NodePaused paused => BuildFaultFrame(entry, paused.Node, $"Node {paused.Node} was paused."),
         WorldEvent.NodeResumed resumed => BuildFaultFrame(entry, resumed.Node, $"Node {resumed.Node} was resumed."),
@@ -68,7 +68,7 @@ internal sealed class WebSocketFrameBuilder(TimeProvider time)
         WorldEvent.MemberSilent silent => BuildFaultFrame(entry, silent.Node,
             $"Node {silent.Node} is not responding to node {silent.SeenBy}."),
         WorldEvent.TraceMissing missing => BuildGapFrame(missing.Node, missing.Reason, time),
-        WorldEvent.FaultInjected injected => BuildFaultFrame(entry, null, injected.DisplayDescription),
+        WorldEvent.FaultInjected injected => BuildFaultFrame(entry, null, injected.Description),
         WorldEvent.FaultHealed healed => BuildFaultFrame(entry, null, $"Fault '{healed.Fault}' was healed."),
         _ => null,
     };

@@ -20,8 +20,8 @@ internal static class RiakErrorMapper
         ClientResponse.Overloaded => CreateUnavailableError("Error:\noverload\n"),
         ClientResponse.AlreadyExists or ClientResponse.Changed => RiakApiException.PreconditionFailed(),
         ClientResponse.NothingToDelete => RiakApiException.NotFound(),
-        ClientResponse.Refused { IsTransient: true } refused => CreateUnavailableError(refused.DisplayReason + "\n"),
-        ClientResponse.Refused refused => RiakApiException.BadRequest(refused.DisplayReason),
+        ClientResponse.Refused { IsTransient: true } refused => CreateUnavailableError(refused.Reason + "\n"),
+        ClientResponse.Refused refused => RiakApiException.BadRequest(refused.Reason),
         ClientResponse.TooManySiblings many => new RiakApiException(
             StatusCodes.Status409Conflict,
             $"The object has {many.Count} siblings, and the limit is {many.Limit}. Read the object, merge the "

@@ -150,7 +150,7 @@ internal static class AdminTables
         {
             table.Add(
                 GetText(transfer, "from"), GetText(transfer, "to"), GetText(transfer, "state"), GetText(transfer, "keys_done"), GetText(transfer, "keys_total"), GetText(transfer, "bytes_per_second"),
-                LoggedText.ForDisplay(GetText(transfer, "reason")), LoggedText.ForDisplay(GetText(transfer, "error")));
+                GetText(transfer, "reason"), GetText(transfer, "error"));
         }
 
         table.Write(output);

@@ -25,7 +25,7 @@ internal static class LinkFaultTranslator
             _ => throw new InvalidOperationException($"{fault.GetType().Name} is not a network fault."),
         };
         return faults.Count > 0 ? faults : throw new FaultRejectedException(
-            $"Node {self} is not involved in this fault ({fault.DisplayDescription}). "
+            $"Node {self} is not involved in this fault ({fault.Description}). "
             + "Send the request to a node that is involved.");
     }
 

@@ -47,7 +47,7 @@ internal sealed class NodeFaultRegistry(
         lock (_gate)
         {
             EnsureCanAddFault(fault.Fault);
-            injected = new InjectedFault(fault.Fault, fault.DisplayDescription, time.GetUtcNow() + length) { Barriers = fault.Barriers };
+            injected = new InjectedFault(fault.Fault, fault.Description, time.GetUtcNow() + length) { Barriers = fault.Barriers };
             Action undo;
             try
             {
@@ -137,7 +137,7 @@ internal sealed class NodeFaultRegistry(
     private bool EnsureLocalNode(NodeId node, FaultAction fault) => node == settings.Id
         ? true
         : throw new FaultRejectedException(
-            $"Node {settings.Id} cannot inject this fault ({fault.DisplayDescription}) "
+            $"Node {settings.Id} cannot inject this fault ({fault.Description}) "
             + $"into another node. Send the request directly to {node}.");
 
     private Action ApplyLinkFaults(FaultAction fault, TimeSpan duration, bool isShared)

@@ -24,7 +24,7 @@ internal sealed record PeerFaultRequest(
         LinkAction { Sender: null, Receiver: null, Loss: 0, Duplicate: 0 } link => new(fault.Fault, [], null, SampleDelay(link.Delay), duration, caller),
         SlowDiskAction disk => new(fault.Fault, [], disk.Node, SampleDelay(disk.Delay), duration, caller),
         _ => throw new FaultRejectedException(
-            $"The web interface cannot inject this fault into a real cluster: {fault.DisplayDescription}. "
+            $"The web interface cannot inject this fault into a real cluster: {fault.Description}. "
             + "Use the node's REST API (POST /api/v1/faults) instead."),
     };
 

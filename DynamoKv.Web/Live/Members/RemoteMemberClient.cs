@@ -72,7 +72,9 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, 
 
         try
         {
-            return await SendRequestAsync<ClientRequest, ClientResponse>(PeerRpcMethods.Request, forwarded, timeout, cancellation);
+            var response = await SendRequestAsync<ClientRequest, ClientResponse>(
+                PeerRpcMethods.Request, forwarded, timeout, cancellation);
+            return response is ClientResponse.Refused refused ? RejectionText.FromPeer(refused) : response;
         }
         finally
         {

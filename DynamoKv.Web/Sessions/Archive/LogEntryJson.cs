@@ -11,7 +11,11 @@ namespace DynamoKv.Web.Sessions.Archive;
 /// </summary>
 internal static partial class LogEntryJson
 {
-    private static readonly Type[] PolymorphicBaseTypes = [typeof(TraceEvent), typeof(Message), typeof(ClientRequest), typeof(ClientResponse), typeof(NodeCommand), typeof(CommandAnswer)];
+    private static readonly Type[] PolymorphicBaseTypes =
+    [
+        typeof(TraceEvent), typeof(Message), typeof(ClientRequest), typeof(ClientResponse), typeof(NodeCommand),
+        typeof(CommandAnswer), typeof(NodeEffect),
+    ];
 
     public static JsonSerializerOptions Options { get; } = new(LiveJson.Options)
     {
@@ -35,24 +39,27 @@ internal static partial class LogEntryJson
         }
     }
 
-    /// <summary>Restores the effect of a fault, which stored events have only in their description.</summary>
+    /// <summary>Restores the effect of a fault, which 0.11.0 and earlier stored only in its description.</summary>
     public static LogEntry RestoreEffect(LogEntry entry)
     {
-        if (entry.What is WorldEvent.FaultInjected { Link: not null } link)
+        if (entry.What is not WorldEvent.FaultInjected { Effect: null, LinkEffect: null } fault)
         {
-            return entry with { What = link with { LinkEffect = ReadLinkEffect(link.Description) } };
+            return entry;
         }
 
-        if (entry.What is WorldEvent.FaultInjected slow
-            && SlowFault().Match(slow.Description) is { Success: true, Groups: var words }
+        if (fault.Link is not null)
+        {
+            return entry with { What = fault with { LinkEffect = ReadLinkEffect(fault.Description) } };
+        }
+
+        if (SlowFault().Match(fault.Description) is { Success: true, Groups: var words }
             && NodeId.TryParse(words["node"].Value, out var slowNode))
         {
             var effect = new NodeEffect.VariableSlowdown(slowNode, words["disk"].Success);
-            return entry with { What = slow with { Effect = effect } };
+            return entry with { What = fault with { Effect = effect } };
         }
 
-        if (entry.What is not WorldEvent.FaultInjected fault
-            || ClockFault().Match(fault.Description) is not { Success: true, Groups: var parts }
+        if (ClockFault().Match(fault.Description) is not { Success: true, Groups: var parts }
             || !NodeId.TryParse(parts["node"].Value, out var node))
         {
             return entry;

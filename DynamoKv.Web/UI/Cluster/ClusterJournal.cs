@@ -111,7 +111,7 @@ internal sealed class ClusterJournal(IClusterLog log, int maxBacklog = 200_000)
                 Add(entry, DashboardText.EventHealed, null, ended.Text);
                 break;
             case WorldEvent.FaultInjected fault:
-                _faults[fault.Fault] = fault.DisplayDescription.TrimEnd('.');
+                _faults[fault.Fault] = fault.Description.TrimEnd('.');
                 Add(entry, DashboardText.EventFault, null, _faults[fault.Fault]);
                 break;
             case WorldEvent.FaultHealed healed:

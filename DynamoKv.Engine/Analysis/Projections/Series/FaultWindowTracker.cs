@@ -13,7 +13,7 @@ internal sealed class FaultWindowTracker
         switch (entry.What)
         {
             case WorldEvent.FaultInjected fault:
-                OpenWindow("fault " + fault.Fault, fault.DisplayDescription, entry, fault.Fault);
+                OpenWindow("fault " + fault.Fault, fault.Description, entry, fault.Fault);
                 break;
             case WorldEvent.FaultHealed healed:
                 CloseWindow("fault " + healed.Fault, entry);

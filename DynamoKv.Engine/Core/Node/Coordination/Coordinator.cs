@@ -15,9 +15,9 @@ internal sealed class Coordinator
 {
     private static readonly WriteContent EmptyContent = new(ReadOnlyMemory<byte>.Empty, "");
 
-    // Do not change this text, because it affects the event log hash. LoggedText supplies the display text.
     internal const string ForeignContextMessage =
-        "The context covers writes that this cluster has not made, so it comes from another run or from before a reset: read the key and send the context that comes with it.";
+        "The context refers to writes that this cluster never made, so it is from another run or from before a reset. "
+        + "Read the key again and use the context from that response.";
 
     private readonly NodeScope _scope;
     private readonly LocalReplica _localReplica;

@@ -61,7 +61,7 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintP
         !AwaitsThisNode && GetWait(view).FindAwaited(view, plan: null).IsEmpty;
 
     /// <summary>Returns the members that a pending change is waiting for, sorted by node ID.</summary>
-    /// <remarks>The plain profile lists no sources, because the list is part of its hashed log.</remarks>
+    /// <remarks>The plain profile lists no sources, because saved runs must replay the same events.</remarks>
     public ImmutableArray<NodeId> GetAwaitedMembers(MembershipView view) =>
         [.. GetWait(view).FindAwaited(view, UsesDecisions ? scope.Roles.TransferPlan : null).Select(one => one.Node)];
 

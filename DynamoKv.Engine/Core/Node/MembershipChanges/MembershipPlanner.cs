@@ -32,7 +32,7 @@ internal sealed class MembershipPlanner(
         }
         catch (StoreFullException full)
         {
-            scope.Outbox.Answer(Refuse(command, LoggedText.ForDisplay(full.Message)));
+            scope.Outbox.Answer(Refuse(command, full.Message));
         }
     }
 

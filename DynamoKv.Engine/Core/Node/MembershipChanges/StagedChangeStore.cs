@@ -14,7 +14,7 @@ internal sealed class StagedChangeStore(NodeScope scope, IReplicaStore store)
 
     public StagedChanges Current { get; private set; } = StagedChanges.None;
 
-    // The plain profile logs a commit or a clear even if a full disk refuses it. Its log is hashed and must not change.
+    // The plain profile logs a commit or a clear even if a full disk refuses it. Saved runs replay that.
     private bool TracesRefusals => !scope.HasDiskReserve;
 
     public void Load()

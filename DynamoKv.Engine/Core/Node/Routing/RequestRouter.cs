@@ -44,9 +44,9 @@ internal sealed class RequestRouter(
     {
         RecordArrival(request);
         var primaries = GetRequestedPrimaries(request);
-        if (Validate(request) is { } problem)
+        if (Validate(request, primaries) is { } refusal)
         {
-            responses.RespondToClient(CreateRefusal(request.Operation, primaries, problem));
+            responses.RespondToClient(refusal);
             return;
         }
 
@@ -139,8 +139,7 @@ internal sealed class RequestRouter(
         }
         else
         {
-            var reason = RejectionText.EncodeRingMismatch(sender, scope.Self);
-            var refusal = CreateRefusal(message.Operation, primaries, reason);
+            var refusal = RejectionText.RingMismatch(message.Operation, sender, scope.Self, NotAsked(primaries));
             scope.Outbox.Send(sender, new Message.ForwardedResponse(message.Operation, refusal));
         }
     }
@@ -361,13 +360,13 @@ internal sealed class RequestRouter(
         }
     }
 
-    private string? Validate(ClientRequest request) =>
-        scope.Options.ValidateRequest(scope.Quorum, request.Options) ?? NotInClusterError;
+    private ClientResponse.Refused? Validate(ClientRequest request, ImmutableArray<NodeId> primaries) =>
+        scope.Options.ValidateRequest(scope.Quorum, request.Options) is { } problem
+            ? new(request.Operation, scope.Self, NotAsked(primaries), problem)
+        : scope.Placement is null ? RejectionText.NotInCluster(request.Operation, scope.Self, NotAsked(primaries))
+        : null;
 
-    private string? NotInClusterError => scope.Placement is null ? RejectionText.EncodeNotInCluster(scope.Self) : null;
-
-    private ClientResponse.Refused CreateRefusal(OperationId id, ImmutableArray<NodeId> primaries, string reason) =>
-        new(id, scope.Self, Participation.NotAsked(primaries, 0), reason);
+    private static Participation NotAsked(ImmutableArray<NodeId> primaries) => Participation.NotAsked(primaries, 0);
 
     private ClientResponse.QuorumMissed CreateNoCoordinatorResponse(
         ClientRequest request, ImmutableArray<NodeId> primaries)

@@ -63,7 +63,6 @@ internal sealed class TransferPlan
     /// </summary>
     public string FormatReason(RangeMove move)
     {
-        // The reasons are hashed in the event log and must not change. LoggedText rewords them for display.
         var joins = GetMembersNotIn(_nextRing, Placement.Current);
         var leaves = GetMembersNotIn(Placement.Current, _nextRing);
         var reasons = joins.Contains(move.Target) ? [FormatJoin(move.Target)]
@@ -71,18 +70,19 @@ internal sealed class TransferPlan
             : joins.Select(FormatJoin).Concat(leaves.Select(FormatLeave)).ToArray();
         return reasons.Length > 0 ? string.Join(", ", reasons)
             : Placement.Quorum != Placement.NextQuorum ? FormatQuorumChange(Placement.NextQuorum)
-            : "the tokens are dealt anew";
+            : "tokens are being reassigned";
     }
 
     private long CountReplicatedPositions() => Placement.Current.Partitions()
         .Where(range => Placement.Current.PreferenceList(range.End, Placement.Quorum.N).Contains(_self))
         .Sum(range => range.Length);
 
-    private static string FormatJoin(NodeId node) => $"{node} joins";
+    private static string FormatJoin(NodeId node) => $"{node} is joining";
 
-    private static string FormatLeave(NodeId node) => $"{node} leaves";
+    private static string FormatLeave(NodeId node) => $"{node} is leaving";
 
-    private static string FormatQuorumChange(Quorum next) => $"N, R and W become {next.N}, {next.R} and {next.W}";
+    private static string FormatQuorumChange(Quorum next) =>
+        $"N, R and W are changing to {next.N}, {next.R} and {next.W}";
 
     private static NodeId[] GetMembersNotIn(HashRing ring, HashRing from) =>
         [.. ring.Members.Select(member => member.Id).Except(from.Members.Select(member => member.Id))];

@@ -43,7 +43,7 @@ public enum TransferState
 
 /// <summary>One transfer as seen by its source or its target.</summary>
 /// <param name="InsteadOf">The unresponsive node that the source replaces, if any.</param>
-/// <param name="Reason">The cause of the transfer, such as "F joins".</param>
+/// <param name="Reason">The cause of the transfer, such as "F is joining".</param>
 /// <param name="KeysDone">
 /// The number of keys received. On the source, the number sent since it started, including resends.
 /// </param>
@@ -54,7 +54,4 @@ public enum TransferState
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransferView(
     NodeId Source, NodeId? InsteadOf, NodeId Target, int Ranges, string Reason, long KeysDone, long? KeysTotal,
-    double KeysPerSecond, double BytesPerSecond, TransferState State, string? Problem)
-{
-    internal string DisplayReason => LoggedText.ForDisplay(Reason);
-}
+    double KeysPerSecond, double BytesPerSecond, TransferState State, string? Problem);

@@ -14,10 +14,9 @@ internal sealed class WriteCoordinator(
     NodeScope scope, VersionFactory versionFactory, ReplicaSelector selector, PeerProber peers,
     ResponseRouter responses)
 {
-    // Do not change this text, because it affects the event log hash. LoggedText supplies the display text.
     internal const string KeyMovedMessage =
-        "The key has moved to other nodes since the request came, and this cluster keeps no hints: "
-        + "nothing was written, send it again.";
+        "Nothing was written, because the key moved to other nodes after the request arrived and hinted handoff is "
+        + "disabled. Retry the request.";
 
     private readonly Dictionary<OperationId, PendingWrite> _pendingWrites = [];
     private readonly StaleRingRetryQueue<PendingWrite> _staleRingRetries = new(scope);

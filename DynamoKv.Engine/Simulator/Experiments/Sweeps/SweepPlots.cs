@@ -67,7 +67,7 @@ internal static class SweepPlots
     private static ImmutableArray<PlotBand> GetSharedFaultBands(ImmutableArray<ImmutableArray<SweepFault>> cells) => cells.IsEmpty
         ? []
         : [.. cells[0].Where(fault => cells.All(faults => faults.Contains(fault)))
-            .Select(fault => new PlotBand(LoggedText.ForDisplay(fault.What), fault.From, fault.Until))];
+            .Select(fault => new PlotBand(fault.What, fault.From, fault.Until))];
 
     private static ImmutableArray<(double X, double Y)> AverageSeries(double[][] series) =>
         [.. Enumerable.Range(0, series.Min(one => one.Length) / 2).Select(index => (series[0][2 * index], Mean.Of(series.Select(one => one[(2 * index) + 1])).Value))];

@@ -36,7 +36,7 @@ internal static class TimelinePlots
             XRange = (0, cells.SelectMany(cell => cell.Timeline.Intervals).Select(slice => slice.Until).DefaultIfEmpty(1).Max()),
             IsYLogarithmic = isLatency && lines.All(line => line.Points.All(point => point.Y > 0)),
             Bands = [.. cells.SelectMany(cell => cell.Timeline.Faults).DistinctBy(fault => (fault.From, fault.Until))
-                .Select(fault => new PlotBand(LoggedText.ForDisplay(fault.What), fault.From, fault.Until))],
+                .Select(fault => new PlotBand(fault.What, fault.From, fault.Until))],
             Lines = lines,
         };
     }

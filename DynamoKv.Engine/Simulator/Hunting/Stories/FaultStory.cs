@@ -119,14 +119,14 @@ internal sealed class FaultStory
                 $"Messages from {List(cut.Senders)} to {List(cut.Receivers)} get through again."),
             { Barriers: [var there, var back] } when there.Senders.SequenceEqual(back.Receivers) =>
                 DescribePartition(there.Senders, there.Receivers),
-            { Link: { } link } => DescribeLink(link, fault.DisplayDescription),
+            { Link: { } link } => DescribeLink(link, fault.Description),
             { Effect: NodeEffect.ClockSkew { DriftPpm: 0 } clock } => (
                 $"The clock of node {clock.Node} is now {DurationText.Exact(clock.Offset.Duration())} "
                     + $"{(clock.Offset < TimeSpan.Zero ? "behind" : "ahead")}.",
                 $"The clock of node {clock.Node} is corrected."),
             _ => (
-                $"A fault starts: {fault.DisplayDescription}.",
-                $"A fault ends: {fault.DisplayDescription}."),
+                $"A fault starts: {fault.Description}.",
+                $"A fault ends: {fault.Description}."),
         };
         _endings[fault.Fault] = end;
         return start;

@@ -63,7 +63,7 @@ internal sealed class RequestStory(ScenarioFile file)
         (_, ClientResponse.TimedOut { Replicas.Required: 0 } late) =>
             $"is forwarded to {late.Coordinator}, which does not respond, and times out{DescribeWait(request)}",
         (_, ClientResponse.TimedOut late) => $"times out{DescribeWait(request)}{DescribeShortfall(late.Replicas)}",
-        (_, ClientResponse.Refused refused) => $"is rejected: {refused.DisplayReason.TrimEnd('.')}",
+        (_, ClientResponse.Refused refused) => $"is rejected: {refused.Reason.TrimEnd('.')}",
         _ => "is rejected, because the node is overloaded",
     };
 

@@ -55,7 +55,7 @@ internal sealed class ComparisonCharts
         from fault in run.Faults
         where fault.From.SinceStart < end
         let until = Math.Min(fault.Until.SinceStart.TotalSeconds, end.TotalSeconds)
-        group run.Name by new PlotBand(LoggedText.ForDisplay(fault.What), fault.From.SinceStart.TotalSeconds, until)
+        group run.Name by new PlotBand(fault.What, fault.From.SinceStart.TotalSeconds, until)
         into names
         select names.Distinct().Count() > 1
             ? names.Key

@@ -38,7 +38,7 @@ internal static class ScenarioRunWarnings
     // This is only a warning, because a sweep may include such a combination and N can change during a run.
     private static string? DescribeRejectedRequestOptions(ScenarioFile file) =>
         file.Workload is { Clients: > 0 } work && file.Cluster.Node.ValidateRequest(file.Cluster.Node.Quorum, work.Request) is { } problem
-            ? $"The nodes reject the settings in 'workload.request'. {LoggedText.ForDisplay(problem)}"
+            ? $"The nodes reject the settings in 'workload.request'. {problem}"
             : null;
 
     private static string? DescribeIncompleteRollingFault(PlannedFault fault, ScenarioFile file)

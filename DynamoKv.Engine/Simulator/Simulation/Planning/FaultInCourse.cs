@@ -11,7 +11,7 @@ public sealed record FaultInCourse(PlannedFault Fault, Instant? EndsAt, Immutabl
 
     private static string Describe(ScenarioAction action) => action switch
     {
-        FaultAction fault => fault.DisplayDescription,
+        FaultAction fault => fault.Description,
         CrashAction crash => $"a crash of {crash.Node}",
         PauseAction pause => $"a pause of {pause.Node}",
         _ => action.ToScenarioLine(),

@@ -123,8 +123,9 @@ internal sealed class SimulationWorld : IDisposable
     {
         switch (action)
         {
-            // This text is hashed in the event log and must not change. LoggedText rewords it for display.
-            case CrashAction crash: GetProcess(crash.Node).Crash(crash.Loss, "it was crashed", 0); break;
+            case CrashAction crash:
+                GetProcess(crash.Node).Crash(crash.Loss, "the crash was injected as a fault", 0);
+                break;
             case RestartAction restart: FaultScheduler.OnExternalHeal(restart); Restart(GetProcess(restart.Node)); break;
             case PauseAction pause: GetProcess(pause.Node).Pause(); break;
             case ResumeAction resume: FaultScheduler.OnExternalHeal(resume); GetProcess(resume.Node).Resume(); break;

@@ -113,7 +113,7 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
         ClientResponse.TimedOut when isStored => ", but the quorum times out. The write may take effect",
         ClientResponse.TimedOut => ", but the quorum times out before any node stores the write",
         ClientResponse.Overloaded => ", but the node is overloaded",
-        ClientResponse.Refused refused => $", but is rejected: {refused.DisplayReason.TrimEnd('.')}",
+        ClientResponse.Refused refused => $", but is rejected: {refused.Reason.TrimEnd('.')}",
         _ => "",
     };
 

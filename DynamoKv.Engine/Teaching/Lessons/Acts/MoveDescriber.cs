@@ -39,7 +39,7 @@ internal static class MoveDescriber
         BitFlipAction flip => $"Corrupt {flip.Key} on {flip.Node}",
         PartitionAction cut => $"Partition {string.Join(" | ", cut.Groups.Select(side => string.Join(", ", side)))}",
         CutAction cut => $"Cut the link from {cut.Sender} to {string.Join(", ", cut.Receivers)}",
-        FaultAction fault => $"Inject {fault.DisplayDescription}",
+        FaultAction fault => $"Inject {fault.Description}",
         HealAction heal => $"Heal “{heal.Fault}”",
         DeliverMessageAction deliver => Invariant($"Deliver message {deliver.Message}"),
         DropMessageAction drop => Invariant($"Drop message {drop.Message}"),

@@ -39,7 +39,7 @@ internal static class RequestDescriber
         ClientResponse.QuorumMissed => "failed, because too few replicas were reachable",
         ClientResponse.TooManySiblings => "failed, because the key has too many siblings",
         ClientResponse.AlreadyExists or ClientResponse.Changed => "failed, because its condition did not hold",
-        ClientResponse.Refused refused => $"was rejected ({refused.DisplayReason.TrimEnd('.')})",
+        ClientResponse.Refused refused => $"was rejected ({refused.Reason.TrimEnd('.')})",
         _ => "failed, because the node was overloaded",
     };
 

@@ -55,7 +55,7 @@ public sealed class TopologyBrowserTests(BrowserFixture fixture) : BrowserTest
         await page.Mouse.UpAsync();
         await Expect(page.Locator(".topology-now")).ToHaveTextAsync(TextTemplate.Format(TopologyText.Partitioned, "A, B, D, E | C"));
         Assert.InRange(sent.Count(frame => frame.Contains("Drag", StringComparison.Ordinal)), 1, 2 + ((Environment.TickCount64 - dragStart) / 100));
-        Assert.Contains(run.ReadLog(1, int.MaxValue - 1), entry => entry.What is WorldEvent.FaultInjected { Description: "a partition between A, B, D, E and C" });
+        Assert.Contains(run.ReadLog(1, int.MaxValue - 1), entry => entry.What is WorldEvent.FaultInjected { Description: "a network partition between A, B, D, E and C" });
         watched.AssertNoErrors();
     }
 

@@ -49,7 +49,7 @@ public sealed class ClientNarrationTests
     [Fact]
     public void Caption_explains_why_a_fault_was_skipped() => Assert.Equal(
         "Fault 'c1' is skipped. Cannot crash node A because it is already down.",
-        new EventLogBuilder().Append(null, new WorldEvent.FaultPassedOver("c1", "crash: { node: A }", "A is down: it can't crash.")).LastCaptionText);
+        new EventLogBuilder().Append(null, new WorldEvent.FaultPassedOver("c1", "crash: { node: A }", "Cannot crash node A because it is already down.")).LastCaptionText);
 
     [Fact]
     public void Fault_trigger_events_have_unique_names()

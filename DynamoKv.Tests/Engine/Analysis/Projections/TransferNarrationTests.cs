@@ -12,11 +12,11 @@ public sealed class TransferNarrationTests
 
     public static TheoryData<TraceEvent.OfTransfer, string> CaptionCases => new()
     {
-        { new TraceEvent.TransferOffered(A, 3, 40, "A joins"), "F offers to transfer 3 ranges (about 40 keys) to A. Reason: A is joining." },
-        { new TraceEvent.TransferStarted(A, 1, "F joins"), "F starts fetching 1 range from A. Reason: F is joining." },
+        { new TraceEvent.TransferOffered(A, 3, 40, "A is joining"), "F offers to transfer 3 ranges (about 40 keys) to A. Reason: A is joining." },
+        { new TraceEvent.TransferStarted(A, 1, "F is joining"), "F starts fetching 1 range from A. Reason: F is joining." },
         { new TraceEvent.TransferResumed(A, 7), "F resumes its transfer from A after a restart, with 7 keys already received." },
         { new TraceEvent.TransferBatchStored(A, 10, 30, 40), "F receives 10 keys from A (30 of about 40 so far)." },
-        { new TraceEvent.TransferCompleted(A, 40, "F joins"), "F completes its transfer from A (40 keys received). Reason: F is joining." },
+        { new TraceEvent.TransferCompleted(A, 40, "F is joining"), "F completes its transfer from A (40 keys received). Reason: F is joining." },
         {
             new TraceEvent.TransferSourceReplaced(A, [new NodeId("B"), new NodeId("C")]),
             "F gets no response from A and fetches the ranges from B and C instead."

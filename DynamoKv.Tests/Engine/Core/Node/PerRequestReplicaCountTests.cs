@@ -27,8 +27,8 @@ public sealed class PerRequestReplicaCountTests
     }
 
     [Theory]
-    [InlineData(4, "this cluster keeps 3 of a key")]
-    [InlineData(0, "n is 0")]
+    [InlineData(4, "the replication factor (N) is 3")]
+    [InlineData(0, "'n' must be between 1 and")]
     public void Rejects_a_replica_count_of_zero_or_more_than_N(int replicas, string reason)
     {
         using var cluster = new TestCluster();

@@ -113,6 +113,8 @@ internal static class MessageSamples
         .. Enum.GetValues<OperationKind>().Select(kind => new ClientResponse.QuorumMissed(Operation, B, Replicas, kind, MayBeSeen: true)),
         new ClientResponse.QuorumMissed(Operation, B, Replicas, OperationKind.Get, false) { IsKeyWithheld = true, IsDiskFull = true },
         new ClientResponse.TimedOut(Operation, B, Replicas, OperationKind.Put, TimeSpan.FromSeconds(2)),
+        RejectionText.NotInCluster(Operation, B, Replicas),
+        RejectionText.RingMismatch(Operation, Operation.Entry, B, Replicas),
         new ClientResponse.Refused(Operation, B, Replicas, "R is more than N: ask for fewer replies. ä"),
         new ClientResponse.Overloaded(Operation, B, Replicas, 1_000),
     ];

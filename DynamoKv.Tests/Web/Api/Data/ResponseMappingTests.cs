@@ -99,8 +99,8 @@ public sealed class ResponseMappingTests(ScriptedServer server) : IClassFixture<
     [Fact]
     public async Task A_transient_rejection_returns_503()
     {
-        (await Put(new ClientResponse.Refused(Operation, A, OneOfThreeAcknowledged, RejectionText.EncodeNotInCluster(A)))).AssertProblem(503, "Node A", "not a member");
-        (await Put(new ClientResponse.Refused(Operation, A, OneOfThreeAcknowledged, RejectionText.EncodeRingMismatch(A, B)))).AssertProblem(503, "Node A", "to B", "disagree");
+        (await Put(RejectionText.NotInCluster(Operation, A, OneOfThreeAcknowledged))).AssertProblem(503, "Node A", "not a member");
+        (await Put(RejectionText.RingMismatch(Operation, A, B, OneOfThreeAcknowledged))).AssertProblem(503, "Node A", "to B", "disagree");
     }
 
     [Fact]

@@ -23,9 +23,9 @@ public sealed class UnappliedWriteTests(ScriptedServer scripted, ServerFixture s
             "not sent" => new ClientResponse.QuorumMissed(id, node, replicas, OperationKind.Put, MayBeSeen: false),
             "partly stored" => new ClientResponse.QuorumMissed(id, node, replicas, OperationKind.Put, MayBeSeen: true),
             "overloaded" => new ClientResponse.Overloaded(id, node, replicas, 1),
-            "no cluster" => new ClientResponse.Refused(id, node, replicas, RejectionText.EncodeNotInCluster(node)),
+            "no cluster" => RejectionText.NotInCluster(id, node, replicas),
             "ring mismatch" =>
-                new ClientResponse.Refused(id, node, replicas, RejectionText.EncodeRingMismatch(node, node)),
+                RejectionText.RingMismatch(id, node, node, replicas),
             _ => new ClientResponse.TimedOut(id, node, replicas, OperationKind.Put, TimeSpan.FromSeconds(1)),
         };
 

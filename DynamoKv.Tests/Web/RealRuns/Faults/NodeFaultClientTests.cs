@@ -44,7 +44,7 @@ public sealed class NodeFaultClientTests
         {
             await NodeFaultClient.Shared.SendAsync(address, call, cancellation);
             var active = faults.ActiveFaults.SingleOrDefault(fault => fault.Id == call.Id);
-            Assert.Equal(call.Fault?.DisplayDescription, active?.Description);
+            Assert.Equal(call.Fault?.Description, active?.Description);
         }
 
         Assert.Equal(16, calls.Count);

@@ -1,4 +1,5 @@
 // Tests that log entries are serialized to JSON without losing data.
+using System.Text.Json.Nodes;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Tests.Scenarios;
 using DynamoKv.Web.Sessions.Archive;
@@ -7,6 +8,8 @@ namespace DynamoKv.Tests.Sessions.Archive;
 
 public sealed class LogEntryJsonTests
 {
+    private static readonly NodeId B = new("B");
+
     [Slow]
     [Fact]
     public void Every_log_entry_of_a_complex_run_round_trips_through_json()
@@ -45,7 +48,7 @@ public sealed class LogEntryJsonTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_stored_slowdown_keeps_its_node(bool isDisk)
+    public void A_stored_slowdown_keeps_its_node_and_delay(bool isDisk)
     {
         var (node, delay) = (new NodeId("B"), Latency.Constant(TimeSpan.FromMilliseconds(5)));
         using var run = new SimulationRun(DemoScenario.Create(), new MemoryStoreFactory());
@@ -55,11 +58,67 @@ public sealed class LogEntryJsonTests
         var line = LogEntryJson.Serialize(run.Log.Single(entry => entry.What is WorldEvent.FaultInjected));
 
         var fault = Assert.IsType<WorldEvent.FaultInjected>(LogEntryJson.TryDeserialize(line)!.What);
-        Assert.Equal(new NodeEffect.VariableSlowdown(node, isDisk), fault.Effect);
+        Assert.Equal(new NodeEffect.Slowdown(node, TimeSpan.FromMilliseconds(5), isDisk), fault.Effect);
+    }
+
+    [Fact]
+    public void A_stored_fault_keeps_its_effect_whatever_its_description()
+    {
+        NodeEffect[] effects =
+        [
+            new NodeEffect.FullDisk(B), new NodeEffect.VariableSlowdown(B, IsDisk: true),
+            new NodeEffect.MultipliedServiceTime(B, "twice"), new NodeEffect.ClockSkew(B, TimeSpan.FromSeconds(-2), 50),
+        ];
+
+        Assert.All(effects, effect => Assert.Equal(
+            effect, Reread(new WorldEvent.FaultInjected("x", "a slow node A: 5ms") { Effect = effect }).Effect));
+    }
+
+    [Fact]
+    public void A_fault_stored_without_its_effect_gets_it_from_the_description()
+    {
+        var slow = new WorldEvent.FaultInjected("x", "a slow disk at B: { dist: constant, value: 5ms } more a commit");
+        var link = new WorldEvent.FaultInjected(
+            "x", "a bad link from B to anyone: delay { dist: constant, value: 3s }, loss 0.25, duplicates 0.1");
+
+        Assert.Equal(new NodeEffect.VariableSlowdown(B, IsDisk: true), Reread(slow).Effect);
+        Assert.Equal(
+            new LinkEffect(TimeSpan.FromSeconds(3), IsRandom: false, 0.25, 0.1),
+            Reread(link with { Link = new BadLink(B, null) }).LinkEffect);
+    }
+
+    [Fact]
+    public void A_stored_rejection_keeps_its_code()
+    {
+        var refused = RejectionText.NotInCluster(new OperationId(B, 1), B, Participation.None);
+
+        var read = (ClientResponse.Refused)Reread(new TraceEvent.ClientAnswered(refused)).Response;
+
+        Assert.Equal((RejectionCode.NotInCluster, refused.Reason), (read.Code, read.Reason));
+    }
+
+    [Theory]
+    [InlineData("B belongs to no cluster yet: join it to one first, or ask a member.", true)]
+    [InlineData("A took B for a replica of this key and their rings disagree: try again in a moment.", true)]
+    [InlineData("w is 4: use 1 to 3.", false)]
+    public void A_rejection_stored_without_its_code_gets_it_from_the_reason(string reason, bool isTransient)
+    {
+        var refused = new ClientResponse.Refused(new OperationId(B, 1), B, Participation.None, reason);
+        var line = JsonNode.Parse(Serialize(new TraceEvent.ClientAnswered(refused)))!;
+        Assert.True(line["What"]!["Response"]!.AsObject().Remove("Code"));
+
+        var read = (TraceEvent.ClientAnswered)LogEntryJson.TryDeserialize(line.ToJsonString())!.What;
+
+        Assert.Equal(isTransient, Assert.IsType<ClientResponse.Refused>(read.Response).IsTransient);
     }
 
     [Theory]
     [InlineData("{\"Number\":1,\"At\":0,\"What\":{\"$kind\":\"SomethingOfTomorrow\"}}")]
     [InlineData("{\"Number\":1,\"At\":0,\"What\":{\"$ki")]
     public void Read_returns_null_for_an_unknown_event_kind_or_truncated_json(string line) => Assert.Null(LogEntryJson.TryDeserialize(line));
+
+    private static string Serialize(TraceEvent what) => LogEntryJson.Serialize(new LogEntry(1, Instant.Zero, null, 0, what));
+
+    private static T Reread<T>(T what)
+        where T : TraceEvent => Assert.IsType<T>(LogEntryJson.TryDeserialize(Serialize(what))!.What);
 }

@@ -68,7 +68,7 @@ internal sealed class PairInspection(RunWorkspace workspace, ReplicaPair pair)
         var response = await session.SendCommandAsync(pair.Left, dryRun, cancellation);
         if (response is CommandAnswer.Refused refused)
         {
-            Failure = TextTemplate.Format(RepairText.CompareFailed, refused.DisplayReason);
+            Failure = TextTemplate.Format(RepairText.CompareFailed, refused.Reason);
         }
         else if (response is CommandAnswer.Compared compared)
         {

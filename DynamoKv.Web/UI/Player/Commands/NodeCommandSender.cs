@@ -56,7 +56,7 @@ internal sealed class NodeCommandSender(
     {
         if (response is CommandAnswer.Refused refused)
         {
-            tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, node, refused.DisplayReason));
+            tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, node, refused.Reason));
             return false;
         }
 

@@ -78,7 +78,7 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
         if (response is CommandAnswer.Refused refused)
         {
             await SendAsync(new NodeCommand.ClearPlan(default));
-            tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, planner.Self, refused.DisplayReason));
+            tasks.ShowWarning(TextTemplate.Format(MembershipText.CommandRefused, planner.Self, refused.Reason));
             return;
         }
 

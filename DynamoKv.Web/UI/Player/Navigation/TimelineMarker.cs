@@ -28,6 +28,6 @@ public sealed record TimelineMarker(long FirstEvent, long LastEvent, string Text
 
     // The window's own text starts with the fault's ID, which the Lab generates.
     private static string Describe(IReadOnlyRun session, FaultWindow window) =>
-        session.ReadLog(window.Line, 1) is [{ What: WorldEvent.FaultInjected fault }] ? fault.DisplayDescription
+        session.ReadLog(window.Line, 1) is [{ What: WorldEvent.FaultInjected fault }] ? fault.Description
             : window.What;
 }

@@ -76,7 +76,7 @@ internal sealed class FlowSpanBuilder
                 ClearMissing(_unresponsiveNodes, reported.Node, entry);
                 break;
             case WorldEvent.FaultInjected fault:
-                _faultBands.Add(new FlowFaultBand(fault.Fault, fault.DisplayDescription, entry.Number, entry.At, 0, null) { IsLinkFault = fault.Link is not null });
+                _faultBands.Add(new FlowFaultBand(fault.Fault, fault.Description, entry.Number, entry.At, 0, null) { IsLinkFault = fault.Link is not null });
                 break;
             case WorldEvent.FaultHealed healed:
                 EndFaultBand(healed.Fault, entry);

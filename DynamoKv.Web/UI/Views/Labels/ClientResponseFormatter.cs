@@ -32,7 +32,7 @@ public static class ClientResponseFormatter
             TextTemplate.Format("{0:0.##} s", timedOut.Waited.TotalSeconds)),
         ClientResponse.Overloaded busy => TextTemplate.Format(RequestText.ResultBusy, busy.Coordinator, busy.Limit),
         ClientResponse.Refused refused => TextTemplate.Format(
-            RequestText.ResultRejected, refused.DisplayReason),
+            RequestText.ResultRejected, refused.Reason),
         _ => throw new InvalidOperationException($"No message is defined for {response.GetType().Name}."),
     };
 

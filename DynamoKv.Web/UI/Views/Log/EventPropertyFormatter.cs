@@ -16,14 +16,9 @@ public static class EventPropertyFormatter
         using var line = JsonDocument.Parse(LogLine.Format(new LogEntry(1, Instant.Zero, null, 0, traceEvent)));
         var text = string.Join(", ", line.RootElement.EnumerateObject()
             .Where(property => !CommonProperties.Contains(property.Name))
-            .Select(property => TextTemplate.Format("{0} {1}", property.Name, FormatProperty(property))));
+            .Select(property => TextTemplate.Format("{0} {1}", property.Name, FormatJsonValue(property.Value))));
         return text.Length <= MaxLength ? text : text[..(MaxLength - 1)] + "…";
     }
-
-    private static string FormatProperty(JsonProperty property) =>
-        property is { Name: "reason", Value.ValueKind: JsonValueKind.String }
-            ? VisibleText.Of(LoggedText.ForDisplay(property.Value.ToString()))
-            : FormatJsonValue(property.Value);
 
     private static string FormatJsonValue(JsonElement value) => value.ValueKind switch
     {

@@ -33,7 +33,7 @@ public static partial class LogEventFormatter
         TraceEvent.PeerHeardAgain received => received.Peer.Value,
         TraceEvent.RowDamaged damaged => TextTemplate.FormatKey(damaged.Key),
         TraceEvent.WriteRefused refused => TextTemplate.Format(
-            "{0} {1}: {2}", refused.Operation, refused.Key, refused.DisplayReason),
+            "{0} {1}: {2}", refused.Operation, refused.Key, refused.Reason),
         WorldEvent.MessageSeen seen => TextTemplate.Format("#{0} {1} → {2} {3}", seen.Number, seen.Node, seen.Receiver, ToLowercaseWords(seen.What)),
         WorldEvent.OfLive live => EventPropertyFormatter.Format(live),
         WorldEvent world => FormatWorldEvent(world),
@@ -54,19 +54,19 @@ public static partial class LogEventFormatter
         WorldEvent.MessageDuplicated copy => TextTemplate.Format("#{0} duplicated as #{1}", copy.Number, copy.CopyNumber),
         WorldEvent.MessageDelayed delayed => TextTemplate.Format("#{0} {1} → {2}: {3}", delayed.Number, delayed.Sender, delayed.Receiver, TextTemplate.FormatTime(delayed.ArrivesAt)),
         WorldEvent.NodeCrashed crashed => TextTemplate.Format(
-            "{0}, data lost: {1}, cause: {2}", crashed.Node, ToLowercaseWords(crashed.Loss), crashed.DisplayCause),
+            "{0}, data lost: {1}, cause: {2}", crashed.Node, ToLowercaseWords(crashed.Loss), crashed.Cause),
         WorldEvent.NodeRestarted restarted => restarted.Node.Value,
         WorldEvent.NodePaused paused => paused.Node.Value,
         WorldEvent.NodeResumed resumed => resumed.Node.Value,
         WorldEvent.BitFlipped flipped => TextTemplate.Format("{0}: {1}", flipped.Node, flipped.Key),
         WorldEvent.FaultInjected fault => TextTemplate.Format(
-            "{0}: {1}", fault.Fault, fault.DisplayDescription),
+            "{0}: {1}", fault.Fault, fault.Description),
         WorldEvent.FaultHealed healed => healed.Fault,
         WorldEvent.FaultPlanned planned => planned.Plan,
         WorldEvent.SelectorResolved resolved => TextTemplate.Format(
             "{0}: {1} = {2}", resolved.Fault, resolved.Selector, string.Join(", ", resolved.Nodes)),
         WorldEvent.FaultPassedOver passed => TextTemplate.Format(
-            "{0}: {1}", passed.Fault, passed.DisplayReason),
+            "{0}: {1}", passed.Fault, passed.Reason),
         WorldEvent.ClientAsked request => TextTemplate.Format("{0} {1}: {2} {3} {4}", request.Client, request.Intent, request.Operation, ToLowercaseWords(request.Kind), request.Key),
         WorldEvent.ClientHeard received => TextTemplate.Format("{0} {1}: {2} {3}", received.Client, received.Intent, received.Operation, ToLowercaseWords(received.Outcome)),
         WorldEvent.ClientLeft left => TextTemplate.Format("{0} {1}: {2}", left.Client, left.Intent, ToLowercaseWords(left.Reason)),

@@ -62,7 +62,7 @@ internal sealed class FaultScheduler : IScheduledTask
     public IEnumerable<(string Fault, string Reason)> SkippedFaults =>
         from runner in _scenarioFaults
         where runner.SkipReason is not null
-        select (runner.Name, LoggedText.ForDisplay(runner.SkipReason!));
+        select (runner.Name, runner.SkipReason!);
 
     /// <summary>The scenario's crashes and pauses that something else ended before their time.</summary>
     public IEnumerable<string> ShortenedFaults =>
@@ -164,7 +164,7 @@ internal sealed class FaultScheduler : IScheduledTask
     /// <summary>Heals a planned fault and cancels its future occurrences. Returns false if it is not found.</summary>
     public bool TryHeal(string fault)
     {
-        // A scenario fault whose only part has the fault's ID is healed as that part, which log hashes depend on.
+        // A scenario fault whose only part has the fault's ID is healed as that part, as saved runs replay it.
         var runner = FindManualFault(fault) ?? (_world.Faults.IsActive(fault) ? null : FindScenarioFault(fault));
         if (runner is null)
         {

@@ -18,9 +18,10 @@ internal sealed class PartitionBuilder(string name, ImmutableArray<NodeId> order
         PartitionShape.Halves => CreatePartition(order[..HalfCount], order[HalfCount..]),
         PartitionShape.Majority => CreatePartition(order[..Math.Min(HalfCount + 1, order.Length)], order[Math.Min(HalfCount + 1, order.Length)..]),
         PartitionShape.Bridge => CreatePartition(order[1..(1 + ((order.Length - 1) / 2))], order[(1 + ((order.Length - 1) / 2))..]),
-        // These two names are hashed in the event log and must not change. LoggedText rewords them for display.
-        PartitionShape.MajoritiesRing => new CutsAction(name, "a ring of majorities", BuildMajoritiesRing()),
-        PartitionShape.Asymmetric => new CutsAction(name, "a partition in one direction", [new LinkBarrier(order[..HalfCount], order[HalfCount..])]),
+        PartitionShape.MajoritiesRing =>
+            new CutsAction(name, "a network partition into overlapping majorities", BuildMajoritiesRing()),
+        PartitionShape.Asymmetric => new CutsAction(
+            name, "a one-way network partition", [new LinkBarrier(order[..HalfCount], order[HalfCount..])]),
         _ => throw new InvalidOperationException($"Unknown network partition shape '{shape}'."),
     };
 

@@ -38,7 +38,7 @@ internal sealed class PlannedChangeTracker(SimulationWorld world) : IScheduledTa
             return null;
         }
 
-        var refusal = (answer as CommandAnswer.Refused)?.DisplayReason;
+        var refusal = (answer as CommandAnswer.Refused)?.Reason;
         if (command is not NodeCommand.CommitPlan)
         {
             OnStageHandled(entry, refusal, node.View);

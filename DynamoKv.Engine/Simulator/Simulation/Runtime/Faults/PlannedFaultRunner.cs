@@ -30,7 +30,7 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
 
     public bool HasStarted { get; private set; }
 
-    /// <summary>The logged reason for the first action that did not apply, or null if all did.</summary>
+    /// <summary>The reason for the first action that did not apply, or null if all did.</summary>
     public string? SkipReason { get; private set; }
 
     /// <summary>True if something else restarted or resumed a node before the fault's time was up.</summary>
@@ -167,8 +167,7 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
         return nodes;
     }
 
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
-    private static string FormatNoMatch(NodeSelector selector) => $"Nobody is '{selector}'.";
+    private static string FormatNoMatch(NodeSelector selector) => $"No node matches '{selector}'.";
 
     private void StartOrSchedulePart(FaultPart part)
     {

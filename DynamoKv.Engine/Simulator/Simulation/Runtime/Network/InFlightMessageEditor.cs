@@ -5,13 +5,13 @@ namespace DynamoKv.Engine.Simulation.Runtime.Network;
 /// <summary>Delivers, drops, delays and duplicates in-flight messages without consuming random numbers.</summary>
 internal sealed class InFlightMessageEditor(SimulationWorld world)
 {
-    // These strings are hashed in the event log and must not change. LoggedText rewords them for display.
     /// <summary>Returns an error message if the action cannot be applied now, and otherwise null.</summary>
     public string? Validate(MessageAction action) => action switch
     {
-        DelayMessageAction { By: var by } when by <= TimeSpan.Zero => "The delay is nothing: give how much later the message is to arrive.",
+        DelayMessageAction { By: var by } when by <= TimeSpan.Zero => "The message delay must be greater than zero.",
         _ when !world.Queue.TryFind(EventClass.Delivery, action.Message, out _) =>
-            $"Message #{ScenarioValueFormatter.FormatNumber(action.Message)} is not under way now: it has arrived, was lost, or was never sent.",
+            $"Message #{ScenarioValueFormatter.FormatNumber(action.Message)} is not in flight. "
+                + "It was already delivered, was dropped, or was never sent.",
         _ => null,
     };
 

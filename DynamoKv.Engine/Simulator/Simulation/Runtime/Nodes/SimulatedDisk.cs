@@ -71,7 +71,7 @@ internal sealed class SimulatedDisk(
     /// <inheritdoc/>
     public void Write(Key key, SiblingSet versions)
     {
-        ThrowIfFull(key, static key => $"'{key}'");
+        ThrowIfFull(key, static key => $"key '{key}'");
         if (RetainsCommittedValues && !_committedRows.ContainsKey(key))
         {
             _committedRows.Add(key, Read(key).Versions);
@@ -140,7 +140,7 @@ internal sealed class SimulatedDisk(
     /// <inheritdoc/>
     public void WriteHint(Hint hint)
     {
-        ThrowIfFull(hint, static hint => $"the hint of '{hint.Key}' for {hint.Target}");
+        ThrowIfFull(hint, static hint => $"a hint for node {hint.Target} (key '{hint.Key}')");
         RetainCommittedHint(hint.Target, hint.Key);
         inner.WriteHint(hint);
         HasUncommittedWrites = true;
@@ -160,7 +160,7 @@ internal sealed class SimulatedDisk(
     /// <inheritdoc/>
     public void WriteNote(string name, ReadOnlyMemory<byte>? content)
     {
-        ThrowIfFull(name, static name => $"the note '{name}'");
+        ThrowIfFull(name, static name => $"the metadata record '{name}'");
         inner.WriteNote(name, content);
         _metadata = _metadata.WithNote(name, content?.ToArray());
         HasUncommittedWrites = true;
@@ -172,8 +172,7 @@ internal sealed class SimulatedDisk(
     {
         if (faults.CommitFaultName is not null)
         {
-            // This text is hashed in the event log and must not change. LoggedText rewords it for display.
-            throw new CommitFailedException($"The disk of {Node} failed to commit.");
+            throw new CommitFailedException($"The disk on node {Node} failed to commit a write.");
         }
 
         inner.Commit();
@@ -296,8 +295,7 @@ internal sealed class SimulatedDisk(
     {
         if (faults.IsFull && !hasReserve)
         {
-            // The whole message is hashed in the event log and must not change. LoggedText rewords it for display.
-            throw new StoreFullException($"The disk of {Node} is full: {describe(item)} was not written.");
+            throw new StoreFullException($"The disk on node {Node} is full, so {describe(item)} was not written.");
         }
     }
 }

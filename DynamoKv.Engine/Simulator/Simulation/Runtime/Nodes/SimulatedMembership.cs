@@ -122,9 +122,9 @@ internal sealed class SimulatedMembership
     public Placement GetPlacementAt(long eventNumber) =>
         _placements.FindLast(known => known.Event <= Math.Max(0, eventNumber)).Placement;
 
-    // This text is hashed in the event log and must not change. LoggedText rewords it for display.
     /// <summary>Returns an error if no other member is up to handle the membership change, or null otherwise.</summary>
-    public string? ValidateOtherMemberIsUp(NodeId excluded) => FindOtherLiveMember(excluded) is null ? "No other member is up: restart one first." : null;
+    public string? ValidateOtherMemberIsUp(NodeId excluded) =>
+        FindOtherLiveMember(excluded) is null ? "No other cluster member is up. Restart a member first." : null;
 
     private NodeId GetOtherLiveMember(NodeId node) => FindOtherLiveMember(node) ?? throw new InvalidOperationException($"No member is up to handle the membership change for node {node}.");
 

@@ -89,7 +89,7 @@ internal static class FaultPlanValidator
             : ValidationMessages.ValidateFraction(link.Loss, "loss rate") ?? ValidationMessages.ValidateFraction(link.Duplicate, "duplication rate"),
         PlannedAction.SlowNode { By: null } or PlannedAction.SlowDisk { Delay: null } => "The fault does not specify a delay. Specify the delay as a latency distribution.",
         PlannedAction.BitFlip { Rows: < 1 } => "A bit flip must affect at least one row.",
-        PlannedAction.Do plain => LoggedText.ForDisplayOrNull(ScenarioActionValidator.ValidateArguments(plain.Action, nodes)),
+        PlannedAction.Do plain => ScenarioActionValidator.ValidateArguments(plain.Action, nodes),
         _ => null,
     };
 

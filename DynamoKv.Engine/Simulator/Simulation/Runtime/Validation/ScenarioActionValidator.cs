@@ -6,14 +6,14 @@ namespace DynamoKv.Engine.Simulation.Runtime.Validation;
 /// <summary>Validates an action before it runs. Each method returns an error, or null for a valid action.</summary>
 internal static class ScenarioActionValidator
 {
-    // The messages in this class are hashed in the event log when a planned fault is skipped, so they must not change.
-    // LoggedText rewords them for display.
     private const int MaxFaultNameLength = 63;
 
     /// <summary>Runs the checks that do not depend on run state, such as node names and numeric ranges.</summary>
     public static string? ValidateArguments(ScenarioAction action, NodeTable nodes) => action switch
     {
-        CrashAction crash => ValidateNodeExists(nodes, crash.Node) ?? (Enum.IsDefined(crash.Loss) ? null : $"A crash can't lose '{crash.Loss}'."),
+        CrashAction crash => ValidateNodeExists(nodes, crash.Node) ?? (Enum.IsDefined(crash.Loss)
+            ? null
+            : $"'{crash.Loss}' is not a valid 'lose' value for a crash. Use memory, unsynced or disk."),
         RestartAction restart => ValidateNodeExists(nodes, restart.Node),
         PauseAction pause => ValidateNodeExists(nodes, pause.Node),
         ResumeAction resume => ValidateNodeExists(nodes, resume.Node),
@@ -28,34 +28,45 @@ internal static class ScenarioActionValidator
         BitFlipAction flip => ValidateNodeExists(nodes, flip.Node),
         FailCommitAction failing => ValidateNodeExists(nodes, failing.Node),
         FaultAction fault => ValidateFaultName(fault.Fault) ?? ValidateFault(fault, nodes),
-        _ => $"The simulator does not know the action {action.GetType().Name}.",
+        _ => $"The simulator does not support the action type {action.GetType().Name}.",
     };
 
     /// <summary>Checks an action against the current state. For example, only a running node can crash.</summary>
     public static string? ValidateCurrentState(ScenarioAction action, SimulationWorld world) => action switch
     {
-        CrashAction crash => ValidateNodeIsUp(world, crash.Node, "it can't crash"),
-        RestartAction restart => world.GetProcess(restart.Node).IsUp ? $"{restart.Node} is up already: it can't be restarted." : null,
-        PauseAction pause => ValidateNodeIsUp(world, pause.Node, "it can't be paused")
-            ?? (world.GetProcess(pause.Node).IsPaused ? $"{pause.Node} is paused already." : null),
-        ResumeAction resume => world.GetProcess(resume.Node).IsPaused ? null : $"{resume.Node} is not paused: it can't be resumed.",
-        RequestAction request => ValidateNodeIsUp(world, request.Via, "send the request to a node that is up"),
+        CrashAction crash => world.GetProcess(crash.Node).IsUp
+            ? null
+            : $"Cannot crash node {crash.Node} because it is already down.",
+        RestartAction restart => world.GetProcess(restart.Node).IsUp
+            ? $"Cannot restart node {restart.Node} because it is already up."
+            : null,
+        PauseAction pause when !world.GetProcess(pause.Node).IsUp =>
+            $"Cannot pause node {pause.Node} because it is down.",
+        PauseAction pause => world.GetProcess(pause.Node).IsPaused ? $"Node {pause.Node} is already paused." : null,
+        ResumeAction resume => world.GetProcess(resume.Node).IsPaused
+            ? null
+            : $"Cannot resume node {resume.Node} because it is not paused.",
+        RequestAction request => ValidateNodeIsUp(world, request.Via, "request"),
         StartNodeAction { Founders: not null } when !world.Membership.HaveAllMembersIdentity =>
             "The founders list is not fixed until every member has the cluster's identity.",
-        StartNodeAction start => world.Nodes.Contains(start.Node) ? $"There is a node {start.Node} already: choose another name." : null,
+        StartNodeAction start => world.Nodes.Contains(start.Node)
+            ? $"A node named {start.Node} already exists. Choose a different name."
+            : null,
         JoinAction join => world.Membership.ValidateOtherMemberIsUp(join.Node),
         LeaveAction leave => ValidateNodeExists(world.Nodes, leave.Node) ?? world.Membership.ValidateOtherMemberIsUp(leave.Node),
-        CommandAction command => ValidateNodeIsUp(world, command.Node, "send the command to a node that is up"),
+        CommandAction command => ValidateNodeIsUp(world, command.Node, "command"),
         BitFlipAction flip => world.GetProcess(flip.Node).ReadRows().Any(row => row.Key == flip.Key)
             ? null
-            : $"{flip.Node} has no whole row of '{flip.Key}' on its disk: there is no bit to flip.",
+            : $"Cannot flip a bit because node {flip.Node} has no intact row for key '{flip.Key}' on its disk.",
         LoadAction when world.Scenario.Workload is null => ValidationMessages.LoadNeedsBackground,
         MessageAction message => world.Messages.Validate(message),
         PlanFaultAction plan => world.FaultScheduler.ValidateManualFault(plan.Fault),
-        HealAction heal => world.Faults.IsActive(heal.Fault) || world.FaultScheduler.IsManualFaultActive(heal.Fault) ? null : $"No fault '{heal.Fault}' is in force: there is nothing to heal.",
+        HealAction heal => world.Faults.IsActive(heal.Fault) || world.FaultScheduler.IsManualFaultActive(heal.Fault)
+            ? null
+            : $"Cannot heal fault '{heal.Fault}' because it is not active.",
         SlowNodeAction slow when ValidateSlowdown(slow.Times, world.Scenario) is { } problem => problem,
         FaultAction fault => world.Faults.IsActive(fault.Fault)
-            ? $"A fault '{fault.Fault}' is in force already: heal it first or choose another name."
+            ? $"A fault named '{fault.Fault}' is already active. Heal it first, or choose a different name."
             : null,
         _ => null,
     };
@@ -77,10 +88,10 @@ internal static class ScenarioActionValidator
         RollbackAction rollback => ValidateNodeExists(nodes, rollback.Node),
         FullDiskAction full => ValidateNodeExists(nodes, full.Node),
         SlowNodeAction slow => ValidateNodeExists(nodes, slow.Node) ?? ValidateDelay(slow.By),
-        ClientCutAction cut => cut.Nodes.IsDefaultOrEmpty ? "The cut names no node: name at least one."
+        ClientCutAction cut => cut.Nodes.IsDefaultOrEmpty ? "A network cut must specify at least one node."
             : cut.Nodes.Select(node => ValidateNodeExists(nodes, node)).FirstOrDefault(problem => problem is not null),
         ClockAction clock => ValidateNodeExists(nodes, clock.Node) ?? ValidateDrift(clock.DriftPpm),
-        _ => $"The simulator does not know the fault {action.GetType().Name}.",
+        _ => $"The simulator does not support the fault type {action.GetType().Name}.",
     };
 
     private static string? ValidatePartition(PartitionAction partition, NodeTable nodes)
@@ -95,7 +106,7 @@ internal static class ScenarioActionValidator
         {
             if (group.IsDefaultOrEmpty)
             {
-                return "A group of a partition is empty: name at least one node in each.";
+                return "Each group in a network partition must contain at least one node.";
             }
 
             foreach (var node in group)
@@ -107,7 +118,7 @@ internal static class ScenarioActionValidator
 
                 if (!seen.Add(node))
                 {
-                    return $"{node} stands twice in the partition: a node belongs to one group at most.";
+                    return $"Node {node} is listed twice in the network partition. A node can belong to only one group.";
                 }
             }
         }
@@ -119,7 +130,7 @@ internal static class ScenarioActionValidator
     {
         if (cut.Receivers.IsDefaultOrEmpty)
         {
-            return $"The cut names nobody who can't hear {cut.Sender}: name at least one node.";
+            return $"The network cut from node {cut.Sender} has no destination. Specify at least one node in 'to'.";
         }
 
         foreach (var receiver in cut.Receivers)
@@ -131,7 +142,7 @@ internal static class ScenarioActionValidator
 
             if (receiver == cut.Sender)
             {
-                return $"{receiver} can't be cut off from itself.";
+                return $"Node {receiver} cannot be cut off from itself.";
             }
         }
 
@@ -142,7 +153,7 @@ internal static class ScenarioActionValidator
     {
         if (action.Cuts.IsDefaultOrEmpty)
         {
-            return "The fault cuts nothing: there are too few nodes.";
+            return "The fault would not cut any links because the cluster has too few nodes.";
         }
 
         foreach (var node in action.Cuts.SelectMany(cut => cut.Senders.Concat(cut.Receivers)))
@@ -153,25 +164,35 @@ internal static class ScenarioActionValidator
             }
         }
 
-        return action.Cuts.Any(cut => cut.Senders.IsEmpty || cut.Receivers.IsEmpty) ? "A cut of the fault names nobody." : null;
+        return action.Cuts.Any(cut => cut.Senders.IsEmpty || cut.Receivers.IsEmpty)
+            ? "Each network cut must have at least one node in 'from' and one in 'to'."
+            : null;
     }
 
     private static string? ValidateLink(LinkAction link, NodeTable nodes) =>
         (link.Sender is { } sender ? ValidateNodeExists(nodes, sender) : null)
         ?? (link.Receiver is { } receiver ? ValidateNodeExists(nodes, receiver) : null)
-        ?? (link.Sender is not null && link.Sender == link.Receiver ? $"{link.Sender} has no link to itself." : null)
+        ?? (link.Sender is not null && link.Sender == link.Receiver
+            ? $"A link must connect two different nodes, but both ends are {link.Sender}."
+            : null)
         ?? ValidateDelay(link.Delay)
         ?? ValidateFraction(link.Loss, "loss")
         ?? ValidateFraction(link.Duplicate, "duplicate");
 
     private static string? ValidateFraction(double value, string name) =>
-        value is >= 0 and <= 1 ? null : $"The {name} is {ScenarioValueFormatter.FormatNumber(value)}: give a share between 0 and 1.";
+        value is >= 0 and <= 1
+            ? null
+            : $"The value of '{name}' must be between 0 and 1, but it is {ScenarioValueFormatter.FormatNumber(value)}.";
 
     // A drift of -1,000,000 ppm stops the clock, and a lower value would make it run backward.
     private static string? ValidateDrift(double drift) =>
-        Math.Abs(drift) < 1_000_000 ? null : $"The drift is {ScenarioValueFormatter.FormatNumber(drift)} ppm: give less than a million.";
+        Math.Abs(drift) < 1_000_000
+            ? null
+            : "The clock drift must be less than 1,000,000 ppm in either direction, "
+                + $"but it is {ScenarioValueFormatter.FormatNumber(drift)} ppm.";
 
-    private static string? ValidateDelay(Latency? delay) => delay is null ? "The delay is missing: name a distribution." : null;
+    private static string? ValidateDelay(Latency? delay) =>
+        delay is null ? "The fault does not specify a delay. Specify the delay as a latency distribution." : null;
 
     private static string? ValidateEntryNode(RequestAction request)
     {
@@ -182,17 +203,18 @@ internal static class ScenarioActionValidator
 
         return request.Request.Operation.Entry == request.Via
             ? null
-            : $"The operation {request.Request.Operation} is not named after {request.Via}, where it enters.";
+            : $"Operation ID {request.Request.Operation} must start with {request.Via}, "
+                + "the name of the node that receives the request.";
     }
 
     private static string? ValidateFaultName(string fault) =>
         string.IsNullOrWhiteSpace(fault) || fault.Length > MaxFaultNameLength
-            ? $"A fault needs a name of 1 to {MaxFaultNameLength} characters."
+            ? $"A fault name must be 1 to {MaxFaultNameLength} characters long."
             : null;
 
     private static string? ValidateNodeExists(NodeTable nodes, NodeId node) =>
-        nodes.Contains(node) ? null : $"There is no node '{node.Value}' in this cluster: it has {nodes}.";
+        nodes.Contains(node) ? null : $"Unknown node '{node.Value}'. The nodes in this cluster are {nodes}.";
 
-    private static string? ValidateNodeIsUp(SimulationWorld world, NodeId node, string consequence) =>
-        world.GetProcess(node).IsUp ? null : $"{node} is down: {consequence}.";
+    private static string? ValidateNodeIsUp(SimulationWorld world, NodeId node, string input) =>
+        world.GetProcess(node).IsUp ? null : $"Node {node} is down. Send the {input} to a node that is up.";
 }

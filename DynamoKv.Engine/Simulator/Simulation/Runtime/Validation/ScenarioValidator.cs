@@ -148,7 +148,7 @@ internal static class ScenarioValidator
 
     private static string? ValidateAction(ScenarioAction action, Scenario scenario, NodeTable nodes) =>
         action is PlanFaultAction plan ? FaultPlanValidator.ValidateManualFault(plan.Fault, scenario, nodes)
-        : LoggedText.ForDisplayOrNull(ScenarioActionValidator.ValidateArguments(action, nodes))
+        : ScenarioActionValidator.ValidateArguments(action, nodes)
             ?? ScenarioActionValidator.ValidateSlowdown((action as SlowNodeAction)?.Times, scenario);
 
     private static NodeTable CollectAllNodes(Scenario scenario)

@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Simulation.Runtime.Validation;
 
-/// <summary>Error messages that several validators share. They are not logged, so their wording may change.</summary>
+/// <summary>Error messages that several validators share.</summary>
 internal static class ValidationMessages
 {
     public const string LoadNeedsBackground =

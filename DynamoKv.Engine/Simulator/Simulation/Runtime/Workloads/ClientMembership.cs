@@ -22,7 +22,7 @@ internal sealed class ClientMembership(IClientHost host, bool followsChanges)
     }
 
     /// <summary>Returns the first candidate at or after an index, wrapping around, or null if there is none.</summary>
-    /// <remarks>Clients that do not follow changes fail over to any started node, which log hashes depend on.</remarks>
+    /// <remarks>Clients that do not follow changes fail over to any started node, as saved runs replay it.</remarks>
     public int? FindNext(int first, bool mustBeUp)
     {
         Refresh();

@@ -16,7 +16,7 @@ public sealed class TransferTests
 
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
         Assert.Equal(GetExpectedKeys(cluster, E), cluster.GetStoredKeys(E));
-        Assert.All(cluster.GetEvents<TraceEvent.TransferStarted>(), traced => Assert.Equal("E joins", traced.Reason));
+        Assert.All(cluster.GetEvents<TraceEvent.TransferStarted>(), traced => Assert.Equal("E is joining", traced.Reason));
         Assert.Equal(cluster.GetEvents<TraceEvent.TransferStarted>().Count(), cluster.GetEvents<TraceEvent.TransferCompleted>().Count());
         Assert.Equal(GetExpectedKeys(cluster, E).Length, cluster.GetEvents<TraceEvent.TransferCompleted>().Sum(traced => traced.KeysDone));
     }
@@ -28,7 +28,7 @@ public sealed class TransferTests
         cluster.StartRingChange(ring => ring.Leave(TransferTestCluster.ToNodeId('C')));
         Assert.True(cluster.RunUntil(cluster.AreAllTransfersComplete));
         AssertAllKeysTransferred(cluster, 200);
-        Assert.All(cluster.GetEvents<TraceEvent.TransferOffered>(), traced => Assert.Equal("C leaves", traced.Reason));
+        Assert.All(cluster.GetEvents<TraceEvent.TransferOffered>(), traced => Assert.Equal("C is leaving", traced.Reason));
     }
 
     [Fact]
@@ -199,7 +199,7 @@ public sealed class TransferTests
         var outgoing = Assert.Single(cluster.GetTransferSnapshot(TransferTestCluster.ToNodeId('C')).Transfers);
         Assert.Equal((outgoing.Source, outgoing.Target, outgoing.Ranges, outgoing.Reason), (incoming.Source, incoming.Target, incoming.Ranges, incoming.Reason));
         Assert.Equal((TransferState.Running, TransferState.Running), (outgoing.State, incoming.State));
-        Assert.Equal("E joins", incoming.Reason);
+        Assert.Equal("E is joining", incoming.Reason);
         Assert.Equal(200, incoming.KeysTotal);
         Assert.True(incoming.KeysPerSecond > 0 && incoming.BytesPerSecond > incoming.KeysPerSecond);
 

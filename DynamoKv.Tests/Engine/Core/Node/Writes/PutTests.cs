@@ -214,7 +214,7 @@ public sealed class PutTests
         using var cluster = new TestCluster();
         var put = cluster.Put(cluster.NodeIds[0], CartKey, "milk", options: new RequestOptions(Write: w));
         var refused = Assert.IsType<ClientResponse.Refused>(cluster.Responses[put]);
-        Assert.StartsWith($"w is {w}", refused.Reason, StringComparison.Ordinal);
+        Assert.EndsWith($"'w' must be between 1 and 3, but it is {w}.", refused.Reason, StringComparison.Ordinal);
         Assert.Empty(cluster.InFlightMessages);
     }
 

@@ -4,8 +4,8 @@ using DynamoKv.Engine.Scenarios.Running;
 namespace DynamoKv.Tests.Scenarios.Library;
 
 /// <summary>
-/// Checks that log hashes have not changed since commit 2d42acc. Users cite these hashes, and a stored run resumes only
-/// if its replay has the same hash. Log text is hashed, so it can be reworded only for display.
+/// Detects changes of the simulator's behavior, which would alter grades, links and saved runs. A reworded message also
+/// changes a hash, so compare the logs without their text before you replace one.
 /// </summary>
 public sealed class ReleasedHashTests
 {
@@ -40,5 +40,5 @@ public sealed class ReleasedHashTests
 
     private static void AssertPinned(string name, string[] hashes) => Assert.True(
         PinnedHashes.GetValueOrDefault(name, []).SequenceEqual(hashes),
-        $"released-hashes.txt does not have this line. Add it only for a new scenario or a correctness fix:\n{name} {string.Join(' ', hashes)}");
+        $"released-hashes.txt does not have this line. Add it only for a new scenario, a reworded message or a correctness fix:\n{name} {string.Join(' ', hashes)}");
 }

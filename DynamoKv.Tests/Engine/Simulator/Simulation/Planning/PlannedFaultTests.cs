@@ -60,7 +60,7 @@ public sealed class PlannedFaultTests
         run.RunUntil(AtMs(300));
         var skipped = Assert.Single(run.GetEvents<WorldEvent.FaultPassedOver>());
 
-        Assert.Equal(("c2", "pause: { node: A }", "A is down: it can't be paused."), (skipped.Fault, skipped.What, skipped.Reason));
+        Assert.Equal(("c2", "pause: { node: A }", "Cannot pause node A because it is down."), (skipped.Fault, skipped.What, skipped.Reason));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class PlannedFaultTests
         run.Apply(new RestartAction(A));
         run.RunUntil(AtMs(300));
 
-        Assert.Equal("A is up already: it can't be restarted.", Assert.Single(run.GetEvents<WorldEvent.FaultPassedOver>()).Reason);
+        Assert.Equal("Cannot restart node A because it is already up.", Assert.Single(run.GetEvents<WorldEvent.FaultPassedOver>()).Reason);
     }
 
     [Fact]

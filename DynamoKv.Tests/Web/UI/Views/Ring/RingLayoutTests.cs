@@ -136,14 +136,14 @@ public sealed class RingLayoutTests : ComponentTestBase
     public void A_transfer_is_drawn_as_a_line_until_it_completes_or_its_node_crashes()
     {
         var (b, f) = (new NodeId("B"), new NodeId("F"));
-        var links = TransferLinks.None.Apply(new LogEntry(1, Instant.Zero, f, 0, new TraceEvent.TransferStarted(b, 3, "F joins")));
+        var links = TransferLinks.None.Apply(new LogEntry(1, Instant.Zero, f, 0, new TraceEvent.TransferStarted(b, 3, "F is joining")));
         var scene = RingLayout.Create(
             BuildRing(6, 8), ClusterSnapshot.Before([.. "ABCDEF".Select(name => new NodeId(name.ToString()))]), null,
             3) with
         { Transfers = [.. links.Links] };
         Assert.Single(RenderRing(with => with.Add(it => it.Ring, BuildRing(6, 8)).Add(it => it.Scene, scene))
             .FindAll(".transfer-line"));
-        Assert.Empty(links.Apply(new LogEntry(2, Instant.Zero, f, 1, new TraceEvent.TransferCompleted(b, 9, "F joins"))).Links);
+        Assert.Empty(links.Apply(new LogEntry(2, Instant.Zero, f, 1, new TraceEvent.TransferCompleted(b, 9, "F is joining"))).Links);
         Assert.Empty(links.Apply(new LogEntry(2, Instant.Zero, null, 0, new WorldEvent.NodeCrashed(f, CrashLoss.Memory, "test"))).Links);
         Assert.Empty(links.Apply(new LogEntry(2, Instant.Zero, f, 0, new TraceEvent.PlacementChanged(2, [b, f], []))).Links);
     }
