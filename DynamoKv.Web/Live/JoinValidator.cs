@@ -58,7 +58,7 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedQuestions? see
         }
         catch (SeedSilentException error)
         {
-            return error.IsOtherCluster ? new Result(error.Message, null) : new Result(
+            return error.IsOtherCluster || error.IsTooOld ? new Result(error.Message, null) : new Result(
                 null,
                 $"{error.Message} The join and all later cluster changes will wait until {node} responds at that "
                 + $"address. Start {node} with --no-join.");

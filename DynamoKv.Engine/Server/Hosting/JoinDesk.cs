@@ -129,6 +129,10 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
                 ? null
                 : $"The node at {address} is {respondingNode}, not {node}. Set --DynamoKv:Node:Address to the address where {node} can be reached.";
         }
+        catch (SeedSilentException error) when (error.IsTooOld)
+        {
+            return error.Message;
+        }
         catch (Exception error) when (error is SeedSilentException || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
             var reason = error is SeedSilentException ? error.Message : $"There was no response within {ConnectBackTimeout.TotalSeconds:0} s.";
@@ -152,14 +156,6 @@ public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
                         $"{node} cannot join from {join.Address} because it is already a member at {record.Address}. "
                         + "Choose a different node ID, or stop the existing node first.");
             }
-        }
-
-        if (membership.Numbers is { Step: > 0 } && !join.KnowsNumbers)
-        {
-            return new JoinAnswer(
-                JoinOutcome.Refused,
-                $"This cluster's N, R and W settings have been changed, and {node} runs a version that does not support such changes. "
-                + $"Upgrade {node} first.");
         }
 
         return membership.Members.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"{host.Id} is not a member of a cluster yet.")

@@ -46,6 +46,7 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
         var identity = new LocalNodeIdentity(options.Self, options.Cluster, startedAt, options.Secrets)
         {
             Guard = options.Guard,
+            Versions = options.Versions,
         };
         var seed = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
         _context = new TransportContext(options, time, identity, new LinkFaults(time, seed + 1, options.Noticed));
@@ -100,7 +101,7 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
     public void Flush() => _links.Flush();
 
     /// <inheritdoc/>
-    public bool KnowsBulk(NodeId peer) => _links.Find(peer) is { SupportsBulkPut: true };
+    public bool KnowsBulk(NodeId peer) => _links.Find(peer) is { State: LinkState.Connected };
 
     /// <inheritdoc/>
     public bool IsAway(NodeId peer) => _links.Find(peer) is { IsAway: true };

@@ -18,4 +18,7 @@ public sealed class SeedSilentException(string address, string message) : Except
 
     /// <summary>True if a node responded, but has a different cluster identity.</summary>
     internal bool IsOtherCluster { get; init; }
+
+    /// <summary>True if the node responded, but runs a release that is no longer supported.</summary>
+    internal bool IsTooOld { get; init; }
 }

@@ -15,7 +15,7 @@ public interface ITransport
     /// <summary>Queues a message until <see cref="Flush"/>, so one commit's messages are sent together.</summary>
     void Post(NodeId receiver, Message message) => Send(receiver, message);
 
-    /// <summary>Returns true if the peer supports <see cref="Message.BulkPut"/>, which older peers ignore.</summary>
+    /// <summary>Returns true if a <see cref="Message.BulkPut"/> may be sent, because the peer is connected.</summary>
     bool KnowsBulk(NodeId peer) => false;
 
     /// <summary>Returns true if the peer announced a shutdown or disconnected, and has not reconnected.</summary>

@@ -155,6 +155,7 @@ internal sealed class PeerRpcClient(TransportContext context, PeerDirectory peer
                 : (Exception)new SeedSilentException(target, message)
                 {
                     IsOtherCluster = TransportErrors.IsFromOtherCluster(error),
+                    IsTooOld = error is UnsupportedReleaseException,
                 };
         }
     }

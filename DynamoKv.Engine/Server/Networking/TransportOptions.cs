@@ -74,5 +74,8 @@ public sealed record TransportOptions(NodeId Self, string Cluster)
     /// <summary>Checks the cluster identity of each peer, or null to check only the cluster name.</summary>
     internal ClusterGuard? Guard { get; init; }
 
+    /// <summary>The wire versions that the node offers. Tests change them to imitate another release.</summary>
+    internal WireVersions Versions { get; init; } = WireVersions.Supported;
+
     internal bool AllowsRemoteConnections => IsInsecureAllowed || !Secrets.IsOpen;
 }

@@ -12,12 +12,13 @@ namespace DynamoKv.Tests.Processes;
 
 /// <summary>
 /// Tests a rolling upgrade and its rollback while a client writes. Set DYNAMOKV_OLD_PROGRAM to the DynamoKv.Web.dll
-/// of an older build (docs/contributing/testing.md).
+/// of the last release, and DYNAMOKV_UNSUPPORTED_PROGRAM to that of an earlier one (docs/contributing/testing.md).
 /// </summary>
 [Collection(ProcessCollection.Name)]
 public sealed class UpgradeTests : IDisposable
 {
     private readonly string _oldProgramPath = Environment.GetEnvironmentVariable("DYNAMOKV_OLD_PROGRAM") ?? "";
+    private readonly string _unsupportedProgramPath = Environment.GetEnvironmentVariable("DYNAMOKV_UNSUPPORTED_PROGRAM") ?? "";
     private readonly TemporaryFolder _folder = new();
     private readonly HttpClient _http = new() { Timeout = Eventually.Timeout };
     private readonly ConcurrentBag<string> _acknowledgedKeys = [];
@@ -96,7 +97,7 @@ public sealed class UpgradeTests : IDisposable
     }
 
     [Fact]
-    public async Task An_old_and_a_new_node_continue_each_others_listing_or_refuse_its_cursor()
+    public async Task An_old_and_a_new_node_continue_each_others_listing()
     {
         Requires.OldProgram(_oldProgramPath);
         CreateNodes();
@@ -125,18 +126,82 @@ public sealed class UpgradeTests : IDisposable
         Assert.Equal(2_001, listed.Count);
         Assert.Equal(["tmp-2000"], fromOld["keys"].GetStrings());
         Assert.Equal(["tmp-1"], unfiltered["keys"].GetStrings());
-        Assert.True(filtered.Status == 400 || filtered["keys"].GetStrings() is ["tmp-2000"], filtered.Text);
+        Assert.Equal(["tmp-2000"], filtered["keys"].GetStrings());
     }
 
-    private void CreateNodes()
+    [Fact]
+    public async Task Members_of_both_releases_that_start_together_work_together()
+    {
+        Requires.Signals();
+        Requires.OldProgram(_oldProgramPath);
+        CreateNodes(areFounders: true);
+        _nodes[0].AssemblyPath = _nodes[2].AssemblyPath = _oldProgramPath;
+
+        // They first found the cluster, and then restart with their data.
+        foreach (var name in new[] { "founded", "restarted" })
+        {
+            await Task.WhenAll(_nodes.Select(node => node.StartAsync()));
+            await WriteKeysAsync(name, "?w=3");
+            await Task.WhenAll(_nodes.Select(node => node.TerminateAsync()));
+        }
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task A_join_is_refused_if_the_seed_or_the_newcomer_is_too_old(int old)
+    {
+        Requires.OldProgram(_unsupportedProgramPath);
+        CreateNodes();
+        _nodes[old].AssemblyPath = _unsupportedProgramPath;
+        await _nodes[0].StartAsync();
+
+        _nodes[1].Launch();
+
+        await AssertLogsRefusalAsync(_nodes[1], _nodes[old]);
+        var members = await SendAsync(_nodes[0], HttpMethod.Get, "/gossip/members");
+        Assert.Equal("node-1", Assert.Single(members["cluster_members"].EnumerateObject()).Name);
+    }
+
+    [Fact]
+    public async Task A_cluster_that_is_too_old_refuses_a_rolling_upgrade_and_keeps_its_keys_through_a_full_stop()
+    {
+        Requires.Signals();
+        Requires.OldProgram(_unsupportedProgramPath);
+        CreateNodes();
+        _nodes.ForEach(node => node.AssemblyPath = _unsupportedProgramPath);
+        await _nodes[0].StartAsync();
+        await StartAndWaitForJoinAsync(_nodes[1]);
+        await WriteBatchAsync(_nodes[0], "before");
+
+        await _nodes[1].TerminateAsync();
+        _nodes[1].AssemblyPath = RealNode.DefaultAssemblyPath;
+        _nodes[1].Launch();
+        await AssertLogsRefusalAsync(_nodes[1], _nodes[0]);
+        await AssertLogsRefusalAsync(_nodes[0], _nodes[0]);
+
+        _nodes.RemoveAt(2);
+        await Task.WhenAll(_nodes.Select(node => node.TerminateAsync()));
+        _nodes[0].AssemblyPath = RealNode.DefaultAssemblyPath;
+        await Task.WhenAll(_nodes.Select(node => node.StartAsync()));
+        await AssertNoWriteIsLostAsync();
+    }
+
+    private static Task AssertLogsRefusalAsync(RealNode node, RealNode old) => Eventually.AssertAsync(
+        () => Task.FromResult(node.RecentOutput.Contains($"{old.Id} runs a release older than 0.11.0", StringComparison.Ordinal)),
+        $"{node.Id} logs the refusal");
+
+    private void CreateNodes(bool areFounders = false)
     {
         var ports = FreePorts.FindConsecutive(6);
         string[] addresses = [.. ports[..3].Select(port => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"))];
         for (var index = 0; index < 3; index++)
         {
-            string[] seeds = index == 0 ? [] : [$"--seeds={string.Join(',', addresses[..index])}"];
+            string[] seeds = areFounders ? [$"--founders={string.Join(',', addresses.Select((address, at) => $"node-{at + 1}={address}"))}"]
+                : index == 0 ? []
+                : [$"--seeds={string.Join(',', addresses[..index])}"];
             _nodes.Add(new RealNode($"node-{index + 1}", ports[index], [
-                $"--node-port={ports[3 + index].ToString(CultureInfo.InvariantCulture)}", $"--data={_folder.Path}", "--Logging:LogLevel:Default=Warning", .. seeds]));
+                $"--node-port={ports[3 + index].ToString(CultureInfo.InvariantCulture)}", $"--data={_folder.Path}", "--Logging:LogLevel:Default=Information", .. seeds]));
         }
     }
 
@@ -178,7 +243,7 @@ public sealed class UpgradeTests : IDisposable
         await WriteBatchAsync(_nodes.First(node => node.AssemblyPath == RealNode.DefaultAssemblyPath), $"beside-{newcomer.Id}");
     }
 
-    // Replicas running the old version ignore bulk puts, so in a two-node cluster every bulk put would miss its quorum.
+    // A batch travels in bulk puts, which replicas of both releases must acknowledge.
     private async Task WriteBatchAsync(RealNode node, string name, int count = 50)
     {
         string[] keys = [.. Enumerable.Range(0, count).Select(number => $"{name}-{number}")];

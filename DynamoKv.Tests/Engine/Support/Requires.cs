@@ -71,7 +71,7 @@ internal static class Requires
         Assert.SkipWhen(hasDisplay, "This test would open a window on your screen.");
 
     public static void OldProgram(string? path) =>
-        Assert.SkipUnless(File.Exists(path), "Set DYNAMOKV_OLD_PROGRAM to the path of an older build.");
+        Assert.SkipUnless(File.Exists(path), "Needs the build of an older release (docs/contributing/testing.md).");
 
     /// <summary>Fails the test instead of skipping it if DYNAMOKV_BROWSER_TESTS makes a browser mandatory.</summary>
     public static void Chromium((bool IsFailure, string Reason)? absence)

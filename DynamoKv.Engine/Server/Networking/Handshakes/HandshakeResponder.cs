@@ -84,7 +84,9 @@ internal sealed class HandshakeResponder(LocalNodeIdentity self)
     }
 
     private Hello ValidateHello(Hello caller) =>
-        !caller.Versions.Overlaps(WireVersions.Supported)
+        caller.Versions.Newest < WireVersions.Supported.Oldest
+            ? throw new UnsupportedReleaseException(caller.Sender, self.Self)
+        : !caller.Versions.Overlaps(WireVersions.Supported)
             ? throw CreateRejection(StatusCode.FailedPrecondition, $"{self.Self} and {caller.Sender} have no wire protocol version in common.")
         : caller.Cluster != self.Cluster
             ? throw CreateRejection(StatusCode.FailedPrecondition, $"{self.Self} and {caller.Sender} belong to different clusters.")

@@ -15,10 +15,7 @@ internal enum ConnectionPurpose
 /// <summary>The range of wire.proto versions that a node supports.</summary>
 internal readonly record struct WireVersions(int Newest, int Oldest)
 {
-    public static WireVersions Supported => new(2, 1);
-
-    /// <summary>True if the peer supports bulk puts, which were added in protocol version 2.</summary>
-    public bool SupportsBulkPut => Newest >= 2;
+    public static WireVersions Supported => new(3, 2);
 
     public bool Overlaps(WireVersions other) => Newest >= other.Oldest && other.Newest >= Oldest;
 }

@@ -17,6 +17,8 @@ internal sealed class LocalNodeIdentity(NodeId self, string cluster, long starte
 
     public ClusterGuard? Guard { get; init; }
 
+    public WireVersions Versions { get; init; } = WireVersions.Supported;
+
     public byte[] EncodeCredentials(ImmutableArray<byte[]> proofs, ImmutableArray<KnownAddress> addresses)
     {
         var credentials = new HandshakeCredentials(proofs, addresses);
@@ -26,8 +28,8 @@ internal sealed class LocalNodeIdentity(NodeId self, string cluster, long starte
     public void SetAdvertisedAddress(string address) => _process = _process with { Address = address };
 
     public Hello CreateHello(ConnectionPurpose purpose, NodeId? receiver) =>
-        new(WireVersions.Supported, purpose, cluster, self, receiver, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
+        new(Versions, purpose, cluster, self, receiver, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
 
     public HandshakeChallenge CreateChallenge() =>
-        new(WireVersions.Supported, self, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
+        new(Versions, self, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
 }

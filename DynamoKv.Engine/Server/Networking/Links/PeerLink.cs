@@ -24,7 +24,7 @@ internal sealed class PeerLink : IAsyncDisposable
     private volatile string? _address, _rejection;
     private volatile TaskCompletionSource _retrySignal = new();
     private volatile LinkState _state;
-    private volatile bool _isStopping, _supportsBulkPut, _isPeerAway;
+    private volatile bool _isStopping, _isPeerAway;
 
     public PeerLink(NodeId peer, PeerLinkDependencies dependencies, PeerCounters counters)
     {
@@ -39,8 +39,6 @@ internal sealed class PeerLink : IAsyncDisposable
     public PeerCounters Counters { get; }
 
     public LinkState State => _state;
-
-    public bool SupportsBulkPut => _supportsBulkPut && _state == LinkState.Connected;
 
     /// <inheritdoc cref="ITransport.IsAway"/>
     public bool IsAway => _isPeerAway;
@@ -152,7 +150,6 @@ internal sealed class PeerLink : IAsyncDisposable
         using var call = await _dependencies.Connector.ConnectAsync(address, ConnectionPurpose.Messages, _peer, _lifetime.Token).ConfigureAwait(false);
         var connectedAt = _dependencies.Time.GetTimestamp();
         Interlocked.Exchange(ref _changedAt, connectedAt);
-        _supportsBulkPut = call.Stream.ServerChallenge.Versions.SupportsBulkPut;
         (_state, _attemptCount, _isPeerAway, Counters.LastError) = (LinkState.Connected, 0, false, null);
         _rejection = null;
         Counters.RecordConnection();
