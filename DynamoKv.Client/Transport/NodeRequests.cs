@@ -64,12 +64,10 @@ internal static class NodeRequests
     {
         var query = AddParameter("", "limit", KeysPerPage);
         query = AddParameter(query, "prefix", string.IsNullOrEmpty(prefix) ? null : Escape(prefix, "prefix"));
-
-        // After a dot, a cursor repeats the prefix. Nodes up to 0.7.0 reject that part, and any node may get this page.
-        query = AddParameter(query, "cursor", cursor is null ? null : Escape(cursor.Split('.')[0], "cursor"));
+        query = AddParameter(query, "cursor", cursor is null ? null : Escape(cursor, "cursor"));
         var request = Create(HttpMethod.Get, $"{root}/keys{query}");
 
-        // Otherwise, a long run of deleted or expired keys could outlast the attempt. Older nodes ignore the header.
+        // Otherwise, a long run of deleted or expired keys could outlast the attempt.
         request.Headers.Add(ShortPagesHeader, "true");
         return request;
     }

@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Networking;
-using DynamoKv.Engine.Node.MembershipChanges;
 using DynamoKv.Web.Live.Members;
 
 namespace DynamoKv.Web.Live;
@@ -30,8 +29,7 @@ internal sealed class LiveRequestDispatcher(
             (NodeCommand.ForgetMember lost, [{ Join: { } join }]) => lost with { By = join },
             _ => command,
         };
-        var response = await CheckCommitAsync(node, command, cancellation)
-            ?? await CallAsync(node, client => SendWithTimeoutAsync(client, resolved, cancellation));
+        var response = await CallAsync(node, client => SendWithTimeoutAsync(client, resolved, cancellation));
         await poller.RefreshMemberAsync(node);
         var remarks = string.Concat(
             checks.Select(check => check.RejectionReason ?? check.Warning).OfType<string>().Select(remark => " " + remark));
@@ -41,40 +39,6 @@ internal sealed class LiveRequestDispatcher(
             CommandAnswer.Done done => done with { Message = done.Message + remarks },
             _ => response,
         };
-    }
-
-    // A member checks the ID when it commits, but release 0.4.0 and earlier ignore it, so the sender checks it too.
-    private async Task<CommandAnswer?> CheckCommitAsync(
-        NodeId node, NodeCommand command, CancellationToken cancellation)
-    {
-        if (command is not NodeCommand.CommitPlan { ConsentLimit: not null } commit)
-        {
-            return null;
-        }
-
-        var show = new NodeCommand.ShowPlan(command.Number);
-        var response = await CallAsync(node, client => SendWithTimeoutAsync(client, show, cancellation));
-        return response is CommandAnswer.PlanShown shown
-            ? commit.RefuseOtherPlan(node, shown.Plan) ?? await CheckConsentAsync(node, commit, shown.Plan)
-            : response;
-    }
-
-    // Release 0.7.0 gives up every silent member of its plan. It cannot commit and wait, so it must not get the commit.
-    private async Task<CommandAnswer?> CheckConsentAsync(
-        NodeId node, NodeCommand.CommitPlan commit, MembershipPlan? plan)
-    {
-        if (plan is not { ChecksConsent: false, Leaving.IsEmpty: false })
-        {
-            return null;
-        }
-
-        await poller.RefreshMemberAsync(node);
-        var known = members.Read(node, member => member.Snapshot)?.Membership;
-        var owners = known?.Members.Where(member => member.Record.IsInCurrentRing).Select(member => member.Record.Id);
-        var silent = plan.Leaving.Intersect(owners ?? []).Intersect(known?.Wait?.Silent ?? []);
-        return silent.Where(member => !commit.MayGiveUp(member)).ToList() is [_, ..] unconfirmed
-            ? new CommandAnswer.Refused(commit.Number, PlannerMessages.OlderHolderWouldGiveUp(node, unconfirmed))
-            : null;
     }
 
     private async Task<CommandAnswer> SendWithTimeoutAsync(

@@ -75,8 +75,6 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     public LocalNodeClient LocalNode { get; }
 
-    public bool BindsContexts => _host is NodeHost { BindsContexts: true };
-
     public IOperationObserver? OperationObserver => LocalNode.OperationObserver;
 
     public HashRing Ring => PlacementAt(long.MaxValue).Current;

@@ -18,7 +18,7 @@ internal enum GivenUpData
 internal readonly record struct GivenUpMember(NodeId Node, int Generation, GivenUpData Data);
 
 /// <summary>The decisions about the members that are leaving, which gossip spreads and every member stores.</summary>
-/// <remarks>Older releases do not forward the decisions, so they are not part of the view or of its digest.</remarks>
+/// <remarks>The decisions are not part of the view or of its digest.</remarks>
 /// <param name="Members">At most one decision per member, sorted by node ID.</param>
 internal sealed record GivenUpMembers(ImmutableArray<GivenUpMember> Members)
 {
@@ -54,7 +54,6 @@ internal sealed record GivenUpMembers(ImmutableArray<GivenUpMember> Members)
     public override int GetHashCode() => Members.Length;
 
     /// <summary>Encodes the decisions as member records, whose phase says what is given up.</summary>
-    /// <remarks>After a rollback, releases 0.5.0 and 0.6.0 read the IDs and generations of these records.</remarks>
     public byte[] Encode() => MembershipFormat.Encode(Members.Select(member => new MemberRecord(
         member.Node, Address: "", Tokens: 0, Rack: null, member.Generation,
         member.Data == GivenUpData.RowsAndHints ? MemberPhase.Removed : MemberPhase.Leaving, Instant.Zero, [])));

@@ -27,7 +27,7 @@ public sealed record MembershipPlan(
     /// <summary>The leaving members whose data the commit may not give up, if the plan previews a commit.</summary>
     internal ImmutableArray<NodeId> WithoutConsent { get; init; } = [];
 
-    /// <summary>False if the plan is stored on release 0.7.0 or earlier, which ignores a commit's consent.</summary>
+    /// <summary>Always sent, because 0.11.0 otherwise refuses to forward a commit while a leaving member is silent.</summary>
     [JsonInclude]
     internal bool ChecksConsent { get; init; }
 

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Membership;
 /// <summary>Identifies a plan by its content, so that a commit can name the plan that an operator reviewed.</summary>
 /// <remarks>
 /// An ID covers the staged changes and the members that they apply to. It omits timestamps, so it survives a restart.
-/// Any member can compute it, even for a plan that is stored on an older release.
+/// Any member can compute it, so every supported release must compute the same ID.
 /// </remarks>
 internal static class MembershipPlanId
 {

@@ -39,8 +39,8 @@ public sealed class MembershipView
     }
 
     /// <summary>
-    /// The XxHash64 of the member records, excluding heartbeats. For compatibility with older versions, the quorum
-    /// settings are included only once they have been changed.
+    /// The XxHash64 of the member records, excluding heartbeats. The quorum settings are included only once they have
+    /// been changed. Members compare digests, so every supported release must compute the same one.
     /// </summary>
     public ulong Digest => _digest ??= ComputeDigest();
 

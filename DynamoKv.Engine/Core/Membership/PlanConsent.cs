@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Membership;
 
 /// <summary>The leaving members whose data a commit may give up, because the reviewed plan said so.</summary>
-/// <remarks>It is not part of the plan's ID, because older releases compute that ID too.</remarks>
+/// <remarks>It is not part of the plan's ID.</remarks>
 /// <param name="Members">The members, sorted by node ID.</param>
 internal sealed record PlanConsent(ImmutableArray<NodeId> Members)
 {

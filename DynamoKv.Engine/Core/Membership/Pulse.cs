@@ -10,21 +10,13 @@ namespace DynamoKv.Engine.Membership;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Pulse(long Life, long Heartbeat, ulong ReadyFor)
 {
-    /// <summary>True if the member can change N, R and W. Older releases do not set or forward this flag.</summary>
+    /// <summary>Set in every heartbeat, because 0.11.0 changes N, R and W only if every member sends it.</summary>
     public bool KnowsNumbers { get; init; }
 
     /// <summary>True while the member may hold restored rows that their replicas lack.</summary>
     internal bool HasRestoredRows { get; init; }
 
-    /// <summary>
-    /// Returns the newer of two heartbeats. Within one incarnation, <see cref="KnowsNumbers"/> is preserved even if an
-    /// older node relayed the newer heartbeat.
-    /// </summary>
-    public static Pulse Newer(Pulse left, Pulse right)
-    {
-        var newer = right.IsNewerThan(left) ? right : left;
-        return newer.KnowsNumbers || left.Life != right.Life ? newer : newer with { KnowsNumbers = left.KnowsNumbers || right.KnowsNumbers };
-    }
+    public static Pulse Newer(Pulse left, Pulse right) => right.IsNewerThan(left) ? right : left;
 
     public bool IsNewerThan(Pulse other) => Life > other.Life || (Life == other.Life && Heartbeat > other.Heartbeat);
 }

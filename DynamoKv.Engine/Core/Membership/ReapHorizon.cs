@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Membership;
 
 /// <summary>An upper bound on the writes that the cluster may have reaped (docs/adr/0068).</summary>
 /// <param name="Latest">
-/// The highest such dot of each coordinator, sorted by node ID. A node without an entry runs an older release or has
+/// The highest such dot of each coordinator, sorted by node ID. A node without an entry has not reported one or has
 /// left, so any of its writes may have been reaped.
 /// </param>
 internal sealed record ReapHorizon(ImmutableArray<Dot> Latest)

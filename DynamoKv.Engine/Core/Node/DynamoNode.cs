@@ -246,7 +246,7 @@ public sealed class DynamoNode : INodeRoles
         if (_rejoins.TryStartAuditIfOutdated(gossip.View))
         {
             _membership.Handle(gossip, sender);
-            PeerGossip.Record(gossip, sender);
+            PeerGossip.Record(sender);
             _rejoins.Record(gossip, sender);
             _startupBuffer.IsEnabled |= _rebuild.IsActive && _rejoins.MayCopyFromRemovedNode;
             _startupBuffer.Release(sender, _replicaRole);

@@ -55,7 +55,7 @@ public sealed record NodeSnapshot(
     /// <summary>The admission control state, or null if background work is not throttled.</summary>
     public AdmissionSnapshot? Admission { get; init; }
 
-    /// <summary>The clock measurements, or null if the node is simulated or too old to report them.</summary>
+    /// <summary>The clock measurements, or null if the node is simulated.</summary>
     internal ClockStatus? Clocks { get; init; }
 
     /// <summary>The audit that follows a disk rollback, or null if none is in progress.</summary>
@@ -66,11 +66,11 @@ public sealed record NodeSnapshot(
     [JsonInclude]
     internal RetentionStatus? Retention { get; init; }
 
-    /// <summary>True if the node refuses new values. Null if its release does not report that.</summary>
+    /// <summary>True if the node refuses new values.</summary>
     [JsonInclude]
     internal bool? IsDiskFull { get; init; }
 
-    /// <summary>How much of its disk reserve the node has used. An older release does not report it.</summary>
+    /// <summary>How much of its disk reserve the node has used.</summary>
     [JsonInclude]
     internal ReserveLevel ReserveLevel { get; init; }
 
@@ -86,14 +86,14 @@ public sealed record NodeSnapshot(
     /// <summary>The warnings that a real node is short of a resource. The status shows them for every member.</summary>
     internal IReadOnlyList<string> ResourceWarnings { get; init; } = [];
 
-    /// <summary>The subjects of a real node's warnings. An older release reports only their text.</summary>
+    /// <summary>The subjects of a real node's warnings.</summary>
     [JsonInclude]
     internal NodeWarningKinds WarningKinds { get; init; }
 
     /// <summary>A real node's warning that it would not find its cluster after losing its disk, or null.</summary>
     internal string? SeedWarning { get; init; }
 
-    /// <summary>The state of a real node's secrets, or null if its release does not report it.</summary>
+    /// <summary>The state of a real node's secrets, or null in a simulation.</summary>
     internal SecretsStatus? Secrets { get; init; }
 
     // Former names, which existing programs may use.

@@ -12,13 +12,13 @@ public abstract partial record Message
         /// <summary>The send time on a real node's wall clock, or zero if not set.</summary>
         internal Instant SenderWallTime { get; init; }
 
-        /// <summary>Null if the sender does not rebuild replicas or runs an older release.</summary>
+        /// <summary>Null if the sender does not rebuild replicas.</summary>
         internal DiskRegistry? DiskRegistry { get; init; }
 
-        /// <summary>Null if the sender does not detect rollbacks or runs an older release.</summary>
+        /// <summary>Null if the sender does not detect rollbacks.</summary>
         internal ReapHorizon? Horizon { get; init; }
 
-        /// <summary>Null if the sender knows of no such decision, or runs an older release.</summary>
+        /// <summary>Null if the sender knows of no such decision.</summary>
         internal GivenUpMembers? GivenUp { get; init; }
     }
 

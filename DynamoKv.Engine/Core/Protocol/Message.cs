@@ -76,7 +76,7 @@ public abstract partial record Message
         /// <summary>True if the replica withholds the key until it has audited it after a disk rollback.</summary>
         internal bool IsWithheld { get; init; }
 
-        /// <summary>Set only in response to an audit. Older releases send none.</summary>
+        /// <summary>Set only in response to an audit.</summary>
         internal AuditEvidence? Evidence { get; init; }
     }
 

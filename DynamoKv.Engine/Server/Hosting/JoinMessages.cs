@@ -11,8 +11,8 @@ namespace DynamoKv.Engine.Hosting;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record JoinQuestion(string Node, string Address, int Tokens, string? Rack = null)
 {
-    /// <summary>True if the node supports changes to N, R and W. Earlier versions omit this field.</summary>
-    public bool KnowsNumbers { get; init; }
+    /// <summary>Without this flag, a seed of 0.11.0 refuses the join once N, R or W has been changed.</summary>
+    public bool KnowsNumbers { get; init; } = true;
 
     /// <summary>The subject that routes a peer request to the join handler.</summary>
     public const string Subject = "join";

@@ -58,9 +58,6 @@ public sealed class NodeHost : INodeHost, IDisposable
     /// <inheritdoc/>
     public HashRing Ring => _membershipPublisher.Ring;
 
-    /// <summary>True if every member accepts contexts that are bound to a key.</summary>
-    internal bool BindsContexts => _membershipPublisher.BindsContexts;
-
     /// <inheritdoc/>
     public string? Trouble => _inbox.UnavailableReason;
 

@@ -20,7 +20,7 @@ public sealed class RemovalRecipeTests
     [Theory]
     [InlineData("{\"kept_rows\":0}", true)]
     [InlineData("{\"kept_rows\":10}", false)]
-    [InlineData("{}", false)] // An older release does not report the number.
+    [InlineData("{}", false)]
     public async Task Commits_by_id_and_deletes_the_volume_only_if_no_rows_were_kept(string status, bool isDeleted)
     {
         Requires.Bash();

@@ -25,7 +25,7 @@ public sealed class SlowMemberStatusTests
         Assert.EndsWith("1 of 3 members are responding.", lines[0], StringComparison.Ordinal);
         Assert.DoesNotContain(lines, IsQuorumWarning);
         Assert.True(ClusterDtoMapper.BuildReplicationStatus(session, tick, N1).QuorumAvailable);
-        var blockers = StopSafety.FindBlockers(StopSafety.GetStatuses(session, tick.Head), session.Now, session.Mode);
+        var blockers = StopSafety.FindBlockers(StopSafety.GetStatuses(session, tick.Head), session.Now);
         Assert.Equal(2, blockers.Count(blocker => blocker.Kind == StopBlockerKind.NotResponding));
     }
 

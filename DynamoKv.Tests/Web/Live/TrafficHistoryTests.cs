@@ -75,7 +75,7 @@ public sealed class TrafficHistoryTests
     }
 
     [Fact]
-    public void An_older_member_without_latencies_makes_the_sample_partial()
+    public void A_member_without_latencies_makes_the_sample_partial()
     {
         Record(0, Counters(0) with { Latencies = null });
         Record(2, Counters(2, gets: 2) with { Latencies = null });

@@ -9,9 +9,6 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
     /// <summary>The preconditions of the write, or null if the write is unconditional.</summary>
     public Preconditions? Conditions { get; private init; }
 
-    /// <summary>The key to bind the response's context to, or null if the context must stay unbound.</summary>
-    public Key? Binding { get; init; }
-
     public RequestOptions Options { get; private init; } = RequestOptions.None;
 
     /// <summary>True for a conditional write, and for a delete that may have to replace corrupt rows.</summary>
@@ -27,7 +24,7 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
         _ => "delete",
     };
 
-    public static BatchLine FromRequest(BatchLineRequest request, IClusterSession session, BatchRequestOptions options)
+    public static BatchLine FromRequest(BatchLineRequest request, BatchRequestOptions options)
     {
         var kind = request.Op switch
         {
@@ -46,7 +43,6 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
         return new BatchLine(kind, key, content, DataEndpoints.ParseContext(key, request.Context))
         {
             Options = kind == OperationKind.Get ? options.Reads : options.Writes,
-            Binding = session.GetBinding(key),
             Conditions = Preconditions.Parse(request.IfMatch, request.IfNoneMatch),
         };
     }

@@ -3,10 +3,9 @@ namespace DynamoKv.Web.Api.Batch;
 /// <summary>
 /// Parses and authorizes the lines of a batch request. An invalid or forbidden line produces an error response.
 /// </summary>
-/// <param name="session">The run or cluster that executes the batch.</param>
 /// <param name="options">The options that apply to every line.</param>
 /// <param name="authorizer">Checks the scope of each line.</param>
-internal sealed class BatchLineReader(IClusterSession session, BatchRequestOptions options, BatchAuthorizer authorizer)
+internal sealed class BatchLineReader(BatchRequestOptions options, BatchAuthorizer authorizer)
 {
     /// <summary>Parses one batch line. Invalid input produces an error response instead of an exception.</summary>
     /// <param name="bytes">The line, or null if the line was too long. The buffer is not retained.</param>
@@ -17,7 +16,7 @@ internal sealed class BatchLineReader(IClusterSession session, BatchRequestOptio
         try
         {
             request = BatchLineParser.Parse(bytes ?? throw CreateLineTooLongError());
-            return Authorize(BatchLine.FromRequest(request, session, options), size);
+            return Authorize(BatchLine.FromRequest(request, options), size);
         }
         catch (Exception problem) when (ApiErrorMiddleware.IsExpected(problem))
         {

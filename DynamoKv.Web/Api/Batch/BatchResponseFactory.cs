@@ -11,7 +11,7 @@ internal static class BatchResponseFactory
     {
         ClientResponse.Stored stored => new BatchAnswer(line.OperationName, line.Key.Text, StatusCodes.Status200OK)
         {
-            Context = stored.Context.EncodeFor(line.Binding),
+            Context = stored.Context.EncodeFor(line.Key),
             Message = line.Warning,
         },
         ClientResponse.Read read => FromRead(line, read),
@@ -33,7 +33,7 @@ internal static class BatchResponseFactory
             {
                 Siblings = ApiDtoMapper.ToSiblingInfos(versions),
                 Etag = VersionTags.GetUnquotedETag(versions),
-                Context = read.Context.EncodeFor(line.Binding),
+                Context = read.Context.EncodeFor(line.Key),
             };
         }
 
@@ -45,7 +45,7 @@ internal static class BatchResponseFactory
             ContentType = versions.Siblings[0].ContentType,
             ContentEncoding = RiakMetadata.GetContentEncoding(versions.Siblings[0]),
             Etag = VersionTags.GetUnquotedETag(versions),
-            Context = read.Context.EncodeFor(line.Binding),
+            Context = read.Context.EncodeFor(line.Key),
         };
     }
 
@@ -56,7 +56,7 @@ internal static class BatchResponseFactory
         new(line.OperationName, line.Key.Text, StatusCodes.Status404NotFound)
         {
             Error = "Key not found",
-            Context = context?.EncodeFor(line.Binding),
+            Context = context?.EncodeFor(line.Key),
         };
 
     private static BatchAnswer CreateError(BatchLine line, ClientResponse response)
@@ -65,7 +65,7 @@ internal static class BatchResponseFactory
         return new BatchAnswer(line.OperationName, line.Key.Text, status)
         {
             Error = error,
-            Context = response.GetContext()?.EncodeFor(line.Binding),
+            Context = response.GetContext()?.EncodeFor(line.Key),
             Applied = line.Kind == OperationKind.Get ? null : UnappliedWrite.GetField(response),
         };
     }

@@ -58,7 +58,7 @@ internal sealed class BatchResponseWriter(PipeWriter output, ReadSizeEstimator s
         buffer.Write(isPut ? "{\"op\":\"put\",\"key\":\""u8 : "{\"op\":\"delete\",\"key\":\""u8);
         buffer.Advance(Encoding.ASCII.GetBytes(line.Key.Text, buffer.GetSpan(line.Key.Text.Length)));
         buffer.Write("\",\"status\":200,\"context\":\""u8);
-        stored.Context.EncodeFor(line.Binding, buffer);
+        stored.Context.EncodeFor(line.Key, buffer);
         buffer.Write("\"}\n"u8);
         return true;
     }

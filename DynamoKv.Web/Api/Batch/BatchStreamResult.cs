@@ -32,7 +32,7 @@ internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer 
     private readonly ReadSizeEstimator _sizeEstimator = new();
     private readonly BatchExecutor _executor =
         new(call.StreamClient, MaxOperations, call.StreamNode?.Limiter, authorizer, call.StreamNode?.Host);
-    private readonly BatchLineReader _reader = new(call.Session, BatchRequestOptions.Parse(call), authorizer);
+    private readonly BatchLineReader _reader = new(BatchRequestOptions.Parse(call), authorizer);
     private volatile bool _isFlushing;
 
     public async Task ExecuteAsync(HttpContext httpContext)

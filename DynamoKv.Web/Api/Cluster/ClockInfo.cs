@@ -6,7 +6,7 @@ namespace DynamoKv.Web.Api.Cluster;
 /// <summary>The clock skew that a real node measures.</summary>
 [Description(
     "offset_seconds shows how far each peer's clock is ahead of this node's clock. An offset is null if the peer is "
-    + "down, has not been measured yet or runs an older release. skew_seconds is the largest absolute offset, or null "
+    + "down or has not been measured yet. skew_seconds is the largest absolute offset, or null "
     + "if every offset is null. reaping_suspended is true while the skew exceeds max_skew_seconds, and for one grace "
     + "period after this node's clock jumps forward by more than that limit.")]
 internal sealed record ClockInfo(

@@ -78,7 +78,7 @@ internal sealed record ReplStatus(
 [Description(
     "version and commit identify the build of the responding server. commit is null if the server was built outside "
     + "a Git checkout. The 'waiting' field lists the tasks that are waiting for other nodes. The clock field is "
-    + "absent in a simulation, and if the node did not respond or runs an older release. It is safe to stop any "
+    + "absent in a simulation, and if the node did not respond. It is safe to stop any "
     + "one member if stop_blockers is empty and stop_warning is absent. With the 'stop' parameter, stop_check "
     + "replaces stop_warning. On a real node, the message has one line per finding, after a one-sentence summary. "
     + "kept_rows counts the rows that a real node kept when it left, because the other members rejected them.")]

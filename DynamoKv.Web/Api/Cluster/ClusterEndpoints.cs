@@ -52,7 +52,7 @@ internal static class ClusterEndpoints
         var stopping = call.Query.GetText(Stop.Name)?.Split(',').Select(call.ResolveNode).ToImmutableSortedSet();
         var statuses = await GetMemberStatusesAsync(call);
         var (session, tick, viewer) = (call.Session, call.Session.Current, call.GetReportingNode());
-        var blockers = StopSafety.FindBlockers(statuses, session.Now, session.Mode, stopping);
+        var blockers = StopSafety.FindBlockers(statuses, session.Now, stopping);
         var forecast = StopForecast.Create(session, tick.Head, statuses);
         return JsonBodyResult.Create(new StatusAnswer(
             ClusterDtoMapper.BuildNodeInfo(session, tick, viewer), await ClusterDtoMapper.GetStorageStatsAsync(session, tick, viewer, call.CancellationToken),

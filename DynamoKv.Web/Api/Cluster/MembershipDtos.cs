@@ -71,8 +71,7 @@ internal sealed record MoveInfo(string From, string To, double RingShare, long K
 [Description(
     "last_seen is in simulated seconds since the run started. status is the queried node's view of the member: alive, "
     + "suspected, dead or unknown. phi is the failure detector's suspicion level, or null if gossip is disabled. "
-    + "version and commit identify the member's build. They are null if the member is not responding or is too old to "
-    + "report them.")]
+    + "version and commit identify the member's build. They are null if the member is not responding.")]
 internal sealed record PeerInfo(
     string NodeId, string Address, string Status, double? LastSeen, long HeartbeatSeq, long Incarnation, double? Phi, string Phase,
     string? Version, string? Commit, string? Rack);

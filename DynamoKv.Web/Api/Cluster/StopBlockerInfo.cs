@@ -6,8 +6,8 @@ namespace DynamoKv.Web.Api.Cluster;
 
 /// <summary>A condition of one member that makes it unsafe to stop another.</summary>
 [Description(
-    "The reason is not_responding, not_operational, disconnected, auditing, rebuilding, catching_up, transferring or "
-    + "unverified. An unverified member does not report catching up, and has not compared its data with every peer.")]
+    "The reason is not_responding, not_operational, disconnected, auditing, rebuilding, catching_up or "
+    + "transferring.")]
 internal sealed record StopBlockerInfo(string Node, string Reason, IReadOnlyList<string> WaitingFor, string Message)
 {
     public static StopBlockerInfo From(StopBlocker blocker) => new(

@@ -7,9 +7,9 @@ namespace DynamoKv.Web.Api.Data;
 /// <summary>Parses and evaluates HTTP conditional request headers (RFC 9110, section 13).</summary>
 /// <remarks>
 /// Conditions are evaluated against a quorum read, and the write uses that read's context, so it supersedes only the
-/// versions that were checked. The first reachable primary replica checks again in the same step as the write. An older
-/// node skips the second check and at worst creates a sibling. During a partition, two writes with the same ETag can
-/// both succeed and become siblings, because consensus would make them unavailable instead.
+/// versions that were checked. The first reachable primary replica checks again in the same step as the write. During a
+/// partition, two writes with the same ETag can both succeed and become siblings, because consensus would make them
+/// unavailable instead.
 /// </remarks>
 internal sealed record Preconditions(WriteConditions ForWrites)
 {

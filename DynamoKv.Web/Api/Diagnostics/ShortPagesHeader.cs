@@ -3,7 +3,6 @@ using DynamoKv.Web.Sessions.Queries;
 namespace DynamoKv.Web.Api.Diagnostics;
 
 /// <summary>The header that bounds the work for a page of keys. The instance marks the route for OpenAPI.</summary>
-/// <remarks>It is not a query parameter, because older nodes reject unknown parameters but ignore headers.</remarks>
 internal sealed class ShortPagesHeader
 {
     public const string Name = "X-Dynamo-Short-Pages";

@@ -5,8 +5,7 @@ namespace DynamoKv.Web.Api.Http;
 /// <summary>The place where a listing continues, and the filter of that listing.</summary>
 /// <remarks>
 /// The URL-safe form is the position in base64url. If the listing has a filter, a dot and the filter in base64url
-/// follow. Releases up to 0.7.0 know only the position and reject the dot, so they cannot continue without the filter.
-/// The .NET client repeats its prefix and sends only the position, which every release accepts.
+/// follow. A client may also repeat the filter in its request and send only the position.
 /// </remarks>
 /// <param name="Position">The last key of the page, or the number of the next event.</param>
 /// <param name="Filter">The prefix of a key listing or the key of an event listing. Null or empty for none.</param>
@@ -15,7 +14,7 @@ internal sealed record PageCursor(string Position, string? Filter)
     private const char Separator = '.';
     private const int MaxPartLength = 2_048;
 
-    /// <summary>The period of a listing of changes, or null. It is a third part, which older releases reject.</summary>
+    /// <summary>The period of a listing of changes, or null. It is a third part.</summary>
     public string? Period { get; init; }
 
     /// <summary>Returns the cursor of a request, or null if the request is for the first page.</summary>

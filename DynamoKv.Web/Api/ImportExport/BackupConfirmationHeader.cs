@@ -1,7 +1,6 @@
 namespace DynamoKv.Web.Api.ImportExport;
 
 /// <summary>The header that defers counting a backup. The instance marks the route for OpenAPI.</summary>
-/// <remarks>It is not a query parameter, because older nodes reject unknown parameters but ignore headers.</remarks>
 internal sealed class BackupConfirmationHeader
 {
     public const string Name = "X-Dynamo-Confirm-Backup";

@@ -64,9 +64,8 @@ internal sealed class UndoImport(ImportTarget target, UndoRules rules) : IImport
 
         throw new ApiException(
             StatusCodes.Status409Conflict,
-            "The key was not fully restored, because its replicas disagree, or because it has siblings and a replica "
-            + "runs a release before 0.10.0. Run the import again with the same period when every member is upgraded "
-            + "and has caught up.");
+            "The key was not fully restored, because its replicas disagree. Run the import again with the same period "
+            + "when every member has caught up.");
     }
 
     // Returns null if the key changed after the read.

@@ -60,7 +60,7 @@ internal sealed record RiakObject(IReadOnlyList<Sibling> Siblings, CausalContext
     /// the header.
     /// </summary>
     public static string EncodeVclock(RiakRequestContext call, CausalContext context) => Convert.ToBase64String(
-        Base64Url.DecodeFromChars(context.EncodeFor(call.Session.GetBinding(call.Name.ObjectKey))));
+        Base64Url.DecodeFromChars(context.EncodeFor(call.Name.ObjectKey)));
 
     public static CausalContext ParseVclock(Key key, string text)
     {

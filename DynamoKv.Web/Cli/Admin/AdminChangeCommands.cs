@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -82,18 +81,8 @@ internal static class AdminChangeCommands
 
         string?[] parameters = [planId is null ? null : $"plan={planId}", giveUp is null ? null : $"give_up={giveUp}"];
         var query = string.Join('&', parameters.OfType<string>());
-        try
-        {
-            var response = await call.Client.PostAsync($"/api/v1/cluster/commit?{query}".TrimEnd('?'), null);
-            return await call.PrintResponseAsync(response, AdminTables.WriteMessage);
-        }
-        catch (RequestRejectedException error) when (query.Length > 0 && error.Status == HttpStatusCode.BadRequest)
-        {
-            // The values are well formed, so the most likely cause is that the server does not know a parameter.
-            throw new RequestRejectedException(
-                $"{error.Message} Nothing was committed. If {call.Client.Url} runs release "
-                + $"{(giveUp is null ? "0.4.0" : "0.7.0")} or earlier, set --url to an upgraded member.");
-        }
+        var response = await call.Client.PostAsync($"/api/v1/cluster/commit?{query}".TrimEnd('?'), null);
+        return await call.PrintResponseAsync(response, AdminTables.WriteMessage);
     }
 
     public static async Task<int> ClearPlanAsync(AdminCommandContext call)
@@ -146,7 +135,7 @@ internal static class AdminChangeCommands
         return ExitCodes.Success;
     }
 
-    // Without a plan ID, the operator may not have read the plan's warning. An older release reports no 'gives_up'.
+    // Without a plan ID, the operator may not have read the plan's warning.
     private static async Task WarnBeforeGivingUpAsync(AdminCommandContext call, string? giveUp)
     {
         var preview = await call.Client.PostAsync("/api/v1/cluster/plan", null);

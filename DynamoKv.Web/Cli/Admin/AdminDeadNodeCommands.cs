@@ -1,4 +1,3 @@
-using System.Text.Json;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Admin;
@@ -29,48 +28,8 @@ internal static class AdminDeadNodeCommands
 
         body["node_id"] = deadNode;
         body["confirm"] = deadNode;
-        var exitCode = await call.PrintResponseAsync(await call.Client.PostAsync(Route, body), AdminTables.WriteMessage);
-        await RepeatInMixedClusterAsync(call, deadNode);
-        return exitCode;
+        return await call.PrintResponseAsync(await call.Client.PostAsync(Route, body), AdminTables.WriteMessage);
     }
-
-    // Releases before 0.7.0 neither send nor receive the decision by gossip, so each member needs the command.
-    private static async Task RepeatInMixedClusterAsync(AdminCommandContext call, string deadNode)
-    {
-        try
-        {
-            var running = (await call.Client.GetAsync("/gossip/members")).GetProperty("cluster_members").EnumerateObject()
-                .Where(member => member.Name != deadNode && GetVersion(member.Value) is not null).ToList();
-            if (running.DistinctBy(member => GetVersion(member.Value)).Count() > 1)
-            {
-                foreach (var member in running)
-                {
-                    await RepeatAsync(call, deadNode, member.Name);
-                }
-            }
-        }
-        catch (Exception error) when (error is ServerUnreachableException or RequestRejectedException)
-        {
-            await call.WarnAsync($"{error.Message} If the members run different releases, repeat the command.");
-        }
-    }
-
-    private static async Task RepeatAsync(AdminCommandContext call, string deadNode, string member)
-    {
-        try
-        {
-            await call.Client.PostAsync(
-                $"{Route}?via={Uri.EscapeDataString(member)}", new { node_id = deadNode, confirm = deadNode });
-        }
-        catch (RequestRejectedException error)
-        {
-            await call.WarnAsync($"The members run different releases, and {member} did not accept the removal. "
-                + $"{error.Message} If the change keeps waiting for {deadNode}, repeat the command.");
-        }
-    }
-
-    private static string? GetVersion(JsonElement member) =>
-        member.TryGetProperty("version", out var version) ? version.GetString() : null;
 
     private static async Task<string?> ReadConfirmationAsync(AdminCommandContext call, string deadNode)
     {

@@ -120,8 +120,6 @@ internal static class AdminTables
             + $"was reached: {GetText(response, "overflowed")}. Expired: {GetText(response, "expired")}.");
         WriteUnresponsive(response, "hints", output);
         var hints = response.GetProperty("hints").EnumerateArray().ToList();
-
-        // An older release does not report overdue hints.
         var holders = hints.Where(hint => GetText(hint, "overdue") is not ("" or "0"))
             .Select(hint => GetText(hint, "holder")).Distinct().ToList();
         if (holders.Count > 0)
@@ -194,8 +192,7 @@ internal static class AdminTables
         table.Write(output);
         WriteDiskEstimates(plan, output);
 
-        // An older release reports no ID.
-        var option = GetText(plan, "id") is { Length: > 0 } id ? $" --plan {id}" : "";
+        var option = $" --plan {GetText(plan, "id")}";
         if (plan.TryGetProperty("gives_up", out var givesUp) && givesUp.GetArrayLength() > 0)
         {
             option += $" --give-up {FormatNames(plan, "gives_up").Replace(", ", ",", StringComparison.Ordinal)}";
@@ -218,7 +215,7 @@ internal static class AdminTables
         table.Write(output);
     }
 
-    // A simulation and an older release report no estimates.
+    // A simulation reports no estimates.
     private static void WriteDiskEstimates(JsonElement plan, TextWriter output)
     {
         if (!plan.TryGetProperty("disks", out var disks))

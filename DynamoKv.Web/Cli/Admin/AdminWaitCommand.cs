@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using System.Text.Json;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli.Admin;
@@ -89,7 +88,8 @@ internal static class AdminWaitCommand
         using var client = call.Client.WithUrl(call.SelectedUrl ?? AdminClient.DefaultUrl);
         try
         {
-            var status = stop is null ? GetFreshStatusAsync(client) : GetStopCheckAsync(client, stop);
+            var query = stop is null ? "" : $"&stop={Uri.EscapeDataString(stop)}";
+            var status = client.GetAsync($"/api/v1/status?fresh=true{query}");
             return WaitOutcome.FromStatus(await status.WaitAsync(AdminClient.DefaultTimeout));
         }
         catch (TimeoutException)
@@ -105,29 +105,4 @@ internal static class AdminWaitCommand
             return new(ExitCodes.Failure, error.Message);
         }
     }
-
-    private static async Task<JsonElement> GetStopCheckAsync(AdminClient client, string stop)
-    {
-        var advice = $"If {client.Url} runs release 0.8.0 or earlier, set --url to an upgraded member, or omit --stop.";
-        try
-        {
-            var status = await client.GetAsync($"/api/v1/status?fresh=true&stop={Uri.EscapeDataString(stop)}");
-            return status.ValueKind == JsonValueKind.Object && status.TryGetProperty("stop_check", out _)
-                ? status
-                : throw new RequestRejectedException($"The server did not check the stop. {advice}");
-        }
-        catch (RequestRejectedException error) when (error.Status == HttpStatusCode.BadRequest)
-        {
-            // The names are well formed, and an unknown one gets 404, so the parameter is the most likely cause.
-            throw new RequestRejectedException($"{error.Message} {advice}");
-        }
-    }
-
-    // An older release rejects the parameter with the same status as other bad requests, so check for the field first.
-    private static async Task<JsonElement> GetFreshStatusAsync(AdminClient client) =>
-        await client.GetAsync("/api/v1/status") is { ValueKind: JsonValueKind.Object } cached
-        && cached.TryGetProperty("stop_blockers", out _)
-            ? await client.GetAsync("/api/v1/status?fresh=true")
-            : throw new RequestRejectedException(
-                $"{client.Url} runs a release that does not support 'admin wait'. Set --url to an upgraded member.");
 }

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
@@ -38,7 +37,7 @@ internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, s
             }
 
             ReapedUntil = page.ReapedUntil is { } time ? ApiDtoMapper.FromSeconds(time) : null;
-            foreach (var change in page.Changes ?? throw CreateUnsupportedError())
+            foreach (var change in page.Changes!)
             {
                 yield return change;
             }
@@ -59,25 +58,7 @@ internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, s
             [ApiQueryParameters.Limit.Name] = ApiQueryParameters.MaxPageSize.ToString(CultureInfo.InvariantCulture),
         };
         var query = QueryString.Create(parameters.Where(parameter => parameter.Value is not null));
-        try
-        {
-            var page = await client.GetAsync("/api/v1/keys" + query.Value, (ShortPagesHeader.Name, "true"));
-            return page.ValueKind == JsonValueKind.Object && page.TryGetProperty("coverage", out _)
-                ? page.Deserialize(ApiJson.Default.KeysAnswer)!
-                : throw CreateUnsupportedError();
-        }
-        catch (RequestRejectedException rejection) when (rejection.Status == HttpStatusCode.BadRequest)
-        {
-            // Another rejection, such as that of a long prefix, would also apply to a listing without a period.
-            await client.GetAsync("/api/v1/keys" + QueryString.Create(ApiQueryParameters.Prefix.Name, prefix ?? ""));
-            throw CreateUnsupportedError();
-        }
+        var page = await client.GetAsync("/api/v1/keys" + query.Value, (ShortPagesHeader.Name, "true"));
+        return page.Deserialize(ApiJson.Default.KeysAnswer)!;
     }
-
-    private RequestRejectedException CreateUnsupportedError() => new(
-        $"{client.Url} runs a release before 0.11.0, which cannot list keys by time. Upgrade it, or use --url to "
-        + "select a newer member.")
-    {
-        Status = HttpStatusCode.BadRequest,
-    };
 }

@@ -77,7 +77,7 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
 
     public const string DefaultClusterName = "dynamokv";
 
-    public JoinQuestion JoinRequest => new(Id.Value, Address, Tokens, Rack) { KnowsNumbers = true };
+    public JoinQuestion JoinRequest => new(Id.Value, Address, Tokens, Rack);
 
     /// <summary>Returns the default data folder, "DynamoKv/nodes" in the user's local application data.</summary>
     public static string GetDefaultDataFolder()

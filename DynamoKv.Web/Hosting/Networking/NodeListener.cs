@@ -103,8 +103,8 @@ public sealed partial class NodeListener : IAsyncDisposable
         });
     }
 
-    // Kestrel logs an error for each TLS connection that did not negotiate HTTP/2. Older nodes open such a connection
-    // before they fall back to gRPC, and so do TLS health checks, so the listener closes it silently.
+    // Kestrel logs an error for each TLS connection that did not negotiate HTTP/2. TLS health checks open such
+    // connections, so the listener closes it silently.
     private static bool HasNegotiatedHttp2(ConnectionContext connection) =>
         connection.Features.Get<ITlsApplicationProtocolFeature>() is { } tls
         && tls.ApplicationProtocol.Span.SequenceEqual(SslApplicationProtocol.Http2.Protocol.Span);

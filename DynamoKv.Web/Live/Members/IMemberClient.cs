@@ -14,7 +14,7 @@ internal interface IMemberClient
 
     Task<MemberReport> GetReportAsync(CancellationToken cancellation);
 
-    /// <summary>Queries the member's process without involving its node. An older release does not respond.</summary>
+    /// <summary>Queries the member's process without involving its node.</summary>
     Task<HostReport> GetHostReportAsync(CancellationToken cancellation);
 
     Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation);

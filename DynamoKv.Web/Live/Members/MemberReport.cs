@@ -22,22 +22,22 @@ internal sealed record MemberReport(
     /// <inheritdoc cref="LiveOptions.Rack"/>
     public string? Rack { get; init; }
 
-    /// <summary>The member's build information, or null if the member is too old to report it.</summary>
+    /// <summary>The member's build information.</summary>
     public BuildInfo? Build { get; init; }
 
-    /// <summary>The member's process resource usage, or null if the member is too old to report it.</summary>
+    /// <summary>The member's process resource usage.</summary>
     public ProcessLoad? Load { get; init; }
 
-    /// <summary>The member's disk space, or null if the member has no disk or is too old to report it.</summary>
+    /// <summary>The member's disk space, or null if the member has no disk.</summary>
     public DiskUsage? Disk { get; init; }
 
-    /// <summary>The member's client request counts, or null if the member is too old to report them.</summary>
+    /// <summary>The member's client request counts, or null if it does not measure them.</summary>
     public ClientRequestCounts? Answers { get; init; }
 
-    /// <summary>The member's latency bucket counts, or null if the member is too old to report them.</summary>
+    /// <summary>The member's latency bucket counts, or null if it does not measure them.</summary>
     public IReadOnlyList<long>? Latencies { get; init; }
 
-    /// <summary>The member's clock measurements, or null if the member is too old to report them.</summary>
+    /// <summary>The member's clock measurements, or null if it does not measure them.</summary>
     public ClockStatus? Clocks { get; init; }
 
     public ImmutableArray<InjectedFault> Faults { get; init; } = [];

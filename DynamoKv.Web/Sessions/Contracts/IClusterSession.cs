@@ -11,8 +11,5 @@ namespace DynamoKv.Web.Sessions.Contracts;
 /// </summary>
 public interface IClusterSession : IReadOnlyCluster, IReadOnlyRun, IClusterClient, IClusterRun
 {
-    /// <summary>True if every member accepts contexts that are bound to a key.</summary>
-    bool BindsContexts => Mode != SessionMode.Live;
-
     long IClusterLog.LastEvent => Current.Playback.LastEvent;
 }

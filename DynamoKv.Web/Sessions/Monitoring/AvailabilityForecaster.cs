@@ -80,7 +80,6 @@ internal sealed record AvailabilityForecaster(NodeOptions Options, ProtocolProfi
     private NodeLimits GetLimits(NodeSnapshot? status, Func<NodeId, bool> isPeer) => status is null
         ? NodeLimits.None
         : If(status.IsDiskFull == true, NodeLimits.FullDisk)
-            | If(status is { IsDiskFull: null, ResourceWarnings.Count: > 0 }, NodeLimits.MayBeFull)
             | If(IsAtHintLimit(status), NodeLimits.HintLimit)
             | If(status.IsRebuilding, NodeLimits.Rebuilding)
             | If(status.Audit is not null, NodeLimits.Auditing)

@@ -40,10 +40,6 @@ internal static class ClusterStatusText
             QuorumShortfall.Describe(session, cluster, viewer),
             .. node.Problems.Select(problem => $"{viewer} {problem}."),
             .. node.Warnings.Except(merged),
-
-            // An older release reports an audit only as text, which cannot be merged.
-            .. statuses.Where(status => NodeHealthSummary.FormatRecoveryWarning(status) is null)
-                .SelectMany(NodeHealthSummary.GetRecoveryWarnings),
             ClockWarnings.Describe(own),
             .. statuses.Select(status => status.SeedWarning),
         ];

@@ -47,7 +47,7 @@ internal sealed record DiskForecast(ImmutableArray<DiskEstimate> Members)
         if (Members.Where(member => member.CouldFill is null).Select(member => member.Node).ToList() is [_, ..] unknown)
         {
             lines.Add($"It is unknown whether there is enough disk space on {string.Join(", ", unknown)}. A node "
-                + "reports no disk space if it is not responding, runs an older release or stores its data in memory.");
+                + "reports no disk space if it is not responding or stores its data in memory.");
         }
 
         if (lines.Count > 0)

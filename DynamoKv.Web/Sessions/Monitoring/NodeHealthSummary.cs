@@ -55,16 +55,6 @@ public static class NodeHealthSummary
     internal static string? FormatRecoveryWarning(NodeSnapshot reported) =>
         (StopBlocker.FromAudit(reported) ?? StopBlocker.FromCatchUp(reported))?.Message;
 
-    /// <summary>Returns the warnings about a member's audit or catch-up, whichever release it runs.</summary>
-    internal static IEnumerable<string> GetRecoveryWarnings(NodeSnapshot? reported) => reported switch
-    {
-        not null when FormatRecoveryWarning(reported) is { } warning => [warning],
-
-        // An older release reports an audit as a rebuild with a warning.
-        { IsRebuilding: true, AntiEntropy.CatchingUpWith: null } => reported.Warnings,
-        _ => [],
-    };
-
     /// <summary>Returns a warning that covers all rebuilding members, if the cluster is real.</summary>
     public static IEnumerable<string> GetRebuildWarnings(IClusterMembers session, ClusterSnapshot cluster) =>
         session.Mode == SessionMode.Live
@@ -118,8 +108,8 @@ public static class NodeHealthSummary
 
         var uptime = node.StartedAt is { } start ? $"uptime {DurationText.Coarse(now - start)}, " : "";
         var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
-        var warnings = GetRecoveryWarnings(reported).Union(reported?.Warnings ?? [])
-            .Union(reported?.ResourceWarnings ?? []);
+        string[] recovery = reported is not null && FormatRecoveryWarning(reported) is { } warning ? [warning] : [];
+        var warnings = recovery.Union(reported?.Warnings ?? []).Union(reported?.ResourceWarnings ?? []);
         if (reported is not null && OverdueHintText.Describe(reported) is { } overdue)
         {
             warnings = warnings.Union([overdue]);

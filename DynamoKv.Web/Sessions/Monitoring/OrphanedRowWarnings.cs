@@ -11,21 +11,19 @@ internal static class OrphanedRowWarnings
            let rejected = status.Transfers.Orphans?.RejectedCount ?? 0
            where rejected > 0
            select DescribeRejectedRows(status.Self, rejected),
-        .. DescribeWait(statuses, isOlderRelease: true),
-        .. DescribeWait(statuses, isOlderRelease: false),
+        .. DescribeWait(statuses),
     ];
 
     public static string DescribeRejectedRows(NodeId node, long count) =>
         $"{node} keeps {CountedNoun.Format(count, "orphaned row")} that the other members rejected as possibly "
         + $"deleted. There may be no other copy, so back up {node} before you discard its data folder.";
 
-    private static IEnumerable<string> DescribeWait(IReadOnlyList<NodeSnapshot> statuses, bool isOlderRelease)
+    private static IEnumerable<string> DescribeWait(IReadOnlyList<NodeSnapshot> statuses)
     {
         var waits = (
             from leaving in statuses
             from owner in statuses
             where leaving.Transfers.Orphans?.WaitingFor.Contains(owner.Self) == true
-            where (owner.Transfers.Orphans is null) == isOlderRelease
             select (Leaving: leaving.Self, Owner: owner.Self)).ToList();
         if (waits.Count == 0)
         {
@@ -33,11 +31,8 @@ internal static class OrphanedRowWarnings
         }
 
         var (senders, owners) = (Join(waits.Select(wait => wait.Leaving)), Join(waits.Select(wait => wait.Owner)));
-        yield return isOlderRelease
-            ? $"The leave of {senders} is waiting for the upgrade of {owners}, because release 0.7.0 and earlier "
-                + $"accept no orphaned rows during a change. Upgrade {owners}, and the leave will continue."
-            : $"The leave of {senders} is waiting for {owners} to store orphaned rows. "
-                + $"Check the free disk space and the connections of {owners}.";
+        yield return $"The leave of {senders} is waiting for {owners} to store orphaned rows. "
+            + $"Check the free disk space and the connections of {owners}.";
     }
 
     private static string Join(IEnumerable<NodeId> nodes) => string.Join(", ", nodes.Distinct().Order());

@@ -21,13 +21,6 @@ internal static class ResourceWarningText
             lines.Add("To make disk space, you can also add members with larger disks.");
         }
 
-        // Release 0.8.0 reports no usage. Its warnings are only text, which advises adding members even now.
-        if (isChanging && disks.Exists(disk => disk is null))
-        {
-            lines.Add("No node can join until the current change has finished. If a disk is full, delete keys, "
-                + "enlarge the volume, or move the node's data folder to a larger disk.");
-        }
-
         return lines;
     }
 }

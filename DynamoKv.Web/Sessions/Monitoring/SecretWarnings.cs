@@ -23,12 +23,8 @@ internal static class SecretWarnings
             return failures;
         }
 
-        var unknown = known.Count == statuses.Count
-            ? ""
-            : $" The tokens of {Join(statuses.Where(status => status.Secrets is null))} are unknown, because older "
-                + "releases do not report them.";
         return failures.Append(
-            $"Members accept different access tokens or scopes. {string.Join(' ', differences)}{unknown} "
+            $"Members accept different access tokens or scopes. {string.Join(' ', differences)} "
             + "Give every member the same token settings.");
     }
 

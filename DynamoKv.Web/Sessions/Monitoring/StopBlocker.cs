@@ -10,10 +10,6 @@ internal enum StopBlockerKind
     Auditing,
     Rebuilding,
     CatchingUp,
-
-    /// <summary>The member does not report catching up, and has not completed an exchange with every peer.</summary>
-    Unverified,
-
     Transferring,
 }
 

@@ -17,8 +17,7 @@ internal static class StopSafety
     /// <param name="nodes">Each known node's own status, or null if the node is not responding.</param>
     /// <param name="stopping">The members that will be stopped, if they are known. They block nothing.</param>
     public static IReadOnlyList<StopBlocker> FindBlockers(
-        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, SessionMode mode,
-        ImmutableSortedSet<NodeId>? stopping = null)
+        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, ImmutableSortedSet<NodeId>? stopping = null)
     {
         var newest = FindNewestPlacement(nodes);
         var members = newest?.Current.Members.Concat(newest.Next?.Members ?? []).Select(member => member.Id);
@@ -33,7 +32,7 @@ internal static class StopSafety
             [
                 FindError(member), StopBlocker.FromAudit(member), FindRebuild(member), StopBlocker.FromCatchUp(member),
                 FindTransfer(member, newest?.Epoch), FindBrokenLinks(member, staying),
-                FindPendingHints(id, nodes.Values, now), mode == SessionMode.Live ? FindUncomparedPeers(member) : null,
+                FindPendingHints(id, nodes.Values, now),
             ]
             : [new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.")];
 
@@ -87,15 +86,5 @@ internal static class StopSafety
         ];
         return holders.IsEmpty ? null : new(member, StopBlockerKind.CatchingUp, holders,
             $"{member} is catching up with hints from {string.Join(", ", holders)}.");
-    }
-
-    // Older releases do not report catching up, but a restart resets their exchange history.
-    private static StopBlocker? FindUncomparedPeers(NodeSnapshot member)
-    {
-        ImmutableArray<NodeId> peers = member.AntiEntropy is { CatchingUpWith: null } state
-            ? [.. state.Peers.Where(latest => latest.EvenAt is null).Select(latest => latest.Peer)]
-            : [];
-        return peers.IsEmpty ? null : new(member.Self, StopBlockerKind.Unverified, peers,
-            $"{member.Self} has not compared its data with {string.Join(", ", peers)} since it started.");
     }
 }

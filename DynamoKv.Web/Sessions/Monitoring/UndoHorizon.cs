@@ -31,7 +31,7 @@ internal sealed record UndoHorizon(IReadOnlyList<NodeSnapshot> Statuses)
 
     private static string? DescribeShortening(RetentionStatus? retention) => retention switch
     {
-        null => "the grace period, because the release is older than 0.11.0",
+        null => null,
         _ when retention.Current >= retention.Configured => null,
         _ => $"{DurationText.Exact(retention.Current)} instead of {DurationText.Exact(retention.Configured)}, because "
             + (retention.IsShortOfSpace ? "the disk is nearly full" : "there are too many tombstones"),

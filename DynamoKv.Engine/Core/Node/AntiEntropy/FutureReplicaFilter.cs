@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 /// <remarks>
 /// Exchanges ignore the transfer rate, so they must not fill a future replica, which has a range only in the next ring.
 /// Such a replica pulls the writes that it has missed once its transfers have finished. Only the initiator applies this
-/// filter, so both nodes still compare the same trees, and a peer from an older release can respond.
+/// filter, so both nodes still compare the same trees.
 /// </remarks>
 /// <param name="placement">The pending change, or null if nothing is filtered.</param>
 /// <param name="awaitsTransfers">True if this node leaves its own future ranges to its transfers.</param>

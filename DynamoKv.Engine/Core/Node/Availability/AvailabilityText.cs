@@ -30,7 +30,6 @@ internal static class AvailabilityText
         [
             cause.LacksReplicas ? "too few replicas are reachable" : null,
             Name(NodeLimits.FullDisk, "the disk of {0} is full", "the disks of {0} are full"),
-            Name(NodeLimits.MayBeFull, "the disk of {0} may be full", "the disks of {0} may be full"),
             Name(NodeLimits.HintLimit, "{0} has reached a limit of hints", "{0} have reached a limit of hints"),
             cause.Limits.HasFlag(NodeLimits.Leaving) ? "a leaving member stores no hints" : null,
             Name(NodeLimits.Rebuilding, "{0} is rebuilding", "{0} are rebuilding"),

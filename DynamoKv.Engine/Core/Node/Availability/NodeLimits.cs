@@ -9,9 +9,6 @@ internal enum NodeLimits
     /// <summary>The node stores no new values or hints.</summary>
     FullDisk = 1,
 
-    /// <summary>The node is short of some resource, but its release does not report whether its disk is full.</summary>
-    MayBeFull = 2,
-
     /// <summary>The node holds as many hints for some member as it may.</summary>
     HintLimit = 4,
 

@@ -8,10 +8,9 @@ internal sealed class RefusedWriteForecast(
     NodeOptions options, ProtocolProfile profile, ImmutableSortedDictionary<NodeId, NodeLimits> nodes,
     FallbackRules? fallbackRules)
 {
-    public const NodeLimits AnyRefusal = CertainRefusal | NodeLimits.MayBeFull | NodeLimits.HintLimit;
+    public const NodeLimits AnyRefusal = CertainRefusal | NodeLimits.HintLimit;
 
     private const NodeLimits CertainRefusal = NodeLimits.FullDisk | NodeLimits.Leaving;
-    private const NodeLimits RowRefusal = NodeLimits.FullDisk | NodeLimits.MayBeFull;
 
     // The limits that have refused the put that is being predicted.
     private NodeLimits _met;
@@ -33,7 +32,7 @@ internal sealed class RefusedWriteForecast(
     private IEnumerable<NodeId> FindCoordinators(AskedReplicas asked, NodeLimits refusing)
     {
         var replicas = asked.Primaries.RemoveAll(node => !nodes.ContainsKey(node));
-        var withSpace = replicas.RemoveAll(node => (nodes[node] & refusing & RowRefusal) != NodeLimits.None);
+        var withSpace = replicas.RemoveAll(node => (nodes[node] & refusing & NodeLimits.FullDisk) != NodeLimits.None);
         var passesOn = profile.Has(ProtocolFeatures.DiskReserve) && !withSpace.IsEmpty;
         var isEntryNode = replicas.IsEmpty || options.Coordinator == CoordinatorChoice.EntryNode;
         return (passesOn ? withSpace : replicas).Concat(isEntryNode ? nodes.Keys.Except(replicas) : []);
@@ -89,7 +88,7 @@ internal sealed class RefusedWriteForecast(
 
         bool Stores(NodeId node)
         {
-            var limits = nodes[node] & refusing & (asked.IsOwner(node) ? RowRefusal : AnyRefusal);
+            var limits = nodes[node] & refusing & (asked.IsOwner(node) ? NodeLimits.FullDisk : AnyRefusal);
             _met |= limits;
             return limits == NodeLimits.None;
         }

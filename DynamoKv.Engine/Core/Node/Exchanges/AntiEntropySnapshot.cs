@@ -46,7 +46,7 @@ public sealed record PeerComparison(NodeId Peer, Instant? EndedAt, ExchangeRefus
     /// </summary>
     public Instant? EvenAt { get; init; }
 
-    /// <summary>True if both nodes merged every key that differed. Older members never report it.</summary>
+    /// <summary>True if both nodes merged every key that differed.</summary>
     [JsonInclude]
     internal bool IsRepaired { get; init; }
 }

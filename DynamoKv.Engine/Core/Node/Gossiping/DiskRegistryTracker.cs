@@ -78,7 +78,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
             return;
         }
 
-        // An older release sends no registry, so the sender's disk is unknown.
+        // If the sender's profile has no registry, its disk is unknown.
         var peer = gossip.DiskRegistry ?? DiskRegistry.Empty with { Disks = [DiskRegistry.Empty.Find(sender)] };
         var remembered = peer.Find(scope.Self).Revision;
         var isBehind = remembered > Current.Find(scope.Self).Revision;

@@ -20,7 +20,7 @@ public sealed record MembershipSnapshot(
     /// <summary>The cluster's N, R and W, or null if they are unknown or not reported.</summary>
     public QuorumRecord? Numbers { get; init; }
 
-    /// <summary>The facts that decide whom a change waits for, or null if the node is too old to report them.</summary>
+    /// <summary>The facts that decide whom a change waits for.</summary>
     [JsonInclude]
     internal ChangeWait? Wait { get; init; }
 

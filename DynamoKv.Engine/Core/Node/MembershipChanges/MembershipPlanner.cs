@@ -279,7 +279,7 @@ internal sealed class MembershipPlanner(
         return MembershipRules.Problem(view(), [.. changes.Records.Values], scope.RingCatalog.Options, replicas);
     }
 
-    // A quorum change waits for every member, so it would never complete if any member lacks support for it.
+    // A quorum change waits for every member, so each one must be known to be running.
     private string? ValidateQuorumChange(StagedChanges changes)
     {
         if (changes.Quorum is null)
@@ -292,9 +292,9 @@ internal sealed class MembershipPlanner(
             return PlannerMessages.QuorumChangeNeeds(unreachable);
         }
 
-        if (FindMembers(member => !member.Pulse.KnowsNumbers) is [_, ..] unsupported)
+        if (FindMembers(member => member.Pulse.Life == 0) is [_, ..] unheard)
         {
-            return PlannerMessages.QuorumChangeUnsupported(unsupported);
+            return PlannerMessages.QuorumChangeAwaitsHeartbeat(unheard);
         }
 
         return null;

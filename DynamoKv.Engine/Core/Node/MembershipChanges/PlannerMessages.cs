@@ -35,12 +35,6 @@ internal static class PlannerMessages
     public static string CannotGiveUp(NodeId node) =>
         $"Nothing was committed. The data of {node} cannot be given up, because {node} is not planned to leave.";
 
-    public static string OlderHolderWouldGiveUp(NodeId holder, IReadOnlyCollection<NodeId> silent) =>
-        $"Nothing was committed. {FormatNodesWithVerb(silent, "is", "are")} not responding, and the plan is stored on "
-        + $"{holder}, whose older release would give up the writes that only {string.Join(", ", silent)} "
-        + $"{(silent.Count == 1 ? "has" : "have")}. Start {GetPronoun(silent.Count)} first. To accept that loss, "
-        + $"add '--give-up {string.Join(',', silent)}', or commit without the plan's ID.";
-
     public static string InvalidTokenCount(NodeCommand.StageJoin join) =>
         $"Node {join.Node} cannot join with {join.Tokens} tokens. Use 1 to {RingMember.MaxTokens}.";
 
@@ -66,9 +60,9 @@ internal static class PlannerMessages
         $"{FormatNodesWithVerb(unreachable, "is", "are")} unreachable, and changing N, R and W requires every member. "
         + $"Start {GetPronoun(unreachable.Count)} first, or stage {GetPronoun(unreachable.Count)} to leave.";
 
-    public static string QuorumChangeUnsupported(IReadOnlyCollection<NodeId> members) =>
-        $"{FormatNodesWithVerb(members, "has", "have")} not yet reported support for changing N, R and W. "
-        + $"Try again in a moment, or upgrade {GetPronoun(members.Count)} first.";
+    public static string QuorumChangeAwaitsHeartbeat(IReadOnlyCollection<NodeId> members) =>
+        $"{FormatNodesWithVerb(members, "has", "have")} not sent a heartbeat yet, and changing N, R and W requires "
+        + "every member. Try again in a moment.";
 
     public static string ChangeInProgress(ImmutableArray<NodeId> awaited, bool isRemoval) =>
         $"Another cluster change is in progress and is waiting for {string.Join(", ", awaited)}. "

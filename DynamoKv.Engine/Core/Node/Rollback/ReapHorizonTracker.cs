@@ -25,7 +25,7 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
         TrySave(ReapHorizon.Decode(local.Store.ReadNote(StorageKey)).Merge(covered));
     }
 
-    /// <summary>Merges a peer's horizon. An older release sends none, and can reap without recording it.</summary>
+    /// <summary>Merges a peer's horizon. A peer that sends none can reap without recording it.</summary>
     public void Merge(ReapHorizon? peer)
     {
         if (Current is not null)

@@ -98,7 +98,7 @@ internal sealed class OrphanedRowHandoff(
         }
     }
 
-    /// <summary>Returns null if this node ignores orphaned rows during a change, as release 0.7.0 does.</summary>
+    /// <summary>Returns null if this node's profile ignores orphaned rows during a change.</summary>
     public OrphanedRowStatus? GetStatus()
     {
         var overdue = _pass?.Page is { AttemptCount: > 1 } page ? page.GetUnconfirmedKeysByReplica() : [];

@@ -15,7 +15,7 @@ public sealed record TransferSnapshot(bool IsPaused, ImmutableArray<TransferView
     /// <summary>True while the node may hold rows from a backup that belong on other nodes.</summary>
     public bool HasRestoredRows { get; init; }
 
-    /// <summary>Null if the node neither sends nor accepts orphaned rows during a change, as in 0.7.0.</summary>
+    /// <summary>Null if the node neither sends nor accepts orphaned rows during a change.</summary>
     [JsonInclude]
     internal OrphanedRowStatus? Orphans { get; init; }
 }

@@ -49,7 +49,7 @@ internal sealed class ClockMonitor(Func<NodeId, bool> isPeerUp)
     {
         if (sentAt == Instant.Zero)
         {
-            _samplesByPeer.Remove(peer); // The peer may have been rolled back to an older release.
+            _samplesByPeer.Remove(peer); // The peer does not report its time.
             return;
         }
 

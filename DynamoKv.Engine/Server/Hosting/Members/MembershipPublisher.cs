@@ -8,7 +8,6 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
 {
     private volatile NodeOptions _options = options;
     private volatile HashRing _ring = HashRing.Build([new RingMember(id)], new RingOptions());
-    private volatile bool _bindsContexts;
     private DiskRegistry? _diskRegistry;
 
     public ClusterGuard? Guard { get; set; }
@@ -17,8 +16,6 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
     public NodeOptions Options => _options;
 
     public HashRing Ring => _ring;
-
-    public bool BindsContexts => _bindsContexts;
 
     public Action<IReadOnlyList<MemberRecord>>? Changed { get; set; }
 
@@ -32,7 +29,6 @@ internal sealed class MembershipPublisher(NodeId id, NodeOptions options)
             Guard?.Update(registry);
         }
 
-        _bindsContexts = incarnation.Node.PeerGossip.AllAcceptBoundContexts;
         _ring = incarnation.Node.Scope.Placement?.Current ?? _ring;
         var (digest, quorum) = (incarnation.Node.MembershipDigest, incarnation.Node.Scope.Quorum);
         if (incarnation.PublishedDigest == digest && ReferenceEquals(incarnation.PublishedQuorum, quorum))

@@ -63,7 +63,6 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
             }
 
             rows.Clear();
-            File.Delete(Path.Combine(directory, "rollback-refused.txt")); // Outdated advice from release 0.2.0.
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or StoreFullException
             or BackupRefusedException)
@@ -76,7 +75,7 @@ internal sealed class ReplicaRecoveryMonitor(string? folder, HostClock clock, IR
 
     private void Write(Stream file, IReplicaStore store, IEnumerable<KeyVersions> rows, int count)
     {
-        // With a grace period of zero, earlier releases also refuse to restore the file by default.
+        // With a grace period of zero, a restore refuses the file by default.
         var text = new BackupText(store.Node, store.Incarnation) { IsSetAside = true, Grace = TimeSpan.Zero };
         void WriteLine(string line) => file.Write(Encoding.UTF8.GetBytes(line + '\n'));
         WriteLine(text.Header(count, clock.WallTime));

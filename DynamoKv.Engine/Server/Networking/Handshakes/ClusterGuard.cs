@@ -68,7 +68,7 @@ internal sealed class ClusterGuard(NodeId self)
         }
     }
 
-    /// <summary>Returns the settings from a peer's latest handshake. Older releases report none.</summary>
+    /// <summary>Returns the settings from a peer's latest handshake.</summary>
     public ImmutableArray<SharedSetting> GetSettings(NodeId peer)
     {
         lock (_gate)

@@ -12,7 +12,7 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
     /// <summary>At most two secrets are active at once.</summary>
     private const int MaxProofs = 2;
 
-    /// <summary>Null if the sender runs an older release.</summary>
+    /// <summary>Null if the sender is still starting, or does not check cluster identities.</summary>
     public DiskRegistry? DiskRegistry { get; init; }
 
     public ImmutableArray<SharedSetting> Settings { get; init; } = [];

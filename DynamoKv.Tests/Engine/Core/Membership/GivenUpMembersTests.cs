@@ -33,7 +33,7 @@ public sealed class GivenUpMembersTests
     }
 
     [Fact]
-    public void Decisions_round_trip_in_records_that_older_releases_read()
+    public void Decisions_round_trip_as_member_records()
     {
         var decisions = new GivenUpMembers([Hints, new(new NodeId("B"), 3, GivenUpData.RowsAndHints)]);
 

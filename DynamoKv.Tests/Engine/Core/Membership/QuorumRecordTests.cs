@@ -12,10 +12,10 @@ public sealed class QuorumRecordTests
         (now, next, step, at) => step == -2 ? null : new QuorumRecord(now, step > 0 && step % 2 == 1 ? next : null, step, new Instant(at)));
 
     private static readonly Gen<MembershipView> ViewGenerator = Gen.Select(
-        Gen.Int[0, 3], RecordGenerator, Gen.Int[0, 2], Gen.Bool, (members, numbers, incarnation, knows) => MembershipView
+        Gen.Int[0, 3], RecordGenerator, Gen.Int[0, 2], (members, numbers, incarnation) => MembershipView
         .Of(Enumerable.Range(0, members).Select(number => MemberRecord.Founder(new RingMember(new NodeId($"n{number}"), 4))))
         .With(numbers)
-        .With(new NodeId("n0"), new Pulse(incarnation, 1, 0) { KnowsNumbers = knows }));
+        .With(new NodeId("n0"), new Pulse(incarnation, 1, 0)));
 
     [Fact]
     public void Merging_quorum_records_is_commutative_associative_and_idempotent() =>

@@ -46,7 +46,6 @@ public sealed class AdminWarningTests
     [Theory]
     [InlineData(""", "overdue": 0""")]
     [InlineData(""", "overdue": null""")]
-    [InlineData("")] // An older release
     public void Hints_command_does_not_warn_without_overdue_hints(string overdue) =>
         Assert.DoesNotContain("only copies", FormatHints(overdue), StringComparison.Ordinal);
 

@@ -40,7 +40,7 @@ public sealed class BackupCoverageTests
 
     [Theory]
     [InlineData("A+tokens=8,B+tokens=8", 3, false, false)]
-    [InlineData(null, null, false, false)] // An older release states neither the ring nor N.
+    [InlineData(null, null, false, false)] // An old backup states neither the ring nor N.
     [InlineData("A+tokens=8", 3, false, true)]
     [InlineData("A+tokens=8,B+tokens=9", 3, false, true)]
     [InlineData("A+tokens=8,B+tokens=8", 2, false, true)]

@@ -5,8 +5,6 @@ using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting.Configuration;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
 
 namespace DynamoKv.Tests.Cli.Admin;
 
@@ -151,29 +149,6 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
             null, "restore", "--file", BackupPath, "--id=node-a", "--data", _folder.Path, option));
 
         Assert.Empty(Directory.GetDirectories(_folder.Path));
-    }
-
-    [Theory]
-    [InlineData("--dry-run", "dry run")]
-    [InlineData("--overwrite --changed-from=2020-01-01T00:00Z", "by time")]
-    [InlineData("--overwrite", "which cluster")]
-    public async Task An_older_server_receives_no_key_if_it_cannot_import_safely(string options, string ability)
-    {
-        WriteBackup((_key, TestRows.CreateValue("milk")));
-        var bodies = new List<long?>();
-        await using var old = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]).Build();
-        old.Run(http =>
-        {
-            bodies.Add(http.Request.ContentLength);
-            return Results.Json(new { error = "Unknown query parameter." }, statusCode: 400).ExecuteAsync(http);
-        });
-        await old.StartAsync(TestContext.Current.CancellationToken);
-
-        var result = await AdminCommandFixture.RunAsync(
-            null, ["restore", "--file", BackupPath, "--url", old.Urls.First(), .. options.Split(' ')]);
-
-        Assert.Equal((1, 0), (result.Code, Assert.Single(bodies)));
-        Assert.Matches($"before 0.10.0.*{ability}", result.Errors);
     }
 
     private void WriteBackup(params (string Key, SiblingSet Versions)[] rows) =>

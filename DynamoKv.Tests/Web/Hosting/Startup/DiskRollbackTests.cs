@@ -167,20 +167,6 @@ public sealed class DiskRollbackTests : IAsyncDisposable
         Assert.Equal([2L, 1L], GetExports("a/node-2")[1..].Select(file => NodeBackup.Verify(File.ReadLines(file))));
     }
 
-    [Fact]
-    public async Task The_refusal_file_of_an_earlier_release_is_removed()
-    {
-        await _nodes.StartAsync(0, "a/node-1");
-        await _nodes.StopAsync(0);
-        var refusal = _nodes.Folder("a/node-1/rollback-refused.txt");
-        await File.WriteAllTextAsync(refusal, "Move the folder aside.", TestContext.Current.CancellationToken);
-
-        await _nodes.StartAsync(0, "a/node-1");
-
-        await _nodes.SucceedAsync(0, "PUT", "data/cart?w=1");
-        Assert.False(File.Exists(refusal));
-    }
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -13,14 +13,10 @@ public sealed class OrphanedRowWarningTests
     private static readonly OrphanedRowStatus Idle = new([], 0);
 
     [Fact]
-    public void An_older_release_is_not_mentioned_unless_a_leave_waits_for_it() =>
-        Assert.Empty(OrphanedRowWarnings.Describe([Report(NodeA, Idle), Report(NodeB, null)]));
-
-    [Fact]
-    public void A_wait_for_an_upgrade_is_distinguished_from_other_waits() => Assert.Collection(
-        OrphanedRowWarnings.Describe([Report(NodeA, new([NodeB, NodeC], 0)), Report(NodeB, null), Report(NodeC, Idle)]),
-        line => Assert.StartsWith("The leave of a is waiting for the upgrade of b,", line, StringComparison.Ordinal),
-        line => Assert.StartsWith("The leave of a is waiting for c to store", line, StringComparison.Ordinal));
+    public void A_leave_names_only_the_owners_that_it_waits_for() => Assert.StartsWith(
+        "The leave of a is waiting for c to store",
+        Assert.Single(OrphanedRowWarnings.Describe([Report(NodeA, new([NodeC], 0)), Report(NodeB, Idle), Report(NodeC, Idle)])),
+        StringComparison.Ordinal);
 
     [Fact]
     public void Rejected_rows_are_reported() => Assert.Matches(

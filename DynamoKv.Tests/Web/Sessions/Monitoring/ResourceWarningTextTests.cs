@@ -13,7 +13,7 @@ public sealed class ResourceWarningTextTests
     [InlineData(false, false, null)]
     [InlineData(true, true, null)]
     [InlineData(false, null, null)]
-    [InlineData(true, null, "No node can join")] // An older member reports no usage.
+    [InlineData(true, null, null)]
     public void Advice_depends_on_the_change_in_progress(bool isChanging, bool? isLow, string? advice)
     {
         var status = CreateSnapshot() with { ResourceWarnings = [Warning] };

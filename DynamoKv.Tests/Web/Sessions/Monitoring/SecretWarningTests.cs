@@ -9,12 +9,8 @@ public sealed class SecretWarningTests
     private static readonly AcceptedToken Ops = new("ops", "read admin", "1");
 
     [Fact]
-    public void Another_name_or_an_older_member_is_not_a_difference() =>
+    public void Another_name_or_a_member_without_a_status_is_not_a_difference() =>
         Assert.Empty(Describe(Accept(Ops), Accept(Ops with { Name = "token 7" }), null));
-
-    [Fact]
-    public void An_older_member_is_unknown_in_a_difference() => AssertWarns(
-        "'ops': accepted by n0 (read admin); refused by n1. The tokens of n2 are unknown", Accept(Ops), Accept(), null);
 
     [Fact]
     public void Different_scopes_are_listed() => AssertWarns(

@@ -54,7 +54,7 @@ public sealed class StopSafetyTests : IDisposable
         var auditing = Status with { Audit = new AuditStatus([B], 3) };
 
         AssertBlocks(auditing, StopBlockerKind.Auditing, B);
-        Assert.Matches("waiting for B", Assert.Single(NodeHealthSummary.GetRecoveryWarnings(Transmit(auditing))));
+        Assert.Matches("waiting for B", NodeHealthSummary.FormatRecoveryWarning(Transmit(auditing)));
     }
 
     [Fact]
@@ -89,18 +89,6 @@ public sealed class StopSafetyTests : IDisposable
     }
 
     [Fact]
-    public void Member_that_does_not_report_catching_up_blocks_until_it_has_compared_with_every_peer()
-    {
-        NodeSnapshot GetOldStatus() => Status with { AntiEntropy = Status.AntiEntropy! with { CatchingUpWith = null } };
-
-        _run.RunExchange(C, A);
-        AssertBlocks(GetOldStatus(), StopBlockerKind.Unverified, B);
-
-        _run.RunExchange(C, B);
-        Assert.Empty(FindBlockers(GetOldStatus()));
-    }
-
-    [Fact]
     public void Membership_change_blocks_but_a_former_member_does_not()
     {
         _run.Apply(new LeaveAction(C));
@@ -123,7 +111,7 @@ public sealed class StopSafetyTests : IDisposable
         IReadOnlyList<StopBlocker> FindBlockersOfStop(NodeId node, NodeSnapshot? second, NodeSnapshot third) =>
             StopSafety.FindBlockers(
                 new Dictionary<NodeId, NodeSnapshot?> { [A] = _run.Inspect(A), [B] = second, [C] = third }, _run.Now,
-                SessionMode.Live, [node]);
+                [node]);
     }
 
     [Fact]
@@ -143,7 +131,7 @@ public sealed class StopSafetyTests : IDisposable
     private IReadOnlyList<StopBlocker> FindBlockers(NodeSnapshot? third) => StopSafety.FindBlockers(
         new[] { _run.Inspect(A), _run.Inspect(B), third }.OfType<NodeSnapshot>()
             .ToDictionary(status => status.Self, NodeSnapshot? (status) => Transmit(status)),
-        _run.Now, SessionMode.Live);
+        _run.Now);
 
     private void AssertBlocks(NodeSnapshot? status, StopBlockerKind kind, params NodeId[] waitingFor)
     {

@@ -39,16 +39,6 @@ public sealed class StopWarningTests
     }
 
     [Theory]
-    [InlineData(true, StopVerdict.NotYet)]
-    [InlineData(false, StopVerdict.Safe)]
-    public void Older_member_may_be_full_if_it_reports_a_shortage(bool hasShortage, object verdict)
-    {
-        var forecast = Create(3, Quorum.Default, status => status with { ResourceWarnings = hasShortage ? ["Low."] : [] });
-
-        Assert.Equal(verdict, Check(forecast, "n1"));
-    }
-
-    [Theory]
     [InlineData(3, "n1,n2", StopVerdict.Never)]
     [InlineData(5, "n1,n2", StopVerdict.Safe)]
     [InlineData(5, "n1,n2,n3", StopVerdict.Never)]

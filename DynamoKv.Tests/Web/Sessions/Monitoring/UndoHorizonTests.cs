@@ -26,8 +26,7 @@ public sealed class UndoHorizonTests
         Assert.Equal(
             "Deletes after 1970-01-01T05:00:00Z (36 h ago) can be undone. "
             + "On B, deletes are kept for only 36 h instead of 72 h, because there are too many tombstones. "
-            + "On C, deletes are kept for only 1 h instead of 72 h, because the disk is nearly full. "
-            + "On D, deletes are kept for only the grace period, because the release is older than 0.11.0.",
+            + "On C, deletes are kept for only 1 h instead of 72 h, because the disk is nearly full.",
             horizon.Describe(AtHour(41)));
     }
 

@@ -84,7 +84,7 @@ public sealed class NodeTableTests : ComponentTestBase
     }
 
     [Fact]
-    public void The_warnings_of_an_older_release_are_named_by_their_category()
+    public void Warnings_of_an_unknown_kind_are_named_by_their_category()
     {
         AssertWarns("Up, low resources", Healthy with { ResourceWarnings = ["text"] });
         AssertWarns("Up, link or setting error", Healthy with { Warnings = ["text"] });

@@ -22,7 +22,7 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
         cluster.Advance(1);
 
         var statuses = StopSafety.GetStatuses(cluster.Session, cluster.Session.Current.Head);
-        Assert.Empty(StopSafety.FindBlockers(statuses, cluster.Session.Now, cluster.Session.Mode));
+        Assert.Empty(StopSafety.FindBlockers(statuses, cluster.Session.Now));
         Assert.StartsWith(
             $"All {nodes} nodes are up. Every key can be read and written. {advice}", Observe(cluster).Health.Text,
             StringComparison.Ordinal);

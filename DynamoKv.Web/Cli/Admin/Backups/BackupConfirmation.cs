@@ -5,7 +5,7 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>The request that tells a node that its backup was saved, so that the node resets its backup age.</summary>
 internal sealed record BackupConfirmation(string Url, string Node)
 {
-    /// <summary>Returns null if the node is older or the backup is partial, so that none is expected.</summary>
+    /// <summary>Returns null if the backup is partial, so that none is expected.</summary>
     public static BackupConfirmation? From(AdminClient client, HttpResponseMessage response) =>
         response.Headers.TryGetValues(BackupConfirmationHeader.NodeName, out var nodes)
             ? new(client.Url, nodes.First())

@@ -1,4 +1,3 @@
-using System.Net;
 using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
@@ -23,7 +22,7 @@ internal static class ClusterIdentityCheck
     public static async Task WarnAboutOtherClusterAsync(
         AdminCommandContext call, IImportSource source, Func<Task<ImportSummary>> queryServer)
     {
-        if (source.Clusters.All(cluster => cluster is null) || await TryQueryAsync(queryServer) is not { } server
+        if (source.Clusters.All(cluster => cluster is null) || await queryServer() is not { } server
             || server.HasKeys == false || DescribeMismatch(call, source, server) is not { } mismatch)
         {
             return;
@@ -33,18 +32,6 @@ internal static class ClusterIdentityCheck
             $"Warning: {mismatch} The backup's keys are merged with those that this cluster has. Check --file and "
             + $"--url. To skip this warning, as when you repeat a recovery or refresh a copy, add {Option}.");
         await (call.HasOption("dry-run") ? Task.CompletedTask : call.OfferToCancelAsync("import"));
-    }
-
-    private static async Task<ImportSummary?> TryQueryAsync(Func<Task<ImportSummary>> queryServer)
-    {
-        try
-        {
-            return await queryServer();
-        }
-        catch (RequestRejectedException rejection) when (rejection.Status == HttpStatusCode.BadRequest)
-        {
-            return null; // A release before 0.10.0 does not report its cluster.
-        }
     }
 
     private static string? DescribeMismatch(AdminCommandContext call, IImportSource source, ImportSummary server) =>

@@ -1,4 +1,3 @@
-using System.Net;
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Diagnostics;
@@ -25,7 +24,7 @@ internal static class ClusterImport
 
         using var progress = new ImportProgress(call);
         var needsServerState = period is not null || needsClusterIdentity || call.HasOption("dry-run");
-        var server = needsServerState ? await RequireServerStateAsync(call, period) : null;
+        var server = needsServerState ? await QueryServerAsync(call) : null;
         var undo = period is null ? null : UndoPeriod.Create(period, ApiDtoMapper.FromSeconds(server!.Timestamp));
         var source = await open(undo);
         if (undo is not null)
@@ -75,26 +74,9 @@ internal static class ClusterImport
         return summary.Failed + refused == 0 ? ExitCodes.Success : ExitCodes.Failure;
     }
 
-    // An empty dry run reports the server's time and cluster. An older server rejects its query parameter.
+    // An empty dry run reports the server's time and cluster.
     private static async Task<ImportSummary> QueryServerAsync(AdminCommandContext call) =>
         (await ImportRequest.SendAsync(call.Client, QueryString.Create(ImportParameters.DryRun.Name, "true"), [])).Summary;
-
-    private static async Task<ImportSummary> RequireServerStateAsync(AdminCommandContext call, ChangePeriod? period)
-    {
-        try
-        {
-            return await QueryServerAsync(call);
-        }
-        catch (RequestRejectedException rejection) when (rejection.Status == HttpStatusCode.BadRequest)
-        {
-            var (ability, alternative) = period is not null ? ("select keys by time", "")
-                : call.HasOption("dry-run") ? ("make a dry run", "")
-                : ("report which cluster it belongs to", ", or add --accept-other-cluster to skip that check");
-            throw new RequestRejectedException(
-                $"Nothing was imported, because {call.Client.Url} runs a release before 0.10.0, which cannot "
-                + $"{ability}. Upgrade the cluster{alternative}.");
-        }
-    }
 
     private static QueryString CreateQuery(AdminCommandContext call, UndoPeriod? period, UndoRemainder? remainder)
     {

@@ -63,15 +63,7 @@ internal sealed class ImportSender(AdminCommandContext call, ImportReport report
         {
             // Invalid lines are reported in the body of a 200 response, so the request was rejected as a whole.
             progress.HasSentLines = false;
-            if (rejection.Status != HttpStatusCode.BadRequest || call.HasOption("overwrite"))
-            {
-                throw;
-            }
-
-            throw new RequestRejectedException(
-                $"Nothing was imported, because {call.Client.Url} rejected the request. {rejection.Message} "
-                + "An older version cannot keep existing keys. "
-                + "Use --url to select a member that runs a newer version, or add --overwrite.");
+            throw;
         }
     }
 }

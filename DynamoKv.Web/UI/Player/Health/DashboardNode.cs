@@ -40,7 +40,7 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
     public static DashboardNode[] List(IReadOnlyCluster session, ClusterSnapshot cluster)
     {
         var statuses = StopSafety.GetStatuses(session, cluster);
-        var blockers = StopSafety.FindBlockers(statuses, session.Now, session.Mode).ToDictionary(one => one.Node);
+        var blockers = StopSafety.FindBlockers(statuses, session.Now).ToDictionary(one => one.Node);
         var placement = session.PlacementAt(cluster.EventNumber);
         var shares = RingDisplayData.GetOrCreate(placement.Current).GetStoredShares(placement.Quorum.N);
         var hints = cluster.Nodes.Values.SelectMany(node => node.KeptHints).ToLookup(kept => kept.Target);

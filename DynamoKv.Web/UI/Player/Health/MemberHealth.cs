@@ -30,7 +30,6 @@ internal sealed record MemberHealth(HealthLevel Level, string Words)
         StopBlockerKind.Auditing => new(HealthLevel.Warning, HealthText.StateAuditing),
         StopBlockerKind.Rebuilding => new(HealthLevel.Warning, HealthText.StateRebuilding),
         StopBlockerKind.CatchingUp => new(HealthLevel.Warning, HealthText.StateCatchingUp),
-        StopBlockerKind.Transferring => new(HealthLevel.Warning, HealthText.StateTransferring),
-        _ => new(HealthLevel.Warning, HealthText.StateUnverified),
+        _ => new(HealthLevel.Warning, HealthText.StateTransferring),
     };
 }

@@ -89,9 +89,9 @@ public sealed class OrphanedRowHandoffTests : IDisposable
         AssertHandedOff(_orphans);
     }
 
-    // Without the features, a node runs the receiver of release 0.7.0.
+    // Without the features, a node accepts no orphaned rows during a change.
     [Fact]
-    public void An_owner_with_an_older_release_is_awaited_until_its_upgrade()
+    public void An_owner_that_accepts_no_orphaned_rows_is_awaited_until_it_does()
     {
         Restart(Owner, ProtocolFeatures.None);
         Leave(_orphans);

@@ -125,14 +125,14 @@ internal sealed partial class ProductStatements(RandomClusterState state, TimePr
     {
         var statuses = StopSafety.GetStatuses(Session, state.Head);
         var forecast = StopForecast.Create(Session, state.Head, statuses);
-        if (StopSafety.FindBlockers(statuses, Session.Now, Session.Mode) is [] && forecast.FindWarning() is null)
+        if (StopSafety.FindBlockers(statuses, Session.Now) is [] && forecast.FindWarning() is null)
         {
             yield return StopIsSafe("Wait: no warning", "No blocker and no warning.", PickNodes(1));
         }
 
         var down = state.Head.Nodes.Keys.Except(state.Running).Where(_ => state.Random.NextBool(0.7));
         ImmutableSortedSet<NodeId> named = [.. PickNodes(1 + state.Random.NextInt32(2)), .. down];
-        var check = forecast.Check(named, StopSafety.FindBlockers(statuses, Session.Now, Session.Mode, named));
+        var check = forecast.Check(named, StopSafety.FindBlockers(statuses, Session.Now, named));
         if (check.Verdict == StopVerdict.Safe)
         {
             yield return StopIsSafe("Wait: safe", check.Message, [.. named]);

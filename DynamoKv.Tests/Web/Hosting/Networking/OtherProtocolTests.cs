@@ -9,18 +9,15 @@ using Microsoft.Extensions.Logging;
 
 namespace DynamoKv.Tests.Hosting.Networking;
 
-/// <summary>
-/// Tests the node port against commit 2d42acc, which first offers a custom protocol and falls back to gRPC when that
-/// connection closes.
-/// </summary>
-public sealed class OlderPeerTests
+/// <summary>Tests the node port against a caller that does not speak HTTP/2, such as a health check.</summary>
+public sealed class OtherProtocolTests
 {
     private static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(false)]
     [SlowData(true)]
-    public async Task A_connection_with_the_custom_preface_is_closed_without_a_log_entry(bool isEncrypted)
+    public async Task A_connection_without_the_http2_preface_is_closed_without_a_log_entry(bool isEncrypted)
     {
         using var log = new RecordingLoggerProvider();
         using var logs = LoggerFactory.Create(builder => builder.AddProvider(log).SetMinimumLevel(LogLevel.Warning));
@@ -56,7 +53,7 @@ public sealed class OlderPeerTests
     {
         try
         {
-            await stream.WriteAsync("dynamokv frames, version 1\r\n\r\n"u8.ToArray(), TestCancellation);
+            await stream.WriteAsync("a line of another protocol\r\n\r\n"u8.ToArray(), TestCancellation);
             await stream.CopyToAsync(Stream.Null, TestCancellation);
         }
         catch (IOException)
