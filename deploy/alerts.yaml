@@ -11,8 +11,7 @@ groups:
           summary: "{{ if $labels.peer }}Node {{ $labels.peer }} is down{{ else }}Node {{ $labels.instance }} cannot serve requests{{ end }}"
           description: "{{ if $labels.peer }}Start the node. If its machine has failed permanently, use 'dynamokv admin replace' or 'dynamokv admin forget'.{{ else }}The process is running. Run 'dynamokv health' against the node to find the cause.{{ end }}"
       - alert: DynamoKvLinkBroken
-        # Older releases also report the link to a member that is down as broken.
-        expr: dynamokv_peer_link_broken == 1 unless (dynamokv_peer_link_broken{direction="to"} and ignoring (direction, state) dynamokv_peer_state{state="down"} == 1)
+        expr: dynamokv_peer_link_broken == 1
         for: 2m
         labels:
           severity: warning
@@ -110,19 +109,14 @@ groups:
           description: Run 'dynamokv backup --all', and check your scheduled backup job.
       - alert: DynamoKvCertificateExpires
         # Both certificate alerts fire 14 days or a quarter of the lifetime before the expiry, whichever is less.
-        # Older releases export only the remaining time, so their threshold is always 14 days.
-        expr: >-
-          min by (instance) (dynamokv_certificate_until_warning_seconds) < 0
-          or min by (instance) (dynamokv_certificate_remaining_seconds unless dynamokv_certificate_until_warning_seconds) < 14 * 86400
+        expr: min by (instance) (dynamokv_certificate_until_warning_seconds) < 0
         labels:
           severity: warning
         annotations:
           summary: "The node-to-node TLS certificate of {{ $labels.instance }} expires soon"
           description: Renew the certificate. A node with an expired certificate cannot connect to other nodes or restart.
       - alert: DynamoKvHttpsCertificateExpires
-        expr: >-
-          min by (instance) (dynamokv_https_certificate_until_warning_seconds) < 0
-          or min by (instance) (dynamokv_https_certificate_remaining_seconds unless dynamokv_https_certificate_until_warning_seconds) < 14 * 86400
+        expr: min by (instance) (dynamokv_https_certificate_until_warning_seconds) < 0
         labels:
           severity: warning
         annotations:

@@ -5,7 +5,7 @@ tests:
   - name: A member that is down raises only DynamoKvMemberDown
     interval: 1m
     input_series:
-      - { series: 'dynamokv_peer_link_broken{instance="a", peer="node-3", direction="to"}', values: 1+0x10 }
+      - { series: 'dynamokv_peer_link_broken{instance="a", peer="node-3", direction="to"}', values: 0+0x10 }
       - { series: 'dynamokv_peer_state{instance="a", peer="node-3", state="down"}', values: 1+0x10 }
     promql_expr_test:
       - expr: count by (instance) (ALERTS{alertname="DynamoKvLinkBroken", alertstate="firing"})
@@ -100,7 +100,7 @@ tests:
             exp_annotations:
               summary: a holds 20 overdue hints that may be the only copies of acknowledged writes
               description: Keep this node's data folder. Run 'dynamokv admin status', and start the members that are down or free their disks. Remove a member that has failed permanently with 'dynamokv admin forget'.
-  - name: A node certificate raises an alert when its warning is due, or 14 days ahead on an older release
+  - name: A node certificate raises an alert when its warning is due
     interval: 1m
     input_series:
       - { series: 'dynamokv_certificate_remaining_seconds{instance="week-new"}', values: '601200x2' }
@@ -113,17 +113,14 @@ tests:
       - { series: 'dynamokv_certificate_until_warning_seconds{instance="year-due"}', values: '-86400x2' }
       - { series: 'dynamokv_certificate_remaining_seconds{instance="expired"}', values: '-60x2' }
       - { series: 'dynamokv_certificate_until_warning_seconds{instance="expired"}', values: '-1209660x2' }
-      - { series: 'dynamokv_certificate_remaining_seconds{instance="older-release-new"}', values: '1296000x2' }
-      - { series: 'dynamokv_certificate_remaining_seconds{instance="older-release-due"}', values: '1123200x2' }
     promql_expr_test:
       - expr: count by (instance) (ALERTS{alertname="DynamoKvCertificateExpires", alertstate="firing"})
         eval_time: 1m
         exp_samples:
           - { labels: '{instance="expired"}', value: 1 }
-          - { labels: '{instance="older-release-due"}', value: 1 }
           - { labels: '{instance="week-due"}', value: 1 }
           - { labels: '{instance="year-due"}', value: 1 }
-  - name: An HTTPS certificate raises an alert when its warning is due, or 14 days ahead on an older release
+  - name: An HTTPS certificate raises an alert when its warning is due
     interval: 1m
     input_series:
       - { series: 'dynamokv_https_certificate_remaining_seconds{instance="week-new"}', values: '601200x2' }
@@ -136,14 +133,11 @@ tests:
       - { series: 'dynamokv_https_certificate_until_warning_seconds{instance="year-due"}', values: '-86400x2' }
       - { series: 'dynamokv_https_certificate_remaining_seconds{instance="expired"}', values: '-60x2' }
       - { series: 'dynamokv_https_certificate_until_warning_seconds{instance="expired"}', values: '-1209660x2' }
-      - { series: 'dynamokv_https_certificate_remaining_seconds{instance="older-release-new"}', values: '1296000x2' }
-      - { series: 'dynamokv_https_certificate_remaining_seconds{instance="older-release-due"}', values: '1123200x2' }
     promql_expr_test:
       - expr: count by (instance) (ALERTS{alertname="DynamoKvHttpsCertificateExpires", alertstate="firing"})
         eval_time: 1m
         exp_samples:
           - { labels: '{instance="expired"}', value: 1 }
-          - { labels: '{instance="older-release-due"}', value: 1 }
           - { labels: '{instance="week-due"}', value: 1 }
           - { labels: '{instance="year-due"}', value: 1 }
   - name: A member that cannot be scraped raises DynamoKvScrapeFails, whatever its job is called
