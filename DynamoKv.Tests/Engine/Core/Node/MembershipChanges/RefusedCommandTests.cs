@@ -72,7 +72,7 @@ public sealed class RefusedCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData(0, "not yet reported support")]
+    [InlineData(0, "not sent a heartbeat yet")]
     [InlineData(1000, "unreachable")]
     public void A_quorum_change_that_lacks_a_member_keeps_the_plan(int cutAtMs, string reason)
     {
