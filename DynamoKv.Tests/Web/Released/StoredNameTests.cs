@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Experiments.Plans;
@@ -60,6 +61,14 @@ public sealed class StoredNameTests
         }
 
         Assert.True(lines.SequenceEqual(File.ReadLines(file)), $"{ListPath} lacks new names. Run: {RewriteCommand}");
+    }
+
+    [Fact]
+    public void Lists_only_the_names_that_are_both_written_and_read()
+    {
+        var lines = JsonShape.Describe(new() { ["root"] = Shape<Sample[]>(JsonSerializerOptions.Default) });
+
+        Assert.Equal(["root Included Kinds Old", "root/Kinds Local=2 Unspecified=0 Utc=1"], lines);
     }
 
     private static IEnumerable<(string, JsonShape)> ListRoots() =>
@@ -138,5 +147,15 @@ public sealed class StoredNameTests
             .Select(field => field.GetValue(null)).OfType<JsonSerializerOptions>().Single();
         options.MakeReadOnly(populateMissingResolver: true);
         return options;
+    }
+
+    private sealed record Sample(List<DateTimeKind?> Kinds, [property: JsonPropertyName("Old")] int Renamed)
+    {
+        public int NotRead { get; internal init; }
+
+        internal int NotWritten { get; init; }
+
+        [JsonInclude]
+        internal int Included { get; init; }
     }
 }

@@ -23,7 +23,11 @@ namespace DynamoKv.Tests.Storage.Released;
 /// overlapping faults, and a class whose downloaded results are <c>class.csv</c>. The second experiment also needs a
 /// rate change, a crash without a duration, a refused command, a fault that never starts and a join. It sets
 /// <c>cluster.service</c>, <c>retry.policy</c> and <c>follow_membership</c>, and <c>nodes.csv</c> is from a run of the
-/// same file.</item>
+/// same file. The main run also has a put that was refused for its context, and clock, slow and link faults that have
+/// ended. <c>ReleasedEventTests</c> lists them.</item>
+/// <item><c>results.tar</c>, with the contents of the folder that <c>run --baseline</c> wrote for a scenario named
+/// <c>released</c>. The scenario has a fault, two cells and two seeds. Use relative paths, because the manifest records
+/// the command.</item>
 /// <item><c>cache.jsonl</c>, with the key, content type and Base64 value of entries that <c>DynamoKvCache</c> stored.
 /// <c>ReleasedCacheTests</c> lists the calls.</item>
 /// <item><c>recording.jsonl</c> from a real run with one passing assertion, in which the clock of node B is 250 ms
