@@ -1,12 +1,15 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Dapper;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Experiments;
+using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Tests.Hosting;
+using DynamoKv.Tests.Sessions;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.Storage.Released;
 using DynamoKv.Web.Sessions.Experiments;
@@ -40,6 +43,27 @@ public sealed class ReleasedArchiveTests
 
         Assert.Equal("done", (await GetAsync("experiments/1")).GetProperty("state").GetString());
         Assert.NotEqual(0, (await GetAsync("experiments/1/result")).GetProperty("rows").GetArrayLength());
+    }
+
+    [Theory]
+    [MemberData(nameof(Archives))]
+    public void Released_runs_can_be_continued_and_forked_whatever_their_log_hash(string commit)
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedFiles.Unpack(commit, "archive.db", folder.Path);
+        using var database = ArchiveDatabase.Open(folder.Path);
+        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'reworded'"));
+        var archive = new RunArchive(database);
+        var saved = archive.All();
+        using var harness = new SessionTestHarness(archive: archive);
+
+        Assert.NotEmpty(saved);
+        Assert.All(saved, stored =>
+        {
+            var run = harness.Runs.Open(stored.Id);
+            Assert.True(run.Controls is not null, $"Run {stored.Id}: {run.Restrictions.RunsDisabledReason}");
+            Assert.InRange(run.Controls.Fork(stored.Events / 2).LastEvent, stored.Events / 2, stored.Events);
+        });
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Web.Sessions.Archive;
 
@@ -44,26 +45,17 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
     /// <summary>Returns the scenario text, including user actions, or null if the run does not exist.</summary>
     public string? GetScenarioText(long id) => archive.ScenarioOf(id);
 
-    /// <summary>Reads a run's log from the given event, up to the first event this version cannot read.</summary>
+    /// <summary>Reads a run's recorded log from the given event.</summary>
+    /// <exception cref="RunReadOnlyException">The enumeration has reached an event that cannot be read.</exception>
     public IEnumerable<LogEntry> ReadLog(long id, long from = 1)
     {
-        foreach (var chunk in archive.LinesOf(id, Math.Max(1, from)))
+        foreach (var (number, line) in ReadLines(id, Math.Max(1, from)))
         {
-            var number = chunk.First;
-            foreach (var line in chunk.Unpack())
-            {
-                if (number++ < from)
-                {
-                    continue;
-                }
-
-                if (LogEntryJson.TryDeserialize(line) is not { } entry)
-                {
-                    yield break;
-                }
-
-                yield return entry;
-            }
+            yield return (line is null ? null : LogEntryJson.TryDeserialize(line)) ?? throw new RunReadOnlyException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The recording is incomplete, because event {number:N0} cannot be read. The archive is damaged, "
+                    + $"or a newer version of DynamoKv saved the run. Use that version, or restore a backup."));
         }
     }
 
@@ -82,6 +74,39 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
             NoTidying(log, exception.Message);
             return 0;
         }
+    }
+
+    /// <summary>
+    /// Returns true if a replay behaved like the archived run. If their logs differ only in wording or in added
+    /// properties, the replay's hash and events replace the archived ones.
+    /// </summary>
+    /// <remarks>Events after the recorded ones can be compared only by their number and the steps they took.</remarks>
+    internal bool TryAcceptReplay(StoredRun stored, SimulationRun replay, CancellationToken cancellation)
+    {
+        if (replay.LogHash() == stored.LogHash)
+        {
+            return true;
+        }
+
+        if ((replay.Steps, replay.Now, replay.Log.Count) != (stored.Steps, stored.Now, stored.Events))
+        {
+            return false;
+        }
+
+        var recorded = new List<LogEntry>();
+        foreach (var ((_, line), entry) in ReadLines(stored.Id, 1).Zip(replay.Log))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            if (line is null || !StoredEventMatcher.Matches(line, entry))
+            {
+                return false;
+            }
+
+            recorded.Add(entry);
+        }
+
+        ReplaceLog(stored with { LogHash = replay.LogHash(), Engine = EngineVersion }, recorded);
+        return true;
     }
 
     /// <summary>A storage error is reported but does not stop the run, and the next save tries again.</summary>
@@ -125,6 +150,46 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
         {
             NotKept(log, run.Title, exception.Message);
             return new ArchiveStatus(run.Id == 0 ? null : run.Id, exception.Message);
+        }
+    }
+
+    // The line of an event is null if its chunk is damaged.
+    private IEnumerable<(long Number, string? Line)> ReadLines(long id, long first) =>
+        from chunk in archive.LinesOf(id, first)
+        let lines = UnpackOrEmpty(chunk)
+        from index in Enumerable.Range(0, chunk.Count)
+        where chunk.First + index >= first
+        select (chunk.First + index, lines.ElementAtOrDefault(index));
+
+    private static string[] UnpackOrEmpty(RunLines chunk)
+    {
+        try
+        {
+            return [.. chunk.Unpack()];
+        }
+        catch (InvalidDataException)
+        {
+            return [];
+        }
+    }
+
+    private void ReplaceLog(StoredRun run, IReadOnlyList<LogEntry> entries)
+    {
+        RunLines[] chunks = [.. SplitIntoChunks(entries)];
+        lock (_gate)
+        {
+            try
+            {
+                // The run may have been deleted, or opened and continued, during the replay.
+                if (archive.Find(run.Id)?.KeptAt == run.KeptAt && archive.ScenarioOf(run.Id) is { } scenario)
+                {
+                    archive.Keep(run, scenario, chunks);
+                }
+            }
+            catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
+            {
+                NotKept(log, run.Title, exception.Message);
+            }
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed class MainRunSupervisor
         _current = CreateInitialRun(archive, time);
         if (_current is RestoringRun placeholder)
         {
-            BackgroundWork = Task.Run(() => Restore(placeholder));
+            BackgroundWork = Task.Run(() => Restore(placeholder, archive!));
             BackgroundWork.Wait(options.RestoreWaitTime); // Most runs are short, so users rarely see the placeholder.
         }
     }
@@ -157,13 +157,14 @@ internal sealed class MainRunSupervisor
         return _sessions.Create(Name, plan with { ReplacementReason = reason, IsTransient = !_ownsDataFolder }, _observer);
     }
 
-    private void Restore(RestoringRun placeholder)
+    private void Restore(RestoringRun placeholder, RunArchiveService archive)
     {
         var stored = placeholder.Stored;
         IManagedRun next;
         try
         {
-            next = _sessions.Create(Name, RunCreationOptionsFactory.ForRestore(placeholder.File, stored, placeholder.Monitor), _observer);
+            var plan = RunCreationOptionsFactory.ForRestore(placeholder.File, stored, archive, placeholder.Monitor);
+            next = _sessions.Create(Name, plan, _observer);
         }
         catch (OperationCanceledException) when (_isShutDown)
         {

@@ -21,10 +21,11 @@ internal static class RunCreationOptionsFactory
 
     /// <summary>
     /// Returns options that replay an archived run to where it was saved. The replay throws
-    /// <see cref="RunReadOnlyException"/> if it produces different events.
+    /// <see cref="RunReadOnlyException"/> if it behaves differently.
     /// </summary>
-    public static RunCreationOptions ForRestore(ScenarioFile file, StoredRun stored, ReplayMonitor? monitor) =>
-        new(file, stored.Seed) { Replay = run => ReplayAndVerify(run, stored, monitor), ArchivedRun = stored };
+    public static RunCreationOptions ForRestore(
+        ScenarioFile file, StoredRun stored, RunArchiveService archive, ReplayMonitor? monitor) =>
+        new(file, stored.Seed) { Replay = run => ReplayAndVerify(run, stored, archive, monitor), ArchivedRun = stored };
 
     /// <summary>Returns options that run a scenario for the given number of events, or to its end.</summary>
     public static RunCreationOptions ForReplayToEvent(ScenarioFile file, long events, ReplayMonitor monitor) => new(file, file.Seed)
@@ -33,10 +34,11 @@ internal static class RunCreationOptionsFactory
         Cancellation = monitor.Cancellation,
     };
 
-    private static void ReplayAndVerify(SimulationRun run, StoredRun stored, ReplayMonitor? monitor)
+    private static void ReplayAndVerify(
+        SimulationRun run, StoredRun stored, RunArchiveService archive, ReplayMonitor? monitor)
     {
         run.RunTo(stored.Steps, stored.Now, steps => monitor?.ReportProgress(steps, stored.Steps));
-        if (run.LogHash() != stored.LogHash)
+        if (!archive.TryAcceptReplay(stored, run, monitor?.Cancellation ?? CancellationToken.None))
         {
             var cause = stored.Engine == RunArchiveService.EngineVersion
                 ? "The replay differs from the original run because the engine or this server's limits have changed."

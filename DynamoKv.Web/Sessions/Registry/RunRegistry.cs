@@ -109,7 +109,8 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
         IClusterSession opened;
         try
         {
-            opened = Add(RunCreationOptionsFactory.ForRestore(file, run, monitor) with { Cancellation = monitor?.Cancellation ?? CancellationToken.None });
+            var plan = RunCreationOptionsFactory.ForRestore(file, run, StoredRuns, monitor);
+            opened = Add(plan with { Cancellation = monitor?.Cancellation ?? CancellationToken.None });
         }
         catch (RunReadOnlyException diverged)
         {
@@ -228,12 +229,24 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
 
     private IManagedRun AddRecording(StoredRun run, ScenarioFile file, string reason)
     {
-        var events = StoredRuns!.ReadLog(run.Id).ToArray();
-        if (events.Length < run.Events)
+        var events = new List<LogEntry>();
+        try
+        {
+            foreach (var entry in StoredRuns!.ReadLog(run.Id))
+            {
+                events.Add(entry);
+            }
+        }
+        catch (RunReadOnlyException unreadable)
+        {
+            reason = $"{unreadable.Message} The run is read-only.";
+        }
+
+        if (events.Count < run.Events)
         {
             reason += string.Create(
                 CultureInfo.InvariantCulture,
-                $" Only the first {events.Length:N0} of {run.Events:N0} events were recorded.");
+                $" Only the first {events.Count:N0} of {run.Events:N0} events are available.");
         }
 
         return _userRuns.Add(run.Name, name => new RecordedSession(name, run, file, events, reason, Remove, _time));

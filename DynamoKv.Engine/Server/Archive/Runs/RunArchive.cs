@@ -9,7 +9,7 @@ namespace DynamoKv.Engine.Archive.Runs;
 /// <summary>Stores runs, each with its scenario, user actions and recorded log. Thread-safe.</summary>
 /// <remarks>
 /// A run is stored in the scenario language and restored by replay, because snapshots would be large and depend on
-/// every storage format. If the replay's log hash differs, the recorded log is shown read-only. Actions are appended
+/// every storage format. If the replay behaves differently, the recorded log is shown read-only. Actions are appended
 /// before they are acknowledged, so a killed process loses none. A power failure can lose the latest ones, because the
 /// archive does not sync each commit.
 /// </remarks>
@@ -58,7 +58,7 @@ public sealed class RunArchive(ArchiveDatabase database)
         }
     }
 
-    /// <summary>Inserts or updates a run and appends new log lines. Lines already recorded are retained.</summary>
+    /// <summary>Inserts or updates a run. The given log lines replace all lines from the first of them on.</summary>
     /// <param name="scenario">The scenario text, including all user actions.</param>
     /// <returns>The run with its ID and stored size.</returns>
     /// <exception cref="Storage.StoreFullException">The disk is full. The archive is unchanged.</exception>
@@ -70,6 +70,12 @@ public sealed class RunArchive(ArchiveDatabase database)
         database.Change(connection =>
         {
             saved = run with { Id = UpsertRun(connection, run, packed) };
+            if (lines is [var start, ..])
+            {
+                connection.Execute(
+                    "DELETE FROM run_lines WHERE run = @Id AND first >= @First", new { saved.Id, start.First });
+            }
+
             foreach (var chunk in lines)
             {
                 connection.Execute(

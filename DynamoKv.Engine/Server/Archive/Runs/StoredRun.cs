@@ -9,7 +9,7 @@ public sealed record StoredRun
     /// <summary>The archive ID, or 0 if the run has not been saved yet.</summary>
     public long Id { get; init; }
 
-    /// <summary>The name that identifies the run in links, or null if an earlier version saved the run.</summary>
+    /// <summary>The name that identifies the run in links, or null if it was not stored.</summary>
     public string? Name { get; init; }
 
     public required string Title { get; init; }
@@ -57,10 +57,10 @@ public sealed record StoredRun
     /// <summary>The run's metrics so far, or null if they have not been computed.</summary>
     public RunFigures? Figures { get; init; }
 
-    /// <summary>The scenario's N, R and W, or null if an earlier version saved the run.</summary>
+    /// <summary>The scenario's N, R and W, or null if it was not stored.</summary>
     public Quorum? Quorum { get; init; }
 
-    /// <summary>The number of assertions in the scenario, or null if an earlier version saved the run.</summary>
+    /// <summary>The number of assertions in the scenario, or null if it was not stored.</summary>
     public int? Assertions { get; init; }
 
     /// <summary>The run's size in the archive.</summary>

@@ -122,7 +122,13 @@ public sealed class StoredRunTests
         Assert.Contains(TextTemplate.Format(RunsText.RecordingTruncated, RunLines.MaxLines), RunListItem.From(stored).StatusText, StringComparison.Ordinal);
         Assert.Equal(RunLines.MaxLines, harness.Runs.StoredRuns!.ReadLog(stored.Id).Count());
 
-        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'of another engine'"));
+        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'reworded'"));
+        var reworded = harness.Runs.Open(stored.Id);
+        Assert.NotNull(reworded.Controls);
+        Assert.Equal(stored.Events, reworded.LastEvent);
+        harness.Runs.Close(reworded.Name);
+
+        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'other', events = events + 1"));
         var readOnlyRun = harness.Runs.Open(stored.Id);
         Assert.Contains("first 200,000 of", readOnlyRun.Restrictions.RunsDisabledReason, StringComparison.Ordinal);
         Assert.Equal(RunLines.MaxLines, readOnlyRun.LastEvent);
@@ -172,7 +178,7 @@ public sealed class StoredRunTests
     }
 
     [Fact]
-    public void Run_whose_replay_hash_differs_opens_as_a_read_only_recording()
+    public void Run_whose_replay_differs_opens_as_a_read_only_recording()
     {
         using var database = ArchiveDatabase.InMemory();
         using var harness = new SessionTestHarness(archive: new RunArchive(database));
@@ -180,7 +186,7 @@ public sealed class StoredRunTests
         var lines = ReadLogLines(session);
         harness.Runs.Close(session.Name);
         var id = harness.Runs.StoredRuns!.All.Single().Id;
-        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'of another engine', engine = '0.0.9'"));
+        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'other', events = events + 1, engine = '0.0.9'"));
 
         var readOnlyRun = harness.Runs.Open(id);
 
