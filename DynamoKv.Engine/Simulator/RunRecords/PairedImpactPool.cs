@@ -26,7 +26,7 @@ internal sealed class PairedImpactPool
             {
                 { Interrupted: true } => _leftOut with { Interrupted = _leftOut.Interrupted + 1 },
                 { Overloaded: true } => _leftOut with { Overloaded = _leftOut.Overloaded + 1 },
-                _ => _leftOut with { Older = _leftOut.Older + 1 },
+                _ => _leftOut with { Unmeasured = _leftOut.Unmeasured + 1 },
             };
             return;
         }
@@ -60,7 +60,7 @@ internal sealed class PairedImpactPool
     private static SweepRun CreateRun(RunImpact impact, RunTimeline timeline) =>
         new(AsExpected: null, [], [], [], [], [])
         {
-            Impact = impact,
+            Impact = SweepRunUpgrade.Apply(impact, timeline),
             Timeline = timeline with { Intervals = [], ByNode = null },
         };
 

@@ -19,6 +19,6 @@ internal sealed record RunMetricsRecord(
     /// <inheritdoc cref="SweepRun.Timeline"/>
     public RunTimeline? Timeline { get; init; }
 
-    /// <summary>The harm in the run. Null for an interrupted real run, and in older records.</summary>
+    /// <summary>The harm in the run. Null for an interrupted real run, or if not measured.</summary>
     public RunImpact? Impact { get; init; }
 }

@@ -24,17 +24,17 @@ internal sealed record RunRecord(
     /// <summary>A sentence that lists the script steps that never ran, or null if all ran.</summary>
     public string? IdleSteps { get; init; }
 
-    /// <summary>Client latencies from <see cref="RunFigures.WaitsOf"/>, or null in older records.</summary>
+    /// <summary>Client latencies from <see cref="RunFigures.WaitsOf"/>, or null if not measured.</summary>
     public SortedDictionary<string, long[]>? Waits { get; init; }
 
-    /// <summary>The value of every metric, or null in older records.</summary>
+    /// <summary>The value of every metric, or null if not measured.</summary>
     public RunMetricsRecord? Metrics { get; init; }
 
     /// <summary>How well a run on real processes kept its schedule, or null for a simulated run.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RealRunRecord? Real { get; init; }
 
-    /// <summary>The simulation of a real run. Null for a simulated run, and in older records.</summary>
+    /// <summary>The simulation of a real run. Null for a simulated run, or if not measured.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SimulatedImpact? Simulation { get; init; }
 
@@ -70,8 +70,8 @@ internal sealed record RunRecord(
         Metrics = Metrics?.Timeline is null ? Metrics : Metrics with { Timeline = RunTimeline.Pooled, Impact = null },
     };
 
-    /// <summary>Returns the run in the form that sweeps aggregate. An older record has only client metrics.</summary>
-    public SweepRun ToSweepRun() => new(
+    /// <summary>Returns the run in the form that sweeps aggregate.</summary>
+    public SweepRun ToSweepRun() => SweepRunUpgrade.Apply(new SweepRun(
         AsExpected, Metrics?.Values ?? RunCells.GetAveragedMetrics(Figures),
         Metrics?.Shares ?? RunCells.GetProportions(Figures), Metrics?.Series ?? [], Metrics?.Faults ?? [],
         [.. Verdicts.Select(verdict => verdict.ToSweepVerdict())])
@@ -82,7 +82,7 @@ internal sealed record RunRecord(
         Timeline = Metrics?.Timeline,
         Impact = Real is null ? Metrics?.Impact : null, // See PairedImpactPool.
         Warnings = [.. Metrics?.Warnings ?? []],
-    };
+    });
 
     /// <summary>Renders a plot of this run over time. The time of a real run is not labeled as simulated.</summary>
     public string RenderPlot(Plot plot) => (Real is null ? plot : plot with { XLabel = "Scenario time (s)" }).ToSvg();
@@ -118,7 +118,7 @@ internal sealed record RunRecord(
 /// <summary>The serialized verdict of one assertion.</summary>
 internal sealed record VerdictRecord(string Id, string Kind, string Expected, string Outcome, bool? AsExpected, string Sentence, IReadOnlyList<long> Lines)
 {
-    /// <summary>The name of the assertion's CSV column, which ends with the unit. Null in older records.</summary>
+    /// <summary>The name of the assertion's CSV column, which ends with the unit. Null if not stored.</summary>
     public string? Metric { get; init; }
 
     /// <summary>The measured value, or null if there is none.</summary>

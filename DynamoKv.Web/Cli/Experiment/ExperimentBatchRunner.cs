@@ -120,9 +120,9 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
             ? RecordedSweep.Open(sweep, _sources[sweep], target, arguments.FilesToKeep, context.Error)
             : null;
         var lines = folder?.LoadCompletedParts(experiment) ?? [];
-        if (experiment is SweepExperiment && lines.Values.Any(line => SweepRun.FromLine(line).IsFromOlderVersion))
+        if (experiment is SweepExperiment && lines.Values.Select(SweepRun.FromLine).Any(SweepRunUpgrade.NeedsNotice))
         {
-            await context.Error.WriteLineAsync(ScenarioBatchRunner.OlderRunsNotice);
+            await context.Error.WriteLineAsync(SweepRunUpgrade.Notice);
         }
 
         var (resumed, watch, reportedAt) = (lines.Count, Stopwatch.StartNew(), TimeSpan.Zero);

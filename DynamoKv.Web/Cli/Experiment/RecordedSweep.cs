@@ -56,7 +56,7 @@ internal sealed class RecordedSweep
     public string Run(ExperimentPart part, CancellationToken cancellationToken) =>
         CreateJob(part).Execute(_results, onAdvanced: null, cancellationToken).ToSweepRun().ToLine();
 
-    /// <summary>Writes the folder's tables, unless they would omit parts that an older version ran.</summary>
+    /// <summary>Writes the folder's tables, unless they would omit parts that have no run record.</summary>
     public void WriteTables()
     {
         var records = ResultsFolder.ReadRecords(_folder);

@@ -102,9 +102,9 @@ internal sealed class MergeCommand : OfflineCommand
         var sweeps = RunSweeps.FromFolder(target, pooled);
         var printer = new ResultsPrinter(context, printsDetails: true);
         await printer.PrintResultsAsync(sweeps);
-        if (records.Values.Any(record => record.Metrics?.Timeline is null))
+        if (records.Values.Any(record => SweepRunUpgrade.NeedsNotice(record.ToSweepRun())))
         {
-            await printer.PrintNoticeAsync(ScenarioBatchRunner.OlderRunsNotice);
+            await printer.PrintNoticeAsync(SweepRunUpgrade.Notice);
         }
 
         var missing = MissingRunDetector.DescribeMissingShards(folders, [.. scenarios.Values.Select(source => source.File)], records.Values);
@@ -152,7 +152,7 @@ internal sealed class MergeCommand : OfflineCommand
             return;
         }
 
-        // An older record lacks metrics, and one from --metrics-only lacks its hash, so only the rest can be compared.
+        // A record can lack metrics, and one from --metrics-only lacks its hash, so only the rest can be compared.
         var known = records[record.Key];
         var isSame = GetDetail(known) == GetDetail(record)
             ? known.ToJsonLine() == record.ToJsonLine()

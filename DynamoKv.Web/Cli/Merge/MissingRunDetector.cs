@@ -8,8 +8,8 @@ namespace DynamoKv.Web.Cli.Merge;
 internal static class MissingRunDetector
 {
     /// <summary>
-    /// Returns a message for each missing or incomplete shard that explains how to fix it. Folders written by older
-    /// versions do not record their requested runs, so they produce no messages.
+    /// Returns a message for each missing or incomplete shard that explains how to fix it. Folders that do not
+    /// record their requested runs produce no messages.
     /// </summary>
     public static ImmutableArray<string> DescribeMissingShards(
         IEnumerable<string> folders, IReadOnlyCollection<ScenarioFile> scenarios, IEnumerable<RunRecord> records)

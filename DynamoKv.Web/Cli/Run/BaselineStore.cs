@@ -98,7 +98,7 @@ internal sealed class BaselineStore
     }
 
     /// <summary>Pools the baseline of exactly the seeds that a cell has finished.</summary>
-    /// <param name="sweepFaults">The faults of all cells, by which version 0.5.0 identified its baselines.</param>
+    /// <param name="sweepFaults">The faults of all cells, by which some stored baselines are identified.</param>
     public CellBaseline Pool(ScenarioFile cell, IEnumerable<ulong> seeds, FaultPeriod sweepFaults)
     {
         var plan = BaselinePlan.Create(cell);

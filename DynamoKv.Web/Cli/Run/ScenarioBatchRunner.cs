@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
@@ -9,11 +10,6 @@ namespace DynamoKv.Web.Cli.Run;
 /// <summary>Runs every seed and sweep cell of a set of scenarios, and prints and saves the results.</summary>
 internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext context)
 {
-    /// <summary>Explains why some metrics are empty in a folder that an older version wrote.</summary>
-    public const string OlderRunsNotice =
-        "Some runs were stored by an older version, so some of their metrics are missing. "
-        + "To measure them, run the scenario again with a different --out folder.";
-
     private readonly RealRunPreparation _preparation = new(arguments, context.Error);
     private readonly ResultsPrinter _printer = new(context, arguments.PrintsDetails);
 
@@ -111,9 +107,9 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             await _printer.PrintLineAsync($"\n{ProfileOption.Advice}");
         }
 
-        if (records.Any(record => record.Metrics?.Timeline is null))
+        if (records.Any(record => SweepRunUpgrade.NeedsNotice(record.ToSweepRun())))
         {
-            await _printer.PrintNoticeAsync(OlderRunsNotice);
+            await _printer.PrintNoticeAsync(SweepRunUpgrade.Notice);
         }
 
         if (records.Any(record => record.AsExpected == false))

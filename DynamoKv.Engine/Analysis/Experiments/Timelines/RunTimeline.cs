@@ -36,7 +36,7 @@ internal sealed record RunTimeline(
     /// <summary>Replaces a timeline that has been pooled, to free its memory.</summary>
     public static RunTimeline Pooled { get; } = new([], [], []);
 
-    /// <summary>The values of each node. Null if they were not recorded, as in the runs of older versions.</summary>
+    /// <summary>The values of each node. Null if they were not recorded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NodeTimeline? ByNode { get; init; }
 
@@ -82,10 +82,10 @@ internal sealed record RunSlice(long From, long Until, PackedLatencies Gets, Pac
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Unknown { get; init; }
 
-    /// <summary>The gets among <see cref="Operations"/>. Empty if an older version stored the run.</summary>
+    /// <summary>The gets among <see cref="Operations"/>. Empty if not measured.</summary>
     public RequestCounts ReadRequests { get; init; }
 
-    /// <summary>The puts, set additions and deletes. Empty if an older version stored the run.</summary>
+    /// <summary>The puts, set additions and deletes. Empty if not measured.</summary>
     public RequestCounts WriteRequests { get; init; }
 
     /// <summary>How long the reads that did not succeed waited. Only the impact table's periods have any.</summary>

@@ -9,7 +9,7 @@ internal sealed class SlicePool
     private readonly PooledLatencies _gets = new();
     private readonly PooledLatencies _puts = new();
     private RunPeriod? _period;
-    private bool _lacksRequestCounts; // True if an older version stored any of the runs.
+    private bool _lacksRequestCounts; // True if any of the runs did not measure them.
     private long _operations;
     private Int128 _fromSum, _untilSum;
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Simulation.Clients;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
@@ -22,7 +23,7 @@ internal sealed class Conclusion
         {
             HarmHeadline = cells.Any(cell => cell.Runs == 0)
                 ? "Some rows have no runs yet."
-                : "The impact was not measured, because an older version stored these runs. Run the scenario again.";
+                : $"The impact was not measured. {SweepRunUpgrade.Notice}";
             return;
         }
 

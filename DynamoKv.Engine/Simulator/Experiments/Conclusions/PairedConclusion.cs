@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Experiments.Sweeps;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
@@ -53,12 +54,17 @@ internal static class PairedConclusion
         [
             (table.Rows.Sum(row => row.LeftOut.Overloaded), "overloaded run"),
             (table.Rows.Sum(row => row.LeftOut.Interrupted), "interrupted run"),
-            (table.Rows.Sum(row => row.LeftOut.Older), "older version's run"),
+            (table.Rows.Sum(row => row.LeftOut.Unmeasured), "unmeasured run"),
         ];
         var counts = reasons.Where(one => one.Count > 0).Select(one => CountedNoun.Format(one.Count, one.Noun));
         if (string.Join(" and ", counts) is { Length: > 0 } text)
         {
             yield return $"The table leaves out {text}.";
+        }
+
+        if (table.Rows.Any(row => row.LeftOut.Unmeasured > 0))
+        {
+            yield return SweepRunUpgrade.Notice;
         }
     }
 

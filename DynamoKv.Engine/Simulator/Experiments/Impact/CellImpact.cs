@@ -13,13 +13,13 @@ internal sealed record CellImpact
     /// <summary>The lost writes per run, over the runs whose verdict is known.</summary>
     public RatioSums LostWrites { get; init; }
 
-    /// <summary>The losses of all runs by kind, or null if an older version stored any of the runs.</summary>
+    /// <summary>The losses of all runs by kind, or null if any run counted only lost puts.</summary>
     public LossKinds? LossKinds { get; init; } = default(LossKinds);
 
     /// <summary>The successful reads that returned more than one version, out of all successful reads.</summary>
     public RatioSums Siblings { get; init; }
 
-    /// <summary>The most versions that one read returned, or null if an older version stored any of the runs.</summary>
+    /// <summary>The most versions that one read returned, or null if any run did not measure it.</summary>
     public int? MostSiblings { get; init; } = 0;
 
     /// <summary>The microseconds until the replicas were in sync, over the runs that got there.</summary>
@@ -57,7 +57,7 @@ internal sealed record CellImpact
 
     public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
 
-    /// <summary>The number of periods with a fault. Its pieces count once, also if older runs have it whole.</summary>
+    /// <summary>The number of periods with a fault. Its pieces count once, also if some runs have it whole.</summary>
     public int FaultPeriodCount => Periods.Select(period => period.Id).Where(id => id.HasFault)
         .DistinctBy(id => id with { Piece = 0, Origin = null }).Count();
 
@@ -66,7 +66,7 @@ internal sealed record CellImpact
         Periods.FirstOrDefault(period => period.Id == id) is { } found ? PeriodPieces.ExtendTo(found, Periods, lastPiece) : null;
 
     /// <summary>Returns the period or the joined pieces that cover the same time as a period of other runs.</summary>
-    /// <remarks>Runs of older versions have other IDs, and keep some periods whole that now have pieces.</remarks>
+    /// <remarks>Stored runs can have other IDs, and can have a period whole that other runs have in pieces.</remarks>
     public PeriodImpact? FindSameTime(PeriodImpact other)
     {
         var candidates = Periods.Where(period => (period.Id.Kind, period.Id.Fault) == (other.Id.Kind, other.Id.Fault))
@@ -86,7 +86,7 @@ internal sealed record PeriodImpact(
     PeriodId Id, SliceEstimates Estimates, IReadOnlyDictionary<Harm, Proportion> Counts,
     IReadOnlyDictionary<(Harm Harm, FailureCause Cause), long> Causes)
 {
-    /// <summary>The mean length per run in seconds, or null if an older version stored any of the runs.</summary>
+    /// <summary>The mean length per run in seconds, or null if any run did not measure it.</summary>
     public double? Seconds { get; init; }
 
     /// <summary>The last piece that is included, which is a later one if the first had too few requests.</summary>

@@ -32,7 +32,7 @@ internal sealed class ImpactPool
         seed[Harm.LostWrites, PeriodId.WholeRun] = run.LostWrites;
         seed[Harm.Siblings, PeriodId.WholeRun] = siblings.Trials > 0 ? siblings.Share : null;
         seed[Harm.Recovery, PeriodId.WholeRun] = (run.InSyncAfter ?? run.RecoveryLimit) / 1e6;
-        foreach (var (period, slice) in run.ListPeriods(timeline))
+        foreach (var (period, slice) in run.PlannedPeriods!)
         {
             var pool = _periods.GetValueOrDefault(period) ?? (_periods[period] = new PeriodPool());
             pool.Add(slice);
@@ -42,7 +42,7 @@ internal sealed class ImpactPool
             }
         }
 
-        _targetPeriods.Add(run.ListPeriods(timeline));
+        _targetPeriods.Add(run.PlannedPeriods);
         if (_seeds.Count > MaxComparedSeeds)
         {
             _seeds.RemoveAt(MaxComparedSeeds);

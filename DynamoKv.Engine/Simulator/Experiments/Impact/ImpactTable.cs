@@ -5,8 +5,8 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Engine.Experiments.Impact;
 
 /// <summary>The numbers of real runs that a row does not count.</summary>
-/// <param name="Older">The runs that an older version stored without their impact.</param>
-internal readonly record struct LeftOutRuns(int Overloaded, int Interrupted, int Older);
+/// <param name="Unmeasured">The runs that were stored without their impact.</param>
+internal readonly record struct LeftOutRuns(int Overloaded, int Interrupted, int Unmeasured);
 
 /// <summary>The harm in one cell of a sweep.</summary>
 /// <param name="impact">The pooled runs, or null if they were not measured.</param>

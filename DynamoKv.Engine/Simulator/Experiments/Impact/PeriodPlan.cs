@@ -11,7 +11,7 @@ internal sealed record PeriodId(RunPeriod Kind, string? Fault = null, int Stage 
 {
     public static PeriodId WholeRun { get; } = new(RunPeriod.All);
 
-    /// <summary>Tells periods apart in the runs of version 0.5.0, which have no stages.</summary>
+    /// <summary>Tells periods apart in stored runs that have no stages.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long FaultStart { get; init; }
 

@@ -7,24 +7,22 @@ namespace DynamoKv.Engine.Experiments.Impact;
 /// <summary>What one run contributes to the impact table.</summary>
 internal sealed record RunImpact(ulong Seed)
 {
-    /// <summary>The times before, during and after all faults of a sweep. Only older versions stored them.</summary>
+    /// <summary>Stored periods that <see cref="Sweeps.SweepRunUpgrade"/> converts. Null in a run in use.</summary>
     public IReadOnlyList<RunSlice>? Periods { get; init; }
 
-    /// <summary>The periods of the <see cref="PeriodPlan"/>. Can be null if an older version stored the run.</summary>
+    /// <summary>The periods of the <see cref="PeriodPlan"/>. Null only before a stored run is upgraded.</summary>
     public IReadOnlyList<PeriodSlice>? PlannedPeriods { get; init; }
 
-    /// <summary>True if <see cref="LostWrites"/> is only a lower bound. Null for an older version's run.</summary>
+    /// <summary>True if <see cref="LostWrites"/> is only a lower bound. Null if not measured.</summary>
     public bool? MayHideLosses { get; init; }
 
     /// <summary>The number of acknowledged writes of any kind that were lost, or null if it is unknown.</summary>
     public int? LostWrites { get; init; }
 
-    /// <summary>
-    /// The parts of <see cref="LostWrites"/>. Null if an older version, which counted only puts, stored the run.
-    /// </summary>
+    /// <summary>The parts of <see cref="LostWrites"/>. Null if only lost puts were counted.</summary>
     public LossKinds? LossKinds { get; init; }
 
-    /// <summary>The most versions that one read returned. Null if an older version stored the run.</summary>
+    /// <summary>The most versions that one read returned. Null if not measured.</summary>
     public int? MostSiblings { get; init; }
 
     /// <summary>The scheduled time of the last lost write, in microseconds, which identifies it in a replay.</summary>
@@ -60,10 +58,6 @@ internal sealed record RunImpact(ulong Seed)
     /// <summary>True if a real run's traces do not show how the stored data changed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRecoveryUnknown { get; init; }
-
-    /// <summary>Returns the periods that the impact table chooses from.</summary>
-    public IEnumerable<PeriodSlice> ListPeriods(RunTimeline timeline) => PlannedPeriods
-        ?? (Periods ?? timeline.Periods).Select(slice => new PeriodSlice(new PeriodId(slice.Period!.Value), slice));
 }
 
 /// <summary>An action that did not happen, as the start and the end of a sentence.</summary>

@@ -7,16 +7,13 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// <summary>The pooled runs of a cell's <see cref="BaselinePlan"/>, or the reason why there are none.</summary>
 internal sealed record CellBaseline(CellImpact? Impact, string? Omission)
 {
-    public const string OlderRunsOmission =
-        "An older version stored these runs, and measured them differently. Run the scenario again.";
-
     /// <param name="runs">One run for each seed that the cell has finished.</param>
     public static CellBaseline Pool(IEnumerable<(RunImpact Impact, RunTimeline Timeline)> runs)
     {
         var pool = new ImpactPool();
         foreach (var (impact, timeline) in runs)
         {
-            pool.Add(impact, timeline);
+            pool.Add(SweepRunUpgrade.Apply(impact, timeline), timeline);
         }
 
         return new CellBaseline(pool.Estimate(), Omission: null);
@@ -32,8 +29,8 @@ internal sealed record CellBaseline(CellImpact? Impact, string? Omission)
             return report;
         }
 
-        var isFromOlderVersion = measured.LossKinds is null;
-        var (impact, omission) = isFromOlderVersion && Impact is not null ? Omit(OlderRunsOmission) : this;
+        // Runs that counted only lost puts are not comparable with a baseline that counts every kind of loss.
+        var (impact, omission) = measured.LossKinds is null && Impact is not null ? Omit(SweepRunUpgrade.Notice) : this;
         return report with
         {
             Impact = new ImpactRow(row.Cell, measured) { Baseline = impact, BaselineOmission = omission },

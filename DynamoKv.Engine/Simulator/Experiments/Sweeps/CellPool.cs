@@ -32,7 +32,7 @@ internal sealed class CellPool
         return pool;
     }
 
-    /// <summary>The pooled timeline. Empty if an older version stored any of the runs.</summary>
+    /// <summary>The pooled timeline. Empty if any of the runs has none.</summary>
     public CellTimeline Timeline => _timeline ??= _lacksTimeline || _faults is null ? CellTimeline.Empty : new(
         [.. _intervals.Select(pool => pool.Estimate())], [.. _periods.OfType<SlicePool>().Select(pool => pool.Estimate())],
         [.. _faults])

@@ -17,12 +17,6 @@ internal static class SweepMetrics
         .Where(metric => metric.Quantile is not null)
         .ToDictionary(metric => metric.Name, metric => (metric.IsForWrites ? "put" : "get", metric.Quantile!.Value));
 
-    private static readonly MetricDefinition[] AddedWithTimelines =
-        [MetricCatalog.GetMean, MetricCatalog.PutMean, MetricCatalog.SingleVersionReads, MetricCatalog.Imbalance];
-
-    private static readonly MetricDefinition[] AddedWithQuantiles =
-        [MetricCatalog.ConvergenceTime, MetricCatalog.MeanVersionStaleness, MetricCatalog.MaxVersionStaleness];
-
     public static ImmutableArray<CellFigure> Aggregate(IReadOnlyList<(ulong Seed, SweepRun Run)> runs, CellPool pool)
     {
         var shares = runs.SelectMany(one => one.Run.Shares.Keys).ToHashSet();
@@ -42,24 +36,16 @@ internal static class SweepMetrics
     // A value from only some of a cell's runs would be mistaken for the value of the whole cell.
     private static CellFigure HideIfIncomplete(CellFigure metric, IReadOnlyList<(ulong Seed, SweepRun Run)> runs)
     {
-        var older = runs.Where(one => WasNotMeasured(one.Run, metric)).Select(one => one.Seed).ToHashSet();
-        return older.Count == 0 ? metric : metric with
+        var missing = runs.Where(one => SweepRunUpgrade.IsUnmeasured(one.Run, metric))
+            .Select(one => one.Seed).ToHashSet();
+        return missing.Count == 0 ? metric : metric with
         {
             Value = null,
             Interval = null,
-            Text = $"missing in {FormatNumber(older.Count)} of {FormatNumber(runs.Count)} runs",
-            PerSeed = [.. metric.PerSeed.Where(one => !older.Contains(one.Seed))],
+            Text = $"missing in {FormatNumber(missing.Count)} of {FormatNumber(runs.Count)} runs",
+            PerSeed = [.. metric.PerSeed.Where(one => !missing.Contains(one.Seed))],
         };
     }
-
-    // Older versions sampled the convergence time once per second, so their values are not usable. Their 'run' command
-    // stored no series and measured only what clients observe.
-    private static bool WasNotMeasured(SweepRun run, CellFigure metric) =>
-        (run.IsFromOlderVersion && AddedWithTimelines.Any(added => added.Name == metric.Name))
-        || (run.Quantiles is null && (AddedWithQuantiles.Any(added => added.Name == metric.Name)
-            || AssertionMetrics.IsAssertion(metric.Name)
-            || (run.Series.Count == 0 && !run.Figures.ContainsKey(metric.Name)
-                && !RunCells.Figures.Contains(metric.Word))));
 
     private static (string Kind, double Share)? FindPercentile(
         string name, IReadOnlyList<(ulong Seed, SweepRun Run)> runs) =>
@@ -91,7 +77,7 @@ internal static class SweepMetrics
             [.. runs.Where(one => one.Run.Figures.ContainsKey(name)).Select(one => (one.Seed, one.Run.Figures[name]))];
         if (runs.Any(one => one.Run.Waits is null))
         {
-            return new CellFigure(name, null, "unknown", perSeed); // Older versions did not store latency histograms.
+            return new CellFigure(name, null, "unknown", perSeed);
         }
 
         var all = pool.GetLatencies(kind);

@@ -20,7 +20,7 @@ public sealed record SweepRun(
     ImmutableArray<SweepFault> Faults,
     ImmutableArray<SweepVerdict> Verdicts)
 {
-    /// <summary>Latency histograms by operation kind, or null if an older version stored the run.</summary>
+    /// <summary>Latency histograms by operation kind, or null if not measured.</summary>
     public SortedDictionary<string, long[]>? Waits { get; init; }
 
     /// <summary>The names of the metrics that are missing because the run ended before the cluster recovered.</summary>
@@ -28,16 +28,16 @@ public sealed record SweepRun(
 
     /// <summary>
     /// The quantile of each latency assertion, whose histogram is in <see cref="Waits"/> under the same name. Null if
-    /// an older version stored the run.
+    /// not measured.
     /// </summary>
     [JsonInclude]
     internal SortedDictionary<string, double>? Quantiles { get; init; }
 
-    /// <summary>The metrics over time, or null if an older version stored the run.</summary>
+    /// <summary>The metrics over time, or null if not measured.</summary>
     [JsonInclude]
     internal RunTimeline? Timeline { get; init; }
 
-    /// <summary>The harm in the run, or null if an older version stored it. Real runs are pooled separately.</summary>
+    /// <summary>The harm in the run, or null if not measured. Real runs are pooled separately.</summary>
     [JsonInclude]
     internal RunImpact? Impact { get; init; }
 
@@ -45,13 +45,11 @@ public sealed record SweepRun(
     [JsonInclude]
     internal ImmutableArray<string> Warnings { get; init; } = [];
 
-    /// <summary>True if the run was stored by a version that did not measure all of today's metrics.</summary>
-    internal bool IsFromOlderVersion => Timeline is null;
-
     public string ToLine() => JsonSerializer.Serialize(this);
 
-    public static SweepRun FromLine(string line) =>
-        JsonSerializer.Deserialize<SweepRun>(line) ?? throw new JsonException("The stored result of the run is empty.");
+    public static SweepRun FromLine(string line) => SweepRunUpgrade.Apply(
+        JsonSerializer.Deserialize<SweepRun>(line)
+        ?? throw new JsonException("The stored result of the run is empty."));
 }
 
 /// <summary>A fault and the period during which it was active, in simulated seconds.</summary>
@@ -62,7 +60,7 @@ public sealed record SweepFault(string What, double From, double Until);
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SweepVerdict(string Id, string Kind, string Outcome, bool? AsExpected, string Sentence)
 {
-    /// <summary>The name of the assertion's metric, or null if an older version stored the run.</summary>
+    /// <summary>The name of the assertion's metric, or null if not stored.</summary>
     [JsonInclude]
     internal string? Metric { get; init; }
 

@@ -16,7 +16,7 @@ public sealed record AssertionVerdict(string Id, string Kind, Expected Expected,
     /// </summary>
     public ImmutableArray<HistoryRow> Witness { get; init; } = [];
 
-    /// <summary>The measured value, or null if an older version archived the verdict.</summary>
+    /// <summary>The measured value, or null if the verdict was archived without it.</summary>
     [JsonInclude]
     internal Measurement? Measured { get; init; }
 

@@ -85,7 +85,8 @@ public sealed class MainRunTests
             lines = ReadLogLines(harness.Main);
         }
 
-        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'other', events = events + 1, engine = '0.0.9'"));
+        database.Change(connection => connection.Execute(
+            "UPDATE runs SET log_hash = 'other', events = events + 1, engine = '0.0.9'"));
         using var next = new SessionTestHarness(LongResumeTimeoutOptions, new RunArchive(database));
 
         var old = Assert.Single(next.Runs.StoredRuns!.All);

@@ -55,7 +55,8 @@ public sealed class ReplayCheckTests : IDisposable
         Assert.InRange(run.Controls.Fork(40).LastEvent, 40, _saved.Events);
         Assert.Equal(_lines, ReadLines());
         var stored = _archive.Find(_saved.Id)!;
-        Assert.Equal((_saved.LogHash, _saved.Recorded, _saved.KeptAt), (stored.LogHash, stored.Recorded, stored.KeptAt));
+        Assert.Equal(
+            (_saved.LogHash, _saved.Recorded, _saved.KeptAt), (stored.LogHash, stored.Recorded, stored.KeptAt));
     }
 
     [Fact]
@@ -97,7 +98,8 @@ public sealed class ReplayCheckTests : IDisposable
     [Fact]
     public void Refusal_inside_an_event_can_be_reworded_but_not_moved_to_another_operation()
     {
-        var finished = _harness.Runs.StoredRuns!.ReadLog(_saved.Id).First(entry => entry.What is TraceEvent.ClientAnswered);
+        var finished = _harness.Runs.StoredRuns!.ReadLog(_saved.Id)
+            .First(entry => entry.What is TraceEvent.ClientAnswered);
         var original = ((TraceEvent.ClientAnswered)finished.What).Response;
         var stored = LogEntryJson.Serialize(Refuse(original.Operation, "old words"));
 

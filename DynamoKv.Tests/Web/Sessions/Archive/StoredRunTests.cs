@@ -186,7 +186,8 @@ public sealed class StoredRunTests
         var lines = ReadLogLines(session);
         harness.Runs.Close(session.Name);
         var id = harness.Runs.StoredRuns!.All.Single().Id;
-        database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'other', events = events + 1, engine = '0.0.9'"));
+        database.Change(connection => connection.Execute(
+            "UPDATE runs SET log_hash = 'other', events = events + 1, engine = '0.0.9'"));
 
         var readOnlyRun = harness.Runs.Open(id);
 

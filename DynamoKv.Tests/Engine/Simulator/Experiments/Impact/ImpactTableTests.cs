@@ -133,8 +133,11 @@ public sealed class ImpactTableTests
         var (seed, run) = cell.Runs[0];
         var stored = run.Impact! with { PlannedPeriods = null, LossKinds = null, MostSiblings = null };
 
-        var row = new CellResults(cell.Cell, [(seed, run with { Impact = stored })]).Report.Impact!;
+        var read = SweepRun.FromLine((run with { Impact = stored }).ToLine());
+        var row = new CellResults(cell.Cell, [(seed, read)]).Report.Impact!;
 
+        Assert.Null(row.Impact!.MostSiblings);
+        Assert.Null(row.Impact.LossKinds);
         Assert.Equal("unknown", row[Harm.LostWrites].Amount);
         Assert.Equal(
             cell.Report.Timeline.Periods.Max(period => period[MetricCatalog.FailedWrites]!.Value),

@@ -83,7 +83,7 @@ public sealed class BaselinePlanTests
 
         var row = CellBaseline.Pool([(baseline.Impact!, baseline.Timeline!)]).AddTo(older.Report).Impact!;
 
-        Assert.Equal((null, CellBaseline.OlderRunsOmission), (row.Baseline, row.BaselineOmission));
+        Assert.Equal((null, SweepRunUpgrade.Notice), (row.Baseline, row.BaselineOmission));
     }
 
     private static ScenarioFile Read(string faults, string script = "") => ScenarioReader.Require($$"""
@@ -101,7 +101,7 @@ public sealed class BaselinePlanTests
 
     private static List<(PeriodId Id, long From, long Until, long Length)> ListPeriods(SweepRun run) =>
     [
-        .. run.Impact!.ListPeriods(run.Timeline!)
+        .. run.Impact!.PlannedPeriods!
             .Select(period => (period.Id, period.Slice.From, period.Slice.Until, period.Slice.GetLength())),
     ];
 }

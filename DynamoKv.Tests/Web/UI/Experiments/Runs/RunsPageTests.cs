@@ -149,7 +149,9 @@ public sealed class RunsPageTests : ComponentTestBase
     public void A_run_that_replays_differently_is_shown_as_a_recording()
     {
         var id = CreateStoredRun(seed: 7);
-        _archive.Change(connection => Dapper.SqlMapper.Execute(connection, "UPDATE runs SET engine = '0.0.1', log_hash = 'other', events = events + 1 WHERE id = @id", new { id }));
+        _archive.Change(connection => Dapper.SqlMapper.Execute(
+            connection, "UPDATE runs SET engine = '0.0.1', log_hash = 'other', events = events + 1 WHERE id = @id",
+            new { id }));
         var page = BunitContext.Render<RunsPage>();
         Assert.Contains(TextTemplate.Format(RunsText.OtherEngine, "0.0.1"), FindRow(page, RunArchiveService.FormatRunName(id)).TextContent, StringComparison.Ordinal);
 

@@ -26,7 +26,7 @@ internal sealed record HarmExample(ulong Seed, long From, long Until)
 
     private static HarmExample? FindRequest(ulong seed, SweepRun run, ImpactValue value)
     {
-        var period = run.Impact!.ListPeriods(run.Timeline!).FirstOrDefault(one => one.Id == value.Period)?.Slice;
+        var period = run.Impact!.PlannedPeriods!.FirstOrDefault(one => one.Id == value.Period)?.Slice;
         if (period is null || !Shows(period, value))
         {
             return null;

@@ -27,7 +27,7 @@ internal static class PeriodColumns
             ? WorstPeriod.Find([.. periods.Where(period => GetColumn(period) == column)], metric)?.Estimates
             : row.Timeline.Find(column);
 
-    // The periods that older versions stored lack the lengths and samples that some metrics need.
+    // Stored periods can lack the lengths and samples that some metrics need.
     private static ImmutableArray<PeriodImpact>? GetPeriods(SweepCellReport row) =>
         row.Impact?.Impact?.Periods is { } periods && periods.All(one => one.Seconds is not null) ? periods : null;
 
