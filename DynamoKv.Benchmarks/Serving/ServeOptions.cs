@@ -21,8 +21,6 @@ public sealed record ServeOptions
         "expiry", "overload", "cpu", "forms",
     ];
 
-    private static readonly string[] FormerNamesOfLarge = ["growth", "peers"];
-
     public static string Usage { get; } = $"""
         Usage: serve [<part>...] [<option>...]
                serve soak [--minutes N]
@@ -216,7 +214,7 @@ public sealed record ServeOptions
         _ => [],
     };
 
-    private static string ParsePart(string name) => FormerNamesOfLarge.Contains(name) ? "large"
-        : PartNames.Contains(name) || name == SoakPart ? name
+    private static string ParsePart(string name) => PartNames.Contains(name) || name == SoakPart
+        ? name
         : throw new FormatException($"Unknown part '{name}'.");
 }

@@ -25,8 +25,6 @@ public sealed class PhiAccrual(TimeSpan expected, TimeSpan least)
     /// <summary>The time of the peer's last heartbeat, or null if none has arrived.</summary>
     public Instant? LastHeard { get; private set; }
 
-    public TimeSpan Mean => TimeSpan.FromTicks((long)MeanTicks);
-
     /// <summary>Records a heartbeat from the peer.</summary>
     public void Heard(Instant now)
     {

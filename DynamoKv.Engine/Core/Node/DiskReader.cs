@@ -44,9 +44,6 @@ public readonly struct DiskReader
     /// <summary>The sorted list of nodes for which hints are stored.</summary>
     public IReadOnlyList<HintTarget> HintTargets => _store.HintTargets;
 
-    /// <summary>Returns up to <paramref name="limit"/> hints for a target node, oldest first.</summary>
-    public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => _store.HintsFor(target, limit);
-
     /// <summary>Returns the keys of up to <paramref name="limit"/> hints for a target node, oldest first.</summary>
     public IReadOnlyList<Key> HintKeysFor(NodeId target, int limit) => _store.HintKeysFor(target, limit);
 

@@ -113,10 +113,6 @@ public sealed record NodeOptions
     /// The oldest completed operation is evicted first.
     /// </summary>
     public int MaxPendingOperations { get; init; } = 10_000;
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static NodeOptions Everything => AllFeatures;
 }
 
 /// <summary>Specifies how the coordinator of a request is chosen.</summary>

@@ -24,7 +24,7 @@ public sealed record NodeSnapshot(
     public bool IsMember => Placement?.HasMember(Self) == true;
 
     /// <summary>The time at which the node last started.</summary>
-    [JsonPropertyName(nameof(LifeBegan))]
+    [JsonPropertyName("LifeBegan")]
     public Instant StartedAt { get; init; }
 
     public required HandoffSnapshot Handoff { get; init; }
@@ -95,11 +95,4 @@ public sealed record NodeSnapshot(
 
     /// <summary>The state of a real node's secrets, or null in a simulation.</summary>
     internal SecretsStatus? Secrets { get; init; }
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
-    public Instant LifeBegan { get => StartedAt; init => StartedAt = value; }
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool IsBeingFilled => IsRebuilding;
 }

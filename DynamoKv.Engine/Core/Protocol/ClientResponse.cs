@@ -151,8 +151,4 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
     /// <summary>The node has too many operations in flight. The client can retry later.</summary>
     public sealed record Overloaded(OperationId Operation, NodeId Coordinator, Participation Replicas, int Limit)
         : ClientResponse(Operation, Coordinator, Replicas);
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public CausalContext? GivenContext() => GetContext();
 }

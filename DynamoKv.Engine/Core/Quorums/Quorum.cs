@@ -45,14 +45,4 @@ public sealed record Quorum(int N, int R, int W, int PrimariesRead = 0, int Prim
         value >= min && value <= max
             ? null
             : $"The value of '{name}' must be between {min} and {max}, but it is {value}.";
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public Quorum Among(int members) => LimitTo(members);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? Shortage(int members) => GetShortageWarning(members);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? Problem() => Validate();
 }

@@ -46,18 +46,6 @@ public interface IReplicaStore : IDisposable
     StoredRow Read(Key key, Func<Key, bool> mayHold) => Read(key);
 
     /// <summary>
-    /// Returns an empty span. This method exists only for compatibility, so call <see cref="Read(Key)"/> instead.
-    /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    ReadOnlySpan<byte> Peek(Key key) => [];
-
-    /// <summary>Does nothing. Nodes no longer call this method, which exists only for compatibility.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    void Prefetch(ReadOnlySpan<Key> keys)
-    {
-    }
-
-    /// <summary>
     /// Declares that the next write replaces a live row with the given value size, so that the store can update
     /// <see cref="Statistics"/> without reading the row.
     /// </summary>

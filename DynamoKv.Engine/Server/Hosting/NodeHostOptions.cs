@@ -48,10 +48,6 @@ public sealed record NodeHostOptions
     /// <summary>The interval at which the store runs maintenance, whether the node is idle or busy.</summary>
     public TimeSpan IdleAfter { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Has no effect and is kept for compatibility. A node always runs on its own thread.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool UsesThreadPool { get; init; }
-
     /// <summary>The founding members, used if the store has no membership. Empty for a joining node.</summary>
     public ImmutableArray<Founder> Founders { get; init; } = [];
 

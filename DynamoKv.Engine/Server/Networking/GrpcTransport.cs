@@ -1,5 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using System.IO.Pipelines;
 using System.Security.Cryptography;
 using DynamoKv.Engine.Networking.Faults;
 using DynamoKv.Engine.Networking.Handshakes;
@@ -145,14 +143,6 @@ public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, 
     /// <exception cref="SeedSilentException">Neither address responds.</exception>
     public Task<NodeId> CallBackAsync(NodeId caller, string address, CancellationToken cancellation) =>
         _rpcClient.IdentifyAsync(address, _peers.Addresses.Find(caller), cancellation);
-
-    /// <summary>
-    /// Exists for compatibility. Returns false without consuming input, so the web server passes every connection to
-    /// <see cref="Service"/>.
-    /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    [SuppressMessage("Performance", "CA1822", Justification = "Released as an instance method.")]
-    public Task<bool> TryServeAsync(IDuplexPipe connection, CancellationToken closing) => Task.FromResult(false);
 
     public TransportSnapshot Snapshot() => _context.Monitor.Snapshot(GetPeerMetrics, Faults);
 

@@ -49,7 +49,4 @@ public readonly record struct Traffic(long Messages, long Bytes, long Batches, l
 /// <param name="ReceiverFull">Incoming messages for which this node had no capacity.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct DroppedMessages(
-    long QueueFull, long Unreachable, long Underway, long TooLarge, long ByFault, long ReceiverFull)
-{
-    public long Total => QueueFull + Unreachable + Underway + TooLarge + ByFault + ReceiverFull;
-}
+    long QueueFull, long Unreachable, long Underway, long TooLarge, long ByFault, long ReceiverFull);

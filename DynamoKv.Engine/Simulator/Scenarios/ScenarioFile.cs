@@ -117,10 +117,6 @@ public sealed record ScenarioFile
         ManualActions = ManualActions,
         HealAllAt = Instant.After(Until),
     };
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ImmutableArray<HandAction> ByHand { get => ManualActions; init => ManualActions = value; }
 }
 
 /// <summary>The storage engine that simulated nodes use.</summary>

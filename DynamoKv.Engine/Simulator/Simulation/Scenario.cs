@@ -56,13 +56,6 @@ public sealed record Scenario
     /// order. An action that no longer applies, such as crashing a node that is down, is skipped.
     /// </summary>
     public ImmutableArray<TimedAction> Timeline { get; init; } = [];
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ImmutableArray<HandAction> ByHand { get => ManualActions; init => ManualActions = value; }
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public Instant? CalmAt { get => HealAllAt; init => HealAllAt = value; }
 }
 
 /// <summary>An action scheduled at a simulated time.</summary>

@@ -337,32 +337,4 @@ public sealed class SimulationRun : IDisposable
     private int IndexOf(NodeId node) => _world.Nodes.Contains(node)
         ? _world.Nodes[node]
         : throw new ArgumentException(ValidationMessages.FormatUnknownNode(node, _world.Nodes.ToString()), nameof(node));
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ScenarioAction Fresh(ScenarioAction action) => WithNextId(action);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ImmutableArray<FaultInCourse> FaultsInCourse => ActivePlannedFaults;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public int ByHandDone => ProcessedManualActionCount;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public const int StepsBetween = ProgressInterval;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? StoppedBecause => StopReason;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static string? ProblemWith(Scenario scenario) => Validate(scenario);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? ProblemWith(ScenarioAction action) => Validate(action);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public Instant? EndOfFault(string fault) => GetFaultEndTime(fault);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public long ClientRecordsMissed => DroppedClientRecordCount;
 }

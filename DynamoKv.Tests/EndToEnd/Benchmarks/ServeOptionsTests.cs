@@ -14,8 +14,8 @@ public sealed class ServeOptionsTests
     }
 
     [Fact]
-    public void Former_part_names_select_the_large_part_once() =>
-        Assert.Equal(["large", "size"], Parse("size growth peers").Parts);
+    public void A_repeated_part_is_selected_once() =>
+        Assert.Equal(["large", "size"], Parse("size large large").Parts);
 
     [Fact]
     public void An_explicit_option_overrides_quick_in_any_order()

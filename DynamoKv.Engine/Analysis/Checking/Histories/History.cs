@@ -138,11 +138,4 @@ public sealed class History
         var byTime = left.Start.ClockTime.CompareTo(right.Start.ClockTime);
         return byTime != 0 ? byTime : left.Number.CompareTo(right.Number);
     }
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool TellsCausality => HasCausalContexts;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool NamesClients => HasClientNames;
 }

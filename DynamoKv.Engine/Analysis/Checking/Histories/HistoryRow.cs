@@ -21,7 +21,7 @@ public sealed record HistoryRow
     /// The requested operation type if it differs from <see cref="Kind"/>. For example, a delete that finds nothing is
     /// recorded as a read.
     /// </summary>
-    [JsonPropertyName(nameof(Meant))]
+    [JsonPropertyName("Meant")]
     public HistoryKind? RequestedKind { get; init; }
 
     /// <summary>True if this row represents a TTL expiration rather than a client request.</summary>
@@ -127,8 +127,4 @@ public sealed record HistoryRow
     /// <summary>Returns true if this operation's context includes a write.</summary>
     internal bool Observes(HistoryRow write) => Context is { } context && KeyRows.ClockCoversWrite(context, write)
         && !(write.Written?.Dot is { } dot && Unread.Contains(dot));
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
-    public HistoryKind? Meant { get => RequestedKind; init => RequestedKind = value; }
 }

@@ -32,8 +32,4 @@ public sealed record HistoryVerdict(string Checker, VerdictOutcome Outcome, stri
         [.. Example.SelectMany(row => new[] { row.BeginLine, row.EndLine }).Where(line => line > 0).Distinct().Order()];
 
     public override string ToString() => $"{Checker}: {Outcome.ToString().ToLowerInvariant()}: {Sentence}";
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public int Breaches { get => ViolationCount; init => ViolationCount = value; }
 }

@@ -60,10 +60,6 @@ public sealed class TimeCounts
         return double.NaN;
     }
 
-    /// <summary>Returns the proportion of durations that do not exceed the given number of milliseconds.</summary>
-    public Proportion AtMost(double milliseconds) =>
-        new(_buckets.Values.TakeWhile(bucket => bucket.Longest / 1000.0 <= milliseconds).Sum(bucket => bucket.Count), Total);
-
     /// <summary>
     /// Returns the 95% confidence interval of a quantile over several runs, allowing for correlation within each run
     /// (Woodruff 1952). The interval stays within the observed values. Returns null for fewer than two runs.

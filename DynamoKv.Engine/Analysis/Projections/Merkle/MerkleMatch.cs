@@ -44,21 +44,6 @@ public sealed record MerkleMatch(ImmutableArray<MerkleCell> Cells, ImmutableArra
         return new MerkleMatch([.. cells.Values], [.. SimulateDescent(cells)]) { LeafCount = left.LeafCount };
     }
 
-    /// <summary>Reads selected nodes of two trees with equal roots, to show that the trees match.</summary>
-    /// <param name="places">Heap indexes, including the root. Indexes below the leaves are ignored.</param>
-    public static MerkleMatch Of(MerkleTree left, MerkleTree right, IEnumerable<int> places)
-    {
-        ArgumentNullException.ThrowIfNull(left);
-        ArgumentNullException.ThrowIfNull(right);
-        var cells = new SortedDictionary<int, MerkleCell>();
-        foreach (var place in places.Where(place => place < 2 * left.LeafCount))
-        {
-            cells[place] = PairNodes(left, right, place);
-        }
-
-        return new MerkleMatch([.. cells.Values], [.. SimulateDescent(cells)]) { LeafCount = left.LeafCount };
-    }
-
     /// <summary>Compares two trees of the same range and depth. The left tree belongs to the initiator.</summary>
     public static MerkleMatch Of(MerkleNode left, MerkleNode right)
     {

@@ -55,10 +55,6 @@ public sealed class ReplicaComparison
     public MerkleMatch DescentOf(int range, int mostCells) =>
         MerkleMatch.Of(_leftForest.Trees[range], _rightForest.Trees[range], mostCells);
 
-    /// <summary>Compares selected tree nodes in a shared range. The indexes must include the root.</summary>
-    public MerkleMatch MatchAt(int range, IEnumerable<int> places) =>
-        MerkleMatch.Of(_leftForest.Trees[range], _rightForest.Trees[range], places);
-
     /// <summary>Returns the index of the shared range that contains the position, or -1 if there is none.</summary>
     public int IndexOf(RingPosition position) => _leftForest.IndexOf(position);
 

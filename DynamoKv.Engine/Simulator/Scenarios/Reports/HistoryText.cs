@@ -43,8 +43,6 @@ public static class HistoryText
         return text.ToString();
     }
 
-    public static string Field(string text) => Csv.Cell(text);
-
     internal static string FormatKind(HistoryKind kind) => kind switch
     {
         HistoryKind.Read => "get",

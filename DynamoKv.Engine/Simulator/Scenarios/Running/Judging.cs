@@ -102,14 +102,4 @@ public sealed class Judging
     };
 
     private static double GetFraction(int done, int total) => total == 0 ? 1 : (double)done / total;
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool GoOn() => Step();
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public RunOutcome ToEnd() => RunToEnd();
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public double Share => Progress;
 }

@@ -96,14 +96,4 @@ public sealed record RunOutcome
         Verdicts.Any(verdict => verdict.IsAsExpected == false) ? false
         : StopReason is not null || Verdicts.Any(verdict => verdict.IsAsExpected is null) ? null
         : true;
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ImmutableArray<HistoryRow> AtRest { get => FinalState; init => FinalState = value; }
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? StoppedBecause { get => StopReason; init => StopReason = value; }
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? IdleSteps { get => SkippedStepsWarning; init => SkippedStepsWarning = value; }
 }

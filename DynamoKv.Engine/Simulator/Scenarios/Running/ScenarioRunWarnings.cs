@@ -52,7 +52,7 @@ internal static class ScenarioRunWarnings
                 $"Fault '{fault.Id}' did not reach {missed.Length:N0} {(missed.Length == 1 ? "node" : "nodes")} before the end of the run ('until'): {FormatNames(missed)}.");
     }
 
-    // Overlapping groups are accepted for compatibility. A node belongs to the first group that lists it.
+    // Groups may overlap. A node belongs to the first group that lists it.
     private static string? DescribeOverlappingGroups(PlannedFault fault, ScenarioFile file)
     {
         if (fault.What is not PlannedAction.Partition partition)

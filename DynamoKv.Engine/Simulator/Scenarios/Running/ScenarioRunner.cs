@@ -113,24 +113,4 @@ public sealed class ScenarioRunner : IDisposable
         Assertion.HintsDrained drained when drained.By > end => drained.By,
         _ => end,
     });
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static SimulationRun Begin(ScenarioFile file, ulong seed, IStoreFactory stores, RunOptions options) =>
-        CreateRun(file, seed, stores, options);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static RunOptions Watched(ScenarioFile file, RunOptions options) => WithAssertionMonitor(file, options);
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool IsOver => IsFinished;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public RunOutcome Judge() => Evaluate();
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public Judging BeginJudging() => BeginEvaluation();
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static TimeSpan EndOf(ScenarioFile file) => GetDuration(file);
 }

@@ -17,15 +17,12 @@ public sealed class NodeThreadTests
     private readonly InProcessNetwork _network = new();
     private readonly ManualTimeProvider _time = new(); // Time is frozen, so no timer wakes the node's thread.
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Node_commits_on_its_own_thread_regardless_of_the_thread_pool_option(bool usesThreadPool)
+    [Fact]
+    public async Task Node_commits_on_its_own_thread()
     {
         using var faults = new StoreFaultInjector();
         using var stores = new FaultInjectingStoreFactory(new MemoryStoreFactory(), faults);
-        var options = WithFounders(Node1) with { UsesThreadPool = usesThreadPool };
-        using var host = CreateHost(stores, options: options, time: _time);
+        using var host = CreateHost(stores, options: WithFounders(Node1), time: _time);
         var thread = await StartAndWaitUntilAsleepAsync(host);
         faults.FailCommits(() => Thread.CurrentThread == thread ? null : new StoreFailedException("Wrong thread."));
 

@@ -108,14 +108,4 @@ public sealed record RecordedHistory(History History, RecordedFormat Format, Imm
             : RunHistoryCsvParser.HasRunHeader(begin) ? RecordedFormat.Run
             : RecordedFormat.Csv;
     }
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public History Asked => ClientHistory;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public const int MostBytes = MaxBytes;
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool TellsVersions { get => HasCausalContexts; init => HasCausalContexts = value; }
 }

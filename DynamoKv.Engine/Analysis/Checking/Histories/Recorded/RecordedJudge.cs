@@ -125,8 +125,4 @@ public sealed class RecordedJudge
         "writes_follow_reads" => SessionGuarantee.WritesFollowReads,
         _ => throw new ArgumentException($"Unknown check '{kind}'. Use one of: {string.Join(", ", Kinds)}.", nameof(kind)),
     };
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ImmutableArray<RecordedVerdict> Judge(RecordedHistory recorded) => Check(recorded);
 }

@@ -47,8 +47,4 @@ public sealed class LinearizableRegister : HistoryChecker
 
     private protected override Explanation ExplainViolation(History history, Finding finding) =>
         RegisterViolationExplainer.Explain(history, finding.Culprit);
-
-    // Former names, which existing programs may use.
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public long StepsAnOperation { get => StepsPerOperation; init => StepsPerOperation = value; }
 }

@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Authoring;
+using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Layout;

@@ -1,8 +1,7 @@
-namespace DynamoKv.Engine.Lessons;
+namespace DynamoKv.Tests.Lessons;
 
-/// <summary>A minimal lesson that authors can use as a template.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SmallestLesson
+/// <summary>The minimal lesson that the lesson reference shows as a template.</summary>
+internal static class SmallestLesson
 {
     public const string Text = """
         dynamokv_lesson: 1
