@@ -7,7 +7,7 @@ using DynamoKv.Web.Sessions.Registry;
 namespace DynamoKv.Web.Live;
 
 /// <summary>Registers the services for the live view of a real cluster.</summary>
-public static class LiveServices
+internal static class LiveServices
 {
     /// <summary>
     /// Adds the live session as the only run. Requires an <see cref="INodeHost"/>, an <see cref="IPeerQuestions"/> and

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Checking;
 
 /// <summary>Counts notable events in a log. A count of zero reveals behavior that was never exercised.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Coverage
+internal sealed class Coverage
 {
     private readonly long[] _counts = new long[CoveragePoint.All.Length];
 

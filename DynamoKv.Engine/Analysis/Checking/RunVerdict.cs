@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Checking;
 
 /// <summary>The result of checking a run's invariants.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RunVerdict
+internal sealed class RunVerdict
 {
     /// <summary>The maximum number of violations kept per run. The earliest are the most informative.</summary>
     public const int MaxViolations = 20;

@@ -4,8 +4,7 @@ using static DynamoKv.Engine.Projections.CaptionTemplates;
 namespace DynamoKv.Engine.Projections;
 
 /// <summary>Builds captions for log entries, using only the entry and the preceding snapshot.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Narration
+internal static class Narration
 {
     /// <summary>Returns the caption for a log entry, or null if the entry needs no caption.</summary>
     public static Caption? Of(LogEntry entry, ClusterSnapshot before)

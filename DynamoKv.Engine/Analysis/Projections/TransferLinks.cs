@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Projections;
 
 /// <summary>The active range transfers, as reported by their target nodes (Dynamo paper, section 4.9).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TransferLinks(ImmutableSortedSet<(NodeId Source, NodeId Target)> Links)
+internal sealed record TransferLinks(ImmutableSortedSet<(NodeId Source, NodeId Target)> Links)
 {
     public static TransferLinks None { get; } = new(ImmutableSortedSet<(NodeId, NodeId)>.Empty);
 

@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.AntiEntropy;
 /// nodes. Traversal is depth-first to keep the set of pending tree nodes small.
 /// </remarks>
 /// <param name="mine">The initiator's trees.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MerkleDescent(MerkleView mine)
+internal sealed class MerkleDescent(MerkleView mine)
 {
     private readonly Stack<MerkleAddress> _addressesToCompare = new([mine.Root]);
     private readonly List<MerkleAddress> _differingLeaves = [];

@@ -3,8 +3,7 @@ using System.Numerics;
 namespace DynamoKv.Engine.AntiEntropy;
 
 /// <summary>Holds one Merkle tree for each range that a node replicates (Dynamo paper, section 4.7).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MerkleForest
+internal sealed class MerkleForest
 {
     private readonly PositionIndex _rangeEnds;
     private readonly MerkleTree[] _trees;

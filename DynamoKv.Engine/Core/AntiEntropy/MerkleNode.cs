@@ -5,6 +5,5 @@ namespace DynamoKv.Engine.AntiEntropy;
 /// <param name="Level">The distance from the root, which is at level 0.</param>
 /// <param name="Position">The zero-based index of the node within its level, counted clockwise.</param>
 /// <param name="Children">The two children. Empty for a leaf and at the depth limit of the snapshot.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MerkleNode(
     string Hash, bool IsLeaf, int Level, int Position, RingRange Range, int KeyCount, ImmutableArray<MerkleNode> Children);

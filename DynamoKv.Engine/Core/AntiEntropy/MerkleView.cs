@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.AntiEntropy;
 /// <remarks>
 /// Two identical replicas can therefore confirm that they match by comparing one hash, however many ranges they share.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MerkleView
+internal sealed class MerkleView
 {
     private readonly MerkleForest _forest;
     private readonly ImmutableArray<int> _rangeIndexes;

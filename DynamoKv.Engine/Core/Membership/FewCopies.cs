@@ -2,8 +2,7 @@ namespace DynamoKv.Engine.Membership;
 
 /// <summary>Estimates the fraction of keys that have too few available replicas for a read quorum.</summary>
 /// <remarks>The estimate uses only the ring layout, so it sends no requests and reads no data.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class FewCopies
+internal static class FewCopies
 {
     /// <summary>Returns the fraction of the ring (0 to 1) that has fewer than R available primary replicas.</summary>
     /// <param name="away">The unreachable nodes.</param>

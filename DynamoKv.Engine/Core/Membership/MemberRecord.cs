@@ -3,7 +3,6 @@
 namespace DynamoKv.Engine.Membership;
 
 /// <summary>A member's lifecycle phase. Phases only move forward; rejoining starts a new generation.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum MemberPhase
 {
     /// <summary>The node is joining, and its keys are being transferred to it.</summary>
@@ -22,7 +21,6 @@ public enum MemberPhase
 /// <summary>One period during which a node was a member of the ring.</summary>
 /// <param name="JoinedAt">The time at which the join was committed.</param>
 /// <param name="LeftAt">The time at which the leave was committed, or null if the node has not been removed.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Stay(Instant JoinedAt, Instant? LeftAt);
 
 /// <summary>
@@ -34,7 +32,6 @@ public readonly record struct Stay(Instant JoinedAt, Instant? LeftAt);
 /// <param name="Generation">The number of times the member has rejoined.</param>
 /// <param name="ChangedAt">The commit time of the change that led to this phase.</param>
 /// <param name="Stays">All membership periods, oldest first. Strategy 3 places tokens using this history.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MemberRecord(
     NodeId Id, string Address, int Tokens, string? Rack, int Generation, MemberPhase Phase, Instant ChangedAt, ImmutableArray<Stay> Stays)
 {

@@ -2,8 +2,7 @@ namespace DynamoKv.Engine.Membership;
 
 /// <summary>Encodes and decodes member records as UTF-8 text.</summary>
 /// <remarks>A version line is followed by one line per member, sorted by node ID.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MembershipFormat
+internal static class MembershipFormat
 {
     private const string VersionHeader = "members/1";
     private const char Separator = '\t';

@@ -10,7 +10,6 @@ namespace DynamoKv.Engine.Membership;
 /// </param>
 /// <param name="Shares">Each node's share of the ring before and after the change, sorted by node.</param>
 /// <param name="Moves">The data transfers that the change requires.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MembershipPlan(
     ImmutableArray<MemberRecord> Staged, ImmutableArray<PlannedShare> Shares, ImmutableArray<PlannedMove> Moves)
 {
@@ -40,7 +39,6 @@ public sealed record MembershipPlan(
 }
 
 /// <summary>The ring share (0 to 1) for which a node is the first replica, before and after a change.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct PlannedShare(NodeId Node, double Before, double After)
 {
     /// <summary>The fraction of the ring (0 to 1) that the node replicates before the change.</summary>
@@ -95,5 +93,4 @@ public readonly record struct PlannedShare(NodeId Node, double Before, double Af
 }
 
 /// <summary>A transfer that a membership plan requires, and the fraction of the ring (0 to 1) it moves.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct PlannedMove(NodeId From, NodeId To, double RingShare);

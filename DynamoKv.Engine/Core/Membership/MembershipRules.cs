@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Membership;
 
 /// <summary>Rejects membership changes that would break the cluster's replication guarantees.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MembershipRules
+internal static class MembershipRules
 {
     /// <summary>Returns null if a plan is valid, or an error message that explains how to fix it.</summary>
     /// <param name="replicas">The replication factor (N).</param>

@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Membership;
 /// Merging is commutative, associative and idempotent, so gossip may deliver views repeatedly and in any order. A
 /// member's later phase always wins, so an old message cannot bring back a removed member.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MembershipView
 {
     private ulong? _digest;

@@ -2,7 +2,6 @@ namespace DynamoKv.Engine.Membership;
 
 /// <summary>A node's local assessment of whether a peer is up (Dynamo paper, section 4.8.3).</summary>
 /// <remarks>Nodes do not vote on a peer's status, so they may disagree.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PeerStatus
 {
     /// <summary>No message or heartbeat has been received from the peer.</summary>

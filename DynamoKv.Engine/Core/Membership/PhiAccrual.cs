@@ -10,8 +10,7 @@ namespace DynamoKv.Engine.Membership;
 /// The lower bound for the mean. Heartbeats that arrive by several paths at once would otherwise make the mean too
 /// small.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PhiAccrual(TimeSpan expected, TimeSpan least)
+internal sealed class PhiAccrual(TimeSpan expected, TimeSpan least)
 {
     /// <summary>The window size of the exponential moving average of heartbeat intervals.</summary>
     public const int Window = 64;

@@ -10,7 +10,6 @@ namespace DynamoKv.Engine.Membership;
 /// <param name="Current">The ring whose members hold the data.</param>
 /// <param name="Next">The ring after the pending change, or null if no change is in progress.</param>
 /// <param name="Epoch">The membership epoch. A higher epoch is newer.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Placement(HashRing Current, HashRing? Next, long Epoch)
 {
     private readonly Quorum? _nextQuorum;
@@ -61,7 +60,6 @@ public sealed record Placement(HashRing Current, HashRing? Next, long Epoch)
 /// <summary>A key's replicas before and after the pending membership change.</summary>
 /// <param name="Primaries">The replicas in the current ring, in preference order.</param>
 /// <param name="Next">The replicas in the next ring. The same array instance if the key is unaffected.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ReplicaGroup(ImmutableArray<NodeId> Primaries, ImmutableArray<NodeId> Next)
 {
     /// <summary>True if the pending change alters the key's replicas.</summary>

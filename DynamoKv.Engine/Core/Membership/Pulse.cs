@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Membership;
 /// <param name="ReadyFor">
 /// The digest of the membership for which the member has received all its data, or 0 if there is none.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Pulse(long Life, long Heartbeat, ulong ReadyFor)
 {
     /// <summary>Set in every heartbeat, because 0.11.0 changes N, R and W only if every member sends it.</summary>
@@ -22,5 +21,4 @@ public readonly record struct Pulse(long Life, long Heartbeat, ulong ReadyFor)
 }
 
 /// <summary>A member's record and its latest heartbeat.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct MemberState(MemberRecord Record, Pulse Pulse);

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Membership;
 
 /// <summary>Encodes and decodes the quorum settings as two lines of text: format version and values.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class QuorumFormat
+internal static class QuorumFormat
 {
     private const string VersionHeader = "quorum/1";
     private const char Separator = '\t';

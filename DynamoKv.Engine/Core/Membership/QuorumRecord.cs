@@ -17,7 +17,6 @@ namespace DynamoKv.Engine.Membership;
 /// increases when a change starts or completes.
 /// </param>
 /// <param name="ChangedAt">The time at which the latest change was committed.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record QuorumRecord(Quorum Current, Quorum? Next, long Step, Instant ChangedAt)
 {
     /// <summary>This record's contribution to the membership epoch, which is 0 for the initial settings.</summary>

@@ -14,8 +14,7 @@ namespace DynamoKv.Engine.Membership;
 /// <param name="Holders">
 /// All primary replicas of the ranges before the change, sorted. Each range has at most N.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RangeMove(NodeId Source, NodeId Target, ImmutableArray<RingRange> Ranges, ImmutableArray<NodeId> Holders)
+internal sealed record RangeMove(NodeId Source, NodeId Target, ImmutableArray<RingRange> Ranges, ImmutableArray<NodeId> Holders)
 {
     private const int BytesPerRange = 8;
 

@@ -3,8 +3,7 @@ namespace DynamoKv.Engine.Membership;
 /// <summary>
 /// Computes the range transfers needed to move from one ring to the next (Dynamo paper, section 4.9).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RangeMoves
+internal static class RangeMoves
 {
     /// <summary>Returns the transfers between two rings, sorted by source and then by target.</summary>
     /// <remarks>

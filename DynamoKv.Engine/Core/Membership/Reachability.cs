@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Membership;
 /// A peer remains a suspect until a message arrives from it. A suspect is skipped for the suspicion period and then
 /// retried, so that it is never excluded permanently. Only suspects are stored, so a healthy cluster pays no cost.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Reachability
+internal sealed class Reachability
 {
     private readonly SortedDictionary<NodeId, Instant> _lastTimeoutByPeer = [];
     private readonly TimeSpan _suspicionPeriod;

@@ -5,7 +5,6 @@ namespace DynamoKv.Engine.Node;
 /// The rate of background work slices increases additively while foreground latency is acceptable, and is halved
 /// otherwise.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdmissionOptions
 {
     /// <summary>The highest p99 foreground latency at which the background rate may still increase.</summary>

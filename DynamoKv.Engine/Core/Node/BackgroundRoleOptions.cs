@@ -2,7 +2,6 @@
 namespace DynamoKv.Engine.Node;
 
 /// <summary>Configures sloppy quorums and hinted handoff (Dynamo paper, section 4.6).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HandoffOptions
 {
     /// <summary>Whether operations may use fallback nodes by default. A request can override this setting.</summary>
@@ -30,7 +29,6 @@ public sealed record HandoffOptions
 }
 
 /// <summary>Configures anti-entropy (Dynamo paper, section 4.7).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AntiEntropyOptions
 {
     /// <summary>The interval between anti-entropy exchanges. Peers are chosen in round-robin order.</summary>
@@ -69,7 +67,6 @@ public sealed record AntiEntropyOptions
 }
 
 /// <summary>Configures gossip and failure detection (Dynamo paper, section 4.8).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record GossipOptions
 {
     public TimeSpan Every { get; init; } = TimeSpan.FromSeconds(1);
@@ -91,7 +88,6 @@ public sealed record GossipOptions
 }
 
 /// <summary>Configures range transfers (Dynamo paper, section 4.9).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransferOptions
 {
     public int BatchKeys { get; init; } = 100;
@@ -118,7 +114,6 @@ public sealed record TransferOptions
 }
 
 /// <summary>Configures tombstone reaping, which removes deleted keys permanently.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReapingOptions
 {
     /// <summary>The production settings: four rounds per minute, and more if a backlog builds up.</summary>

@@ -2,7 +2,6 @@ namespace DynamoKv.Engine.Node;
 
 /// <summary>Configures buffered writes with one durable replica (Dynamo paper, section 6.1).</summary>
 /// <remarks>The other replicas acknowledge from memory and flush to disk later.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BufferedWriteOptions
 {
     /// <summary>The maximum time that a row stays in the buffer before it is flushed.</summary>

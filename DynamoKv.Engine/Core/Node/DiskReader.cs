@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Node;
 /// Buffered writes (Dynamo paper, section 6.1) and damaged rows are not visible. Use the reader only between steps of
 /// its node.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct DiskReader
+internal readonly struct DiskReader
 {
     private readonly IReplicaStore _store;
 

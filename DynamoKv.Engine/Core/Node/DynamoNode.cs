@@ -20,8 +20,7 @@ namespace DynamoKv.Engine.Node;
 /// must discard both the outbox and the node. A restart creates a new instance on the same store. A real host may send
 /// requests before step 3 under the conditions in docs/adr/0036.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DynamoNode : INodeRoles
+internal sealed class DynamoNode : INodeRoles
 {
     private readonly NodeScope _scope;
     private readonly LocalReplica _localReplica;

@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Node;
 /// The node increments the counters but never acts on them. A host may reuse the instance across restarts and read it
 /// from any thread. Each value is read atomically but may be slightly stale.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NodeCounters
+internal sealed class NodeCounters
 {
     /// <summary>The number of reads coordinated by this node that failed to reach a quorum or timed out.</summary>
     public long ReadQuorumsMissed { get; internal set; }

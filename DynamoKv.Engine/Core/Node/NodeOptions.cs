@@ -3,7 +3,6 @@
 namespace DynamoKv.Engine.Node;
 
 /// <summary>Specifies when a read repairs the replicas that returned stale versions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ReadRepairMode
 {
     /// <summary>Repair after responding and briefly waiting for slow replicas, as in the Dynamo paper.</summary>
@@ -116,7 +115,6 @@ public sealed record NodeOptions
 }
 
 /// <summary>Specifies how the coordinator of a request is chosen.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum CoordinatorChoice
 {
     /// <summary>

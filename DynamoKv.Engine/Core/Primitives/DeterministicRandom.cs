@@ -8,7 +8,6 @@ namespace DynamoKv.Engine.Primitives;
 /// The state is initialized with SplitMix64. Use a separate <see cref="Stream"/> for each purpose, so that extra draws
 /// for faults, for example, do not change the workload.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DeterministicRandom
 {
     private readonly ulong _seed;

@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Primitives;
 /// Computing a quantile scans about 1,000 buckets and is accurate to <see cref="RelativeError"/>. Latencies are capped
 /// at one hour.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LatencyBuckets
+internal sealed class LatencyBuckets
 {
     /// <summary>The maximum relative error of a quantile. Below 50 µs, the error is at most 0.5 µs.</summary>
     public const double RelativeError = 0.01;

@@ -2,7 +2,6 @@
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The direction in which anti-entropy copies versions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum SyncMode
 {
     Both,
@@ -15,7 +14,6 @@ public enum SyncMode
 }
 
 /// <summary>Describes how a key differs between two nodes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum KeyDifference
 {
     /// <summary>Only the target has the key.</summary>
@@ -29,7 +27,6 @@ public enum KeyDifference
 }
 
 /// <summary>A key that differs between two nodes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct DifferingKey(Key Key, KeyDifference Difference);
 
 /// <summary>The cost and results of an anti-entropy exchange.</summary>
@@ -41,7 +38,6 @@ public readonly record struct DifferingKey(Key Key, KeyDifference Difference);
 /// <param name="Mismatched">The number of keys with different versions.</param>
 /// <param name="Pulled">The number of keys updated on the source.</param>
 /// <param name="Pushed">The number of keys updated on the target.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ComparisonCounts(
     long Hashes, long Bytes, long Buckets, long Missing, long Extra, long Mismatched, long Pulled, long Pushed)
 {
@@ -56,7 +52,6 @@ public readonly record struct ComparisonCounts(
 /// <param name="IsTruncated">Whether more keys differed than are listed.</param>
 /// <param name="FullCopyKeys">The number of keys that a full copy of the shared ranges would have sent.</param>
 /// <param name="FullCopyBytes">The size of that full copy, estimated from the source's average row size.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Comparison(
     NodeId Source, NodeId Target, bool IsDryRun, SyncMode Mode, int Ranges, ComparisonCounts Counts,
     ImmutableArray<DifferingKey> Keys, bool IsTruncated, long FullCopyKeys, long FullCopyBytes)

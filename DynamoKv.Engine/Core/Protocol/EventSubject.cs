@@ -2,8 +2,7 @@ namespace DynamoKv.Engine.Protocol;
 
 /// <summary>Extracts the key, client operation and peer node that an event refers to.</summary>
 /// <remarks>All event filters use this class. A test verifies that it handles every event type.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class EventSubject
+internal static class EventSubject
 {
     /// <summary>Returns the event's key, or null unless the event has exactly one key.</summary>
     public static Key? KeyOf(TraceEvent what) => what switch

@@ -5,7 +5,6 @@ namespace DynamoKv.Engine.Protocol;
 /// <param name="Source">The initiating node.</param>
 /// <param name="Incarnation">The initiator's incarnation.</param>
 /// <param name="Number">The sequence number within that incarnation, starting at 1.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ExchangeId(NodeId Source, long Incarnation, long Number)
 {
     /// <summary>Formats the exchange ID as "source/incarnation~number", such as "A/1~3".</summary>
@@ -16,5 +15,4 @@ public readonly record struct ExchangeId(NodeId Source, long Incarnation, long N
 /// <param name="RingEpoch">The membership epoch that determines the shared ranges.</param>
 /// <param name="Shape">The shape of the shared trees. See <see cref="AntiEntropy.MerkleView.Shape"/>.</param>
 /// <param name="IsByHand">True for a manual exchange, which even a paused peer accepts.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ExchangeTerms(long RingEpoch, ulong Shape, bool IsByHand);

@@ -48,11 +48,9 @@ public abstract partial record Message
 }
 
 /// <summary>A key and its versions, as sent in an anti-entropy exchange.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct KeyVersions(Key Key, SiblingSet Versions);
 
 /// <summary>The reason an anti-entropy exchange did not complete.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ExchangeRefusal
 {
     /// <summary>The peer is still building its Merkle trees.</summary>

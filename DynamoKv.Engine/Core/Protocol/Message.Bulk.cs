@@ -22,10 +22,8 @@ public abstract partial record Message
 /// <param name="Position">The key's ring position, so that replicas need not hash the key again.</param>
 /// <param name="Versions">All versions that the coordinator holds after the put.</param>
 /// <param name="Replaces">The row that these versions supersede.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct BulkRow(long Number, Key Key, RingPosition Position, SiblingSet Versions, ReplacedRow Replaces = default);
 
 /// <summary>Identifies a put that a replica rejected within a bulk write.</summary>
 /// <param name="Number">The put's operation number.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct RefusedRow(long Number, RefusalReason Reason);

@@ -27,5 +27,4 @@ public abstract partial record Message
 }
 
 /// <summary>A key to reap and the digest of the versions to remove.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ReapedKey(Key Key, ulong Digest);

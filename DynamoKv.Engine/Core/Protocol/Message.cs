@@ -3,7 +3,6 @@
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The base type of messages between nodes. Any message may be lost, duplicated or reordered.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract partial record Message
 {
     /// <summary>The client operation that the message belongs to, or null if there is none.</summary>
@@ -96,7 +95,6 @@ public abstract partial record Message
 }
 
 /// <summary>The reason a replica rejected a coordinator's request.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RefusalReason
 {
     /// <summary>The disk is full, or a fallback node accepts no more hints.</summary>

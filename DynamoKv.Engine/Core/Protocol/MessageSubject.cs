@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>Extracts the keys that a message refers to, ignoring paging cursors.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MessageSubject
+internal static class MessageSubject
 {
     /// <summary>Returns the message's key, or null unless the message has exactly one key.</summary>
     public static Key? KeyOf(Message message) => message switch

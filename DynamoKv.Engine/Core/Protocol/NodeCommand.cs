@@ -5,11 +5,9 @@ namespace DynamoKv.Engine.Protocol;
 /// <param name="Number">
 /// The command's ID, unique per node. The host that accepts the command overwrites this value.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract partial record NodeCommand(long Number);
 
 /// <summary>A node's response to the administrative command with the same number.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract partial record CommandAnswer(long Number)
 {
     /// <summary>The command has completed or started.</summary>

@@ -2,8 +2,7 @@ namespace DynamoKv.Engine.Protocol;
 
 /// <summary>An input to a node: startup, a message, a client request, a command or a timer.</summary>
 /// <remarks>This is a struct because millions of inputs are processed per second.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct NodeInput
+internal readonly record struct NodeInput
 {
     private NodeInput(object what, NodeId sender = default)
     {

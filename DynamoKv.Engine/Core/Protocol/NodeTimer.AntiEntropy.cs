@@ -1,7 +1,7 @@
 // Timers for anti-entropy (Dynamo paper, section 4.7).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeTimer
+internal abstract partial record NodeTimer
 {
     public abstract record OfAntiEntropy : NodeTimer;
 

@@ -1,7 +1,7 @@
 // Timers for hinted handoff (Dynamo paper, section 4.6).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeTimer
+internal abstract partial record NodeTimer
 {
     public abstract record OfHandoff : NodeTimer;
 

@@ -1,7 +1,7 @@
 // Timers for membership and failure detection (Dynamo paper, section 4.8).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeTimer
+internal abstract partial record NodeTimer
 {
     public abstract record OfMembership : NodeTimer;
 

@@ -1,7 +1,7 @@
 // Timers for tombstone reaping.
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeTimer
+internal abstract partial record NodeTimer
 {
     public abstract record OfReaping : NodeTimer;
 

@@ -1,7 +1,7 @@
 // Timers for range transfers (Dynamo paper, section 4.9).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeTimer
+internal abstract partial record NodeTimer
 {
     public abstract record OfTransfer : NodeTimer;
 

@@ -4,12 +4,10 @@ using System.Runtime.InteropServices;
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>A message and its destination node.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct OutgoingMessage(NodeId Receiver, Message Message);
+internal readonly record struct OutgoingMessage(NodeId Receiver, Message Message);
 
 /// <summary>A timer and the delay after which it fires.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ScheduledTimer(TimeSpan Delay, NodeTimer Timer);
+internal readonly record struct ScheduledTimer(TimeSpan Delay, NodeTimer Timer);
 
 /// <summary>Collects a node's outputs while it processes one batch of inputs.</summary>
 /// <remarks>
@@ -17,8 +15,7 @@ public readonly record struct ScheduledTimer(TimeSpan Delay, NodeTimer Timer);
 /// real node may send requests earlier (docs/adr/0036). The outbox is reused across batches.
 /// </remarks>
 /// <param name="isTracing">True to record all trace events.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Outbox(bool isTracing)
+internal sealed class Outbox(bool isTracing)
 {
     private readonly List<OutgoingMessage> _messages = [];
     private readonly List<ClientResponse> _responses = [];

@@ -5,7 +5,6 @@ namespace DynamoKv.Engine.Protocol;
 /// Every response includes this record, so it stores bit masks and builds lists on demand. All lists are in preference
 /// order.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Participation
 {
     private readonly ulong _succeeded;

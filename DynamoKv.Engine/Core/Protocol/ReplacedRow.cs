@@ -6,5 +6,4 @@ namespace DynamoKv.Engine.Protocol;
 /// <remarks>A replica that holds the same row can overwrite it without reading it (docs/adr/0036).</remarks>
 /// <param name="Digest">The row's <see cref="SiblingSet.Digest"/>.</param>
 /// <param name="ValueBytes">The total size of the row's values. The row must have a live value.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ReplacedRow(ulong Digest, long ValueBytes);

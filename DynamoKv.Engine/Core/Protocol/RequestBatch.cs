@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Protocol;
 /// <remarks>Each request gets its own response, but puts may share replication messages (docs/adr/0036).</remarks>
 /// <param name="Requests">The requests, in arrival order.</param>
 /// <param name="KnowsBulk">Reports whether a peer may be sent a <see cref="Message.BulkPut"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RequestBatch(ImmutableArray<ClientRequest> Requests, Func<NodeId, bool> KnowsBulk)
+internal sealed record RequestBatch(ImmutableArray<ClientRequest> Requests, Func<NodeId, bool> KnowsBulk)
 {
     /// <summary>The requests forwarded by other nodes, which are processed first.</summary>
     public ImmutableArray<Message.ForwardedRequest> Forwarded { get; init; } = [];

@@ -14,7 +14,6 @@ public abstract partial record TraceEvent
 }
 
 /// <summary>The reason the write buffer was flushed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum FlushReason
 {
     /// <summary>The flush interval elapsed.</summary>

@@ -32,7 +32,6 @@ public abstract partial record TraceEvent
 }
 
 /// <summary>The reason a hint was dropped.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum HintLoss
 {
     /// <summary>The hints for the target exceeded the count or size limit.</summary>

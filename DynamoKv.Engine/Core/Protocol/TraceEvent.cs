@@ -59,7 +59,6 @@ public abstract partial record TraceEvent
 }
 
 /// <summary>The reason a node stored versions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StoreReason
 {
     Coordinated,
@@ -83,7 +82,6 @@ public enum StoreReason
 }
 
 /// <summary>The reason a node removed a row.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RemoveReason
 {
     /// <summary>The row was a tombstone past its grace period, and all replicas held it.</summary>

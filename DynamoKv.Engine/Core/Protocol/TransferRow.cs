@@ -3,10 +3,8 @@
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>A key and its versions, as sent in a transfer.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TransferRow(Key Key, SiblingSet Versions);
 
 /// <summary>The key and digest of an orphaned row.</summary>
 /// <param name="Digest">See <see cref="SiblingSet.Digest"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct StrayKey(Key Key, ulong Digest);

@@ -28,7 +28,6 @@ public abstract partial record WorldEvent
 }
 
 /// <summary>The outcome of an operation as seen by its client.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ClientOutcome
 {
     /// <summary>The client is still waiting for a response.</summary>
@@ -44,7 +43,6 @@ public enum ClientOutcome
 }
 
 /// <summary>The reason a client stopped waiting for a response.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ClientLoss
 {
     WaitedTooLong,

@@ -77,15 +77,12 @@ public abstract partial record WorldEvent
 
 /// <summary>A summary of the hints that a member stores for one target.</summary>
 /// <param name="Oldest">The time at which the oldest hint was first stored.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct KeptFor(NodeId Target, long Count, Instant Oldest);
 
 /// <summary>A row as reported by a member.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ShownRow(Key Key, SiblingSet Versions);
 
 /// <summary>The type of a message that was inferred from events.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum SeenMessage
 {
     /// <summary>A request forwarded to its coordinator.</summary>

@@ -68,7 +68,6 @@ public abstract partial record WorldEvent : TraceEvent
 }
 
 /// <summary>The reason that a message was not delivered.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum DropReason
 {
     Loss,

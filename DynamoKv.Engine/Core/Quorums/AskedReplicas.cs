@@ -8,7 +8,6 @@ namespace DynamoKv.Engine.Quorums;
 /// a quorum, so that quorums intersect even if only some coordinators have seen the change complete.
 /// </param>
 /// <param name="StandIns">The fallback nodes among the contacted nodes.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AskedReplicas(
     ImmutableArray<NodeId> Nodes, ImmutableArray<NodeId> Primaries, ImmutableArray<NodeId> Next, ImmutableArray<StandIn> StandIns)
 {

@@ -3,7 +3,6 @@ using System.Numerics;
 namespace DynamoKv.Engine.Quorums;
 
 /// <summary>Counts an operation's responses toward its quorum. Only a node's first response counts.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Tally
 {
     /// <summary>The maximum number of nodes per operation, because each node is one bit in a 64-bit mask.</summary>

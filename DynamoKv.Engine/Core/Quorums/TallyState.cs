@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Quorums;
 
 /// <summary>The state of an operation's quorum. Reached and Missed are final.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum TallyState
 {
     Pending,

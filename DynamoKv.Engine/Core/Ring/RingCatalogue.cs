@@ -4,7 +4,6 @@ namespace DynamoKv.Engine.Ring;
 /// Builds rings and caches the most recent ones, so that the nodes in a simulated cluster can share them. Not
 /// thread-safe, so each simulation needs its own catalog.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RingCatalogue
 {
     private const int MaxCachedRings = 16;

@@ -4,7 +4,6 @@ namespace DynamoKv.Engine.Ring;
 /// A join or leave. All nodes sort changes by time, then by node ID, with joins before leaves. <c>At</c> is the commit
 /// time in microseconds, or 0 for an initial member.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct RingChange(long At, RingMember Member, bool IsJoin) : IComparable<RingChange>
 {
     public int CompareTo(RingChange other)

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Ring;
 /// Lists each step of the clockwise ring walk that selects a key's replicas. The result must match the faster
 /// <see cref="HashRing.PreferenceList"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RingSteps
+internal static class RingSteps
 {
     /// <summary>Walks from a position until enough replicas are found or every token has been visited.</summary>
     public static ImmutableArray<WalkStep> Of(HashRing ring, RingPosition position, int count)

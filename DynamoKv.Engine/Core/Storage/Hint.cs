@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Storage;
 /// target and key. <c>Versions</c> is the merge of all hinted versions and is never empty. <c>KeptSince</c> is the time
 /// the first version was stored, which determines the hint's age.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Hint(NodeId Target, Key Key, SiblingSet Versions, Instant KeptSince)
 {
     /// <summary>The combined size of the key and values.</summary>
@@ -18,7 +17,6 @@ public sealed record Hint(NodeId Target, Key Key, SiblingSet Versions, Instant K
 /// The count, total size (as in <see cref="StoreStatistics.Bytes"/>) and oldest timestamp of the hints stored for one
 /// target node.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct HintTarget(NodeId Target, long Count, long Bytes, Instant Oldest);
 
 /// <summary>A hint's position among the hints for its target, which are sorted by age and then by key.</summary>

@@ -3,7 +3,6 @@
 namespace DynamoKv.Engine.Storage;
 
 /// <summary>The result of looking up a row.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RowState
 {
     Missing,
@@ -15,14 +14,12 @@ public enum RowState
 }
 
 /// <summary>A row lookup result. <see cref="Versions"/> is empty unless the row is present.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct StoredRow(RowState State, SiblingSet Versions);
 
 /// <summary>
 /// A node's durable storage. The methods are synchronous because a node processes each input to completion. Reads see
 /// uncommitted writes. Implementations are not thread-safe.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IReplicaStore : IDisposable
 {
     /// <summary>The node that owns this store. Opening another node's store fails.</summary>
@@ -180,5 +177,4 @@ public interface IReplicaStore : IDisposable
 /// The size of the UTF-8 keys and all sibling values. Clocks and format overhead are excluded, so the total is cheap to
 /// maintain and comparable across store implementations.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct StoreStatistics(long Keys, long Tombstones, long DamagedRows, long Bytes);

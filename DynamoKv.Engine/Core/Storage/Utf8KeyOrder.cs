@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Storage;
 /// Orders keys by their UTF-8 bytes, which matches Unicode code point order and database byte order.
 /// <see cref="Key.CompareTo"/> compares UTF-16 code units and differs outside the Basic Multilingual Plane.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Utf8KeyOrder : IComparer<Key>
+internal sealed class Utf8KeyOrder : IComparer<Key>
 {
     public static Utf8KeyOrder Instance { get; } = new();
 

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Texts;
 /// Formats CSV (RFC 4180). Text that looks like a formula is prefixed with an apostrophe so that spreadsheets do not
 /// evaluate it. Numbers are left unchanged.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Csv
+internal static class Csv
 {
     /// <summary>
     /// The prefix that spreadsheets on Windows need to detect UTF-8. Use it only for user downloads, because scripts

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Texts;
 
 /// <summary>Suggests the known word that is closest to a misspelled word.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NearestWord
+internal static class NearestWord
 {
     // One edit costs more than all the tie-breaking penalties combined.
     private const int EditCost = 1_000;

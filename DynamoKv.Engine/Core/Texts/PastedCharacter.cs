@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Texts;
 /// <param name="Index">The zero-based position in the text.</param>
 /// <param name="Name">A description, such as "a no-break space (U+00A0)".</param>
 /// <param name="Instead">The intended input, such as "a space".</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PastedCharacter(int Index, string Name, string Instead)
+internal sealed record PastedCharacter(int Index, string Name, string Instead)
 {
     private const string Space = "a space";
     private const string Nothing = "nothing";

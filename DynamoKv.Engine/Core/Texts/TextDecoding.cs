@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Texts;
 /// Decodes all text input, such as scenarios, lessons, JSON, settings and secrets. Input must be UTF-8 or have a byte
 /// order mark. Other encodings are rejected, because a wrong guess could make two different words equal.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TextDecoding
+internal static class TextDecoding
 {
     private const char Replacement = '\uFFFD';
 

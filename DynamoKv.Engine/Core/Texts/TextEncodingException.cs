@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Texts;
 
 /// <summary>Reports text in an invalid or unsupported encoding, with the location of the error.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TextEncodingException : FormatException
 {
     internal TextEncodingException(string cause, string before)

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Texts;
 /// Makes invisible characters visible, so that "cart " becomes "cart‹space›". Browsers collapse spaces and hide control
 /// characters. Names are used instead of symbols because screen readers skip symbols.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class VisibleText
+internal static class VisibleText
 {
     private const int ZeroWidthNonJoiner = 0x200C;
     private const int ZeroWidthJoiner = 0x200D;

@@ -21,7 +21,6 @@ public enum ClockRelation
 /// of the latest write, which plain vector clocks use for truncation. The time is zero in other modes and does not
 /// affect <see cref="VectorClock.CompareTo"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ClockEntry(VersionActor Actor, long Counter, Instant UpdatedAt = default)
 {
     /// <summary>Compares one actor's entries by counter, then by time, so that merging is commutative.</summary>

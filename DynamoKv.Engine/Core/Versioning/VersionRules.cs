@@ -2,7 +2,6 @@
 namespace DynamoKv.Engine.Versioning;
 
 /// <summary>Determines how conflicting writes are detected and resolved. Set per cluster or per bucket.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum VersionMode
 {
     /// <summary>Dotted version vectors, which keep exactly the concurrent writes.</summary>
@@ -19,7 +18,6 @@ public enum VersionMode
 /// The stateless put and merge rules of a versioning mode. Merge is commutative, associative and idempotent for all
 /// sets that the same mode can produce.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class VersionRules
 {
     /// <summary>The vector clock truncation threshold suggested in the Dynamo paper, section 4.4.</summary>

@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Hosting;
 /// A client request that receives its response directly on the node's event loop. This avoids a task and a thread
 /// wake-up per request, which would dominate the cost at high concurrency.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class DirectRequest : IPendingRequest
+internal abstract class DirectRequest : IPendingRequest
 {
     bool IHostWorkItem.IsCompleted => false;
 

@@ -4,8 +4,7 @@ using DynamoKv.Engine.Networking;
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Hosts one real node. Thread-safe: all calls are queued to the node's single event loop.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface INodeHost : IMessageReceiver
+internal interface INodeHost : IMessageReceiver
 {
     NodeId Id { get; }
 
@@ -66,13 +65,10 @@ public interface INodeHost : IMessageReceiver
 }
 
 /// <summary>A trace event that a node emitted after a commit, with the node's timestamp.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TracedStep(Instant At, TraceEvent What);
+internal readonly record struct TracedStep(Instant At, TraceEvent What);
 
 /// <summary>Thrown when a node is overloaded or unavailable. The request had no effect and can be retried.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NodeBusyException(string message) : Exception(message);
+internal sealed class NodeBusyException(string message) : Exception(message);
 
 /// <summary>Thrown when a node stops while a request is in progress. The outcome is unknown.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NodeStoppedException(string message) : Exception(message);
+internal sealed class NodeStoppedException(string message) : Exception(message);

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Hosting;
 /// Handles join requests by staging and committing one join at a time, provided that no other membership change is in
 /// progress. Idempotent: a repeated request from the same address is accepted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
+internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
 {
     private static readonly TimeSpan ConnectBackTimeout = TimeSpan.FromSeconds(3);
 

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Hosting;
 /// <param name="Node">The joining node's ID, which must match the authenticated sender.</param>
 /// <param name="Tokens">The number of tokens that the node will own.</param>
 /// <param name="Rack">The node's failure domain, or null if unknown.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record JoinQuestion(string Node, string Address, int Tokens, string? Rack = null)
+internal sealed record JoinQuestion(string Node, string Address, int Tokens, string? Rack = null)
 {
     /// <summary>Without this flag, a seed of 0.11.0 refuses the join once N, R or W has been changed.</summary>
     public bool KnowsNumbers { get; init; } = true;
@@ -28,9 +27,8 @@ public sealed record JoinQuestion(string Node, string Address, int Tokens, strin
 }
 
 /// <summary>A seed node's decision on a join request.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 [JsonConverter(typeof(JsonStringEnumConverter<JoinOutcome>))]
-public enum JoinOutcome
+internal enum JoinOutcome
 {
     /// <summary>The join was committed. The node learns the new membership through gossip.</summary>
     Accepted,
@@ -43,8 +41,7 @@ public enum JoinOutcome
 }
 
 /// <summary>A seed node's response to a join request, with a human-readable explanation.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record JoinAnswer(JoinOutcome Outcome, string Sentence)
+internal sealed record JoinAnswer(JoinOutcome Outcome, string Sentence)
 {
     public byte[] Encode() => JsonSerializer.SerializeToUtf8Bytes(this, JoinJsonContext.Default.JoinAnswer);
 

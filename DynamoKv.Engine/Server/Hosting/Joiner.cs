@@ -3,8 +3,7 @@ using DynamoKv.Engine.Networking;
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Sends join requests to the seed nodes in rotation until this node becomes a cluster member.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableArray<string> seeds, JoinQuestion self, TimeProvider time)
+internal sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableArray<string> seeds, JoinQuestion self, TimeProvider time)
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);

@@ -13,8 +13,7 @@ namespace DynamoKv.Engine.Hosting;
 /// Runs one real node on a dedicated thread, and restarts it from disk after a failure (docs/adr/0016). Dispose the
 /// host only after <see cref="StopAsync"/> has completed.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NodeHost : INodeHost, IDisposable
+internal sealed class NodeHost : INodeHost, IDisposable
 {
     private readonly NodeOptions _nodeOptions;
     private readonly NodeHostOptions _options;

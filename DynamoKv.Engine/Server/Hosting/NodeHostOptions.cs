@@ -4,8 +4,7 @@ using DynamoKv.Engine.Hosting.Supervision;
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Resource limits and startup settings for a real node. No public option affects the protocol.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeHostOptions
+internal sealed record NodeHostOptions
 {
     public static NodeHostOptions Default { get; } = new();
 

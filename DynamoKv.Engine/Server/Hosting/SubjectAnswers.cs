@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Routes each peer request to the handler for its subject.</summary>
 /// <param name="others">An optional fallback handler for all other subjects.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SubjectAnswers(IReadOnlyDictionary<string, IPeerAnswers> desks, IPeerAnswers? others = null) : IPeerAnswers
+internal sealed class SubjectAnswers(IReadOnlyDictionary<string, IPeerAnswers> desks, IPeerAnswers? others = null) : IPeerAnswers
 {
     /// <inheritdoc/>
     /// <exception cref="NotSupportedException">The subject has no handler.</exception>

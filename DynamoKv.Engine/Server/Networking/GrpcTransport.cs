@@ -21,8 +21,7 @@ namespace DynamoKv.Engine.Networking;
 /// Without TLS, frames after the handshake are neither encrypted nor signed.
 /// </para>
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, IAsyncDisposable
+internal sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, IAsyncDisposable
 {
     /// <summary>The maximum frame size. The web server must accept messages of this size.</summary>
     public const int MaxFrameBytes = NodeGrpcService.MaxFrameBytes;

@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Networking;
 /// Queries other members for the UI and administration, over the same authenticated transport as protocol messages.
 /// Replication never depends on these requests. Thread-safe.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IPeerQuestions
+internal interface IPeerQuestions
 {
     /// <summary>Sends a request to a member and returns its response.</summary>
     /// <exception cref="PeerSilentException">The peer is unreachable or the request timed out.</exception>
@@ -18,8 +17,7 @@ public interface IPeerQuestions
 }
 
 /// <summary>Handles requests from other cluster members. Thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IPeerAnswers
+internal interface IPeerAnswers
 {
     Task<ReadOnlyMemory<byte>> AnswerAsync(NodeId asker, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation);
 
@@ -27,8 +25,7 @@ public interface IPeerAnswers
 }
 
 /// <summary>Thrown when a cluster member does not respond to a request.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PeerSilentException(NodeId peer, string message) : Exception(message)
+internal sealed class PeerSilentException(NodeId peer, string message) : Exception(message)
 {
     public NodeId Peer => peer;
 }

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Networking;
 /// A batch of received messages that are not yet decoded. The consumer decodes them on its own thread, which costs less
 /// than passing objects between CPU cores.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IReceivedMessages
+internal interface IReceivedMessages
 {
     /// <summary>The number of messages, including messages of unknown kinds.</summary>
     int Count { get; }

@@ -2,8 +2,7 @@
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>Sends authenticated requests to a seed node whose ID is not yet known. Thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ISeedQuestions
+internal interface ISeedQuestions
 {
     /// <summary>Sends a request to a seed address, such as http://127.0.0.1:8081, and returns the response.</summary>
     /// <exception cref="SeedSilentException">The seed is unreachable or the request timed out.</exception>
@@ -11,8 +10,7 @@ public interface ISeedQuestions
 }
 
 /// <summary>Thrown when a seed node does not respond to a request.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SeedSilentException(string address, string message) : Exception(message)
+internal sealed class SeedSilentException(string address, string message) : Exception(message)
 {
     public string Address => address;
 

@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Networking;
 /// Carries messages between the nodes of a real cluster. Thread-safe. The protocol tolerates loss, duplication and
 /// reordering, so a full queue drops messages and counts them.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ITransport
+internal interface ITransport
 {
     /// <summary>Sends a message without blocking, and may drop it. Call only after the sender has committed.</summary>
     void Send(NodeId receiver, Message message);
@@ -30,8 +29,7 @@ public interface ITransport
 }
 
 /// <summary>Accepts the messages that a transport receives. Thread-safe and nonblocking.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IMessageReceiver
+internal interface IMessageReceiver
 {
     /// <summary>Accepts a message from an authenticated peer. Returns false if the message was dropped.</summary>
     bool TryReceive(NodeId sender, Message message);

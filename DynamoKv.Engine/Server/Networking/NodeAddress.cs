@@ -3,8 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>Validates node addresses, which must have the form http://host:port or https://host:port.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NodeAddress
+internal static class NodeAddress
 {
     public const int MaxLength = 300;
 

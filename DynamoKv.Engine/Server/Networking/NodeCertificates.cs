@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Networking;
 /// The certificates for node-to-node TLS. Any certificate that chains to the cluster's CA is accepted. Host names are
 /// not checked, because addresses can change and the handshake verifies each node's identity.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NodeCertificates : IDisposable
+internal sealed class NodeCertificates : IDisposable
 {
     private readonly NodeAuthorities _authorities;
     private volatile Credential _current;

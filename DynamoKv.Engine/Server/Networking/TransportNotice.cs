@@ -2,8 +2,7 @@
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>The kind of event that the transport reports.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum TransportNoticeKind
+internal enum TransportNoticeKind
 {
     Connected,
 
@@ -27,8 +26,7 @@ public enum TransportNoticeKind
 
 /// <summary>A transport event for the log. Never contains secrets, keys or values.</summary>
 /// <param name="Peer">The ID that the peer claims, or null if unknown.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TransportNotice(TransportNoticeKind Kind, NodeId? Peer, string Sentence)
+internal readonly record struct TransportNotice(TransportNoticeKind Kind, NodeId? Peer, string Sentence)
 {
     public bool IsSecurity => Kind is not (TransportNoticeKind.Connected or TransportNoticeKind.Lost);
 }

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Networking;
 
 /// <summary>The identity and limits of a node's transport.</summary>
 /// <param name="Cluster">The cluster name. Nodes of other clusters are rejected even with a valid secret.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TransportOptions(NodeId Self, string Cluster)
+internal sealed record TransportOptions(NodeId Self, string Cluster)
 {
     public ClusterSecrets Secrets { get; init; } = ClusterSecrets.None;
 

@@ -11,14 +11,12 @@ namespace DynamoKv.Engine.Networking;
 /// <param name="UnknownKinds">The number of skipped messages from newer protocol versions.</param>
 /// <param name="UnknownFields">The number of skipped fields from newer protocol versions.</param>
 /// <param name="ToNobody">The number of messages dropped because the receiver is not a member.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TransportSnapshot(
+internal sealed record TransportSnapshot(
     ImmutableArray<PeerFigures> Peers, long CallersRefused, long CalleesRefused, long Malformed, long UnknownKinds, long UnknownFields,
     long ToNobody, long QuestionsAsked, long QuestionsAnswered, ImmutableArray<ActiveLinkFault> Faults);
 
 /// <summary>The state of the connection to a peer.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum LinkState
+internal enum LinkState
 {
     /// <summary>No connection is open or being attempted.</summary>
     Idle,
@@ -33,20 +31,17 @@ public enum LinkState
 
 /// <summary>Traffic statistics for one peer, and its last connection error (null while it is reachable).</summary>
 /// <param name="Connections">The number of successful connections, including reconnects.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PeerFigures(
+internal sealed record PeerFigures(
     NodeId Peer, string? Address, LinkState State, int Queued, Traffic Sent, Traffic Received, DroppedMessages Dropped, long Connections, string? Trouble);
 
 /// <summary>Traffic counters for one direction.</summary>
 /// <param name="Batches">The number of frames.</param>
 /// <param name="LargestBatch">The largest number of messages in one frame.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Traffic(long Messages, long Bytes, long Batches, long LargestBatch);
+internal readonly record struct Traffic(long Messages, long Bytes, long Batches, long LargestBatch);
 
 /// <summary>The numbers of dropped messages, by cause.</summary>
 /// <param name="Underway">Messages that were being written when the connection failed.</param>
 /// <param name="ByFault">Messages dropped by an injected fault.</param>
 /// <param name="ReceiverFull">Incoming messages for which this node had no capacity.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct DroppedMessages(
+internal readonly record struct DroppedMessages(
     long QueueFull, long Unreachable, long Underway, long TooLarge, long ByFault, long ReceiverFull);

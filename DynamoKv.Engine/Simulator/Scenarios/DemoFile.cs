@@ -3,8 +3,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Builds the demo as a scenario file, so that it can be stored and exported like any other run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DemoFile
+internal static class DemoFile
 {
     // Long enough that the demo never ends in practice.
     internal static readonly TimeSpan EndlessDuration = TimeSpan.FromDays(3_000);

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Scenarios;
 /// <summary>The result of parsing a single fault that a user injects into a run.</summary>
 /// <param name="Fault">The fault, or null if the text has errors. The fault's ID is optional.</param>
 /// <param name="Problems">The errors, in source order.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FaultReading(PlannedFault? Fault, ImmutableArray<ScenarioProblem> Problems)
+internal sealed record FaultReading(PlannedFault? Fault, ImmutableArray<ScenarioProblem> Problems)
 {
     /// <summary>The field names that a fault accepts in the "faults" section.</summary>
     public static ImmutableArray<string> Words { get; } = [.. FaultGrammar.ManualFaultWithOptionalId.Mappings.First().Fields.Select(word => word.Name)];

@@ -4,7 +4,6 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>The network section of a scenario file. Links can refer to nodes or racks.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NetworkPart
 {
     /// <summary>All network settings except the per-link overrides.</summary>
@@ -23,7 +22,6 @@ public sealed record NetworkPart
 /// <summary>A latency override for the links between two sets of nodes or racks.</summary>
 /// <param name="Latency">Replaces the default latency, if set.</param>
 /// <param name="Added">Adds to the latency, if set.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LinkPart(ImmutableArray<string> From, ImmutableArray<string> To, Latency? Latency, Latency? Added)
 {
     internal IEnumerable<LinkLatency> ExpandToNodePairs(ClusterPart cluster) =>

@@ -5,8 +5,7 @@ using DynamoKv.Engine.Simulation.Planning;
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Saves a run as a scenario file that includes every manual action taken during the run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SavedScenario
+internal static class SavedScenario
 {
     /// <summary>
     /// Returns the scenario with the manual actions taken so far, each at its time and step. Actions scheduled for

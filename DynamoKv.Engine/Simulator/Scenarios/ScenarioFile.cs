@@ -120,7 +120,6 @@ public sealed record ScenarioFile
 }
 
 /// <summary>The storage engine that simulated nodes use.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StorageKind
 {
     Memory,
@@ -129,7 +128,6 @@ public enum StorageKind
 }
 
 /// <summary>The cluster section of a scenario file: the nodes and their settings.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterPart
 {
     public const int MaxNodes = 1_000;

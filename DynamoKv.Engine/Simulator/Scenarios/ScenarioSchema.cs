@@ -6,8 +6,7 @@ using DynamoKv.Engine.Scenarios.Grammar;
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Generates the JSON Schema and the Markdown reference for the scenario language.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ScenarioSchema
+internal static class ScenarioSchema
 {
     private static readonly JsonSerializerOptions IndentedJsonOptions = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 

@@ -3,5 +3,4 @@ using DynamoKv.Engine.Scenarios.Text;
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>A swept parameter: a field path such as "cluster.quorum.r" and the values to try.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SweepAxis(string Path, ImmutableArray<TextNode> Values);

@@ -9,8 +9,7 @@ namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>One combination of swept parameter values, and the scenario that results from it.</summary>
 /// <param name="Values">Pairs of field path and value, such as "cluster.quorum.r" and "2".</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SweepCell(ImmutableArray<(string Path, string Value)> Values, ScenarioFile File)
+internal sealed record SweepCell(ImmutableArray<(string Path, string Value)> Values, ScenarioFile File)
 {
     /// <summary>A label such as "r = 1, w = 2", or empty if nothing is swept.</summary>
     public string Title => SweepNames.FormatKey(Values);
@@ -20,8 +19,7 @@ public sealed record SweepCell(ImmutableArray<(string Path, string Value)> Value
 }
 
 /// <summary>Expands a sweep into cells, one for each combination of parameter values.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SweepCells
+internal static class SweepCells
 {
     public const int MaxCells = 10_000;
 

@@ -5,7 +5,6 @@ using DynamoKv.Engine.Simulation.Clients;
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>The workload section of a scenario file: the clients and the requests that they send.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WorkloadPart
 {
     /// <summary>The number of clients that generate continuous load. If this is 0, only the script runs.</summary>
@@ -74,7 +73,6 @@ public sealed record WorkloadPart
 }
 
 /// <summary>The keys that a workload accesses, and their popularity distribution.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record KeyPart
 {
     /// <summary>The number of generated keys, named key-0001, key-0002 and so on.</summary>
@@ -93,7 +91,6 @@ public sealed record KeyPart
 }
 
 /// <summary>The fractions of gets, puts and deletes in a workload, which sum to 1.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MixPart
 {
     public double Get { get; init; } = 0.5;

@@ -8,7 +8,6 @@ namespace DynamoKv.Engine.Simulation;
 /// </summary>
 /// <param name="Clients">The names of the affected clients, or empty for all clients.</param>
 /// <param name="IsOfAnswers">True to drop responses, false to drop requests.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientCutAction(string Fault, ImmutableArray<string> Clients, ImmutableArray<NodeId> Nodes, bool IsOfAnswers = false) : FaultAction(Fault)
 {
     /// <inheritdoc/>

@@ -8,7 +8,6 @@ namespace DynamoKv.Engine.Simulation;
 /// </summary>
 /// <param name="Offset">How far the clock is ahead. A negative value means behind.</param>
 /// <param name="DriftPpm">The microseconds gained per second. A negative value slows the clock.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockAction(string Fault, NodeId Node, TimeSpan Offset, double DriftPpm = 0) : FaultAction(Fault)
 {
     /// <inheritdoc/>

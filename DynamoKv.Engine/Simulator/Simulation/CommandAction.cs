@@ -3,7 +3,6 @@ using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Sends an administrative command to a node.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CommandAction(NodeId Node, NodeCommand Command) : ScenarioAction
 {
     /// <inheritdoc/>

@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Specifies how clients route their requests (Dynamo paper, section 6.4).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Coordination
 {
     /// <summary>Clients send to any node, which forwards the request if it is not a replica of the key.</summary>

@@ -4,7 +4,6 @@ namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Blocks several one-way links as a single fault.</summary>
 /// <param name="Name">The name of the resulting topology, such as "a one-way network partition".</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CutsAction(string Fault, string Name, ImmutableArray<LinkBarrier> Cuts) : FaultAction(Fault)
 {
     /// <inheritdoc/>

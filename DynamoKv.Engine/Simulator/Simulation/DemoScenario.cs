@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Builds the demo scenario: five nodes, a few shopping carts, two clients and a slow network.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DemoScenario
+internal static class DemoScenario
 {
     public const ulong DefaultSeed = 42;
 

@@ -4,7 +4,6 @@ using DynamoKv.Engine.Simulation.Latencies;
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Adds a delay to every commit on a node, on top of the normal disk latency.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : FaultAction(Fault)
 {
     /// <inheritdoc/>
@@ -20,7 +19,6 @@ public sealed record SlowDiskAction(string Fault, NodeId Node, Latency Delay) : 
 }
 
 /// <summary>Makes a node reject writes as if its disk were full, until the fault is healed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FullDiskAction(string Fault, NodeId Node) : FaultAction(Fault)
 {
     /// <inheritdoc/>
@@ -39,7 +37,6 @@ public sealed record FullDiskAction(string Fault, NodeId Node) : FaultAction(Fau
 /// Corrupts a stored row until the row is rewritten. The corruption is detected only when the row is read. This action
 /// cannot be healed and has no effect if the node does not store the key.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BitFlipAction(NodeId Node, Key Key) : ScenarioAction
 {
     /// <inheritdoc/>
@@ -48,7 +45,6 @@ public sealed record BitFlipAction(NodeId Node, Key Key) : ScenarioAction
 }
 
 /// <summary>Makes a node's next commit fail, which stops the node because memory and disk disagree.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FailCommitAction(NodeId Node) : FaultAction($"fail-commit-{Node}")
 {
     /// <inheritdoc/>

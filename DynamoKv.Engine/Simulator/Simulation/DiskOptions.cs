@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Configures how simulated disks behave when no fault is active.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DiskOptions
 {
     /// <summary>The time to make a batch durable. Read-only batches are not delayed.</summary>

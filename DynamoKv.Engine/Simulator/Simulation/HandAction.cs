@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="AfterStep">
 /// The step after which to apply the action, or null to wait for all steps due at that time.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HandAction(Instant At, long? AfterStep, ScenarioAction Action)
 {
     /// <summary>Formats the action, for example "{ at: 12.3s, crash: { node: C, lose: memory } }".</summary>

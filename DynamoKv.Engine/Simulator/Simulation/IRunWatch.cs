@@ -4,7 +4,6 @@ namespace DynamoKv.Engine.Simulation;
 /// Observes a run at requested simulated times, without modifying the run. The observer is called just before the clock
 /// passes each time, so it sees the same state at any speed and in every replay.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IRunWatch
 {
     /// <summary>Returns the next observation time after the given time.</summary>

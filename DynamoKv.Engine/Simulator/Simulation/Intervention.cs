@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>A manual action, with the simulated time and step count needed to replay it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Intervention(Instant At, long AfterStep, ScenarioAction Action)
 {
     /// <summary>True if the action came from <see cref="Scenario.ManualActions"/> rather than from the user.</summary>

@@ -10,7 +10,6 @@ namespace DynamoKv.Engine.Simulation;
 /// rounded to a microsecond, and every distribution consumes a fixed number of random values (a mixture consumes one
 /// more than the selected component).
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record Latency
 {
     /// <summary>The upper bound on every sample, because an unbounded tail would stall a run.</summary>

@@ -3,7 +3,6 @@ namespace DynamoKv.Engine.Simulation;
 /// <summary>Overrides the latency of one directed link.</summary>
 /// <param name="Latency">The latency of all messages on the link, or null for the default.</param>
 /// <param name="Added">An extra delay, or null for none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LinkLatency(NodeId Sender, NodeId Receiver, Latency? Latency, Latency? Added = null)
 {
     public string ToScenarioLine()

@@ -4,7 +4,6 @@ using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Starts a new node that knows the seed nodes but does not join the cluster yet.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StartNodeAction(NodeId Node) : ScenarioAction
 {
     /// <summary>A founders list that differs from the cluster's, or null. Only random runs use it.</summary>
@@ -16,7 +15,6 @@ public sealed record StartNodeAction(NodeId Node) : ScenarioAction
 
 /// <summary>Starts a node if necessary and joins it to the cluster through the first live member.</summary>
 /// <param name="Rack">The node's failure domain, or null if unknown.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record JoinAction(NodeId Node, int Tokens, string? Rack = null) : ScenarioAction
 {
     /// <inheritdoc/>
@@ -25,7 +23,6 @@ public sealed record JoinAction(NodeId Node, int Tokens, string? Rack = null) : 
 }
 
 /// <summary>Decommissions a member by sending the command to the first other live member.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LeaveAction(NodeId Node) : ScenarioAction
 {
     /// <inheritdoc/>

@@ -3,7 +3,6 @@ namespace DynamoKv.Engine.Simulation;
 
 /// <summary>An action on one in-flight message.</summary>
 /// <param name="Message">The message number, valid only for the same scenario, seed and history.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record MessageAction(long Message) : ScenarioAction
 {
     /// <summary>The action's keyword in the scenario language.</summary>
@@ -17,14 +16,12 @@ public abstract record MessageAction(long Message) : ScenarioAction
 }
 
 /// <summary>Delivers a message immediately, unless a fault blocks its path.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DeliverMessageAction(long Message) : MessageAction(Message)
 {
     /// <inheritdoc/>
     protected override string Verb => "deliver_message";
 }
 
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DropMessageAction(long Message) : MessageAction(Message)
 {
     /// <inheritdoc/>
@@ -32,7 +29,6 @@ public sealed record DropMessageAction(long Message) : MessageAction(Message)
 }
 
 /// <summary>Delays a message by a positive duration, even on a link that otherwise preserves order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DelayMessageAction(long Message, TimeSpan By) : MessageAction(Message)
 {
     /// <summary>The delay applied when the user delays a message with a click.</summary>
@@ -46,7 +42,6 @@ public sealed record DelayMessageAction(long Message, TimeSpan By) : MessageActi
 }
 
 /// <summary>Delivers a second copy of a message immediately after the first.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DuplicateMessageAction(long Message) : MessageAction(Message)
 {
     /// <inheritdoc/>

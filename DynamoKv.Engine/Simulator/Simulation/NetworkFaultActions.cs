@@ -21,7 +21,6 @@ public sealed record PartitionAction(string Fault, ImmutableArray<ImmutableArray
 }
 
 /// <summary>Drops messages from the sender to the receivers. The opposite direction is unaffected.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CutAction(string Fault, NodeId Sender, ImmutableArray<NodeId> Receivers) : FaultAction(Fault)
 {
     /// <inheritdoc/>
@@ -37,7 +36,6 @@ public sealed record CutAction(string Fault, NodeId Sender, ImmutableArray<NodeI
 /// <summary>Adds delay, loss and duplication to links. A null sender or receiver matches every node.</summary>
 /// <param name="Loss">The probability (0 to 1) that a message is lost.</param>
 /// <param name="Duplicate">The probability (0 to 1) that a message is delivered twice.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LinkAction(string Fault, NodeId? Sender, NodeId? Receiver, Latency Delay, double Loss, double Duplicate)
     : FaultAction(Fault)
 {

@@ -4,7 +4,6 @@ namespace DynamoKv.Engine.Simulation;
 /// The latencies of the four quorum message types, or legs: W, A, R and S ("Probabilistically Bounded Staleness",
 /// section 4.1). Unset legs and all other messages use the default network latency.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NetworkLegs
 {
     /// <summary>The latency of a write or read repair sent to a replica (W).</summary>

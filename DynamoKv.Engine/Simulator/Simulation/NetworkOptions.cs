@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Configures how the simulated network behaves when no fault is active.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NetworkOptions
 {
     /// <summary>The one-way latency of a message between nodes.</summary>

@@ -6,7 +6,6 @@ namespace DynamoKv.Engine.Simulation;
 /// Injects a planned fault, which may have node selectors, a duration and a delayed start. Healing the fault by name
 /// undoes its effects and cancels its remaining occurrences.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlanFaultAction(PlannedFault Fault) : ScenarioAction
 {
     /// <inheritdoc/>

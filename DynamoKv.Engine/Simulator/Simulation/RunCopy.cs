@@ -8,7 +8,6 @@ namespace DynamoKv.Engine.Simulation;
 /// The state needed to replay a run up to a log event on another thread while the original run continues. Both runs
 /// share the common log prefix.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RunCopy
 {
     internal RunCopy(Scenario scenario, IReadOnlyList<Intervention> interventions, long steps, int manualActionCount, RunOptions options, SharedLogPrefix sharedPrefix)

@@ -59,5 +59,4 @@ public sealed record Scenario
 }
 
 /// <summary>An action scheduled at a simulated time.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TimedAction(Instant At, ScenarioAction Action);

@@ -8,7 +8,6 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="MaxWaiting">
 /// The queue limit. Excess client requests are rejected; excess replica requests are dropped.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ServiceOptions(Latency Time, int MaxWaiting = 1_000)
 {
     /// <summary>

@@ -4,7 +4,6 @@ using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Increases a node's service time. The node still gossips, so its peers consider it healthy.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SlowNodeAction(string Fault, NodeId Node, Latency By) : FaultAction(Fault)
 {
     /// <inheritdoc/>

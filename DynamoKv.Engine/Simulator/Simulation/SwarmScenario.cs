@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Simulation;
 /// Generates a random test scenario from a seed: a phase with clients and faults of all kinds, then a quiet phase with
 /// every node up and every fault healed. See docs/contributing/testing.md.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SwarmScenario
+internal static class SwarmScenario
 {
     /// <summary>The time at which clients stop and all faults are healed.</summary>
     public static Instant Calm { get; } = Instant.After(TimeSpan.FromSeconds(3));

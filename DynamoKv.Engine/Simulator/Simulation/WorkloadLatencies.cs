@@ -6,12 +6,10 @@ namespace DynamoKv.Engine.Simulation;
 /// included; rejected and unanswered operations are not.
 /// </summary>
 /// <param name="Puts">The latencies of puts and deletes.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WorkloadLatencies(LatencySummary Gets, LatencySummary Puts);
 
 /// <summary>
 /// Summarizes a latency distribution. The mean is exact, and percentiles are accurate to within
 /// <see cref="LatencyBuckets.RelativeError"/>. All values are zero if there are no samples.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct LatencySummary(long Count, TimeSpan Mean, TimeSpan P50, TimeSpan P99, TimeSpan P999);

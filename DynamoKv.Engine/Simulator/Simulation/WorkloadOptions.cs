@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Simulation;
 
 /// <summary>Configures an open-loop workload with Poisson arrivals, independent of response times.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WorkloadOptions
 {
     /// <summary>The number of clients. Each client writes with the context from its last read of the key.</summary>

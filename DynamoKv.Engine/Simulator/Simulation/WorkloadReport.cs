@@ -5,5 +5,4 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="Reads">The number of reads that reached their quorum.</param>
 /// <param name="Writes">The number of puts and deletes that reached their quorum.</param>
 /// <param name="Others">The number of quorum failures, timeouts and rejections.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct WorkloadReport(long Asked, long Reads, long Writes, long Others);

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Lessons;
 /// Finds the log entry that demonstrates a lesson step. For a check on cluster state, this is the entry that first made
 /// the check pass.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LessonEvidence
+internal static class LessonEvidence
 {
     /// <summary>Plays a step's solution and returns the number of the entry that demonstrates the step.</summary>
     internal static long Of(LessonPlayer player, LessonStep step)

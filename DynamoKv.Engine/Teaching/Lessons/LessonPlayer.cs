@@ -11,8 +11,7 @@ namespace DynamoKv.Engine.Lessons;
 /// Plays a lesson without a UI, using in-memory stores. Playback is deterministic, so the UI can reopen the run at the
 /// same position. Not thread-safe.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LessonPlayer : IDisposable
+internal sealed class LessonPlayer : IDisposable
 {
     /// <summary>The run stops when its event log reaches this size.</summary>
     public const int MaxLogEntries = 300_000;

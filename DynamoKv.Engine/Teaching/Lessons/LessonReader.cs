@@ -13,8 +13,7 @@ namespace DynamoKv.Engine.Lessons;
 public sealed record LessonReading(Lesson? Lesson, ImmutableArray<ScenarioProblem> Problems);
 
 /// <summary>Parses and validates lessons written in YAML or JSON.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LessonReader
+internal static class LessonReader
 {
     /// <summary>Parses a lesson from text.</summary>
     /// <param name="find">Looks up a library scenario by name, returning null if it is missing or invalid.</param>

@@ -6,8 +6,7 @@ using DynamoKv.Engine.Scenarios.Shapes;
 namespace DynamoKv.Engine.Lessons;
 
 /// <summary>Generates docs/reference/lessons.md from the lesson grammar.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LessonReference
+internal static class LessonReference
 {
     private const string ScenarioPage = "scenario-language.md";
 

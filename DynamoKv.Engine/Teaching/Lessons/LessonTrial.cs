@@ -3,8 +3,7 @@ using DynamoKv.Engine.Lessons.Authoring;
 namespace DynamoKv.Engine.Lessons;
 
 /// <summary>Tests a lesson: solutions must pass, and known mistakes must fail with the expected feedback.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LessonTrial
+internal static class LessonTrial
 {
     /// <summary>Describes each problem after the ID of its step, or returns an empty array if all steps pass.</summary>
     public static ImmutableArray<string> Problems(Lesson lesson)

@@ -25,6 +25,41 @@ internal static class PublicSurface
         return released.Where(line => !ExpandCallForms(line).All(calls.Contains));
     }
 
+    /// <summary>Returns the given types, and the product's types that their public signatures lead to.</summary>
+    public static IReadOnlySet<Type> FindReachableTypes(IEnumerable<Type> roots)
+    {
+        var reached = new HashSet<Type>();
+        var pending = new Stack<Type>(roots);
+        while (pending.TryPop(out var type))
+        {
+            if (reached.Add(type))
+            {
+                foreach (var used in ListUsedTypes(type).OfType<Type>())
+                {
+                    pending.Push(used);
+                }
+            }
+        }
+
+        return reached;
+    }
+
+    private static IEnumerable<Type?> ListUsedTypes(Type type) =>
+        type.HasElementType ? [type.GetElementType()]
+        : type.IsConstructedGenericType ? [type.GetGenericTypeDefinition(), .. type.GenericTypeArguments]
+        : type.Namespace?.StartsWith("DynamoKv.", StringComparison.Ordinal) != true ? []
+        : [type.BaseType, type.DeclaringType, .. type.IsInterface ? type.GetInterfaces() : [], .. type.GetNestedTypes(),
+            .. type.GetMembers(DeclaredMembers).Where(IsPublicApi).SelectMany(ListSignatureTypes)];
+
+    private static IEnumerable<Type?> ListSignatureTypes(MemberInfo member) => member switch
+    {
+        MethodBase method =>
+            [(method as MethodInfo)?.ReturnType, .. method.GetParameters().Select(item => item.ParameterType)],
+        PropertyInfo property => [property.PropertyType],
+        FieldInfo field => [field.FieldType],
+        _ => [],
+    };
+
     /// <summary>Expands a signature with optional parameters into one signature per valid argument count.</summary>
     private static IEnumerable<string> ExpandCallForms(string line)
     {

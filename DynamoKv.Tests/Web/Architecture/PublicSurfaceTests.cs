@@ -1,6 +1,6 @@
 namespace DynamoKv.Tests.Architecture;
 
-/// <summary>Checks that code written against the released APIs of the packages still compiles.</summary>
+/// <summary>Checks that code written against the supported APIs of the last release still compiles.</summary>
 public sealed class PublicSurfaceTests
 {
     [Theory]

@@ -1,32 +1,53 @@
 using System.ComponentModel;
 using System.Reflection;
 using System.Text.RegularExpressions;
+using DynamoKv.Web.Hosting;
+using DynamoKv.Web.UI.Course.Lessons;
+using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.Architecture;
 
-/// <summary>Checks that IntelliSense shows exactly the engine types listed in the package README.</summary>
+/// <summary>Checks that an engine type is public only if the supported API or a Razor component needs it.</summary>
 public sealed partial class SupportedApiTests
 {
     private const string ReadmePath = "DynamoKv.Engine/README.md";
 
-    [Fact]
-    public void Visible_public_types_match_the_README()
-    {
-        var listed = File.ReadLines(Repository.GetPath(ReadmePath))
+    private static readonly Type[] PublicTypes =
+        [.. typeof(HashRing).Assembly.GetExportedTypes().Where(type => !type.IsNested)];
+
+    private static readonly string[] ListedNames =
+    [
+        .. File.ReadLines(Repository.GetPath(ReadmePath))
             .SkipWhile(line => line != "## Supported API").SkipWhile(line => !line.StartsWith('|'))
             .TakeWhile(line => line.StartsWith('|'))
-            .SelectMany(row => TypeNameRegex().Matches(row).Select(match => match.Groups[1].Value)).ToList();
-        var visible = typeof(HashRing).Assembly.GetExportedTypes().Where(type => !type.IsNested && !IsHidden(type));
+            .SelectMany(row => TypeNameRegex().Matches(row).Select(match => match.Groups[1].Value)),
+    ];
 
-        // Each README entry matches only one type, so a second visible type with the same name is reported.
-        var unlisted = visible.Where(type => !listed.Remove(type.Name)).ToList();
+    [Fact]
+    public void The_README_lists_only_public_types() =>
+        ProblemAssert.None(ListedNames.Except(PublicTypes.Select(type => type.Name)));
 
-        ProblemAssert.None([
-            .. unlisted.Select(type =>
-                $"{type.FullName} is public but not listed in {ReadmePath}. Make a new type internal; the web projects "
-                + "can still use it. List it only if library users need it."),
-            .. listed.Select(name => $"{ReadmePath} lists {name}, but no visible public type has that name."),
-        ]);
+    [Fact]
+    public void IntelliSense_shows_exactly_the_types_that_the_supported_API_reaches()
+    {
+        var reached = PublicSurface.FindReachableTypes(PublicTypes.Where(type => ListedNames.Contains(type.Name)));
+
+        ProblemAssert.None(PublicTypes.Where(type => reached.Contains(type) == IsHidden(type)).Select(type =>
+            IsHidden(type)
+                ? $"{type.FullName} is hidden, but the supported API uses it. Remove its EditorBrowsable attribute."
+                : $"{type.FullName} is public, but the API in {ReadmePath} does not use it. Make it internal. The web "
+                    + "projects can still use it."));
+    }
+
+    [Fact]
+    public void A_hidden_type_is_public_only_because_a_component_exposes_it()
+    {
+        var components = new[] { typeof(LessonPane), typeof(DynamoKvServer) }
+            .SelectMany(type => type.Assembly.GetExportedTypes()).Where(typeof(ComponentBase).IsAssignableFrom);
+        var reached = PublicSurface.FindReachableTypes(components);
+
+        ProblemAssert.None(PublicTypes.Where(type => IsHidden(type) && !reached.Contains(type))
+            .Select(type => $"No component exposes {type.FullName}. Make it internal."));
     }
 
     private static bool IsHidden(Type type) =>

@@ -11,7 +11,7 @@ namespace DynamoKv.Web.Hosting.Configuration;
 /// <param name="Address">The address that other nodes use to reach this node.</param>
 /// <param name="Tokens">The number of virtual nodes on the ring.</param>
 /// <param name="Rack">The node's failure domain, or null if unknown.</param>
-public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string? Rack)
+internal sealed record NodeSettings(NodeId Id, string Address, int Tokens, string? Rack)
 {
     /// <summary>The cluster name. Nodes from a different cluster are rejected.</summary>
     public string ClusterName { get; init; } = DefaultClusterName;
@@ -90,7 +90,7 @@ public sealed record NodeSettings(NodeId Id, string Address, int Tokens, string?
 /// <summary>The settings that authenticate and encrypt traffic between nodes.</summary>
 /// <param name="ClusterSecret">The shared secret that authenticates members, or null if there is none.</param>
 /// <param name="IsInsecure">Whether the operator has explicitly allowed running without authentication.</param>
-public sealed record NodeSecurity(string? ClusterSecret, bool IsInsecure)
+internal sealed record NodeSecurity(string? ClusterSecret, bool IsInsecure)
 {
     /// <summary>The previous cluster secret during a secret rotation, and null otherwise.</summary>
     public string? PreviousClusterSecret { get; init; }

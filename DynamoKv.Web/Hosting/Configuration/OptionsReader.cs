@@ -5,7 +5,7 @@ using DynamoKv.Web.Sessions.Simulation;
 namespace DynamoKv.Web.Hosting.Configuration;
 
 /// <summary>Builds the server's options from the configuration, before any service is registered.</summary>
-public static class OptionsReader
+internal static class OptionsReader
 {
     /// <exception cref="SettingException">A setting is invalid or unknown.</exception>
     public static ServerOptions Read(IConfiguration configuration)

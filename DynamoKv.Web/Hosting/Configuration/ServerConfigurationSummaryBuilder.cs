@@ -3,7 +3,7 @@ using DynamoKv.Web.Sessions.Hosting;
 namespace DynamoKv.Web.Hosting.Configuration;
 
 /// <summary>Summarizes the server's options for display. Secrets are shown only as set or not set.</summary>
-public static class ServerConfigurationSummaryBuilder
+internal static class ServerConfigurationSummaryBuilder
 {
     private const string ServerGroup = "Server";
     private const string ClusterGroup = "Cluster";

@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Hosting.Configuration;
 
 /// <summary>The validated options from the "DynamoKv" configuration section.</summary>
 /// <param name="Quorum">N, R and W for simulated clusters, or for the real node's cluster.</param>
-public sealed record ServerOptions(Quorum Quorum, SimulationOptions Simulation, ServerLimits Limits)
+internal sealed record ServerOptions(Quorum Quorum, SimulationOptions Simulation, ServerLimits Limits)
 {
     public const string SectionName = "DynamoKv";
 

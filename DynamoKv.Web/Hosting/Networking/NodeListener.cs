@@ -16,7 +16,7 @@ namespace DynamoKv.Web.Hosting.Networking;
 /// A dedicated web server for gRPC traffic between nodes. The UI and API cannot share this port, because a port without
 /// TLS cannot serve both HTTP/1.1 and HTTP/2.
 /// </summary>
-public sealed partial class NodeListener : IAsyncDisposable
+internal sealed partial class NodeListener : IAsyncDisposable
 {
     private const int StreamWindowBytes = 1 << 20;
 

@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace DynamoKv.Web.Hosting.Networking;
 
 /// <summary>Adds the node-to-node transport to a web application.</summary>
-public static class NodeTransportExtensions
+internal static class NodeTransportExtensions
 {
     /// <summary>
     /// Registers the transport and a dedicated port that stays open while the application runs. Requires an

@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Sessions.Comparisons;
 /// <summary>One of two compared runs, with its metrics, client history and verdicts so far.</summary>
 /// <param name="LastAnalyzedEvent">The last event that the metrics include.</param>
 /// <param name="IsTruncated">True if the run has later events that the metrics do not include.</param>
-public sealed record RunComparisonSide(
+internal sealed record RunComparisonSide(
     IClusterSession Session, RunFigures Metrics, History History, ImmutableArray<AssertionVerdict> Verdicts, long LastAnalyzedEvent, bool IsTruncated)
 {
     /// <summary>The maximum number of events that are read to compute the metrics.</summary>

@@ -4,7 +4,7 @@ using DynamoKv.Web.Sessions.Simulation;
 namespace DynamoKv.Web.Sessions.Comparisons;
 
 /// <summary>A comparison of two open runs: where their logs diverge, and their metrics and verdicts.</summary>
-public sealed record SessionComparison(RunComparisonSide First, RunComparisonSide Second, RunComparison Result)
+internal sealed record SessionComparison(RunComparisonSide First, RunComparisonSide Second, RunComparison Result)
 {
     private const int EventsBeforeDivergence = 4;
     private const int EventsAfterDivergence = 6;

@@ -6,7 +6,6 @@ namespace DynamoKv.Engine.Checking.Histories;
 /// <param name="Process">The client's name. A client has one operation in flight at a time.</param>
 /// <param name="Intended">The scheduled start time, or null if it equals the actual start time.</param>
 /// <param name="Invoked">The actual start time, or null to use the time that the node received the request.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HistoryClient(string Process, Instant? Intended = null, Instant? Invoked = null)
 {
     /// <summary>True if the log records when each response reached this client.</summary>
@@ -19,7 +18,6 @@ public sealed record HistoryClient(string Process, Instant? Intended = null, Ins
 }
 
 /// <summary>Supplies information that a history reader needs but the event log does not contain.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HistoryReaderOptions
 {
     /// <summary>

@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Checking.Histories;
 
 /// <summary>The operations on one key, with an index from each version to the write that created it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KeyRows
 {
     private const string TombstoneText = "\0"; // Cannot clash with a value's label, which is always printable.

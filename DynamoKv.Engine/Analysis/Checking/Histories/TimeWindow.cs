@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Checking.Histories;
 
 /// <summary>A time interval that includes its start and excludes its end. A null bound is unlimited.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TimeWindow(Instant? From = null, Instant? Until = null)
 {
     public static TimeWindow Always => default;

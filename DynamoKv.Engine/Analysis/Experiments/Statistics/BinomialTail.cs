@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Experiments.Statistics;
 
 /// <summary>Computes exact binomial tail probabilities, for counts too small for a normal approximation.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class BinomialTail
+internal static class BinomialTail
 {
     /// <summary>The significance level equivalent to three standard errors in a normal distribution.</summary>
     public const double ThreeErrors = 0.0027;

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Experiments.Statistics;
 /// Estimates a proportion measured over several runs. Trials within a run are correlated (one fault makes many reads
 /// stale), so the runs are treated as the independent samples.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClusteredShare
+internal static class ClusteredShare
 {
     /// <summary>
     /// Returns the 95% confidence interval of the pooled proportion, using the linearized variance of a ratio and

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Experiments.Statistics;
 
 /// <summary>A running mean, stored as a count, sum and sum of squares so that means can be combined.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Mean(double Count, double Sum, double Squares)
+internal readonly record struct Mean(double Count, double Sum, double Squares)
 {
     /// <summary>The mean, or NaN if there are no values.</summary>
     public double Value => Count == 0 ? double.NaN : Sum / Count;

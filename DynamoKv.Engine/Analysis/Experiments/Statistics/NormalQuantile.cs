@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Experiments.Statistics;
 
 /// <summary>Quantiles of the standard normal distribution.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NormalQuantile
+internal static class NormalQuantile
 {
     /// <summary>
     /// Returns the two-sided critical value for a confidence level strictly between 0 and 1, such as 1.96 for 0.95. The

@@ -2,8 +2,7 @@
 namespace DynamoKv.Engine.Experiments.Statistics;
 
 /// <summary>The number of successes in a number of independent trials.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Proportion(long Hits, long Trials)
+internal readonly record struct Proportion(long Hits, long Trials)
 {
     /// <summary>The fraction of trials that succeeded, or NaN if there were no trials.</summary>
     public double Share => Trials == 0 ? double.NaN : (double)Hits / Trials;

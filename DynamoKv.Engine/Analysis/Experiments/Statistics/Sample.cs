@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Experiments.Statistics;
 
 /// <summary>A sample that keeps all of its values, so that quantiles are exact rather than estimated.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Sample
+internal sealed class Sample
 {
     private readonly double[] _sortedValues;
 

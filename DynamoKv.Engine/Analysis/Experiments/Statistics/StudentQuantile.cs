@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Experiments.Statistics;
 
 /// <summary>Provides the critical values of Student's t-distribution for 95% confidence intervals.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class StudentQuantile
+internal static class StudentQuantile
 {
     // Standard table values for 1 to 30 degrees of freedom.
     private static readonly double[] CriticalValues =

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Experiments.Statistics;
 /// The largest values of a sample in descending order, and the size of the whole sample. A tail is small enough to
 /// store and merge, and gives exact quantiles within the retained values.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Tail(long Count, ImmutableArray<double> Highest)
+internal sealed record Tail(long Count, ImmutableArray<double> Highest)
 {
     public static Tail Empty { get; } = new(0, []);
 

@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Experiments.Statistics;
 /// A latency histogram whose buckets are less than 0.5% wide. Histograms are small and merge without loss, so a
 /// percentile can be computed over all runs instead of by averaging percentiles.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TimeCounts
+internal sealed class TimeCounts
 {
     private const int SignificantBits = 9; // Yields 256 buckets per power of two.
 

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Projections.Entries;
 
 /// <summary>Selects event log entries. Criteria that are null are ignored.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record EntryFilter
+internal sealed record EntryFilter
 {
     private const int MaxCauseDepth = 32; // The maximum number of events to trace back from a response to its request.
 

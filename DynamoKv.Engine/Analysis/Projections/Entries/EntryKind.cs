@@ -3,8 +3,7 @@
 namespace DynamoKv.Engine.Projections.Entries;
 
 /// <summary>The category of an event log entry.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum EntryKind
+internal enum EntryKind
 {
     Request,
 
@@ -33,8 +32,7 @@ public enum EntryKind
 }
 
 /// <summary>Classifies events by <see cref="EntryKind"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class EntryKinds
+internal static class EntryKinds
 {
     public static EntryKind Of(TraceEvent what) => what switch
     {

@@ -4,15 +4,13 @@ namespace DynamoKv.Engine.Projections.Graphs;
 
 /// <summary>One actor's counters in two vector clocks. A missing entry counts as 0.</summary>
 /// <param name="Actor">The node name, plus the incarnation if the node has more than one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ClockRow(string Actor, long Left, long Right);
+internal readonly record struct ClockRow(string Actor, long Left, long Right);
 
 /// <summary>Compares the vector clocks of two versions entry by entry (Dynamo paper, section 4.4).</summary>
 /// <param name="Rows">The entries of both clocks, sorted by actor.</param>
 /// <param name="ByClock">The ordering according to plain vector clocks.</param>
 /// <param name="ByWrite">The true causal ordering of the writes, based on their dots.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClockComparison(ImmutableArray<ClockRow> Rows, ClockRelation ByClock, ClockRelation ByWrite)
+internal sealed record ClockComparison(ImmutableArray<ClockRow> Rows, ClockRelation ByClock, ClockRelation ByWrite)
 {
     /// <summary>True if plain vector clocks give the wrong order, as for concurrent writes through one node.</summary>
     public bool IsMisleading => ByClock != ByWrite;

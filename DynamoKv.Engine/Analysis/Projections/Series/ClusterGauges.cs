@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Projections.Series;
 /// <param name="Divergent">The number of keys whose primary replicas differ, based on the known rows.</param>
 /// <param name="WithSiblings">The number of keys that have siblings on at least one disk.</param>
 /// <param name="MostSiblings">The largest number of versions of a key on any one disk.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ClusterGauges(int Hints, int Divergent, int WithSiblings, int MostSiblings)
+internal readonly record struct ClusterGauges(int Hints, int Divergent, int WithSiblings, int MostSiblings)
 {
     /// <summary>Computes the gauges for a snapshot.</summary>
     /// <param name="count">The replication factor (N).</param>

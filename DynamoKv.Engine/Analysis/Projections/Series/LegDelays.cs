@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Projections.Series;
 /// Recent one-way message delays, in milliseconds, for the four legs of the WARS model of probabilistically bounded
 /// staleness (Bailis et al., VLDB 2012).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LegDelays
+internal sealed class LegDelays
 {
     /// <summary>The maximum number of samples kept for each message type.</summary>
     public const int Most = 2_000;

@@ -5,8 +5,7 @@ using DynamoKv.Engine.Experiments.Timelines;
 namespace DynamoKv.Engine.Projections.Series;
 
 /// <summary>The timing and outcome of one client operation, as needed for plots.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record OperationFact(OperationId Operation, OperationKind Kind, Instant EnteredAt)
+internal sealed record OperationFact(OperationId Operation, OperationKind Kind, Instant EnteredAt)
 {
     /// <summary>The time at which the client received the response, or null if none has arrived.</summary>
     public Instant? AnsweredAt { get; init; }
@@ -48,8 +47,7 @@ public sealed record OperationFact(OperationId Operation, OperationKind Kind, In
 /// <summary>An interval during which a fault was active or a node was down or paused.</summary>
 /// <param name="Until">The end time, or null if the interval is still open.</param>
 /// <param name="Line">The number of the log entry that opened the interval.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FaultWindow(string What, Instant From, Instant? Until, long Line)
+internal sealed record FaultWindow(string What, Instant From, Instant? Until, long Line)
 {
     /// <summary>The fault identifier, or null if the interval is for a crashed or paused node.</summary>
     public string? Fault { get; init; }

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Projections.Series;
 
 /// <summary>Collects the data for time-series plots, using only the event log. Not thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RunFacts(VersionMode mode)
+internal sealed class RunFacts(VersionMode mode)
 {
     /// <summary>The number of recent operations that are always retained.</summary>
     public const int MaxOperations = 20_000;

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Projections.Series;
 
 /// <summary>An interval in which no events were received from a member of a live cluster.</summary>
 /// <param name="Until">The end time, or null if the gap is still open.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TraceGap(NodeId Node, Instant From, Instant? Until)
+internal sealed record TraceGap(NodeId Node, Instant From, Instant? Until)
 {
     /// <summary>Returns true if the gap contains the entire interval.</summary>
     public bool Covers(Instant from, Instant until) => From <= from && (Until is not { } end || end >= until);

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Projections.States;
 
 /// <summary>An immutable view of a node's in-memory state, built from its events and reset by a crash.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeMemory(NodeId Node)
+internal sealed record NodeMemory(NodeId Node)
 {
     /// <summary>The latest status that this node has reported for each peer.</summary>
     public ImmutableSortedDictionary<NodeId, PeerOpinion> Peers { get; init; } = ImmutableSortedDictionary<NodeId, PeerOpinion>.Empty;

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Projections.States;
 
 /// <summary>A client operation that is in progress on a node.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeOperation(OperationId Operation, OperationKind Kind, Key Key, Instant Since)
+internal sealed record NodeOperation(OperationId Operation, OperationKind Kind, Key Key, Instant Since)
 {
     /// <summary>The coordinator to which the request was forwarded, or null if it was not forwarded.</summary>
     public NodeId? ForwardedTo { get; init; }

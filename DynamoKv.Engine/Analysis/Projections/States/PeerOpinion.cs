@@ -3,8 +3,7 @@ namespace DynamoKv.Engine.Projections.States;
 /// <summary>A node's reported view of a peer. Without a report, the status is unknown rather than down.</summary>
 /// <param name="Status">The failure detector's latest result in this incarnation.</param>
 /// <param name="Since">The time of the last status change, or null if none was reported.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PeerOpinion(PeerStatus Status, Instant? Since)
+internal sealed record PeerOpinion(PeerStatus Status, Instant? Since)
 {
     public static PeerOpinion None { get; } = new(PeerStatus.Unknown, null);
 

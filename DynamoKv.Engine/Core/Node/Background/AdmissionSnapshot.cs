@@ -5,5 +5,4 @@ namespace DynamoKv.Engine.Node.Background;
 /// <param name="SlicesPerSecond">The current rate limit.</param>
 /// <param name="Granted">The number of slices granted since the node started.</param>
 /// <param name="Refused">The number of slices denied since the node started.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdmissionSnapshot(TimeSpan? P99, double SlicesPerSecond, long Granted, long Refused);

@@ -15,7 +15,6 @@ namespace DynamoKv.Engine.Node.Exchanges;
 /// <param name="FullCopyBytes">The estimated bytes that full copies would have needed instead.</param>
 /// <param name="Peers">The sorted peers that share ranges with the node.</param>
 /// <param name="Trees">The trees, sorted by range end.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AntiEntropySnapshot(
     bool IsReady, long RowsRead, long RowsToRead, bool IsPaused, NodeId? ExchangingWith, long Exchanges, long Abandoned,
     ComparisonCounts Totals, long FullCopyBytes, ImmutableArray<PeerComparison> Peers, ImmutableArray<TreeSummary> Trees)
@@ -37,7 +36,6 @@ public sealed record AntiEntropySnapshot(
 /// <summary>The result of the latest anti-entropy exchange with a peer.</summary>
 /// <param name="EndedAt">The end time, or null if no exchange has run.</param>
 /// <param name="Failure">The reason the exchange was abandoned, if it was.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PeerComparison(NodeId Peer, Instant? EndedAt, ExchangeRefusal? Failure, ComparisonCounts Counts)
 {
     /// <summary>
@@ -54,5 +52,4 @@ public sealed record PeerComparison(NodeId Peer, Instant? EndedAt, ExchangeRefus
 /// <summary>A summary of one Merkle tree.</summary>
 /// <param name="Root">The root hash as 16 hexadecimal digits.</param>
 /// <param name="Depth">The number of levels below the root.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TreeSummary(RingRange Range, string Root, int KeyCount, int Depth);

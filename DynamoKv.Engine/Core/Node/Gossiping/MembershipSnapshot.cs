@@ -10,7 +10,6 @@ namespace DynamoKv.Engine.Node.Gossiping;
 /// <param name="Digest">The hash of the durable membership state.</param>
 /// <param name="WaitingFor">The members that the pending change is waiting for.</param>
 /// <param name="Plan">The changes staged on this node, or null if there are none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MembershipSnapshot(
     ImmutableArray<MemberView> Members, long Epoch, ulong Digest, ImmutableArray<NodeId> WaitingFor, MembershipPlan? Plan)
 {
@@ -41,7 +40,6 @@ public sealed record MembershipSnapshot(
 /// </param>
 /// <param name="Life">The latest incarnation, or 0 if unknown.</param>
 /// <param name="Heartbeat">The latest heartbeat counter.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MemberView(MemberRecord Record, PeerStatus Status, double Phi, Instant? LastHeard, long Life, long Heartbeat)
 {
     /// <summary>The latest gossip round-trip time to the member, or null if not measured or not reported.</summary>

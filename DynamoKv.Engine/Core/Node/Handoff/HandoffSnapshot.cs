@@ -5,7 +5,6 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// <param name="Targets">The hints per target node, sorted by node ID.</param>
 /// <param name="Overflowed">The number of hints dropped at the size limits since the node started.</param>
 /// <param name="Expired">The number of hints that expired since the node started.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HandoffSnapshot(ImmutableArray<HintTargetView> Targets, long Overflowed, long Expired)
 {
     public long Count => Targets.Sum(target => target.Count);
@@ -16,7 +15,6 @@ public sealed record HandoffSnapshot(ImmutableArray<HintTargetView> Targets, lon
 /// <param name="Oldest">The time at which the oldest hint was first stored.</param>
 /// <param name="IsReachable">Whether the target appears reachable. If not, delivery waits.</param>
 /// <param name="UnderWay">The number of hints sent but not yet acknowledged.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HintTargetView(
     NodeId Target, long Count, long Bytes, Instant Oldest, bool IsReachable, int UnderWay)
 {

@@ -3,5 +3,4 @@ namespace DynamoKv.Engine.Node.Reaping;
 /// <summary>The members that block tombstone reaping because they did not respond to a proposal.</summary>
 /// <param name="Nodes">The unresponsive members, sorted.</param>
 /// <param name="Since">The time of the first timed-out proposal since all members last responded.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SilentWitnesses(ImmutableArray<NodeId> Nodes, Instant Since);

@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Node.Transfers;
 /// <param name="IsPaused">Whether an administrator has paused transfers on this node.</param>
 /// <param name="Transfers">The transfers of the pending change, outgoing first.</param>
 /// <param name="StraysLeft">The number of orphaned rows found but not yet handed off.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransferSnapshot(bool IsPaused, ImmutableArray<TransferView> Transfers, long StraysLeft)
 {
     public static TransferSnapshot None { get; } = new(IsPaused: false, [], StraysLeft: 0);
@@ -21,7 +20,6 @@ public sealed record TransferSnapshot(bool IsPaused, ImmutableArray<TransferView
 }
 
 /// <summary>The state of a range transfer.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum TransferState
 {
     /// <summary>The target has not requested any rows yet.</summary>
@@ -51,7 +49,6 @@ public enum TransferState
 /// <param name="KeysPerSecond">The recent average key rate.</param>
 /// <param name="BytesPerSecond">The recent average throughput of keys and values.</param>
 /// <param name="Problem">A description of what blocks or suspends the transfer, if anything.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransferView(
     NodeId Source, NodeId? InsteadOf, NodeId Target, int Ranges, string Reason, long KeysDone, long? KeysTotal,
     double KeysPerSecond, double BytesPerSecond, TransferState State, string? Problem);

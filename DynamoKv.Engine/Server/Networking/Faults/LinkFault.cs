@@ -2,8 +2,7 @@
 namespace DynamoKv.Engine.Networking.Faults;
 
 /// <summary>The ways in which an injected fault can affect messages.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum LinkFaultKind
+internal enum LinkFaultKind
 {
     Drop,
 
@@ -17,9 +16,8 @@ public enum LinkFaultKind
 }
 
 /// <summary>The traffic directions to which a link fault applies.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 [Flags]
-public enum LinkDirections
+internal enum LinkDirections
 {
     Outgoing = 1,
 
@@ -32,8 +30,7 @@ public enum LinkDirections
 /// <param name="Peer">The affected peer, or null for all peers.</param>
 /// <param name="Probability">The probability per message, from 0 to 1. Ignored for a block.</param>
 /// <param name="Delay">The added delay. Applies only to <see cref="LinkFaultKind.Delay"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LinkFault(
+internal sealed record LinkFault(
     LinkFaultKind Kind, NodeId? Peer = null, LinkDirections Directions = LinkDirections.Both, double Probability = 1, TimeSpan Delay = default)
 {
     /// <summary>Draws a delay for each message, and replaces <see cref="Delay"/> if set.</summary>
@@ -42,5 +39,4 @@ public sealed record LinkFault(
 
 /// <summary>An injected link fault that has not yet expired.</summary>
 /// <param name="EndsAfter">The time remaining until the fault expires.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ActiveLinkFault(long Number, LinkFault Fault, TimeSpan EndsAfter);
+internal sealed record ActiveLinkFault(long Number, LinkFault Fault, TimeSpan EndsAfter);

@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Networking.Faults;
 /// Tracks the faults injected into this node's links. Every fault expires automatically. When no faults exist, the
 /// overhead is one field read. Thread-safe.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNotice>? noticed = null)
+internal sealed class LinkFaults(TimeProvider time, ulong seed, Action<TransportNotice>? noticed = null)
 {
     public const int MaxFaults = 100;
 

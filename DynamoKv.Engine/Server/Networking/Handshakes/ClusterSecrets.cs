@@ -9,8 +9,7 @@ namespace DynamoKv.Engine.Networking.Handshakes;
 /// HMAC-SHA256 over its role, the hello and the challenge, so a proof is valid for only one connection. Secrets are
 /// never exposed.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClusterSecrets
+internal sealed class ClusterSecrets
 {
     /// <summary>The minimum secret length, because a captured handshake allows offline guessing.</summary>
     public const int MinLength = 16;

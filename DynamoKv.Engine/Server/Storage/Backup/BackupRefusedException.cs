@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Storage.Backup;
 
 /// <summary>Thrown when a backup is truncated, corrupt or from another node or cluster.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BackupRefusedException : Exception
+internal sealed class BackupRefusedException : Exception
 {
     /// <param name="reason">The description of the error, without a final period.</param>
     public BackupRefusedException(long line, string reason)

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Storage.Backup;
 /// Formats a backup from rows that are read page by page from a running node. The result is not a point-in-time
 /// snapshot, which is safe because a restore merges rows.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BackupText(NodeId node, long incarnation)
+internal sealed class BackupText(NodeId node, long incarnation)
 {
     private readonly BackupLineFormatter _formatter = new();
     private long _rowCount;

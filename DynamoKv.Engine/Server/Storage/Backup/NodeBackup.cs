@@ -14,8 +14,7 @@ namespace DynamoKv.Engine.Storage.Backup;
 /// transfer state must not be restored. A backup older than the tombstone grace period can resurrect deleted values;
 /// see <see cref="RestoreTerms"/>.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NodeBackup
+internal static class NodeBackup
 {
     private const int MaxRowsPerPage = 256;
     private const int MaxBytesPerPage = 4 << 20;

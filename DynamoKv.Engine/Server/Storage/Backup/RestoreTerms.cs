@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Storage.Backup;
 /// </summary>
 /// <param name="Grace">The minimum time for which the cluster retains tombstones.</param>
 /// <param name="DeletedKeysMayReturn">True to restore even if deleted values could be resurrected.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RestoreTerms(Instant Now, TimeSpan Grace, bool DeletedKeysMayReturn)
+internal sealed record RestoreTerms(Instant Now, TimeSpan Grace, bool DeletedKeysMayReturn)
 {
     /// <summary>True to restore a backup even if it states another cluster identity than the store has.</summary>
     public bool AcceptsOtherCluster { get; init; }
@@ -20,8 +19,7 @@ public sealed record RestoreTerms(Instant Now, TimeSpan Grace, bool DeletedKeysM
 /// <param name="WasEmpty">True if the store was empty before the restore.</param>
 /// <param name="Age">The backup's age, or null if the backup has no timestamp.</param>
 /// <param name="HasForgotten">True if the node has reaped tombstones that are newer than the backup.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RestoreReport(bool IsRestored, long Rows, long Returning, bool WasEmpty, TimeSpan? Age, bool HasForgotten)
+internal sealed record RestoreReport(bool IsRestored, long Rows, long Returning, bool WasEmpty, TimeSpan? Age, bool HasForgotten)
 {
     /// <summary>The tombstone grace period that the backup states, which replaces the one in the terms.</summary>
     internal TimeSpan? Grace { get; init; }

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Storage.Files;
 /// Replaces a file atomically: writes a temporary file, fsyncs it, renames it and fsyncs the directory. Readers see
 /// either the old or the new content, even after a power failure.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AtomicFile
+internal static class AtomicFile
 {
     public const string UnfinishedSuffix = ".half";
 

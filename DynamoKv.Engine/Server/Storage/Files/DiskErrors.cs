@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Storage.Files;
 /// Detects disk-full and read-only errors from an exception's HResult, which holds an errno on Unix and a Win32 code
 /// with the prefix 0x8007 on Windows.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DiskErrors
+internal static class DiskErrors
 {
     private const int NoSpaceLeft = 28, ReadOnlyFileSystem = 30; // ENOSPC and EROFS on all Unix systems.
     private const int ErrorHandleDiskFull = unchecked((int)0x80070027), ErrorDiskFull = unchecked((int)0x80070070), ErrorWriteProtect = unchecked((int)0x80070013);

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>Creates SQLite stores that keep each node's state in <c>{folder}/{node}/replica.db</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SqliteStoreFactory(string folder, SqliteStoreOptions? options = null) : IStoreFactory
+internal sealed class SqliteStoreFactory(string folder, SqliteStoreOptions? options = null) : IStoreFactory
 {
     private readonly SqliteStoreOptions _options = options ?? SqliteStoreOptions.Default;
     private readonly Dictionary<NodeId, SqliteReplicaStore> _openStores = [];

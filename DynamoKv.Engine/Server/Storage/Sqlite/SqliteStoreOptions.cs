@@ -4,8 +4,7 @@ using DynamoKv.Engine.Storage.Sqlite.Reserve;
 namespace DynamoKv.Engine.Storage.Sqlite;
 
 /// <summary>Specifies which failures an acknowledged write survives.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum SqliteDurability
+internal enum SqliteDurability
 {
     /// <summary>Writes survive a power failure, because each commit waits for fsync.</summary>
     Full,
@@ -15,8 +14,7 @@ public enum SqliteDurability
 }
 
 /// <summary>Settings for a node's SQLite database. The defaults are recommended for production.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SqliteStoreOptions
+internal sealed record SqliteStoreOptions
 {
     private readonly int? _checkpointPages, _tableCheckpointPages;
 

@@ -4,8 +4,7 @@ using DynamoKv.Engine.Experiments.Statistics;
 namespace DynamoKv.Engine.Experiments.Plans;
 
 /// <summary>Collects an experiment's named metrics, which can be merged losslessly and saved as JSON.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Figures
+internal sealed class Figures
 {
     private readonly SortedDictionary<string, Proportion> _shares = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, Tail> _tails = new(StringComparer.Ordinal);

@@ -2,12 +2,10 @@
 namespace DynamoKv.Engine.Experiments.Plans;
 
 /// <summary>A measured result compared with its published and independently computed reference values.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportRow(string What, string Published, string Independent, string Measured, string Interval, long N, string Agrees, string Reason);
+internal sealed record ReportRow(string What, string Published, string Independent, string Measured, string Interval, long N, string Agrees, string Reason);
 
 /// <summary>One metric for a sweep cell, with its combined value and its value for each seed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportFigure(string Name, double? Value, string Text, IReadOnlyDictionary<string, double> Seeds)
+internal sealed record ReportFigure(string Name, double? Value, string Text, IReadOnlyDictionary<string, double> Seeds)
 {
     /// <summary>The lower bound of the 95% confidence interval, or null if the metric has no interval.</summary>
     public double? Low { get; init; }
@@ -17,24 +15,20 @@ public sealed record ReportFigure(string Name, double? Value, string Text, IRead
 }
 
 /// <summary>One cell of a sweep: a combination of parameter values and the results of its runs.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportCell(string Title, IReadOnlyDictionary<string, string> Values, int Runs, int AsExpected, IReadOnlyList<ReportFigure> Figures);
+internal sealed record ReportCell(string Title, IReadOnlyDictionary<string, string> Values, int Runs, int AsExpected, IReadOnlyList<ReportFigure> Figures);
 
 /// <summary>One data series of a plot, as [x, y] points ordered from left to right.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportLine(string Name, IReadOnlyList<double[]> Points);
+internal sealed record ReportLine(string Name, IReadOnlyList<double[]> Points);
 
 /// <summary>The title, axis labels and data series of a plot.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportPlot(string Title, string XLabel, string YLabel, IReadOnlyList<ReportLine> Lines)
+internal sealed record ReportPlot(string Title, string XLabel, string YLabel, IReadOnlyList<ReportLine> Lines)
 {
     /// <summary>The category labels for x = 1, 2 and so on. Empty if the x-axis is numeric.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 }
 
 /// <summary>An experiment report in machine-readable form, as saved to a file or returned by the API.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportDocument(
+internal sealed record ReportDocument(
     string Name, string Title, string Claim, string Source, string Seeds, int Done, int Parts, string Agrees,
     IReadOnlyList<ReportRow> Rows, IReadOnlyList<ReportCell> Cells, IReadOnlyList<ReportPlot> Plots)
 {

@@ -4,8 +4,7 @@ using System.Text.Json;
 namespace DynamoKv.Engine.Experiments.Plans;
 
 /// <summary>Formats experiment reports as CSV, JSON or Markdown.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ReportText
+internal static class ReportText
 {
     private static readonly JsonSerializerOptions JsonOptions = new()
     {

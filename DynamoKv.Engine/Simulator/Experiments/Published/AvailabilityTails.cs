@@ -10,8 +10,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// in which nodes fail at random.
 /// </summary>
 /// <param name="trials">The number of trials per quorum configuration.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AvailabilityTails(int trials) : PublishedExperiment
+internal sealed class AvailabilityTails(int trials) : PublishedExperiment
 {
     private const double OutageProbability = 0.3;
     private const int TrialsPerPart = 500;

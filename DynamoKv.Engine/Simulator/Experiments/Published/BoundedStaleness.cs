@@ -11,8 +11,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// latency models and six quorum configurations.
 /// </summary>
 /// <param name="trials">The number of writes per table cell. Each key is read four times, at different delays.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BoundedStaleness(int trials) : PublishedExperiment
+internal sealed class BoundedStaleness(int trials) : PublishedExperiment
 {
     private const int TrialsPerPart = 2000;
     private const int ModelTrialsPerMeasuredTrial = 10;

@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 
 /// <summary>Compares measured staleness with the closed-form solution for exponential write delays.</summary>
 /// <param name="trials">The number of writes per quorum configuration. Each key is read at 20 delays.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ExponentialForm(int trials) : PublishedExperiment
+internal sealed class ExponentialForm(int trials) : PublishedExperiment
 {
     private const double RatePerMillisecond = 0.1;
     private const int ReadDelayCount = 20;

@@ -5,8 +5,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Experiments.Published;
 
 /// <summary>Reproduces the version history in figure 3 of the Dynamo paper, using nodes Sx, Sy and Sz.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FigureThree : PublishedExperiment
+internal sealed class FigureThree : PublishedExperiment
 {
     private static readonly Key ObjectKey = Key.Of("D");
     private static readonly (NodeId X, NodeId Y, NodeId Z) Nodes = (new NodeId("Sx"), new NodeId("Sy"), new NodeId("Sz"));

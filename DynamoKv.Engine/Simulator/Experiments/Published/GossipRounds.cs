@@ -10,8 +10,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// </summary>
 /// <param name="rumors">The number of heartbeats to track for each cluster size.</param>
 /// <param name="largest">The largest cluster size: 10, 100 or 1,000 nodes.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class GossipRounds(int rumors, int largest) : PublishedExperiment
+internal sealed class GossipRounds(int rumors, int largest) : PublishedExperiment
 {
     private const int RumorsPerPart = 20;
     private const int LargeClusterRumorsPerPart = 4; // Simulating gossip among 1,000 nodes is slow.

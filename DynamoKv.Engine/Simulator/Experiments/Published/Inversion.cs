@@ -9,8 +9,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// not atomic without synchronous read repair.
 /// </summary>
 /// <param name="trials">The number of trials per case.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Inversion(int trials) : PublishedExperiment
+internal sealed class Inversion(int trials) : PublishedExperiment
 {
     private const int TrialsPerPart = 5000;
 

@@ -13,8 +13,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// </summary>
 /// <param name="repeats">The number of runs per case. Every case uses the same seeds.</param>
 /// <param name="adds">The number of additions per run.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperiment
+internal sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperiment
 {
     private const int ClientCount = 5;
     private const double DefaultThinkTime = 2; // Milliseconds between a client's read and its write.

@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// Builds a scenario from a CSV file of measured latencies, with one column per message leg. Columns may differ in
 /// length. Latencies are in milliseconds, unless the name of a column includes a unit.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MeasuredLegs
+internal static class MeasuredLegs
 {
     /// <summary>The maximum number of latency samples per column. Larger sets are downsampled evenly.</summary>
     public const int MostValues = 20_000;

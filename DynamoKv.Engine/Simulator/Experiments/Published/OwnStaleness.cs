@@ -11,8 +11,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// Compares predicted and measured staleness, in time and in versions, for user-supplied latencies. Uses only the
 /// scenario's quorum, message latencies and sweep.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class OwnStaleness : PublishedExperiment
+internal sealed class OwnStaleness : PublishedExperiment
 {
     private const int TrialsPerPart = 2000;
     private const int ModelTrialsPerMeasuredTrial = 10;

@@ -12,8 +12,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 /// </summary>
 /// <param name="repeats">The number of clusters per strategy and size, each with different tokens.</param>
 /// <param name="keys">The number of keys to write.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PartitionStrategies(int repeats, int keys) : PublishedExperiment
+internal sealed class PartitionStrategies(int repeats, int keys) : PublishedExperiment
 {
     private const int NodeCount = 30;
 

@@ -4,8 +4,7 @@ using DynamoKv.Engine.Scenarios.Reports;
 namespace DynamoKv.Engine.Experiments.Published;
 
 /// <summary>Base class for experiments that reproduce a published result with the production node code.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class PublishedExperiment : IExperiment
+internal abstract class PublishedExperiment : IExperiment
 {
     private ImmutableArray<ExperimentPart>? _parts;
 

@@ -4,8 +4,7 @@ using DynamoKv.Engine.Experiments.Plans;
 namespace DynamoKv.Engine.Experiments.Published;
 
 /// <summary>Controls how many trials an experiment runs.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum ExperimentSize
+internal enum ExperimentSize
 {
     /// <summary>A run that takes seconds and detects only gross errors.</summary>
     Quick,
@@ -15,8 +14,7 @@ public enum ExperimentSize
 }
 
 /// <summary>The catalog of experiments that reproduce published results.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PublishedResults
+internal static class PublishedResults
 {
     /// <summary>The largest trial count multiplier that still gives each experiment part a distinct seed.</summary>
     public const int MostTimes = 100;

@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Experiments.Published;
 
 /// <summary>Measures how evenly random tokens divide the ring among S nodes with V tokens each.</summary>
 /// <param name="rings">The number of rings per size, each with different tokens.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RingShares(int rings) : PublishedExperiment
+internal sealed class RingShares(int rings) : PublishedExperiment
 {
     private const int RingsPerPart = 200;
 

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Experiments.Staleness;
 
 /// <summary>Closed-form quorum probabilities (Bailis et al., VLDB 2012, sections 3 and 4).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClosedForms
+internal static class ClosedForms
 {
     /// <summary>
     /// Returns the probability that R randomly chosen replicas miss all of the last <paramref name="versions"/> writes,

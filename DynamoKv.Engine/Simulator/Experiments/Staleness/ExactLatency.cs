@@ -12,8 +12,7 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// shape parameter in the authors' code (3.5) instead of the paper's (3.35). The WAN write latency with R = 2 and W = 1
 /// is published as 56.36 ms, but the exact value is 54.97 ms.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ExactLatency
+internal static class ExactLatency
 {
     private const int StepsPerComponent = 2_000;
     private const int BisectionSteps = 50;

@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// 2012, table 3). <paramref name="Remote"/> is the extra delay, in milliseconds, of each leg between the client's site
 /// and another site; each replica is at a separate site.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LatencySet(
+internal sealed record LatencySet(
     string Name, LegDistribution Write, LegDistribution Acknowledgement, LegDistribution Read, LegDistribution Reply, double Remote = 0)
 {
     private static readonly LegDistribution Ssd = new(0.9122, 0.235, 10, 1.66);

@@ -10,8 +10,7 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// <param name="Scale">The minimum Pareto delay, in milliseconds.</param>
 /// <param name="Shape">The Pareto shape parameter.</param>
 /// <param name="Rate">The exponential rate, per millisecond.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LegDistribution(double ParetoShare, double Scale, double Shape, double Rate)
+internal sealed record LegDistribution(double ParetoShare, double Scale, double Shape, double Rate)
 {
     /// <summary>Creates a purely exponential distribution with the given rate per millisecond.</summary>
     public static LegDistribution Exponential(double rate) => new(0, 1, 1, rate);

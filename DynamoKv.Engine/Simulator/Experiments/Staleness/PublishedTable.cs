@@ -5,14 +5,12 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// <param name="Read">The 99.9th percentile of read latency.</param>
 /// <param name="Write">The 99.9th percentile of write latency.</param>
 /// <param name="FreshFrom">The time until 99.9% of reads are fresh. Published values are 2% to 12% low.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PublishedCell(LatencySet Set, int R, int W, double Read, double Write, double FreshFrom);
+internal sealed record PublishedCell(LatencySet Set, int R, int W, double Read, double Write, double FreshFrom);
 
 /// <summary>
 /// Table 4 of Bailis et al., "Probabilistically bounded staleness for practical partial quorums", VLDB 2012.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PublishedTable
+internal static class PublishedTable
 {
     public static ImmutableArray<PublishedCell> Cells { get; } =
     [

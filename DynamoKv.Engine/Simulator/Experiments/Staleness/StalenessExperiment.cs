@@ -4,8 +4,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Experiments.Staleness;
 
 /// <summary>Runs a <see cref="StalenessPlan"/> on simulated nodes that use the production code.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StalenessExperiment : IDisposable
+internal sealed class StalenessExperiment : IDisposable
 {
     private readonly StalenessPlan _plan;
     private readonly SimulationRun _run;

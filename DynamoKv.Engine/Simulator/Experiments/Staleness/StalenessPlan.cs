@@ -3,8 +3,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Experiments.Staleness;
 
 /// <summary>Describes a staleness experiment: each trial writes a new key and reads it after fixed delays.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StalenessPlan
+internal sealed record StalenessPlan
 {
     private static readonly TimeSpan ModelRequestTimeout = TimeSpan.FromMinutes(10);
 

@@ -9,8 +9,7 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// <param name="Unanswered">
 /// The number of failed or incomplete requests, which are excluded from the other results.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StalenessResult(
+internal sealed record StalenessResult(
     ImmutableArray<double> Writes, ImmutableArray<double> Reads, ImmutableArray<Proportion> Fresh, int Unanswered)
 {
     /// <summary>Element k is the fraction of reads at most k versions stale, at the first read delay.</summary>

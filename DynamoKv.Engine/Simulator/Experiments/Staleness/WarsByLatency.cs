@@ -4,8 +4,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Experiments.Staleness;
 
 /// <summary>Runs the WARS staleness model (Bailis et al.) with a simulated network's latencies.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WarsByLatency
+internal static class WarsByLatency
 {
     /// <summary>
     /// Samples the time from commit until a read is fresh, in milliseconds. A negative value means that the read is

@@ -3,8 +3,7 @@ using DynamoKv.Engine.Experiments.Statistics;
 namespace DynamoKv.Engine.Experiments.Staleness;
 
 /// <summary>Runs the WARS staleness model (Bailis et al.) on measured delays, given in milliseconds.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WarsByMeasurement(double[] Writes, double[] Acknowledgements, double[] Reads, double[] Replies)
+internal sealed record WarsByMeasurement(double[] Writes, double[] Acknowledgements, double[] Reads, double[] Replies)
 {
     /// <summary>
     /// Samples the time from acknowledgement until a read is fresh, in milliseconds. A negative value means that the

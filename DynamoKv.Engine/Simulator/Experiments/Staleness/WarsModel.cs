@@ -9,8 +9,7 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// fresh if commit + t + R[i] >= W[i] for any of those replicas. Each trial therefore has a minimum t at which its read
 /// is fresh.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WarsModel
+internal static class WarsModel
 {
     /// <summary>Runs trials of the model. R and W must be between 1 and N.</summary>
     public static WarsResult Simulate(LatencySet set, int n, int r, int w, int trials, DeterministicRandom random)
@@ -78,8 +77,7 @@ public static class WarsModel
 
 /// <summary>The results of WARS model trials, as latencies in milliseconds.</summary>
 /// <param name="FreshFrom">The time from commit until a read is fresh; negative if it is always fresh.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WarsResult(Sample Writes, Sample Reads, Sample FreshFrom)
+internal sealed record WarsResult(Sample Writes, Sample Reads, Sample FreshFrom)
 {
     /// <summary>Element k is the fraction of reads that were at most k versions stale just after the commit.</summary>
     public ImmutableArray<Proportion> Within { get; init; } = [];

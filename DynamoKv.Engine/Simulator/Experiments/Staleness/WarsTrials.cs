@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 /// Extends <see cref="WarsModel"/> with realistic coordinators: a coordinator that is also a replica reads and writes
 /// its own copy without network delay.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record WarsTrials(Quorum Quorum, CoordinatorChoice CoordinatedBy, int Nodes)
+internal sealed record WarsTrials(Quorum Quorum, CoordinatorChoice CoordinatedBy, int Nodes)
 {
     /// <summary>The policy for gets, if it differs from the policy for writes.</summary>
     internal CoordinatorChoice? ReadCoordinator { get; init; }

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// <param name="Difference">The mean of the second cell's value minus the first cell's value.</param>
 /// <param name="Interval">The 95% confidence interval, or NaN with fewer than two seeds.</param>
 /// <param name="Seeds">The number of seeds that both cells have.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PairedComparison(string Figure, double Difference, Interval Interval, int Seeds)
+internal sealed record PairedComparison(string Figure, double Difference, Interval Interval, int Seeds)
 {
     /// <summary>True if the confidence interval excludes zero; null with fewer than two seeds.</summary>
     public bool? IsApart => Seeds < 2 ? null : !Interval.Contains(0);

@@ -5,8 +5,7 @@ using DynamoKv.Engine.Scenarios.Running;
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
 /// <summary>Aggregates individually executed runs into sweep cells.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RunCells
+internal static class RunCells
 {
     /// <summary>The metrics that a run's history alone provides, which are a subset of the sweep metrics.</summary>
     public static ImmutableArray<string> Figures { get; } =

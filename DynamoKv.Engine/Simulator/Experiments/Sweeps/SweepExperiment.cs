@@ -5,8 +5,7 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
 /// <summary>Runs a scenario's parameter sweep as an experiment, using the same seeds in every cell.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SweepExperiment : IExperiment
+internal sealed class SweepExperiment : IExperiment
 {
     private readonly ScenarioFile _file;
 

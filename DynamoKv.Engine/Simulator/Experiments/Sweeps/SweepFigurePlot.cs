@@ -11,8 +11,7 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// combination of the others is a line. If that gives too many lines, the parameter with the most values becomes the
 /// x-axis.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SweepFigurePlot
+internal static class SweepFigurePlot
 {
     private const int MaxLines = 10;
     private const int PreferredMaxLines = 5;

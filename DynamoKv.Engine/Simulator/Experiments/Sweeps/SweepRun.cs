@@ -11,8 +11,7 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// <param name="Figures">Metrics by name. Metrics with no data are omitted.</param>
 /// <param name="Shares">Proportions as [hits, trials] pairs, so that they can be pooled.</param>
 /// <param name="Series">Per-second samples, as alternating times (in seconds) and values.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SweepRun(
+internal sealed record SweepRun(
     bool? AsExpected,
     SortedDictionary<string, double> Figures,
     SortedDictionary<string, long[]> Shares,
@@ -53,12 +52,10 @@ public sealed record SweepRun(
 }
 
 /// <summary>A fault and the period during which it was active, in simulated seconds.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SweepFault(string What, double From, double Until);
+internal sealed record SweepFault(string What, double From, double Until);
 
 /// <summary>The verdict on one assertion in a run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SweepVerdict(string Id, string Kind, string Outcome, bool? AsExpected, string Sentence)
+internal sealed record SweepVerdict(string Id, string Kind, string Outcome, bool? AsExpected, string Sentence)
 {
     /// <summary>The name of the assertion's metric, or null if not stored.</summary>
     [JsonInclude]

@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// Exports sweep results as CSV (RFC 4180, with LF line endings). Each swept parameter and metric has a column whose
 /// name includes the unit. An empty field means no data.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SweepTables
+internal static class SweepTables
 {
     public static string Runs(string scenario, ImmutableArray<SweepCellReport> cells)
     {

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Experiments.Sweeps;
 /// Maps swept parameters to table columns. Units move into the column name, as in "network.latency_ms", so that the
 /// values are plain numbers.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SweptColumns
+internal sealed class SweptColumns
 {
     private readonly ImmutableArray<SweptScale?> _scales;
 

@@ -17,7 +17,6 @@ public enum Expected
 }
 
 /// <summary>A property to check for a run. The kinds are documented in docs/reference/measures.md.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record Assertion
 {
     public string Id { get; init; } = "";
@@ -100,7 +99,6 @@ public abstract record Assertion
 }
 
 /// <summary>The metric that an <see cref="Assertion.NoWorse"/> assertion compares.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ServiceFigure
 {
     Availability,
@@ -112,7 +110,6 @@ public enum ServiceFigure
 }
 
 /// <summary>A condition that a node has or lacks a key, written as "D.has('cart')".</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeState(NodeId Node, bool Has, Key Key)
 {
     public override string ToString() => $"{Node}.{(Has ? "has" : "lacks")}('{Key}')";

@@ -3,8 +3,7 @@ using DynamoKv.Engine.Scenarios.Text;
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>Exports assertion settings as name/value pairs, so that checking a run needs no YAML parser.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AssertionSettings
+internal static class AssertionSettings
 {
     private static readonly string[] CommonFields = ["id", "kind", "expect"];
 

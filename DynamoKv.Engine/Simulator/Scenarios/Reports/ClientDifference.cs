@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// <summary>The first operation whose client-visible result differs between two runs, ignoring latency.</summary>
 /// <param name="Left">The operation in the first run.</param>
 /// <param name="Right">The same client's corresponding operation in the second run.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClientDifference(HistoryRow Left, HistoryRow Right)
+internal sealed record ClientDifference(HistoryRow Left, HistoryRow Right)
 {
     /// <summary>Returns the first difference, or null if all operations common to both runs match.</summary>
     public static ClientDifference? Of(History left, History right)

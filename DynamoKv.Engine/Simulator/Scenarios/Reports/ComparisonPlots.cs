@@ -12,8 +12,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 public sealed record PlottedRun(string Name, History History, TimeSpan Ran, ImmutableArray<FaultWindow> Faults);
 
 /// <summary>Overlays two runs and their faults on one time axis, which ends with the shorter run.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ComparisonPlots
+internal static class ComparisonPlots
 {
     public static ImmutableArray<Plot> Of(PlottedRun left, PlottedRun right)
     {

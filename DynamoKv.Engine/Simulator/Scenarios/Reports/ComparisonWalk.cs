@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// Finds the first difference between two runs' event logs. Works in batches so that the caller can stay responsive.
 /// Not thread-safe.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ComparisonWalk : IDisposable
+internal sealed class ComparisonWalk : IDisposable
 {
     private const int EventsPerBatch = 1_000;
 

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// Exports a history as CSV (RFC 4180), with one row per operation and simulated times in milliseconds. The dots and
 /// context columns record causality, so that the "check" command can reproduce the run's verdicts.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class HistoryText
+internal static class HistoryText
 {
     public const string Header = "number,process,operation,kind,key,written,seen,intended_ms,invoked_ms,returned_ms,outcome,begin_line,end_line,dots,context,sent_line,unread";
 

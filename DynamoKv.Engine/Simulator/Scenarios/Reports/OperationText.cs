@@ -4,8 +4,7 @@ using DynamoKv.Engine.Checking.Histories.Service;
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>Exports client operations as CSV (RFC 4180), one row per operation including its retries.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class OperationText
+internal static class OperationText
 {
     public const string Header = "client,kind,key,intended_ms,latency_ms,outcome,attempts,rows";
 

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// Maps the data range [Low, High] of a plot axis to the pixel range [From, To] and chooses its ticks. To is less than
 /// From for an axis that runs upward.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotScale(double Low, double High, double From, double To, bool IsLogarithmic)
+internal sealed record PlotScale(double Low, double High, double From, double To, bool IsLogarithmic)
 {
     private const int MaxTicks = 7;
     // A logarithmic axis that spans fewer powers of ten also gets ticks at 2 and 5.

@@ -2,18 +2,15 @@
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>An axis tick, with its pixel position and label.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotTick(double At, string Text);
+internal sealed record PlotTick(double At, string Text);
 
 /// <summary>A shaded time range, laid out as a full-height rectangle.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotBox(string What, double X, double Width);
+internal sealed record PlotBox(string What, double X, double Width);
 
 /// <summary>A data series laid out in pixel coordinates.</summary>
 /// <param name="Outline">The SVG path data, with a new subpath after each gap.</param>
 /// <param name="Bars">The vertical error bars.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotTrace(
+internal sealed record PlotTrace(
     PlotLine Line, PlotStyle Style, string Outline, ImmutableArray<(double X, double Y)> Marks, ImmutableArray<(double X, double Top, double Bottom)> Bars)
 {
     /// <summary>The SVG path of the area under the line, or empty if the series is not filled.</summary>
@@ -24,12 +21,10 @@ public sealed record PlotTrace(
 }
 
 /// <summary>The left, right (End), top and bottom (Base) edges of a plot area, in pixels.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotFrame(int Left, int End, int Top, int Base);
+internal sealed record PlotFrame(int Left, int End, int Top, int Base);
 
 /// <summary>The pixel layout of a plot, shared by web pages and SVG files.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotScene
+internal sealed record PlotScene
 {
     public const int Width = 720;
 

@@ -3,8 +3,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// <summary>The color, dash pattern and marker that distinguish a series in a plot.</summary>
 /// <param name="Colour">The color in standalone SVG files. Web pages use their own palette.</param>
 /// <param name="Dash">The SVG dash array, or empty for a solid line.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotStyle(int Index, string Colour, string Dash)
+internal sealed record PlotStyle(int Index, string Colour, string Dash)
 {
     private int MarkerIndex { get; init; } = Index;
 

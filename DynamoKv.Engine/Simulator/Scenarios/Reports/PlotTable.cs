@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>The table view of a plot, with one row per x value and one column per series.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PlotTable(ImmutableArray<string> Head, ImmutableArray<ImmutableArray<string>> Rows)
+internal sealed record PlotTable(ImmutableArray<string> Head, ImmutableArray<ImmutableArray<string>> Rows)
 {
     public static PlotTable Of(Plot plot)
     {

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// <param name="Left">The first run's event after the common prefix, or null if its log ends there.</param>
 /// <param name="Right">The second run's event after the common prefix, or null if its log ends there.</param>
 /// <param name="IsCut">True if the comparison reached the event limit before finding a difference.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RunComparison(
+internal sealed record RunComparison(
     long? PartAt, LogEntry? Left, LogEntry? Right, long SharedEvents, bool IsCut, ImmutableArray<FigurePair> Figures, ImmutableArray<VerdictPair> Verdicts)
 {
     public const int MaxEvents = 1_000_000;
@@ -38,20 +37,17 @@ public sealed record RunComparison(
 /// <summary>
 /// One run in a comparison: its event log, optional metrics and verdicts. The log is enumerated once.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ComparedRun(IEnumerable<LogEntry> Log, RunFigures? Figures, ImmutableArray<AssertionVerdict> Verdicts);
+internal sealed record ComparedRun(IEnumerable<LogEntry> Log, RunFigures? Figures, ImmutableArray<AssertionVerdict> Verdicts);
 
 /// <summary>An assertion's verdicts in two runs. A verdict is null if that run lacks the assertion.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record VerdictPair(string Id, AssertionVerdict? Left, AssertionVerdict? Right)
+internal sealed record VerdictPair(string Id, AssertionVerdict? Left, AssertionVerdict? Right)
 {
     public bool Differs => Left?.Outcome != Right?.Outcome;
 }
 
 /// <summary>The values of one metric, such as "get_p99", in two runs. A missing value is null.</summary>
 /// <param name="Unit">The unit, such as "ms", or empty for a count.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FigurePair(string Name, string Unit, double? Left, double? Right)
+internal sealed record FigurePair(string Name, string Unit, double? Left, double? Right)
 {
     private static readonly (string Name, string Unit, Func<RunFigures, double?> Of)[] MetricDefinitions =
     [

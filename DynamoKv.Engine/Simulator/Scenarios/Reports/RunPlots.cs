@@ -4,8 +4,7 @@ using DynamoKv.Engine.Scenarios.Running;
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>Builds a run's latency and throughput plots, with fault periods shaded.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RunPlots
+internal static class RunPlots
 {
     /// <summary>Plots median and 99th percentile latency by each operation's intended start time.</summary>
     public static Plot Latency(RunOutcome outcome) => Latency(outcome, new MetricLines(outcome.History, outcome.Ran));

@@ -5,8 +5,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// lines: a description, then the host and its vector clock. These clocks count trace events and are unrelated to the
 /// vector clocks of stored versions. Events that occur on no host, such as dropped messages and faults, are omitted.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ShivizLog
+internal static class ShivizLog
 {
     /// <summary>The default regular expression that ShiViz uses to parse an event.</summary>
     public const string Pattern = @"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";

@@ -3,8 +3,7 @@ using DynamoKv.Engine.Projections.Series;
 namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>Derives the periods in which faults were active from an event log. Not thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FaultFold
+internal sealed class FaultFold
 {
     private readonly FaultWindowTracker _windows = new();
 

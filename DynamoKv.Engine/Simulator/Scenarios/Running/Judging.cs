@@ -6,7 +6,6 @@ namespace DynamoKv.Engine.Scenarios.Running;
 /// Evaluates the assertions of a run snapshot incrementally, so that the caller can report progress, do other work or
 /// cancel. Not thread-safe.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Judging
 {
     private const int EntriesPerBatch = 2_000;

@@ -2,14 +2,12 @@
 namespace DynamoKv.Engine.Scenarios.Text;
 
 /// <summary>A one-based line and column in source text.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Place(int Line, int Column)
 {
     public override string ToString() => $"line {Line}, column {Column}";
 }
 
 /// <summary>A node in a YAML or JSON syntax tree. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record TextNode(Place At)
 {
     /// <summary>A description of the node for error messages, such as "a list".</summary>
@@ -54,7 +52,6 @@ public abstract record TextNode(Place At)
 }
 
 /// <summary>A name and its value in a mapping.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TextEntry(TextNode.Scalar Name, TextNode Value)
 {
     /// <summary>Returns true if the entry's name matches the keyword, ignoring case.</summary>
@@ -62,8 +59,7 @@ public sealed record TextEntry(TextNode.Scalar Name, TextNode Value)
 }
 
 /// <summary>The exception that is thrown when text is not valid YAML or JSON.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TextException(Place at, string reason) : Exception(reason)
+internal sealed class TextException(Place at, string reason) : Exception(reason)
 {
     public Place At => at;
 }

@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Scenarios.Text;
 /// Parses a single YAML document of scalars, lists and mappings. Text that starts with a brace is parsed as JSON. Tags
 /// are rejected, and so are anchors, which could expand without bound.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class YamlText
+internal static class YamlText
 {
     /// <summary>The maximum text length, in characters.</summary>
     public const int MaxLength = 4 << 20;

@@ -2,7 +2,6 @@
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>The workload for clients c1, c2 and so on. Faults do not affect its random choices.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientLoad
 {
     public const int MaxClients = 10_000;
@@ -40,7 +39,6 @@ public sealed record ClientLoad
 }
 
 /// <summary>Specifies how a client chooses the context and value of a put.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PutMode
 {
     /// <summary>Writes with the context of the client's last read of the key, if there was one.</summary>

@@ -7,7 +7,6 @@ namespace DynamoKv.Engine.Simulation.Clients;
 /// Configures named clients. Each client runs one operation at a time; queued operations keep their intended start
 /// time. Clients remember the context of their last read of each key, and their requests and responses are logged.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientOptions
 {
     /// <summary>The continuous workload, or null to run only the script.</summary>
@@ -32,7 +31,6 @@ public sealed record ClientOptions
 
 /// <summary>Retries a failed request on the next node. The outcome of a timed-out attempt stays unknown.</summary>
 /// <param name="Max">The number of retries after the first attempt.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClientRetry(int Max, TimeSpan Timeout)
 {
     /// <summary>The delay before the first retry, doubled for each further retry. Zero disables backoff.</summary>

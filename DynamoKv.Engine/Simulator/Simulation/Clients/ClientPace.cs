@@ -4,7 +4,6 @@ using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>Determines when clients start operations. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record ClientPace
 {
     /// <summary>The maximum rate in operations per second (one operation per microsecond).</summary>
@@ -42,7 +41,6 @@ public abstract record ClientPace
 /// <summary>Changes the arrival rate, either immediately or along a linear ramp.</summary>
 /// <param name="To">The new total rate of all clients, in operations per second.</param>
 /// <param name="Over">The duration of the ramp, or zero for an immediate change.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RateChange(TimeSpan At, double To, TimeSpan Over = default)
 {
     internal string ToScenarioText() =>
@@ -52,7 +50,6 @@ public sealed record RateChange(TimeSpan At, double To, TimeSpan Over = default)
 /// <summary>Periodically overrides the arrival rate for a short time.</summary>
 /// <param name="Every">The time until the first burst, and between the starts of bursts.</param>
 /// <param name="To">The total rate of all clients during a burst, in operations per second.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RateBursts(TimeSpan Every, TimeSpan For, double To)
 {
     internal string ToScenarioText() =>
@@ -60,7 +57,6 @@ public sealed record RateBursts(TimeSpan Every, TimeSpan For, double To)
 }
 
 /// <summary>Specifies the distribution of the intervals between arrivals.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Arrivals
 {
     Poisson,

@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>One attempt by a client to perform an operation, recorded even if the event log is off.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ClientRecord
 {
     /// <summary>The client's index in <see cref="SimulationRun.ClientNames"/>.</summary>

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>Encodes a set as space-separated elements in ordinal order. Siblings are merged by union.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ClientSet
+internal static class ClientSet
 {
     private const char Separator = ' ';
 

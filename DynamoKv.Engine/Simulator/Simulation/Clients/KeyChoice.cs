@@ -3,7 +3,6 @@ namespace DynamoKv.Engine.Simulation.Clients;
 /// <summary>The distribution from which operations pick their keys.</summary>
 /// <param name="Keys">The keys, ordered from most to least popular.</param>
 /// <param name="Zipf">The Zipf exponent s: key i has weight i^-s. Zero gives a uniform distribution.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record KeyChoice(ImmutableArray<Key> Keys, double Zipf = 0)
 {
     public const int MaxKeys = 1_000_000;

@@ -3,7 +3,6 @@
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>The operation that a script step performs. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record ScriptAsk(Key Key)
 {
     internal abstract string FormatScenarioFields(RequestOptions options);
@@ -54,7 +53,6 @@ public abstract record ScriptAsk(Key Key)
 }
 
 /// <summary>Specifies the causal context for a script step's write. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record ScriptContext
 {
     internal abstract string ScenarioFields { get; }

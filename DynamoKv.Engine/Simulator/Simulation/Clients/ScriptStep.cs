@@ -5,7 +5,6 @@ namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>A scripted client operation that runs at most once, at a fixed time or after another step.</summary>
 /// <param name="Client">The name of a workload client or of an additional client.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ScriptStep(string Id, string Client, ScriptStart Start, ScriptAsk Ask)
 {
     /// <summary>R, W and the timeout for this step, or null to use the defaults.</summary>
@@ -29,7 +28,6 @@ public sealed record ScriptStep(string Id, string Client, ScriptStart Start, Scr
 }
 
 /// <summary>Specifies when a script step starts. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record ScriptStart
 {
     internal abstract string ScenarioFields { get; }
@@ -58,7 +56,6 @@ public abstract record ScriptStart
 }
 
 /// <summary>The outcome of a script step that another step can wait for.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum StepEnd
 {
     Ok,

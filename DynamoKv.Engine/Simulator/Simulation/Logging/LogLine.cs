@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// Formats a log entry as one line of canonical JSON that is identical on every machine. Versions are represented by
 /// their dots, clocks and a digest rather than by their values.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LogLine
+internal static class LogLine
 {
     /// <summary>Returns the JSON line, without a line feed.</summary>
     /// <exception cref="InvalidOperationException">The event type cannot be serialized.</exception>

@@ -2,8 +2,7 @@ namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>A type of event that can trigger a fault.</summary>
 /// <param name="Name">The name in the scenario language, such as "hint.stored".</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record EventKind(string Name, string Summary, Type Event)
+internal sealed record EventKind(string Name, string Summary, Type Event)
 {
     public static ImmutableArray<EventKind> All { get; } =
     [

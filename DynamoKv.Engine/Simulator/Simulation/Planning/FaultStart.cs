@@ -3,7 +3,6 @@
 namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>Specifies when a planned fault starts. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record FaultStart
 {
     internal abstract string ScenarioFields { get; }
@@ -42,7 +41,6 @@ public abstract record FaultStart
 /// <param name="Kind">One of <see cref="EventKind.Names"/>.</param>
 /// <param name="Owner">The other node involved: a hint's owner, a suspected peer or a receiver.</param>
 /// <param name="Nth">The one-based occurrence that triggers the fault.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record EventFilter(string Kind, NodeId? Node = null, NodeId? Owner = null, Key? Key = null, int Nth = 1)
 {
     /// <summary>Returns true if the entry matches the filter, ignoring <see cref="Nth"/>.</summary>

@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>Selects nodes by name, or by their role when a fault starts. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record NodeSelector
 {
     /// <summary>The selector in the scenario language, such as C, primary(cart) or all_except(A, B).</summary>

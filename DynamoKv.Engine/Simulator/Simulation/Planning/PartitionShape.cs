@@ -2,7 +2,6 @@
 namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>A predefined partition topology. Nodes are assigned to its groups at random.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum PartitionShape
 {
     /// <summary>One node is isolated from all others.</summary>
@@ -28,8 +27,7 @@ public enum PartitionShape
 }
 
 /// <summary>Maps partition shapes to their keywords in the scenario language.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PartitionShapes
+internal static class PartitionShapes
 {
     /// <summary>Returns the keyword of a shape, such as "majorities_ring".</summary>
     public static string NameOf(PartitionShape shape) => shape switch

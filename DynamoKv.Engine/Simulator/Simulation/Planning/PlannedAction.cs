@@ -3,7 +3,6 @@ using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>A fault action whose nodes are resolved when the fault starts. All subtypes are defined here.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record PlannedAction
 {
     internal abstract string ScenarioFields { get; }

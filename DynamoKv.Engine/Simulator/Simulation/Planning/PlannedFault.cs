@@ -6,7 +6,6 @@ namespace DynamoKv.Engine.Simulation.Planning;
 /// </summary>
 /// <param name="Id">The name. Repeated and per-node instances are named like "name#2" and "name/B".</param>
 /// <param name="For">The duration, or null to last until the fault or the whole run is healed.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlannedFault(string Id, FaultStart Start, PlannedAction What, TimeSpan? For = null)
 {
     public const int MaxIdLength = 40;

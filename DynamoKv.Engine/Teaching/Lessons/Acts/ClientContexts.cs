@@ -3,8 +3,7 @@ using System.Collections.Concurrent;
 namespace DynamoKv.Engine.Lessons.Acts;
 
 /// <summary>Tracks the latest context for each client and key, as a client library would. Thread-safe.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClientContexts
+internal sealed class ClientContexts
 {
     private readonly ConcurrentDictionary<(string Client, Key Key), CausalContext> _contexts = [];
 

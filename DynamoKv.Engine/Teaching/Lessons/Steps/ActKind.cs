@@ -39,8 +39,7 @@ public enum ActKind
 }
 
 /// <summary>Classifies requests, actions and commands by <see cref="ActKind"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ActKinds
+internal static class ActKinds
 {
     public static ImmutableArray<ActKind> All { get; } = [.. Enum.GetValues<ActKind>()];
 

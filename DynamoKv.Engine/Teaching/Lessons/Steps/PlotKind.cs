@@ -26,8 +26,7 @@ public enum PlotKind
 }
 
 /// <summary>Converts between plot kinds and their keywords.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PlotKinds
+internal static class PlotKinds
 {
     public static ImmutableArray<PlotKind> All { get; } = [.. Enum.GetValues<PlotKind>()];
 

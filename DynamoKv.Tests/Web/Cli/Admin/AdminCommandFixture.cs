@@ -21,7 +21,7 @@ public sealed class AdminCommandFixture : IAsyncLifetime
 
     public string Url => _app.Urls.First();
 
-    public INodeHost Host => _app.Services.GetRequiredService<INodeHost>();
+    internal INodeHost Host => _app.Services.GetRequiredService<INodeHost>();
 
     public IServiceProvider Services => _app.Services;
 

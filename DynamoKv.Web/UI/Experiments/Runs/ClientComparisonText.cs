@@ -5,7 +5,7 @@ namespace DynamoKv.Web.UI.Experiments.Runs;
 /// <summary>
 /// Summarizes how clients experienced two runs that diverged internally but returned the same results.
 /// </summary>
-public static class ClientComparisonText
+internal static class ClientComparisonText
 {
     /// <summary>Calls the runs indistinguishable only if their entire client histories match.</summary>
     public static string Format(SessionComparison compared)

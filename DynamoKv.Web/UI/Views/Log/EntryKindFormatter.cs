@@ -3,7 +3,7 @@ using DynamoKv.Engine.Projections.Entries;
 namespace DynamoKv.Web.UI.Views.Log;
 
 /// <summary>Provides the display name and symbol for each kind of log entry.</summary>
-public static class EntryKindFormatter
+internal static class EntryKindFormatter
 {
     public static string GetDisplayName(EntryKind kind) => kind switch
     {

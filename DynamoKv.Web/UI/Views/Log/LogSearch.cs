@@ -6,7 +6,7 @@ namespace DynamoKv.Web.UI.Views.Log;
 /// Searches a bounded range of the log, ending at the cursor. When the cursor advances, only new entries are scanned.
 /// Not thread-safe.
 /// </summary>
-public sealed class LogSearch
+internal sealed class LogSearch
 {
     public const int MaxResults = 2_000;
 

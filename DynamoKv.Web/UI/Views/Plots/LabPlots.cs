@@ -13,7 +13,7 @@ namespace DynamoKv.Web.UI.Views.Plots;
 /// The bounded staleness model's distribution of the time after a write, in ms, until reads are fresh. Null if no
 /// prediction is available.
 /// </param>
-public sealed record LabPlots(
+internal sealed record LabPlots(
     IReadOnlyList<PlotBucket> Buckets, IReadOnlyList<ClusterGauges> Gauges, IReadOnlyList<NodeId> Nodes, IReadOnlyList<FaultWindow> Faults, Sample? TimeUntilFresh)
 {
     public const int MaxNodeLines = 10;

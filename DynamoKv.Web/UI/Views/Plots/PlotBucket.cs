@@ -6,7 +6,7 @@ namespace DynamoKv.Web.UI.Views.Plots;
 /// <summary>A time interval of a plot and the logical operations that were scheduled in it.</summary>
 /// <param name="From">The inclusive start.</param>
 /// <param name="Until">The end, which is exclusive except for the last bucket.</param>
-public sealed record PlotBucket(Instant From, Instant Until, ImmutableArray<OperationFact> Operations)
+internal sealed record PlotBucket(Instant From, Instant Until, ImmutableArray<OperationFact> Operations)
 {
     /// <summary>The single requests that started in the interval and reached a node, including retries.</summary>
     public ImmutableArray<OperationFact> Attempts { get; init; } = Operations;

@@ -4,7 +4,7 @@ using DynamoKv.Web.UI.Views.Log;
 namespace DynamoKv.Web.UI.Views.State;
 
 /// <summary>Builds the rows that describe a node's state, using only the event log and cluster options.</summary>
-public static class NodeStateRowBuilder
+internal static class NodeStateRowBuilder
 {
     /// <summary>Returns the rows in the order of their group headings.</summary>
     public static IReadOnlyList<NodeStateRow> Build(NodeView view, NodeMemory memory, IEnumerable<NodeId> nodes, NodeOptions options, Instant now) =>

@@ -3,8 +3,7 @@ using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 namespace DynamoKv.Engine.Checking.Histories.Accounting;
 
 /// <summary>Checks that siblings are concurrent: no read returns a version together with its descendant.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FalseSiblings : HistoryChecker
+internal sealed class FalseSiblings : HistoryChecker
 {
     /// <inheritdoc/>
     public override string Name => "no false siblings";

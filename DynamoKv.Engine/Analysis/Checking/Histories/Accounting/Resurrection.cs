@@ -7,8 +7,7 @@ namespace DynamoKv.Engine.Checking.Histories.Accounting;
 /// Checks that deleted values do not reappear in a key's final read. A value that was written more than once counts as
 /// deleted only if the delete supersedes every write that the read could have seen.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Resurrection : HistoryChecker
+internal sealed class Resurrection : HistoryChecker
 {
     /// <summary>The time at which the cluster became quiescent. If set, earlier reads are ignored.</summary>
     public Instant? SettledFrom { get; init; }

@@ -3,8 +3,7 @@ using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 namespace DynamoKv.Engine.Checking.Histories.Accounting;
 
 /// <summary>Checks that a set never loses an element and never returns an element that was not added.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SetAccounting : HistoryChecker
+internal sealed class SetAccounting : HistoryChecker
 {
     /// <inheritdoc/>
     public override string Name => "set";

@@ -2,8 +2,7 @@
 namespace DynamoKv.Engine.Checking.Histories.Accounting;
 
 /// <summary>The outcome for an element that was added to a set.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum ElementFate
+internal enum ElementFate
 {
     /// <summary>The element eventually appears in every read.</summary>
     Stable,
@@ -23,6 +22,5 @@ public enum ElementFate
 /// (if lost). Never negative.
 /// </param>
 /// <param name="LastAbsent">The last read that did not return the element, or null.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SetElement(
+internal sealed record SetElement(
     Key Key, string Element, ImmutableArray<HistoryRow> Adds, bool IsAcknowledged, ElementFate Fate, TimeSpan Latency, HistoryRow? LastAbsent);

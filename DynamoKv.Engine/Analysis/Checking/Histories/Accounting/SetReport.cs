@@ -3,8 +3,7 @@ namespace DynamoKv.Engine.Checking.Histories.Accounting;
 /// <summary>The outcomes for all elements that were added to sets.</summary>
 /// <param name="Elements">Every element that may have been added, ordered by key and then by first add.</param>
 /// <param name="Unexpected">The reads that returned an element that was never added.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SetReport(ImmutableArray<SetElement> Elements, ImmutableArray<HistoryRow> Unexpected)
+internal sealed record SetReport(ImmutableArray<SetElement> Elements, ImmutableArray<HistoryRow> Unexpected)
 {
     /// <summary>Returns the number of acknowledged elements with the given outcome.</summary>
     public int Count(ElementFate fate) => Elements.Count(element => element.IsAcknowledged && element.Fate == fate);

@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Checking.Histories.Recorded;
 /// must not return data that was written entirely before an acknowledged write started. Of two concurrent writes,
 /// either may win.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LostByTimes : HistoryChecker
+internal sealed class LostByTimes : HistoryChecker
 {
     /// <inheritdoc/>
     public override string Name => "no lost acknowledged writes";

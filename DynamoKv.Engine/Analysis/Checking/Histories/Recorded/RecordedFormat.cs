@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Checking.Histories.Recorded;
 
 /// <summary>The file format of a recorded history.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RecordedFormat
 {
     /// <summary>The history.csv file that a DynamoKv run writes.</summary>

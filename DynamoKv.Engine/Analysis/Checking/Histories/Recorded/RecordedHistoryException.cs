@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Checking.Histories.Recorded;
 
 /// <summary>The exception that is thrown when a history file cannot be parsed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RecordedHistoryException : FormatException
+internal sealed class RecordedHistoryException : FormatException
 {
     internal RecordedHistoryException(RecordedFormat format, int line, int column, string problem)
         : this(format, GetFormatName(format), line, column, problem)

@@ -1,7 +1,6 @@
 namespace DynamoKv.Engine.Checking.Histories.Recorded;
 
 /// <summary>Options for parsing a history file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecordedHistoryOptions
 {
     /// <summary>The file format, or null to detect the format from the content of the file.</summary>

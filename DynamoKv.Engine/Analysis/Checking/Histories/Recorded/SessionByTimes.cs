@@ -8,8 +8,7 @@ namespace DynamoKv.Engine.Checking.Histories.Recorded;
 /// Checks read-your-writes or monotonic reads per client and key in a history without contexts. A write counts as older
 /// than another if it completed before the other started.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SessionByTimes(SessionGuarantee guarantee) : HistoryChecker
+internal sealed class SessionByTimes(SessionGuarantee guarantee) : HistoryChecker
 {
     /// <inheritdoc/>
     public override string Name =>

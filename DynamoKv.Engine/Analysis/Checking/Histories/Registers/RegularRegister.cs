@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Checking.Histories.Registers;
 /// Checks that each key is a multi-writer regular register (Lamport 1986): a read returns the last write that completed
 /// before it started, or a concurrent write. For a read with siblings, the newest sibling counts.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegularRegister : HistoryChecker
+internal sealed class RegularRegister : HistoryChecker
 {
     /// <summary>The key to check, or null to check each key separately.</summary>
     public Key? Key { get; init; }

@@ -4,5 +4,4 @@ namespace DynamoKv.Engine.Checking.Histories.Registers;
 /// <param name="Missed">The first write that the read missed.</param>
 /// <param name="Versions">The number of acknowledged writes that the read missed (k-staleness).</param>
 /// <param name="Age">How long the result had been out of date when the read started (t-staleness).</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct StaleRead(HistoryRow Read, HistoryRow Missed, int Versions, TimeSpan Age);
+internal readonly record struct StaleRead(HistoryRow Read, HistoryRow Missed, int Versions, TimeSpan Age);

@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Checking.Histories.Registers;
 /// Checks that the fraction of stale reads in a time window is within a limit. A read is stale if it misses a write
 /// that was acknowledged before the read started.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Staleness : HistoryChecker
+internal sealed class Staleness : HistoryChecker
 {
     /// <summary>The key to check, or null to check all keys.</summary>
     public Key? Key { get; init; }

@@ -1,8 +1,7 @@
 namespace DynamoKv.Engine.Checking.Histories.Registers;
 
 /// <summary>The number of reads that were checked, and the stale reads sorted by start time.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StalenessReport(int Reads, ImmutableArray<StaleRead> Stale)
+internal sealed record StalenessReport(int Reads, ImmutableArray<StaleRead> Stale)
 {
     /// <summary>The fraction of reads that were stale, or 0 if there were no reads.</summary>
     public double StaleShare => Reads == 0 ? 0 : (double)Stale.Length / Reads;

@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Checking.Histories.Registers;
 /// Checks linearizability with the zone algorithm, as an independent cross-check of <see cref="LinearizableRegister"/>.
 /// It requires unique values and cannot determine which of several deletes an empty read observed.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ZonedRegister : HistoryChecker
+internal sealed class ZonedRegister : HistoryChecker
 {
     private const int MaxOffendingOperations = 64;
 

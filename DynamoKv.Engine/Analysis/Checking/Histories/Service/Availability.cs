@@ -4,8 +4,7 @@ using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
 namespace DynamoKv.Engine.Checking.Histories.Service;
 
 /// <summary>Counts the operations in a time window by outcome. Retries are not counted separately.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct AvailabilityReport(int Done, int Failed, int Unknown)
+internal readonly record struct AvailabilityReport(int Done, int Failed, int Unknown)
 {
     public int Total => Done + Failed + Unknown;
 
@@ -14,8 +13,7 @@ public readonly record struct AvailabilityReport(int Done, int Failed, int Unkno
 }
 
 /// <summary>Checks that a minimum fraction of operations succeeded. Retries are not counted separately.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Availability : HistoryChecker
+internal sealed class Availability : HistoryChecker
 {
     /// <summary>The operation types to include. If empty, all types are included.</summary>
     public ImmutableArray<HistoryKind> Kinds { get; init; } = [];

@@ -4,8 +4,7 @@ namespace DynamoKv.Engine.Checking.Histories.Service;
 /// A logical client operation, which consists of one or more attempts ordered by start time. Attempts include retries
 /// and the read and write that add an element to a set.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HistoryIntent(ImmutableArray<HistoryRow> Attempts)
+internal sealed record HistoryIntent(ImmutableArray<HistoryRow> Attempts)
 {
     public HistoryKind Kind { get; } = GetKind(Attempts);
 

@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Checking.Histories.Service;
 /// Checks that a latency percentile of the successful operations is within a limit. Latency is measured from the
 /// scheduled start, so it includes queueing and retries. <see cref="Availability"/> covers unsuccessful operations.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Latency : HistoryChecker
+internal sealed class Latency : HistoryChecker
 {
     /// <summary>The operation types to include. If empty, all types are included.</summary>
     public ImmutableArray<HistoryKind> Kinds { get; init; } = [];

@@ -3,8 +3,7 @@ using DynamoKv.Engine.Experiments.Statistics;
 namespace DynamoKv.Engine.Checking.Histories.Service;
 
 /// <summary>The sorted latencies of successful operations, measured from their scheduled start times.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LatencyReport(ImmutableArray<TimeSpan> Sorted)
+internal sealed record LatencyReport(ImmutableArray<TimeSpan> Sorted)
 {
     /// <summary>Returns the nearest-rank quantile for a fraction from 0 to 1, or null if the report is empty.</summary>
     public TimeSpan? Quantile(double share) =>

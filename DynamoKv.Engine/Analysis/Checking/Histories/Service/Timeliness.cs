@@ -6,8 +6,7 @@ namespace DynamoKv.Engine.Checking.Histories.Service;
 /// Checks that a minimum fraction of operations succeeded within a time limit of their scheduled start. Unlike
 /// <see cref="Latency"/>, this checker counts unsuccessful operations as late.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Timeliness : HistoryChecker
+internal sealed class Timeliness : HistoryChecker
 {
     /// <summary>The operation types to include. If empty, all types are included.</summary>
     public ImmutableArray<HistoryKind> Kinds { get; init; } = [];

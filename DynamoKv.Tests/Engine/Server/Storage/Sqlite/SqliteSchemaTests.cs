@@ -24,7 +24,7 @@ public sealed class SqliteSchemaTests : SqliteStoreTestBase
     [Theory]
     [InlineData(SqliteDurability.Full, 2, 1)]
     [InlineData(SqliteDurability.Normal, 1, 0)]
-    public void Pragmas_are_applied_every_time_the_store_opens(
+    internal void Pragmas_are_applied_every_time_the_store_opens(
         SqliteDurability durability, long synchronous, long fullFsync)
     {
         CommitRows(("cart", "milk"));

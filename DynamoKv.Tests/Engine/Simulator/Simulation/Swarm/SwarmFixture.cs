@@ -27,7 +27,7 @@ public sealed class SwarmFixture
     }
 
     /// <summary>The combined event coverage of all runs.</summary>
-    public Coverage Coverage { get; } = new();
+    internal Coverage Coverage { get; } = new();
 
     public int AcknowledgedWriteCount { get; }
 
