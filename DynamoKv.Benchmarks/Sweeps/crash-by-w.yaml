@@ -1,4 +1,4 @@
-# The sweep that the "sweep" benchmark times. It uses only keywords that version 0.2.0 has.
+# The sweep that the "sweep" benchmark times.
 dynamokv: 1
 name: crash-by-w
 until: 30s

@@ -69,7 +69,7 @@ internal sealed class DynamoKvCommand : RootCommand
 
     public static string VersionAndCommit => $"{Version}\ncommit {BuildInfo.Current.CommitText}";
 
-    /// <summary>The output of --version, such as "DynamoKv 0.1.0".</summary>
+    /// <summary>The output of --version, such as "DynamoKv 1.2.3".</summary>
     public static string Version => $"DynamoKv {BuildInfo.Current.Version}";
 
     // CommandLine rewrites 'help <command>' as '<command> --help', so this command needs no action.

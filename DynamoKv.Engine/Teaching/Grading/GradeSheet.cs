@@ -73,7 +73,7 @@ internal sealed class GradeSheet
         return Ascii.IsValid(text) ? text : Csv.ByteOrderMark + text;
     }
 
-    /// <summary>Formats the rows as JSON. For compatibility, fields may be added but never removed.</summary>
+    /// <summary>Formats the rows as JSON. The manual documents its fields.</summary>
     public string ToJson(IEnumerable<string> notes)
     {
         using var buffer = new MemoryStream();

@@ -56,7 +56,7 @@ internal sealed record CheckReport(string File, string Summary, IReadOnlyList<st
         + $"Stale reads by how long the value had been out of date: "
         + $"{string.Join(", ", stale.ByAge.Select(pair => FormatInvariant($"under {pair.Below.TotalMilliseconds:0.###} ms: {pair.Reads:N0}")))}.");
 
-    /// <summary>Formats the report as JSON. For compatibility, fields may be added but never removed.</summary>
+    /// <summary>Formats the report as JSON. The manual documents its fields.</summary>
     public string ToJson()
     {
         using var buffer = new MemoryStream();
