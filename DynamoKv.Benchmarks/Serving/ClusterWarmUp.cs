@@ -23,28 +23,15 @@ public sealed class ClusterWarmUp(TextWriter writer, TimeSpan? fixedDuration)
     // Valkey and etcd are compiled ahead of time, and the bare Kestrel server has little code to compile.
     private static readonly TimeSpan OtherServerDuration = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<string, TimeSpan> _durations = new(StringComparer.Ordinal);
-
     /// <summary>Warms up nodes for one workload.</summary>
     /// <param name="system">The name of the nodes in the report.</param>
-    /// <param name="workload">
-    /// The name of the load. Builds before 0.9.0 do not report their compilation time, so they get the duration that
-    /// the previous nodes needed for the same workload.
-    /// </param>
+    /// <param name="workload">The name of the load in the report.</param>
     /// <param name="sampleAsync">Reads the nodes' counters.</param>
     /// <param name="sendLoadAsync">Applies the load for a duration.</param>
     public async Task RunAsync(
         string system, string workload, Func<Task<CompilationSample>> sampleAsync, Func<TimeSpan, Task> sendLoadAsync)
     {
         var before = await sampleAsync();
-        if (before.JitSeconds == 0)
-        {
-            var duration = fixedDuration ?? _durations.GetValueOrDefault(workload, OtherServerDuration);
-            await sendLoadAsync(duration);
-            Report(duration, "this build does not report its compilation time");
-            return;
-        }
-
         var limit = fixedDuration ?? TimeSpan.FromSeconds(MaxSeconds);
         var (elapsed, share) = (TimeSpan.Zero, 1.0);
         while (elapsed < limit && (fixedDuration is not null || !IsWarm(share)))
@@ -56,11 +43,8 @@ public sealed class ClusterWarmUp(TextWriter writer, TimeSpan? fixedDuration)
             (before, elapsed) = (after, elapsed + step);
         }
 
-        _durations[workload] = elapsed;
-        Report(elapsed, $"{(IsWarm(share) ? "" : "NOT WARM, ")}compilation takes {100 * share:0.0}% of the CPU time");
-
-        void Report(TimeSpan duration, string outcome) =>
-            writer.WriteLine($"  warm-up of {system}, {workload}: after {duration.TotalSeconds:0} s, {outcome}");
+        writer.WriteLine($"  warm-up of {system}, {workload}: after {elapsed.TotalSeconds:0} s, "
+            + $"{(IsWarm(share) ? "" : "NOT WARM, ")}compilation takes {100 * share:0.0}% of the CPU time");
     }
 
     /// <summary>Warms up the nodes that are running, or another kind of server if there are no nodes.</summary>

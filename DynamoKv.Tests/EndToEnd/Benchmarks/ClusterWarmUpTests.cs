@@ -32,24 +32,13 @@ public sealed class ClusterWarmUpTests
     public async Task A_specified_duration_also_applies_to_warm_nodes() =>
         Assert.Equal(20, await RunAsync(new ClusterWarmUp(TextWriter.Null, TimeSpan.FromSeconds(20)), _ => 0.01));
 
-    [Fact]
-    public async Task A_build_without_the_counter_gets_the_time_that_the_previous_build_needed()
-    {
-        using var report = new StringWriter();
-        var warmUp = new ClusterWarmUp(report, null);
-        var needed = await RunAsync(warmUp, second => second < 30 ? 0.25 : 0.01);
-
-        Assert.Equal(needed, await RunAsync(warmUp, _ => 0, initialJitSeconds: 0));
-        Assert.Contains("does not report its compilation time", report.ToString(), StringComparison.Ordinal);
-    }
-
     // Returns the seconds of load on nodes that use one core, and that compile for the given share of each second.
-    private static async Task<int> RunAsync(ClusterWarmUp warmUp, Func<int, double> getShare, double initialJitSeconds = 1)
+    private static async Task<int> RunAsync(ClusterWarmUp warmUp, Func<int, double> getShare)
     {
         var seconds = 0;
         await warmUp.RunAsync(
             "nodes", "puts",
-            () => Task.FromResult(new CompilationSample(initialJitSeconds + Enumerable.Range(0, seconds).Sum(getShare), seconds)),
+            () => Task.FromResult(new CompilationSample(Enumerable.Range(0, seconds).Sum(getShare), seconds)),
             duration => Task.FromResult(seconds += (int)duration.TotalSeconds));
         return seconds;
     }
