@@ -124,7 +124,7 @@ internal static class TransportBenchmark
         }
     }
 
-    private sealed class UnsupportedPeerHandler : IPeerAnswers
+    private sealed class UnsupportedPeerHandler : IPeerRequestHandler
     {
         public Task<ReadOnlyMemory<byte>> AnswerAsync(
             NodeId asker, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) => throw new NotSupportedException();

@@ -19,7 +19,7 @@ internal sealed class ZeroLatencyCluster : IDisposable
     {
         _nodeIds = [.. Enumerable.Range(1, nodes).Select(number => new NodeId($"node-{number}"))];
         var ring = HashRing.Build(_nodeIds.Select(name => new RingMember(name)), new RingOptions());
-        var rings = new RingCatalogue(ring);
+        var rings = new RingFactory(ring);
         foreach (var name in _nodeIds)
         {
             var store = _storeFactory.Open(name);

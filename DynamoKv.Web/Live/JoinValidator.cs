@@ -14,7 +14,7 @@ namespace DynamoKv.Web.Live;
 /// <param name="seeds">
 /// Contacts a node by address, or null to skip validation if the transport does not support that.
 /// </param>
-internal sealed class JoinValidator(MemberDirectory members, ISeedQuestions? seeds)
+internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender? seeds)
 {
     // A planned join cannot adopt the node's rack anymore, so a missing rack counts as a specified value.
     private const string NoRack = "an empty rack";

@@ -10,7 +10,7 @@ namespace DynamoKv.Web.Live;
 internal static class LiveServices
 {
     /// <summary>
-    /// Adds the live session as the only run. Requires an <see cref="INodeHost"/>, an <see cref="IPeerQuestions"/> and
+    /// Adds the live session as the only run. Requires an <see cref="INodeHost"/>, an <see cref="IPeerRequestSender"/> and
     /// a <see cref="TimeProvider"/> in the container.
     /// </summary>
     public static IServiceCollection AddLiveSession(this IServiceCollection services, LiveOptions options)
@@ -30,6 +30,6 @@ internal static class LiveServices
     /// Returns the handler for requests from other members' sessions. The handler does not depend on the transport,
     /// which avoids a circular dependency.
     /// </summary>
-    public static IPeerAnswers GetPeerRequestHandler(this IServiceProvider provider) =>
+    public static IPeerRequestHandler GetPeerRequestHandler(this IServiceProvider provider) =>
         provider.GetRequiredService<PeerRequestHandler>();
 }

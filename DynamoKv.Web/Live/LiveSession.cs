@@ -37,7 +37,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     /// <summary>The session does not own the host, which is the node in this process.</summary>
     public LiveSession(
-        INodeHost host, LocalMemberClient local, IPeerQuestions peerQueries, LiveOptions options, TimeProvider time)
+        INodeHost host, LocalMemberClient local, IPeerRequestSender peerQueries, LiveOptions options, TimeProvider time)
     {
         (_host, LocalNode, _options, _time) = (host, local.Data.ForSession(this), options, time);
         _members = new MemberDirectory(_gate, local, node => new RemoteMemberClient(node, peerQueries, options, time));
@@ -47,7 +47,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
         var placement = new Placement(host.Ring, Next: null, Epoch: -1) { Quorum = host.Options.Quorum };
         _poller = new MemberPoller(_gate, _members, _eventPublisher, traces, _rowLoader, placement, options, time);
         _updateLoop = new LiveUpdateLoop(_gate, _eventPublisher, traces, _rowLoader, _poller, options, time);
-        _joins = new JoinValidator(_members, peerQueries as ISeedQuestions);
+        _joins = new JoinValidator(_members, peerQueries as ISeedRequestSender);
         _requestDispatcher = new LiveRequestDispatcher(_members, _poller, _joins, options, time);
         Faults = local.AllowsFaults ? new LiveFaultInjector(_gate, _members, _poller) : null;
         Restrictions = LiveSessionLimits.Create(options.ClusterName, host.Id, local.AllowsFaults);

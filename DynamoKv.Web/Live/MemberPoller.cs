@@ -190,7 +190,7 @@ internal sealed class MemberPoller(
         member.RoundTripTime = isSelf ? null : roundTrip;
         member.ClockEstimate = isSelf ? ClockOffsetEstimate.Local : ClockOffsetEstimate.FromRoundTrip(clockOffset, roundTrip);
         rows.LoadFirstPageIfNeeded(member);
-        var hints = status.Handoff.Targets.Select(target => new KeptFor(target.Target, target.Count, target.Oldest));
+        var hints = status.Handoff.Targets.Select(target => new HintBacklog(target.Target, target.Count, target.Oldest));
         AppendIfChanged(member, new WorldEvent.MemberTold(
             member.Node, status.Incarnation, status.StartedAt, status.Store.Keys, [.. hints], status.Suspects)
         {

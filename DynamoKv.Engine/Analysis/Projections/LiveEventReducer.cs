@@ -38,7 +38,7 @@ internal static class LiveEventReducer
         Incarnation = report.Incarnation,
         StartedAt = report.Since,
         Suspects = [.. report.Suspects],
-        Told = new NodeAccount(now, report.Keys, report.Kept)
+        Told = new NodeStatusReport(now, report.Keys, report.Kept)
         {
             Tombstones = report.Tombstones,
             Peers = report.Peers.ToImmutableDictionary(assessment => assessment.Peer),

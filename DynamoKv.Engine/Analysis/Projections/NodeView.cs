@@ -62,7 +62,7 @@ public sealed record NodeView(
         [.. (Told?.Peers ?? LoggedPeers).Keys.Union(Suspects).Where(IsSuspiciousOf).Order()];
 
     /// <summary>The node's latest status report, or null if there is none. Always null in a simulation.</summary>
-    public NodeAccount? Told { get; init; }
+    public NodeStatusReport? Told { get; init; }
 
     /// <summary>The number of keys on disk. In a live cluster, <see cref="Rows"/> may hold only a subset.</summary>
     public long KeyCount => Told?.Keys ?? Rows.Count;
@@ -75,8 +75,8 @@ public sealed record NodeView(
     /// <summary>The node's start time, or null unless the node is known to be running.</summary>
     public Instant? UpSince => Condition is NodeCondition.Down or NodeCondition.Silent ? null : StartedAt;
 
-    public IEnumerable<KeptFor> KeptHints =>
-        Told?.Kept ?? Hints.Select(kept => new KeptFor(kept.Key, kept.Value.Count, kept.Value.Values.Min(hint => hint.Since)));
+    public IEnumerable<HintBacklog> KeptHints =>
+        Told?.Kept ?? Hints.Select(kept => new HintBacklog(kept.Key, kept.Value.Count, kept.Value.Values.Min(hint => hint.Since)));
 
     public int HintCount => Told is { } report ? (int)Math.Min(int.MaxValue, report.Kept.Sum(kept => kept.Count)) : Hints.Values.Sum(kept => kept.Count);
 

@@ -21,7 +21,7 @@ public enum MemberPhase
 /// <summary>One period during which a node was a member of the ring.</summary>
 /// <param name="JoinedAt">The time at which the join was committed.</param>
 /// <param name="LeftAt">The time at which the leave was committed, or null if the node has not been removed.</param>
-public readonly record struct Stay(Instant JoinedAt, Instant? LeftAt);
+public readonly record struct MembershipPeriod(Instant JoinedAt, Instant? LeftAt);
 
 /// <summary>
 /// The durable state of one member, stored by every node and spread by gossip (Dynamo paper, section 4.8.1).
@@ -33,10 +33,10 @@ public readonly record struct Stay(Instant JoinedAt, Instant? LeftAt);
 /// <param name="ChangedAt">The commit time of the change that led to this phase.</param>
 /// <param name="Stays">All membership periods, oldest first. Strategy 3 places tokens using this history.</param>
 public sealed record MemberRecord(
-    NodeId Id, string Address, int Tokens, string? Rack, int Generation, MemberPhase Phase, Instant ChangedAt, ImmutableArray<Stay> Stays)
+    NodeId Id, string Address, int Tokens, string? Rack, int Generation, MemberPhase Phase, Instant ChangedAt, ImmutableArray<MembershipPeriod> Stays)
 {
     public static MemberRecord Founder(RingMember member) =>
-        new(member.Id, "", member.Tokens, member.Rack, 0, MemberPhase.Joined, Instant.Zero, [new Stay(Instant.Zero, null)]);
+        new(member.Id, "", member.Tokens, member.Rack, 0, MemberPhase.Joined, Instant.Zero, [new MembershipPeriod(Instant.Zero, null)]);
 
     /// <summary>This record's contribution to the membership epoch. It increases with every phase change.</summary>
     public long Step => (Generation * 4L) + (long)Phase + 1;
@@ -55,7 +55,7 @@ public sealed record MemberRecord(
     /// <summary>Returns the record as it will be after the member's pending join or leave completes.</summary>
     public MemberRecord Completed() => Phase switch
     {
-        MemberPhase.Joining => this with { Phase = MemberPhase.Joined, Stays = Stays.Add(new Stay(ChangedAt, null)) },
+        MemberPhase.Joining => this with { Phase = MemberPhase.Joined, Stays = Stays.Add(new MembershipPeriod(ChangedAt, null)) },
         MemberPhase.Leaving => this with
         {
             Phase = MemberPhase.Removed,
@@ -84,7 +84,7 @@ public sealed record MemberRecord(
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((Id.GetHashCode() * 31) + (int)Step);
 
-    private static int CompareMembershipPeriods(ImmutableArray<Stay> left, ImmutableArray<Stay> right)
+    private static int CompareMembershipPeriods(ImmutableArray<MembershipPeriod> left, ImmutableArray<MembershipPeriod> right)
     {
         for (var i = 0; i < left.Length && i < right.Length; i++)
         {

@@ -72,7 +72,7 @@ internal static class MembershipFormat
             generation, (MemberPhase)phase, new Instant(changedAt), stays);
     }
 
-    private static Stay ParseStay(string text, int line)
+    private static MembershipPeriod ParseStay(string text, int line)
     {
         var invariant = System.Globalization.CultureInfo.InvariantCulture;
         if (text.Split(':') is not [var joined, var left] || !long.TryParse(joined, invariant, out var joinedAt))
@@ -80,6 +80,6 @@ internal static class MembershipFormat
             throw new FormatException($"Line {line + 1} of the stored cluster membership has an invalid join or leave time.");
         }
 
-        return new Stay(new Instant(joinedAt), long.TryParse(left, invariant, out var leftAt) ? new Instant(leftAt) : null);
+        return new MembershipPeriod(new Instant(joinedAt), long.TryParse(left, invariant, out var leftAt) ? new Instant(leftAt) : null);
     }
 }

@@ -95,7 +95,7 @@ public sealed class MembershipView
         records.Aggregate(this, (before, record) => before.With(record));
 
     /// <summary>Returns a copy with a member's heartbeat replaced, or this view if the node is unknown.</summary>
-    public MembershipView With(NodeId node, Pulse pulse)
+    public MembershipView With(NodeId node, MemberHeartbeat pulse)
     {
         var index = IndexOf(node);
         return index < 0 ? this : new(Members.SetItem(index, Members[index] with { Pulse = pulse }), Numbers, _digest);
@@ -151,11 +151,11 @@ public sealed class MembershipView
         [.. Members.Where(member => member.Record.IsInNextRing && member.Pulse.ReadyFor != Digest).Select(member => member.Record.Id)];
 
     /// <summary>Computes the key placement for this view. Returns null if the view has no members yet.</summary>
-    public Placement? Place(RingCatalogue rings) => Place(rings, Quorum.Default);
+    public Placement? Place(RingFactory rings) => Place(rings, Quorum.Default);
 
     /// <summary>Computes the key placement for this view. Returns null if the view has no members yet.</summary>
     /// <param name="quorum">The N, R and W to use if the view has no quorum settings.</param>
-    public Placement? Place(RingCatalogue rings, Quorum quorum)
+    public Placement? Place(RingFactory rings, Quorum quorum)
     {
         var current = rings.Of(GetRingChanges(isNext: false));
         return current is null ? null : new Placement(current, IsChanging ? rings.Of(GetRingChanges(isNext: true)) : null, Epoch)
@@ -204,7 +204,7 @@ public sealed class MembershipView
     }
 
     private static MemberState MergeMemberStates(MemberState left, MemberState right) => new(
-        left.Record.Equals(right.Record) ? left.Record : MemberRecord.Later(left.Record, right.Record), Pulse.Newer(left.Pulse, right.Pulse));
+        left.Record.Equals(right.Record) ? left.Record : MemberRecord.Later(left.Record, right.Record), MemberHeartbeat.Newer(left.Pulse, right.Pulse));
 
     private int IndexOf(NodeId node)
     {

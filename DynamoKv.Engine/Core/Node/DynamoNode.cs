@@ -45,13 +45,13 @@ internal sealed class DynamoNode : INodeRoles
     /// <param name="store">The node's store. The host commits and closes it.</param>
     /// <param name="random">A random number generator used only by this node instance.</param>
     public DynamoNode(
-        NodeId self, NodeOptions options, RingCatalogue rings, IReplicaStore store, DeterministicRandom random)
+        NodeId self, NodeOptions options, RingFactory rings, IReplicaStore store, DeterministicRandom random)
         : this(self, options, rings, store, random, NodeEnvironment.Plain)
     {
     }
 
     internal DynamoNode(
-        NodeId self, NodeOptions options, RingCatalogue rings, IReplicaStore store, DeterministicRandom random,
+        NodeId self, NodeOptions options, RingFactory rings, IReplicaStore store, DeterministicRandom random,
         NodeEnvironment environment)
     {
         _scope = new NodeScope(self, options, rings, random, environment, this);

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Node;
 
 /// <summary>Holds the state shared by a node's components, including the current time and outbox.</summary>
 internal sealed class NodeScope(
-    NodeId self, NodeOptions options, RingCatalogue rings, DeterministicRandom random, NodeEnvironment environment,
+    NodeId self, NodeOptions options, RingFactory rings, DeterministicRandom random, NodeEnvironment environment,
     INodeRoles roles)
 {
     private static readonly Outbox PlaceholderOutbox = new(isTracing: false);
@@ -16,7 +16,7 @@ internal sealed class NodeScope(
 
     public NodeOptions Options { get; } = options;
 
-    public RingCatalogue RingCatalog { get; } = rings;
+    public RingFactory RingCatalog { get; } = rings;
 
     /// <summary>The node's random number generator, from which each component derives its own.</summary>
     public DeterministicRandom Random { get; } = random;
@@ -141,7 +141,7 @@ internal sealed class NodeScope(
     }
 
     /// <summary>Describes an operation that contacted no replicas because too few were reachable.</summary>
-    public Participation CreateUnreachableParticipation(Tally tally) =>
+    public Participation CreateUnreachableParticipation(QuorumCounter tally) =>
         new(tally.Asked, [], [], [.. tally.Asked.Where(node => !IsReachable(node))], tally.Needed);
 
     public int CountReachable(ImmutableArray<NodeId> nodes)

@@ -41,7 +41,7 @@ public sealed record NodeSnapshot(
     public bool IsRebuilding => AntiEntropy is { FilledFrom: [_, ..] } || Transfers.HasRestoredRows;
 
     /// <summary>The nodes blocking tombstone removal, or null if there are none or they are not reported.</summary>
-    public SilentWitnesses? Reaping { get; init; }
+    public ReapBlockers? Reaping { get; init; }
 
     /// <summary>
     /// The number of rows acknowledged but not yet written to disk. A crash loses these rows (Dynamo paper, section

@@ -47,18 +47,18 @@ public abstract partial record Message
     public sealed record TransferFinished(long Epoch, ulong Move) : OfTransfer(Epoch);
 
     /// <summary>Asks a primary replica whether it holds the same versions as the sender's orphaned rows.</summary>
-    public sealed record StrayCheck(long Epoch, ImmutableArray<StrayKey> Keys) : OfTransfer(Epoch);
+    public sealed record StrayCheck(long Epoch, ImmutableArray<OrphanedKey> Keys) : OfTransfer(Epoch);
 
     /// <summary>Lists the orphaned rows that a replica already holds and the rows that it needs.</summary>
-    public sealed record StrayChecked(long Epoch, ImmutableArray<StrayKey> Held, ImmutableArray<Key> Wanted) : OfTransfer(Epoch);
+    public sealed record StrayChecked(long Epoch, ImmutableArray<OrphanedKey> Held, ImmutableArray<Key> Wanted) : OfTransfer(Epoch);
 
     /// <summary>Sends orphaned rows for a primary replica to merge.</summary>
     public sealed record StrayRows(long Epoch, ImmutableArray<TransferRow> Rows) : OfTransfer(Epoch);
 
     /// <summary>Acknowledges the orphaned rows that a replica has merged.</summary>
-    public sealed record StrayRowsMerged(long Epoch, ImmutableArray<StrayKey> Keys) : OfTransfer(Epoch)
+    public sealed record StrayRowsMerged(long Epoch, ImmutableArray<OrphanedKey> Keys) : OfTransfer(Epoch)
     {
         /// <summary>A leaving member's rows that the replica refuses, because they may have been deleted.</summary>
-        internal ImmutableArray<StrayKey> Rejected { get; init; } = [];
+        internal ImmutableArray<OrphanedKey> Rejected { get; init; } = [];
     }
 }

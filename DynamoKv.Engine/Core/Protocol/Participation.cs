@@ -36,7 +36,7 @@ public sealed record Participation
     /// The fallback nodes that responded in place of primary replicas. They store writes as hints (Dynamo paper,
     /// section 4.6).
     /// </summary>
-    public ImmutableArray<StandIn> Hinted { get; internal init; } = [];
+    public ImmutableArray<FallbackReplica> Hinted { get; internal init; } = [];
 
     public static Participation None { get; } = new([], 0, 0, 0, 0);
 
@@ -66,10 +66,10 @@ public sealed record Participation
     /// <summary>The succeeded, failed and unresponsive replicas, as bit masks over <see cref="Asked"/>.</summary>
     internal (ulong Succeeded, ulong Failed, ulong Silent) ResultMasks => (_succeeded, _failed, _silent);
 
-    public static Participation Of(Tally tally) => Of(tally, unasked: []);
+    public static Participation Of(QuorumCounter tally) => Of(tally, unasked: []);
 
     /// <summary>Describes an operation that did not contact every replica. Those replicas are not silent.</summary>
-    internal static Participation Of(Tally tally, ImmutableArray<NodeId> unasked)
+    internal static Participation Of(QuorumCounter tally, ImmutableArray<NodeId> unasked)
     {
         var (succeeded, failed) = tally.ResponseMasks;
         var contacted = NodeBitmask.GetFullMask(tally.Asked) & ~NodeBitmask.GetMask(tally.Asked, unasked);
@@ -79,11 +79,11 @@ public sealed record Participation
         };
     }
 
-    private static ImmutableArray<StandIn> GetSuccessfulFallbacks(AskedReplicas replicas, ulong succeeded) =>
+    private static ImmutableArray<FallbackReplica> GetSuccessfulFallbacks(AskedReplicas replicas, ulong succeeded) =>
         replicas.StandIns.RemoveAll(standIn => (NodeBitmask.GetMask(replicas.Nodes, standIn.Holder) & succeeded) == 0);
 
     public static Participation NotAsked(ImmutableArray<NodeId> replicas, int required) =>
         new(replicas, 0, 0, 0, required);
 
-    public Participation WithHinted(ImmutableArray<StandIn> hinted) => this with { Hinted = hinted };
+    public Participation WithHinted(ImmutableArray<FallbackReplica> hinted) => this with { Hinted = hinted };
 }

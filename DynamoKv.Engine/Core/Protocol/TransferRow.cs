@@ -7,4 +7,4 @@ public readonly record struct TransferRow(Key Key, SiblingSet Versions);
 
 /// <summary>The key and digest of an orphaned row.</summary>
 /// <param name="Digest">See <see cref="SiblingSet.Digest"/>.</param>
-public readonly record struct StrayKey(Key Key, ulong Digest);
+public readonly record struct OrphanedKey(Key Key, ulong Digest);

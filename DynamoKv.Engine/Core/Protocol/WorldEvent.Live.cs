@@ -18,7 +18,7 @@ public abstract partial record WorldEvent
     /// <param name="Kept">The member's hints per target, sorted.</param>
     /// <param name="Suspects">The sorted peers that the member suspects are down.</param>
     public sealed record MemberTold(
-        NodeId Node, long Incarnation, Instant Since, long Keys, ImmutableArray<KeptFor> Kept, ImmutableArray<NodeId> Suspects) : OfLive(Node)
+        NodeId Node, long Incarnation, Instant Since, long Keys, ImmutableArray<HintBacklog> Kept, ImmutableArray<NodeId> Suspects) : OfLive(Node)
     {
         public long Tombstones { get; init; }
 
@@ -77,7 +77,7 @@ public abstract partial record WorldEvent
 
 /// <summary>A summary of the hints that a member stores for one target.</summary>
 /// <param name="Oldest">The time at which the oldest hint was first stored.</param>
-public readonly record struct KeptFor(NodeId Target, long Count, Instant Oldest);
+public readonly record struct HintBacklog(NodeId Target, long Count, Instant Oldest);
 
 /// <summary>A row as reported by a member.</summary>
 public readonly record struct ShownRow(Key Key, SiblingSet Versions);

@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Quorums;
 
 /// <summary>The nodes that an operation contacts, and the key's primary replicas.</summary>
-/// <param name="Nodes">Distinct nodes in preference order, at most <see cref="Tally.MaxAsked"/>.</param>
+/// <param name="Nodes">Distinct nodes in preference order, at most <see cref="QuorumCounter.MaxAsked"/>.</param>
 /// <param name="Primaries">The key's primary replicas, whether contacted or not.</param>
 /// <param name="Next">
 /// The primary replicas after a pending membership change, or the same array if the key is not moving. Both groups need
@@ -9,7 +9,7 @@ namespace DynamoKv.Engine.Quorums;
 /// </param>
 /// <param name="StandIns">The fallback nodes among the contacted nodes.</param>
 public sealed record AskedReplicas(
-    ImmutableArray<NodeId> Nodes, ImmutableArray<NodeId> Primaries, ImmutableArray<NodeId> Next, ImmutableArray<StandIn> StandIns)
+    ImmutableArray<NodeId> Nodes, ImmutableArray<NodeId> Primaries, ImmutableArray<NodeId> Next, ImmutableArray<FallbackReplica> StandIns)
 {
     /// <summary>True while the key is moving. The old and the new replicas then each need a quorum.</summary>
     public bool IsMoving => Primaries != Next;
@@ -54,7 +54,7 @@ public sealed record AskedReplicas(
         return null;
     }
 
-    public AskedReplicas With(StandIn standIn) => this with { Nodes = Nodes.Add(standIn.Holder), StandIns = StandIns.Add(standIn) };
+    public AskedReplicas With(FallbackReplica standIn) => this with { Nodes = Nodes.Add(standIn.Holder), StandIns = StandIns.Add(standIn) };
 
     /// <summary>
     /// Returns a bit mask of the nodes that count toward a replica group's quorum: the group's members and their

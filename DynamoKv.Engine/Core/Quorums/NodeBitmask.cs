@@ -31,7 +31,7 @@ internal static class NodeBitmask
         return bits;
     }
 
-    public static ulong GetFullMask(ImmutableArray<NodeId> list) => list.Length == Tally.MaxAsked ? ulong.MaxValue : (1UL << list.Length) - 1;
+    public static ulong GetFullMask(ImmutableArray<NodeId> list) => list.Length == QuorumCounter.MaxAsked ? ulong.MaxValue : (1UL << list.Length) - 1;
 
     public static ImmutableArray<NodeId> ToNodes(ImmutableArray<NodeId> list, ulong bits)
     {

@@ -8,8 +8,8 @@ namespace DynamoKv.Engine.Quorums;
 /// <param name="PrimariesWrite">How many of the W must be from primary replicas (0 to W).</param>
 public sealed record Quorum(int N, int R, int W, int PrimariesRead = 0, int PrimariesWrite = 0)
 {
-    /// <summary>The maximum N. A <see cref="Tally"/> must fit N primary replicas and N fallback nodes.</summary>
-    public const int MaxReplicas = Tally.MaxAsked / 2;
+    /// <summary>The maximum N. A <see cref="QuorumCounter"/> must fit N primary replicas and N fallback nodes.</summary>
+    public const int MaxReplicas = QuorumCounter.MaxAsked / 2;
 
     /// <summary>The common configuration from the Dynamo paper: N = 3, R = 2, W = 2.</summary>
     public static Quorum Default { get; } = new(3, 2, 2);

@@ -128,11 +128,11 @@ public interface IReplicaStore : IDisposable
     void RemoveHint(NodeId target, Key key);
 
     /// <summary>Returns a small named metadata record, such as the membership, or null if it is missing.</summary>
-    byte[]? ReadNote(string name);
+    byte[]? ReadMetadata(string name);
 
     /// <summary>Replaces a named metadata record, or removes it if the content is null.</summary>
     /// <exception cref="StoreFullException">The disk is full. The call changed nothing.</exception>
-    void WriteNote(string name, ReadOnlyMemory<byte>? content);
+    void WriteMetadata(string name, ReadOnlyMemory<byte>? content);
 
     /// <summary>
     /// True while the disk has only its reserve left. The store still accepts writes, and the node decides which of

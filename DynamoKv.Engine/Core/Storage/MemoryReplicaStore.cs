@@ -121,9 +121,9 @@ internal sealed class MemoryReplicaStore : IReplicaStore
 
     public void RemoveHint(NodeId target, Key key) => _disk.Hints.Write(target, key, null);
 
-    public byte[]? ReadNote(string name) => _disk.Hints.ReadMetadata(name);
+    public byte[]? ReadMetadata(string name) => _disk.Hints.ReadMetadata(name);
 
-    public void WriteNote(string name, ReadOnlyMemory<byte>? content) =>
+    public void WriteMetadata(string name, ReadOnlyMemory<byte>? content) =>
         _disk.Hints.WriteMetadata(name, content?.ToArray());
 
     public void Commit()

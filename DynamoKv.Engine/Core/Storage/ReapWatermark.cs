@@ -12,7 +12,7 @@ internal static class ReapWatermark
 
     /// <summary>Returns null if no tombstone was reaped, or if only older releases reaped tombstones.</summary>
     public static Instant? Read(IReplicaStore store) =>
-        store.ReadNote(MetadataKey) is { Length: sizeof(long) } bytes ? new Instant(BinaryPrimitives.ReadInt64LittleEndian(bytes)) : null;
+        store.ReadMetadata(MetadataKey) is { Length: sizeof(long) } bytes ? new Instant(BinaryPrimitives.ReadInt64LittleEndian(bytes)) : null;
 
     /// <summary>Returns the later of a node's own watermark and the one that its peers have gossiped.</summary>
     public static Instant? Combine(Instant? own, DiskRegistry? registry) =>
@@ -29,6 +29,6 @@ internal static class ReapWatermark
 
         var bytes = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64LittleEndian(bytes, deletedAt.Microseconds);
-        store.WriteNote(MetadataKey, bytes);
+        store.WriteMetadata(MetadataKey, bytes);
     }
 }

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Hosting;
 /// <param name="Node">The joining node's ID, which must match the authenticated sender.</param>
 /// <param name="Tokens">The number of tokens that the node will own.</param>
 /// <param name="Rack">The node's failure domain, or null if unknown.</param>
-internal sealed record JoinQuestion(string Node, string Address, int Tokens, string? Rack = null)
+internal sealed record JoinRequest(string Node, string Address, int Tokens, string? Rack = null)
 {
     /// <summary>Without this flag, a seed of 0.11.0 refuses the join once N, R or W has been changed.</summary>
     public bool KnowsNumbers { get; init; } = true;
@@ -17,11 +17,11 @@ internal sealed record JoinQuestion(string Node, string Address, int Tokens, str
     public const string Subject = "join";
 
     /// <summary>Serializes the request as JSON, so that later versions can add fields.</summary>
-    public byte[] Encode() => JsonSerializer.SerializeToUtf8Bytes(this, JoinJsonContext.Default.JoinQuestion);
+    public byte[] Encode() => JsonSerializer.SerializeToUtf8Bytes(this, JoinJsonContext.Default.JoinRequest);
 
     /// <summary>Parses a join request. Returns null if it is malformed or has an invalid node ID.</summary>
-    public static JoinQuestion? Decode(ReadOnlySpan<byte> bytes) =>
-        JoinJsonContext.DeserializeOrNull(bytes, JoinJsonContext.Default.JoinQuestion) is { Address: not null } question && NodeId.TryParse(question.Node, out _)
+    public static JoinRequest? Decode(ReadOnlySpan<byte> bytes) =>
+        JoinJsonContext.DeserializeOrNull(bytes, JoinJsonContext.Default.JoinRequest) is { Address: not null } question && NodeId.TryParse(question.Node, out _)
             ? question
             : null;
 }
@@ -41,18 +41,18 @@ internal enum JoinOutcome
 }
 
 /// <summary>A seed node's response to a join request, with a human-readable explanation.</summary>
-internal sealed record JoinAnswer(JoinOutcome Outcome, string Sentence)
+internal sealed record JoinResponse(JoinOutcome Outcome, string Sentence)
 {
-    public byte[] Encode() => JsonSerializer.SerializeToUtf8Bytes(this, JoinJsonContext.Default.JoinAnswer);
+    public byte[] Encode() => JsonSerializer.SerializeToUtf8Bytes(this, JoinJsonContext.Default.JoinResponse);
 
     /// <summary>Parses a join response. Returns null if it is malformed.</summary>
-    public static JoinAnswer? Decode(ReadOnlySpan<byte> bytes) => JoinJsonContext.DeserializeOrNull(bytes, JoinJsonContext.Default.JoinAnswer);
+    public static JoinResponse? Decode(ReadOnlySpan<byte> bytes) => JoinJsonContext.DeserializeOrNull(bytes, JoinJsonContext.Default.JoinResponse);
 }
 
 /// <summary>Source-generated JSON serialization for join requests and responses.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
-[JsonSerializable(typeof(JoinQuestion))]
-[JsonSerializable(typeof(JoinAnswer))]
+[JsonSerializable(typeof(JoinRequest))]
+[JsonSerializable(typeof(JoinResponse))]
 internal sealed partial class JoinJsonContext : JsonSerializerContext
 {
     public static T? DeserializeOrNull<T>(ReadOnlySpan<byte> bytes, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)

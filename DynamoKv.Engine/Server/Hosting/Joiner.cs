@@ -3,7 +3,7 @@ using DynamoKv.Engine.Networking;
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Sends join requests to the seed nodes in rotation until this node becomes a cluster member.</summary>
-internal sealed class Joiner(INodeHost host, ISeedQuestions questions, ImmutableArray<string> seeds, JoinQuestion self, TimeProvider time)
+internal sealed class Joiner(INodeHost host, ISeedRequestSender questions, ImmutableArray<string> seeds, JoinRequest self, TimeProvider time)
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
@@ -60,8 +60,8 @@ internal sealed class Joiner(INodeHost host, ISeedQuestions questions, Immutable
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
         try
         {
-            var answer = await questions.AskAsync(seed, JoinQuestion.Subject, self.Encode(), linked.Token).ConfigureAwait(false);
-            _state = JoinAnswer.Decode(answer.Span) is { } response
+            var answer = await questions.AskAsync(seed, JoinRequest.Subject, self.Encode(), linked.Token).ConfigureAwait(false);
+            _state = JoinResponse.Decode(answer.Span) is { } response
                 ? $"Seed node {seed} {FormatOutcome(response.Outcome)} the join request. {response.Sentence}"
                 : $"Seed node {seed} sent an invalid response to the join request.";
         }

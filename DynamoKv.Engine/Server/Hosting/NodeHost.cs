@@ -80,12 +80,12 @@ internal sealed class NodeHost : INodeHost, IDisposable
     public Action<NodeCommand>? CommandCompleted { get; init; }
 
     /// <summary>Receives request and commit latencies.</summary>
-    public IHostWatch? Watch { get; init; }
+    public IHostObserver? Watch { get; init; }
 
     /// <summary>The node's counters, accumulated across restarts.</summary>
     public NodeCounters Counters { get; } = new();
 
-    public HostFigures Figures => _inbox.AddMetrics(_loop?.Metrics ?? default);
+    public HostMetrics Figures => _inbox.AddMetrics(_loop?.Metrics ?? default);
 
     /// <summary>Timestamps trace events, so that an injected clock fault does not distort the live view.</summary>
     internal TimeProvider? EventTime

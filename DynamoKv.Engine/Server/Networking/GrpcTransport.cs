@@ -21,7 +21,7 @@ namespace DynamoKv.Engine.Networking;
 /// Without TLS, frames after the handshake are neither encrypted nor signed.
 /// </para>
 /// </remarks>
-internal sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions, IAsyncDisposable
+internal sealed class GrpcTransport : ITransport, IPeerRequestSender, ISeedRequestSender, IAsyncDisposable
 {
     /// <summary>The maximum frame size. The web server must accept messages of this size.</summary>
     public const int MaxFrameBytes = NodeGrpcService.MaxFrameBytes;
@@ -34,7 +34,7 @@ internal sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions
 
     /// <summary>Creates a transport that connects to peers on demand. Time defaults to the system clock.</summary>
     public GrpcTransport(
-        TransportOptions options, IMessageReceiver receiver, IPeerAnswers answers, TimeProvider? time = null)
+        TransportOptions options, IMessageReceiver receiver, IPeerRequestHandler answers, TimeProvider? time = null)
     {
         time ??= TimeProvider.System;
         var startedAt = options.StartedAt != 0
@@ -177,10 +177,10 @@ internal sealed class GrpcTransport : ITransport, IPeerQuestions, ISeedQuestions
         return status with { IsTried = isTried, Rejection = link?.Rejection };
     }
 
-    private PeerFigures GetPeerMetrics(NodeId peer, PeerCounters counters)
+    private PeerMetrics GetPeerMetrics(NodeId peer, PeerCounters counters)
     {
         var link = _links.Find(peer);
-        return new PeerFigures(
+        return new PeerMetrics(
             peer, _peers.Addresses.Find(peer), link?.State ?? LinkState.Idle, link?.QueuedMessageCount ?? 0, counters.Sent.Snapshot,
             counters.Received.Snapshot, counters.Dropped, counters.Connections, counters.LastError);
     }

@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Networking;
 
 /// <summary>Serves RPCs from authenticated peers, with a limit on concurrent calls. Thread-safe.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "The semaphore never creates a wait handle.")]
-internal sealed class PeerRpcServer(TransportContext context, IPeerAnswers handler)
+internal sealed class PeerRpcServer(TransportContext context, IPeerRequestHandler handler)
 {
     private readonly SemaphoreSlim _callSlots = new(context.Options.MaxOpenQuestions, context.Options.MaxOpenQuestions);
 

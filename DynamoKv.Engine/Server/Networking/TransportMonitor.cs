@@ -52,7 +52,7 @@ internal sealed class TransportMonitor(Action<TransportNotice>? log)
             new TransportNotice(TransportNoticeKind.Malformed, sender, $"{sender} sent malformed data. {reason}"));
     }
 
-    public TransportSnapshot Snapshot(Func<NodeId, PeerCounters, PeerFigures> peerMetrics, LinkFaults faults) => new(
+    public TransportSnapshot Snapshot(Func<NodeId, PeerCounters, PeerMetrics> peerMetrics, LinkFaults faults) => new(
         [.. _countersByPeer.OrderBy(pair => pair.Key).Select(pair => peerMetrics(pair.Key, pair.Value))],
         Volatile.Read(ref _inboundRejected), Volatile.Read(ref _outboundRejected), Volatile.Read(ref _malformedCount),
         Volatile.Read(ref _unknownMessageCount), Volatile.Read(ref _unknownFieldCount), Volatile.Read(ref _unroutableCount),

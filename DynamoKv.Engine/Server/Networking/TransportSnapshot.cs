@@ -12,7 +12,7 @@ namespace DynamoKv.Engine.Networking;
 /// <param name="UnknownFields">The number of skipped fields from newer protocol versions.</param>
 /// <param name="ToNobody">The number of messages dropped because the receiver is not a member.</param>
 internal sealed record TransportSnapshot(
-    ImmutableArray<PeerFigures> Peers, long CallersRefused, long CalleesRefused, long Malformed, long UnknownKinds, long UnknownFields,
+    ImmutableArray<PeerMetrics> Peers, long CallersRefused, long CalleesRefused, long Malformed, long UnknownKinds, long UnknownFields,
     long ToNobody, long QuestionsAsked, long QuestionsAnswered, ImmutableArray<ActiveLinkFault> Faults);
 
 /// <summary>The state of the connection to a peer.</summary>
@@ -31,7 +31,7 @@ internal enum LinkState
 
 /// <summary>Traffic statistics for one peer, and its last connection error (null while it is reachable).</summary>
 /// <param name="Connections">The number of successful connections, including reconnects.</param>
-internal sealed record PeerFigures(
+internal sealed record PeerMetrics(
     NodeId Peer, string? Address, LinkState State, int Queued, Traffic Sent, Traffic Received, DroppedMessages Dropped, long Connections, string? Trouble);
 
 /// <summary>Traffic counters for one direction.</summary>

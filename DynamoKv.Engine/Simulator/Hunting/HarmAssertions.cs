@@ -40,12 +40,12 @@ internal static class HarmAssertions
 
     private static bool HasPlainPuts(WorkloadPart workload) =>
         workload is { Clients: > 0, Mix.Put: > 0, Puts: not PutMode.AddToSet }
-        || workload.Script.Any(step => step.Ask is ScriptAsk.Put);
+        || workload.Script.Any(step => step.Ask is ScriptOperation.Put);
 
     private static bool HasReads(WorkloadPart workload) =>
         workload is { Clients: > 0 } and ({ Mix.Get: > 0 } or { Puts: PutMode.Replace or PutMode.AddToSet })
         || workload.Script.Any(step =>
-            step.Ask is ScriptAsk.Get or ScriptAsk.Add or ScriptAsk.Put { IsAfterRead: true });
+            step.Ask is ScriptOperation.Get or ScriptOperation.Add or ScriptOperation.Put { IsAfterRead: true });
 
     // Returns null if the quorums promise fresh reads.
     private static string? ExplainStaleReads(ScenarioFile scenario)

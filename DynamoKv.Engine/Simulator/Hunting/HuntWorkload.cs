@@ -89,13 +89,13 @@ internal static class HuntWorkload
         }
     }
 
-    private static ScriptAsk ToScriptAsk(ClientRequest request, string? previousStep)
+    private static ScriptOperation ToScriptAsk(ClientRequest request, string? previousStep)
     {
         return request switch
         {
-            ClientRequest.Put put => new ScriptAsk.Put(put.Key, put.Content, Replace(put.Context), put.OnlyIfAbsent),
-            ClientRequest.Delete delete => new ScriptAsk.Delete(delete.Key, Replace(delete.Context)),
-            _ => new ScriptAsk.Get(request.Key),
+            ClientRequest.Put put => new ScriptOperation.Put(put.Key, put.Content, Replace(put.Context), put.OnlyIfAbsent),
+            ClientRequest.Delete delete => new ScriptOperation.Delete(delete.Key, Replace(delete.Context)),
+            _ => new ScriptOperation.Get(request.Key),
         };
 
         ScriptContext Replace(CausalContext? recorded) =>

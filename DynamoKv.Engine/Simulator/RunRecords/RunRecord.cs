@@ -15,7 +15,7 @@ namespace DynamoKv.Engine.RunRecords;
 /// </param>
 /// <param name="AsExpected">Whether every assertion had its expected outcome, or null if unknown.</param>
 internal sealed record RunRecord(
-    string Scenario, string Cell, ulong Seed, string Hash, bool? AsExpected, double VirtualSeconds, long Steps, long LogLines, RunFigures Figures,
+    string Scenario, string Cell, ulong Seed, string Hash, bool? AsExpected, double VirtualSeconds, long Steps, long LogLines, RunMetrics Figures,
     IReadOnlyList<VerdictRecord> Verdicts)
 {
     /// <summary>The reason that the run stopped early, or null if it ran to completion.</summary>
@@ -24,7 +24,7 @@ internal sealed record RunRecord(
     /// <summary>A sentence that lists the script steps that never ran, or null if all ran.</summary>
     public string? IdleSteps { get; init; }
 
-    /// <summary>Client latencies from <see cref="RunFigures.WaitsOf"/>, or null if not measured.</summary>
+    /// <summary>Client latencies from <see cref="RunMetrics.WaitsOf"/>, or null if not measured.</summary>
     public SortedDictionary<string, long[]>? Waits { get; init; }
 
     /// <summary>The value of every metric, or null if not measured.</summary>
@@ -42,9 +42,9 @@ internal sealed record RunRecord(
     public (string, string, ulong) Key => (Scenario, Cell, Seed);
 
     public static RunRecord FromOutcome(
-        string scenario, string cell, RunOutcome outcome, RunFigures? figures = null) => new(
+        string scenario, string cell, RunOutcome outcome, RunMetrics? figures = null) => new(
         scenario, cell, outcome.Seed, outcome.Hash, outcome.IsAsExpected, outcome.Ran.TotalSeconds, outcome.Steps,
-        outcome.Lines, figures ?? RunFigures.Of(outcome.History),
+        outcome.Lines, figures ?? RunMetrics.Of(outcome.History),
         [.. outcome.Verdicts.Select(VerdictRecord.FromVerdict)])
         {
             StoppedBecause = outcome.StopReason,

@@ -78,7 +78,7 @@ internal static class CartsScenario
     }
 
     // One-word values are smaller than their hashes. With a few documents, comparing costs less than copying.
-    private static IEnumerable<HandAction> CreateInvoices(HashRing ring, NodeId via)
+    private static IEnumerable<ManualAction> CreateInvoices(HashRing ring, NodeId via)
     {
         var lines = Enumerable.Range(1, InvoiceLines).Select(line => Invariant($"item {line} at 2.50 each, paid"));
         var content = WriteContent.Text(string.Join("; ", lines));
@@ -86,7 +86,7 @@ internal static class CartsScenario
             via, new ClientRequest.Put(new OperationId(via, 1), key, RequestOptions.None, content, null, false))));
     }
 
-    private static IEnumerable<HandAction> CreateConflict(ImmutableArray<NodeId> replicas, Quorum quorum)
+    private static IEnumerable<ManualAction> CreateConflict(ImmutableArray<NodeId> replicas, Quorum quorum)
     {
         // The first write of the run has a known dot, so both clients can send its context.
         var milk = new CausalContext(VectorClock.Empty.Including(new Dot(new VersionActor(replicas[0], 1), 1)), null);
@@ -101,7 +101,7 @@ internal static class CartsScenario
     }
 
     // A strict write leaves no hint, so the replica stays stale until a read or anti-entropy repairs it.
-    private static HandAction Put(int milliseconds, string client, NodeId via, string value, CausalContext? context)
+    private static ManualAction Put(int milliseconds, string client, NodeId via, string value, CausalContext? context)
     {
         var options = RequestOptions.None with { IsSloppy = false };
         var put = new ClientRequest.Put(
@@ -109,7 +109,7 @@ internal static class CartsScenario
         return Plan(milliseconds, new RequestAction(via, put, client));
     }
 
-    private static HandAction Plan(int milliseconds, ScenarioAction action) => new(At(milliseconds), null, action);
+    private static ManualAction Plan(int milliseconds, ScenarioAction action) => new(At(milliseconds), null, action);
 
     private static Instant At(int milliseconds) => Instant.After(TimeSpan.FromMilliseconds(milliseconds));
 }

@@ -33,7 +33,7 @@ internal static class DemoFile
             },
             Network = new NetworkPart { Options = demo.Network },
             Background = demo.Workload,
-            ManualActions = [.. demo.Timeline.Select(planned => new HandAction(planned.At, null, planned.Action))],
+            ManualActions = [.. demo.Timeline.Select(planned => new ManualAction(planned.At, null, planned.Action))],
         };
     }
 }

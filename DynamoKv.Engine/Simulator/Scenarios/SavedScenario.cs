@@ -25,7 +25,7 @@ internal static class SavedScenario
     }
 
     /// <summary>
-    /// Appends action lines (<see cref="HandAction.ToScenarioLine"/>) to the "by_hand" section of a scenario that
+    /// Appends action lines (<see cref="ManualAction.ToScenarioLine"/>) to the "by_hand" section of a scenario that
     /// <see cref="ScenarioWriter"/> wrote. All actions already in that section must be in the past.
     /// </summary>
     public static string WithActs(string text, IReadOnlyCollection<string> acts)

@@ -50,7 +50,7 @@ public sealed record ScenarioFile
     public ImmutableArray<PlannedFault> Faults { get; init; } = [];
 
     /// <summary>The recorded manual actions, in time order.</summary>
-    public ImmutableArray<HandAction> ManualActions { get; init; } = [];
+    public ImmutableArray<ManualAction> ManualActions { get; init; } = [];
 
     public ImmutableArray<Assertion> Assertions { get; init; } = [];
 

@@ -6,5 +6,5 @@ public sealed record Intervention(Instant At, long AfterStep, ScenarioAction Act
     /// <summary>True if the action came from <see cref="Scenario.ManualActions"/> rather than from the user.</summary>
     public bool IsPlanned { get; init; }
 
-    public HandAction ToHand() => new(At, AfterStep, Action);
+    public ManualAction ToHand() => new(At, AfterStep, Action);
 }

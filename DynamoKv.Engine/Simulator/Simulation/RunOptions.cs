@@ -21,7 +21,7 @@ public sealed record RunOptions
     public int MaxWaitingInputs { get; init; } = 100_000;
 
     /// <summary>Creates an observer for the run and for each fork and replay. Null means no observer.</summary>
-    public Func<SimulationRun, IRunWatch>? Watch { get; init; }
+    public Func<SimulationRun, IRunObserver>? Watch { get; init; }
 
     /// <summary>True to count the messages and the load of each node.</summary>
     internal bool CountsTraffic { get; init; }

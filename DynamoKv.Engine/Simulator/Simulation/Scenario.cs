@@ -49,7 +49,7 @@ public sealed record Scenario
     public Instant? HealAllAt { get; init; }
 
     /// <summary>Manual actions from another run, replayed in time order with ties in list order.</summary>
-    public ImmutableArray<HandAction> ManualActions { get; init; } = [];
+    public ImmutableArray<ManualAction> ManualActions { get; init; } = [];
 
     /// <summary>
     /// The scheduled actions. At the same instant, heals run first, then faults, then client requests, each in list

@@ -68,7 +68,7 @@ public sealed class SimulationRun : IDisposable
     public IReadOnlyList<LogEntry> Log => Entries;
 
     /// <summary>The observer created by <see cref="RunOptions.Watch"/>, if any.</summary>
-    public IRunWatch? Watch { get; }
+    public IRunObserver? Watch { get; }
 
     public WorkloadReport Workload => _world.Clients.Report;
 
@@ -87,7 +87,7 @@ public sealed class SimulationRun : IDisposable
     public ImmutableArray<string> ActiveFaults => _world.Faults.ActiveFaultNames;
 
     /// <summary>The planned faults that were added during the run and have not ended.</summary>
-    public ImmutableArray<FaultInCourse> ActivePlannedFaults => _world.FaultScheduler.ActiveManualFaults;
+    public ImmutableArray<ActivePlannedFault> ActivePlannedFaults => _world.FaultScheduler.ActiveManualFaults;
 
     /// <summary>A message that names the limit that stopped the run, or null if the run can continue.</summary>
     public string? StopReason => _stepper.StopReason;
@@ -113,7 +113,7 @@ public sealed class SimulationRun : IDisposable
     internal IReadOnlyList<OperatorDecision> OperatorDecisions => _world.Commands.Decisions;
 
     /// <inheritdoc cref="Runtime.Faults.FaultScheduler.ActiveScenarioParts"/>
-    internal ImmutableArray<FaultInCourse> ActiveScenarioFaultParts => _world.FaultScheduler.ActiveScenarioParts;
+    internal ImmutableArray<ActivePlannedFault> ActiveScenarioFaultParts => _world.FaultScheduler.ActiveScenarioParts;
 
     /// <summary>True if a fault can drop a request that is applied now, or its response.</summary>
     internal bool CanDropClientTraffic => _world.Clients.Cuts.IsActive || _world.FaultScheduler.HasUnfinishedClientCut;

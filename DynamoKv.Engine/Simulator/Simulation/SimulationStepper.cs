@@ -11,7 +11,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
 {
     private readonly List<Intervention> _interventions = [];
     private readonly RunCheckpointIndex _checkpoints = new();
-    private IRunWatch? _observer;
+    private IRunObserver? _observer;
     private IInstantWatch? _instantObserver;
     private Instant _nextSampleAt;
     private bool _isReplaying;
@@ -40,11 +40,11 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
     private bool HasStopped =>
         world.Log.Entries.Count >= options.MaxLogEntries || world.Queue.Count > options.MaxWaitingEvents;
 
-    private HandAction? NextRecordedAction =>
+    private ManualAction? NextRecordedAction =>
         ProcessedActionCount < world.Scenario.ManualActions.Length ? world.Scenario.ManualActions[ProcessedActionCount] : null;
 
     /// <summary>Attaches the observer and records the initial state. Call once, before the first step.</summary>
-    public void Start(IRunWatch? observer)
+    public void Start(IRunObserver? observer)
     {
         (_observer, _instantObserver) = (observer, observer as IInstantWatch);
         _nextSampleAt = observer?.NextAfter(world.Now) ?? default;
@@ -184,7 +184,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
             : ScenarioActionValidator.ValidateCurrentState(action, world);
 
     // Returns the recorded action that must be applied before the next scheduled event, if any.
-    private HandAction? GetDueRecordedAction()
+    private ManualAction? GetDueRecordedAction()
     {
         if (_isReplaying || NextRecordedAction is not { } next)
         {
@@ -196,7 +196,7 @@ internal sealed class SimulationStepper(SimulationWorld world, RunOptions option
     }
 
     // A recorded action that is no longer valid is skipped.
-    private void ApplyRecorded(HandAction recorded)
+    private void ApplyRecorded(ManualAction recorded)
     {
         ProcessedActionCount++;
         if (recorded.At > world.Now)

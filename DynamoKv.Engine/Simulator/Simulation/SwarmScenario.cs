@@ -11,7 +11,7 @@ internal static class SwarmScenario
     /// <summary>The time at which clients stop and all faults are healed.</summary>
     public static Instant Calm { get; } = Instant.After(TimeSpan.FromSeconds(3));
 
-    /// <summary>The time by which most runs converge. <see cref="SwarmJudge"/> waits longer if needed.</summary>
+    /// <summary>The time by which most runs converge. <see cref="SwarmRunner"/> waits longer if needed.</summary>
     public static Instant End { get; } = Instant.After(TimeSpan.FromSeconds(5));
 
     /// <summary>Generates the scenario for a seed, using dotted version vectors and the plain protocol.</summary>

@@ -21,7 +21,7 @@ internal static class LessonScorer
             cancellation.ThrowIfCancellationRequested();
             var (problem, run) = (step, answer.Steps.GetValueOrDefault(step.Id)) switch
             {
-                (LessonStep.Bet bet, LessonStepAnswer.Choice choice) =>
+                (LessonStep.Prediction bet, LessonStepAnswer.Choice choice) =>
                     (choice.Option < bet.Options.Length ? null : "The chosen option does not exist.", null),
                 (LessonStep.Quiz quiz, LessonStepAnswer.Choice choice) =>
                     (CheckQuestion(lesson, index, quiz, choice.Option), null),

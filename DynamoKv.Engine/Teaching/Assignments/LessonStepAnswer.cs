@@ -15,7 +15,7 @@ internal abstract record LessonStepAnswer
     /// <param name="Actions">The moves since the step began, without those of the lesson's earlier steps.</param>
     /// <param name="Until">The simulated time of that moment.</param>
     /// <param name="Event">The number of the last log entry at that moment.</param>
-    public sealed record Moves(ImmutableArray<HandAction> Actions, Instant Until, long Event) : LessonStepAnswer
+    public sealed record Moves(ImmutableArray<ManualAction> Actions, Instant Until, long Event) : LessonStepAnswer
     {
         public const int MaxActions = 200;
     }

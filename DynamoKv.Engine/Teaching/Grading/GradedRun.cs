@@ -17,7 +17,7 @@ internal sealed record GradedRun(
     private const int FramesPerMove = 60;
 
     /// <summary>The manual actions that ran. Others did not apply, such as a request to a node that was down.</summary>
-    public IReadOnlyList<HandAction> Performed { get; init; } = [];
+    public IReadOnlyList<ManualAction> Performed { get; init; } = [];
 
     /// <summary>The larger of the number of steps and the number of log entries.</summary>
     public long Events => Math.Max(Outcome?.Steps ?? 0, Log.Count);

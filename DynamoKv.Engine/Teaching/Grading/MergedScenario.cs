@@ -86,7 +86,7 @@ internal sealed class MergedScenario
     }
 
     // An export that ends at some instant omits the teacher's actions that were still pending at that instant.
-    private static bool IsDueBefore(HandAction given, HandAction added) =>
+    private static bool IsDueBefore(ManualAction given, ManualAction added) =>
         given.At < added.At || (given.At == added.At && added.AfterStep is null);
 
     private static ImmutableArray<T> SelectAdded<T>(List<(T Move, bool IsAdded)> moves) =>
@@ -101,9 +101,9 @@ internal sealed class MergedScenario
         Start = step.Start is ScriptStart.After after ? after with { Step = rename(after.Step) } : step.Start,
         Ask = step.Ask switch
         {
-            ScriptAsk.Put { Context: ScriptContext.OfStep source } put =>
+            ScriptOperation.Put { Context: ScriptContext.OfStep source } put =>
                 put with { Context = new ScriptContext.OfStep(rename(source.Step)) },
-            ScriptAsk.Delete { Context: ScriptContext.OfStep source } delete =>
+            ScriptOperation.Delete { Context: ScriptContext.OfStep source } delete =>
                 delete with { Context = new ScriptContext.OfStep(rename(source.Step)) },
             _ => step.Ask,
         },

@@ -78,7 +78,7 @@ internal sealed record QuestionFeedback(string Title, string Question, string? G
     {
         if (lesson.Steps[index] is not LessonStep.Quiz quiz)
         {
-            return lesson.Steps[index] is LessonStep.Bet bet ? new(bet.Question, bet.Options, null) : null;
+            return lesson.Steps[index] is LessonStep.Prediction bet ? new(bet.Question, bet.Options, null) : null;
         }
 
         using var player = LessonPlayer.At(lesson, index);

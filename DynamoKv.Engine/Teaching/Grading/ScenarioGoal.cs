@@ -25,7 +25,7 @@ internal static class ScenarioGoal
     /// Describes a request that the teacher's own run performed but that the student's moves prevented. A skipped
     /// request leaves no trace in the history, so it could hide a violation of a guarantee that must be kept.
     /// </summary>
-    public static string? FindPreventedRequest(GradedRun run, IEnumerable<HandAction> teacherActions) =>
+    public static string? FindPreventedRequest(GradedRun run, IEnumerable<ManualAction> teacherActions) =>
         run.Scenario.Assertions.All(assertion => assertion.Expect != Expected.Fail)
         && teacherActions.Where(line => line.Action is RequestAction).Select(ScenarioMoves.Identify)
             .Except(run.Performed.Select(ScenarioMoves.Identify)).FirstOrDefault() is { } request

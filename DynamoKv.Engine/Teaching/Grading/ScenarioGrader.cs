@@ -102,7 +102,7 @@ internal sealed class ScenarioGrader : ISubmissionGrader
         }
     }
 
-    private static (bool IsSolved, long Events, IReadOnlyList<HandAction> Performed) Try(
+    private static (bool IsSolved, long Events, IReadOnlyList<ManualAction> Performed) Try(
         ScenarioFile file, CancellationToken cancellationToken)
     {
         var run = GradedRun.Simulate(file, MaxAssignmentEvents, cancellationToken);
@@ -206,6 +206,6 @@ internal sealed class ScenarioGrader : ISubmissionGrader
     private sealed record Start(string Title, ScenarioFile File)
     {
         /// <summary>The teacher's manual actions that run if a student adds nothing.</summary>
-        public IReadOnlyList<HandAction> Performed { get; init; } = [];
+        public IReadOnlyList<ManualAction> Performed { get; init; } = [];
     }
 }

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Grading;
 
 /// <summary>The three sections of a scenario that a student may add to.</summary>
 internal sealed record ScenarioMoves(
-    ImmutableArray<PlannedFault> Faults, ImmutableArray<ScriptStep> Script, ImmutableArray<HandAction> ByHand)
+    ImmutableArray<PlannedFault> Faults, ImmutableArray<ScriptStep> Script, ImmutableArray<ManualAction> ByHand)
 {
     public static ScenarioMoves None { get; } = new([], [], []);
 
@@ -24,7 +24,7 @@ internal sealed record ScenarioMoves(
     public static string Identify(ScriptStep step) => step.ToScenarioLine();
 
     /// <summary>Omits the step number, because the Lab writes a new one for every action that it exports.</summary>
-    public static string Identify(HandAction action) => (action with { AfterStep = null }).ToScenarioLine();
+    public static string Identify(ManualAction action) => (action with { AfterStep = null }).ToScenarioLine();
 
     /// <summary>Returns the moves that are not among the given lines.</summary>
     public ScenarioMoves Except(IReadOnlySet<string> lines) => new(

@@ -71,7 +71,7 @@ public sealed record Lesson
         return step > 0 && Steps[step - 1].Speed is not null ? own : Math.Min(own, now);
     }
 
-    public ImmutableArray<string> ViewsAt(int step) => Steps.Take(step).SelectMany(before => new[] { before.Views, (before as LessonStep.Bet)?.ViewsThen ?? [] })
+    public ImmutableArray<string> ViewsAt(int step) => Steps.Take(step).SelectMany(before => new[] { before.Views, (before as LessonStep.Prediction)?.ViewsThen ?? [] })
         .Append(Steps[step].Views).LastOrDefault(views => views.Length > 0, Views);
 
     /// <summary>Returns the key and nodes to select for a step. Unset values come from earlier steps.</summary>

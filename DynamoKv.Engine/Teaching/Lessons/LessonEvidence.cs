@@ -16,7 +16,7 @@ internal static class LessonEvidence
         var since = player.Head;
         var before = player.Look(since).Snapshot;
         player.Play(step);
-        var found = Of(step is LessonStep.Bet prediction ? prediction.Holds : ((LessonStep.Do)step).Check, player.Look(since), before);
+        var found = Of(step is LessonStep.Prediction prediction ? prediction.Holds : ((LessonStep.Do)step).Check, player.Look(since), before);
         return found == 0 ? player.Head : found;
     }
 

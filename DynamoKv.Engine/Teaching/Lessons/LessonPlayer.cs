@@ -68,10 +68,10 @@ internal sealed class LessonPlayer : IDisposable
     {
         switch (step)
         {
-            case LessonStep.Hook hook:
+            case LessonStep.Demonstration hook:
                 Play(hook.Script, ScriptedClient);
                 break;
-            case LessonStep.Bet prediction:
+            case LessonStep.Prediction prediction:
                 Play(prediction.Reveal, ScriptedClient);
                 break;
             case LessonStep.Do task:

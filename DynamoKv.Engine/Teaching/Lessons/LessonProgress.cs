@@ -56,7 +56,7 @@ public sealed record LessonProgress(int Step, int Reached, ImmutableSortedDictio
     public LessonProgress Choose(Lesson lesson, int option, AskedQuestion? asked = null)
     {
         var step = StepOf(lesson);
-        var options = step is LessonStep.Bet prediction ? prediction.Options : step is LessonStep.Quiz
+        var options = step is LessonStep.Prediction prediction ? prediction.Options : step is LessonStep.Quiz
             && asked is not null ? asked.Options : [];
         if (option < 0 || option >= options.Length || MarkOf(step).IsOver)
         {
@@ -71,7 +71,7 @@ public sealed record LessonProgress(int Step, int Reached, ImmutableSortedDictio
             Choice = option,
             FirstChoice = mark.FirstChoice ?? option,
             IsPassed = chosen.IsRight,
-            IsShown = step is LessonStep.Bet && !chosen.IsRight,
+            IsShown = step is LessonStep.Prediction && !chosen.IsRight,
             Told = chosen.Says,
         });
     }

@@ -126,13 +126,13 @@ internal sealed class ChooseQuorumsQuestion(int n, ChooseQuorumsQuestion.Require
     private static bool CanReachQuorum(int replicas, int needed, int down)
     {
         ImmutableArray<NodeId> nodes = [.. PaperNotation.Nodes(replicas)];
-        var tally = new Tally(nodes, needed, nodes, primariesNeeded: 0);
+        var tally = new QuorumCounter(nodes, needed, nodes, primariesNeeded: 0);
         foreach (var node in nodes[down..])
         {
             tally.Succeed(node);
         }
 
-        return tally.State == TallyState.Reached;
+        return tally.State == QuorumState.Reached;
     }
 
     private int? FindBroken(Quorum pair) =>

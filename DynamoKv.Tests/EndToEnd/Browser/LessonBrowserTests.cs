@@ -88,7 +88,7 @@ public sealed class LessonBrowserTests(BrowserFixture fixture) : BrowserTest
         foreach (var step in FirstLesson.Steps)
         {
             await driver.WaitForStepAsync(step);
-            if (step is LessonStep.Bet)
+            if (step is LessonStep.Prediction)
             {
                 return;
             }

@@ -36,7 +36,7 @@ internal static class MutantList
 
     private static Mutant[] QuorumMutants() =>
     [
-        new("A duplicate acknowledgement is credited to a replica that has not responded", "Core/Quorums/Tally.cs",
+        new("A duplicate acknowledgement is credited to a replica that has not responded", "Core/Quorums/QuorumCounter.cs",
             "var bit = NodeBitmask.GetMask(Asked, node) & ~(_succeededMask | _failedMask);",
             "var bit = NodeBitmask.GetMask(Asked, node); bit = (bit & _succeededMask) != 0 ? ~_succeededMask & (_succeededMask + 1) & AllNodesMask : bit & ~_failedMask;", 2),
         new("A failed replica read counts toward R", "Core/Node/Reads/PendingRead.cs",
@@ -48,7 +48,7 @@ internal static class MutantList
             "message.Operation, sender, isSuccess: true",
             "_pendingWrites.ContainsKey(message.Operation) ? message.Operation : _pendingWrites.Keys.LastOrDefault(), sender, isSuccess: true",
             3),
-        new("A write succeeds with only W - 1 acknowledgements", "Core/Quorums/Tally.cs",
+        new("A write succeeds with only W - 1 acknowledgements", "Core/Quorums/QuorumCounter.cs",
             "        CountCopies(nodes & _currentGroupMask) >= _currentGroupQuorum\n        && CountCopies(nodes & _nextGroupMask) >= _nextGroupQuorum\n",
             "        CountCopies(nodes & _currentGroupMask) >= Math.Max(1, _currentGroupQuorum - 1)\n", 1),
         new("Fallback nodes count toward a strict quorum", "Core/Node/RequestOptionsExtensions.cs",
@@ -109,7 +109,7 @@ internal static class MutantList
         new("A bulk put succeeds although a replica rejected some of its rows", "Core/Node/Bulk/BulkWriteCoordinator.cs",
             "bulk.SplitOperationIds is null && message.Refused.IsEmpty", "bulk.SplitOperationIds is null", 1),
         new("A bulk put succeeds as soon as the coordinator has stored it", "Core/Node/Bulk/BulkWriteCoordinator.cs",
-            "!bulk.IsCompleted && bulk.QuorumCounter.State == TallyState.Reached", "!bulk.IsCompleted", 1),
+            "!bulk.IsCompleted && bulk.QuorumCounter.State == QuorumState.Reached", "!bulk.IsCompleted", 1),
         new("A bulk put includes keys that belong to different replicas", "Core/Node/Bulk/BulkWriteBatcher.cs",
             "NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas)", "true", 50),
         new("A replica assumes that its row matches the coordinator's digest", "Core/Node/Replicas/LocalReplica.cs",

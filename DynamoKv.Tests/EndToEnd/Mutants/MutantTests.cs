@@ -41,7 +41,7 @@ public sealed class MutantTests
     [Fact]
     public void Reports_a_mutant_whose_original_text_no_longer_exists()
     {
-        var staleMutant = new Mutant("Text that never was", "Core/Quorums/Tally.cs", "never was", "", 1);
+        var staleMutant = new Mutant("Text that never was", "Core/Quorums/QuorumCounter.cs", "never was", "", 1);
         var thrown = Assert.Throws<InvalidOperationException>(() => new MutantCompiler([staleMutant]));
         Assert.Contains("occurs 0 times", thrown.Message, StringComparison.Ordinal);
     }

@@ -55,7 +55,7 @@ public sealed class WrongClockTests : IAsyncDisposable
     {
         var correctClock = _wrongTime.AddSkew(TwoDays, 0);
         var (right, wrong) = await StartPairAsync();
-        var positions = RingCatalogue.With(wrong.Ring.Options).Positions;
+        var positions = RingFactory.With(wrong.Ring.Options).Positions;
         var key = Enumerable.Range(0, 100).Select(number => Key.Of($"visit-{number}"))
             .First(key => wrong.Ring.PreferenceList(positions.GetPosition(key), 1)[0] == Node2);
         var votes = new ConcurrentQueue<bool>();

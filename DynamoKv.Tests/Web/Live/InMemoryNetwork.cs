@@ -8,14 +8,14 @@ namespace DynamoKv.Tests.Live;
 internal sealed class InMemoryNetwork : IDisposable
 {
     private readonly ConcurrentDictionary<NodeId, InMemoryNodeHost> _hosts = new();
-    private readonly ConcurrentDictionary<NodeId, IPeerAnswers> _rpcHandlers = new();
+    private readonly ConcurrentDictionary<NodeId, IPeerRequestHandler> _rpcHandlers = new();
     private readonly ConcurrentDictionary<NodeId, bool> _isolatedNodes = new();
     private readonly ConcurrentDictionary<NodeId, Func<Task>> _rpcDelays = new();
     private CancellationTokenSource _streamCancellation = new();
 
     public void Register(InMemoryNodeHost host) => _hosts[host.Id] = host;
 
-    public void Register(NodeId node, IPeerAnswers handler) => _rpcHandlers[node] = handler;
+    public void Register(NodeId node, IPeerRequestHandler handler) => _rpcHandlers[node] = handler;
 
     public void Send(NodeId sender, NodeId receiver, Message message)
     {
@@ -39,9 +39,9 @@ internal sealed class InMemoryNetwork : IDisposable
 
     public void Dispose() => _streamCancellation.Dispose();
 
-    public IPeerQuestions CreateRpcClient(NodeId caller) => new InMemoryRpcClient(this, caller);
+    public IPeerRequestSender CreateRpcClient(NodeId caller) => new InMemoryRpcClient(this, caller);
 
-    private sealed class InMemoryRpcClient(InMemoryNetwork network, NodeId caller) : IPeerQuestions, ISeedQuestions
+    private sealed class InMemoryRpcClient(InMemoryNetwork network, NodeId caller) : IPeerRequestSender, ISeedRequestSender
     {
         public Task<ReadOnlyMemory<byte>> AskAsync(string address, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) =>
             new NodeId(new Uri(address).Host) is var node && network._rpcHandlers.TryGetValue(node, out var handler)
@@ -68,7 +68,7 @@ internal sealed class InMemoryNetwork : IDisposable
             }
         }
 
-        private IPeerAnswers GetHandler(NodeId peer) =>
+        private IPeerRequestHandler GetHandler(NodeId peer) =>
             !network._isolatedNodes.ContainsKey(peer) && !network._isolatedNodes.ContainsKey(caller) && network._rpcHandlers.TryGetValue(peer, out var handler)
                 ? handler
                 : throw new PeerSilentException(peer, $"{peer} can't be reached.");

@@ -23,7 +23,7 @@ internal sealed class InMemoryNodeHost : INodeHost, IDiskMeter, IAsyncDisposable
     private long _lastCommandNumber;
     private Instant _now;
 
-    public InMemoryNodeHost(NodeId id, NodeOptions options, RingCatalogue rings, IReplicaStore store, InMemoryNetwork network)
+    public InMemoryNodeHost(NodeId id, NodeOptions options, RingFactory rings, IReplicaStore store, InMemoryNetwork network)
     {
         (Id, Options, _store, _network) = (id, options, store, network);
         _node = new DynamoNode(id, options, rings, store, new DeterministicRandom((ulong)id.Value[^1]));

@@ -86,7 +86,7 @@ internal sealed class LiveClusterHarness : IAsyncDisposable
     /// <summary>Starts a node. If <paramref name="founders"/> is null, the node starts outside any cluster.</summary>
     public void StartNode(NodeId id, HashRing? founders)
     {
-        var host = new InMemoryNodeHost(id, _nodeOptions, new RingCatalogue(InitialRing).For(founders), _stores.Open(id), Network);
+        var host = new InMemoryNodeHost(id, _nodeOptions, new RingFactory(InitialRing).For(founders), _stores.Open(id), Network);
         var options = _options with { Address = $"http://{id}", Build = _getBuildInfo(id) };
         var limiter = new WorkLimiter(options.WorkBounds, TimeProvider.System);
         var client = new LocalMemberClient(

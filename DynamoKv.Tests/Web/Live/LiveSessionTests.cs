@@ -209,7 +209,7 @@ public sealed class LiveSessionTests : IAsyncDisposable
         var tick = await _cluster.WaitUntilAsync(N1, _ => _cluster[N1].PlacementAt(long.MaxValue) is { Next: null, Current.Members.Length: 4 });
 
         Assert.Equal([N4], staged.Plan!.Joining);
-        Assert.Equal(_cluster[N1].Ring.Tokens, staged.StagedRing(RingCatalogue.With(_cluster.InitialRing.Options))!.Tokens);
+        Assert.Equal(_cluster[N1].Ring.Tokens, staged.StagedRing(RingFactory.With(_cluster.InitialRing.Options))!.Tokens);
         Assert.Contains(N4, tick.Head.Nodes.Keys);
         Assert.Equal("http://n4", _cluster[N1].GetAddress(N4));
         Assert.Equal(["green"], await _cluster.ReadValuesAsync(N4, "tea"));

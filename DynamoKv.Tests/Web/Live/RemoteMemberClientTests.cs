@@ -43,7 +43,7 @@ public sealed class RemoteMemberClientTests
         return [.. Enumerable.Range(0, count).Select(number => client.SubmitAsync(Put($"k{number}", "milk"), CancellationToken.None))];
     }
 
-    private sealed class BlockingPeerStub : IPeerQuestions
+    private sealed class BlockingPeerStub : IPeerRequestSender
     {
         private int _callCount;
 

@@ -51,7 +51,7 @@ public sealed class ReleasedDataTests : IDisposable
         using var disks = new SqliteStoreFactory(_folder.Path);
         using var store = disks.Open(Node1);
 
-        var registry = DiskRegistry.Decode(store.ReadNote("history"));
+        var registry = DiskRegistry.Decode(store.ReadMetadata("history"));
 
         Assert.NotEqual(0UL, registry.ClusterId);
         Assert.Equal(["node-1", "node-2", "node-3"], registry.Disks.Select(disk => disk.Node.Value));
@@ -64,8 +64,8 @@ public sealed class ReleasedDataTests : IDisposable
         using var disks = new SqliteStoreFactory(_folder.Path);
         using var store = disks.Open(Node1);
 
-        var registry = DiskRegistry.Decode(store.ReadNote("history"));
-        var horizon = ReapHorizon.Decode(store.ReadNote("reaping/horizon"));
+        var registry = DiskRegistry.Decode(store.ReadMetadata("history"));
+        var horizon = ReapHorizon.Decode(store.ReadMetadata("reaping/horizon"));
 
         Assert.Equal([5_242_881L, 4_194_305L, 4_194_305L], registry.Disks.Select(disk => disk.Revision));
 

@@ -82,7 +82,7 @@ public sealed class StoredNameTests
         ("recording-summary", Shape<RecordingSummary>(LogEntryJson.Options)),
         ("recording-operation", Shape<RecordingOperation>(LogEntryJson.Options)),
         ("run-verdict", Shape<AssertionVerdict>(GetOptions(typeof(RunArchive)))),
-        ("run-figures", Shape<RunFigures>(GetOptions(typeof(RunArchive)))),
+        ("run-figures", Shape<RunMetrics>(GetOptions(typeof(RunArchive)))),
         ("view-settings", Shape<ViewSettings>(GetOptions(typeof(ViewSettings)))),
     ];
 
@@ -94,7 +94,7 @@ public sealed class StoredNameTests
         ("experiment-kind", Shape<ExperimentKind>(JsonSerializerOptions.Default)),
         ("experiment-state", Shape<ExperimentState>(JsonSerializerOptions.Default)),
         ("experiment-size", Shape<ExperimentSize>(JsonSerializerOptions.Default)),
-        .. ListPrivateRecords("published", typeof(Figures), JsonSerializerOptions.Default),
+        .. ListPrivateRecords("published", typeof(ExperimentMetrics), JsonSerializerOptions.Default),
     ];
 
     private static IEnumerable<(string, JsonShape)> ListPeerRoots() =>
@@ -112,8 +112,8 @@ public sealed class StoredNameTests
         .. ListCall<NodeCommand, CommandAnswer>(PeerRpcMethods.Command),
         .. ListCall<PeerFaultRequest, PeerFaultResponse>(PeerRpcMethods.Fault),
         .. ListPrivateRecords("trace-batch", typeof(TraceBatch), LiveJson.Options),
-        ("join", Shape<JoinQuestion>(JoinJsonContext.Default.Options)),
-        ("join-reply", Shape<JoinAnswer>(JoinJsonContext.Default.Options)),
+        ("join", Shape<JoinRequest>(JoinJsonContext.Default.Options)),
+        ("join-reply", Shape<JoinResponse>(JoinJsonContext.Default.Options)),
         ("operation-details", Shape<OperationDetails>(GetOptions(typeof(OperationDetails)))),
         ("backup-set", Shape<BackupManifest>(GetOptions(typeof(BackupManifest)))),
     ];

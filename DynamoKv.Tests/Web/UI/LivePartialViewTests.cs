@@ -91,7 +91,7 @@ public sealed class LivePartialViewTests : LivePageTestBase
     [Fact]
     public void The_tombstone_count_includes_keys_outside_the_sample()
     {
-        var member = NodeView.Unheard(LocalNodeId) with { Told = new NodeAccount(Instant.Zero, 5_000, []) { Tombstones = 1_200 } };
+        var member = NodeView.Unheard(LocalNodeId) with { Told = new NodeStatusReport(Instant.Zero, 5_000, []) { Tombstones = 1_200 } };
 
         var lines = GetStateFields(member with { Rows = member.Rows.Add(Storage.TestRows.ToKey("cart"), Storage.TestRows.CreateValue("milk")) });
 

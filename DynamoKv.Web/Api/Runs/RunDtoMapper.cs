@@ -41,7 +41,7 @@ internal static class RunDtoMapper
             run.Parent is { } parent ? RunArchiveService.FormatRunName(parent) : null, run.ForkEvent, run.IsOver, run.StoppedBecause, AreVerdictsAsExpected(run.Verdicts), run.Bytes);
     }
 
-    public static VerdictsAnswer BuildVerdictsResponse(string run, bool isOver, IReadOnlyList<AssertionVerdict> verdicts, RunFigures? metrics) => new(
+    public static VerdictsAnswer BuildVerdictsResponse(string run, bool isOver, IReadOnlyList<AssertionVerdict> verdicts, RunMetrics? metrics) => new(
         run, isOver, AreVerdictsAsExpected(verdicts),
         [.. verdicts.Select(verdict => new VerdictInfo(
             verdict.Id, verdict.Kind, verdict.Expected.ToString().ToLowerInvariant(),

@@ -74,7 +74,7 @@ internal sealed record LogLineAnswer(
     "The 'over' field is true if the scenario has finished and the results are final. as_expected indicates whether "
     + "every assertion had its expected result, and is null if that cannot be determined. Latency percentiles are in "
     + "milliseconds.")]
-internal sealed record VerdictsAnswer(string Run, bool Over, bool? AsExpected, IReadOnlyList<VerdictInfo> Verdicts, RunFigures? Figures);
+internal sealed record VerdictsAnswer(string Run, bool Over, bool? AsExpected, IReadOnlyList<VerdictInfo> Verdicts, RunMetrics? Figures);
 
 /// <summary>The verdict for one assertion. The lines field lists the events that support the verdict.</summary>
 [Description(

@@ -100,7 +100,7 @@ internal static class RunTable
         ? [ReportText.NothingAsserted, "-", "-"]
         : [.. new bool?[] { true, false, null }.Select(outcome => FormatCount(runs.Count(run => run.AsExpected == outcome)))];
 
-    private static string FormatLatency(CellFigure? percentile) =>
+    private static string FormatLatency(CellMetric? percentile) =>
         percentile?.Value?.ToString("0.0", CultureInfo.InvariantCulture) ?? percentile?.Text ?? "-";
 
     private static string FormatCount(int count) => count.ToString("N0", CultureInfo.InvariantCulture);

@@ -68,9 +68,9 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public void RemoveHint(NodeId target, Key key) => inner.RemoveHint(target, key);
 
-    public byte[]? ReadNote(string name) => inner.ReadNote(name);
+    public byte[]? ReadMetadata(string name) => inner.ReadMetadata(name);
 
-    public void WriteNote(string name, ReadOnlyMemory<byte>? content) => inner.WriteNote(name, content);
+    public void WriteMetadata(string name, ReadOnlyMemory<byte>? content) => inner.WriteMetadata(name, content);
 
     public void Commit() => disk.Commit(inner);
 

@@ -77,7 +77,7 @@ internal sealed record NodeSettings(NodeId Id, string Address, int Tokens, strin
 
     public const string DefaultClusterName = "dynamokv";
 
-    public JoinQuestion JoinRequest => new(Id.Value, Address, Tokens, Rack);
+    public JoinRequest JoinRequest => new(Id.Value, Address, Tokens, Rack);
 
     /// <summary>Returns the default data folder, "DynamoKv/nodes" in the user's local application data.</summary>
     public static string GetDefaultDataFolder()

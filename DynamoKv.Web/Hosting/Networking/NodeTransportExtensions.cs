@@ -10,7 +10,7 @@ internal static class NodeTransportExtensions
 {
     /// <summary>
     /// Registers the transport and a dedicated port that stays open while the application runs. Requires an
-    /// <see cref="IMessageReceiver"/> and an <see cref="IPeerAnswers"/> service.
+    /// <see cref="IMessageReceiver"/> and an <see cref="IPeerRequestHandler"/> service.
     /// </summary>
     /// <param name="options">By default, node ports are discovered over HTTP and notices are logged.</param>
     /// <param name="advertisedHost">The host name that peers use, or null to use the bound address.</param>
@@ -27,10 +27,10 @@ internal static class NodeTransportExtensions
                 FindNodePort = options.FindNodePort ?? provider.GetRequiredService<NodePortFinder>().FindAsync,
                 Noticed = options.Noticed ?? provider.GetRequiredService<TransportNoticeLogger>().Write,
             },
-            provider.GetRequiredService<IMessageReceiver>(), provider.GetRequiredService<IPeerAnswers>(), provider.GetRequiredService<TimeProvider>()));
+            provider.GetRequiredService<IMessageReceiver>(), provider.GetRequiredService<IPeerRequestHandler>(), provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<ITransport>(provider => provider.GetRequiredService<GrpcTransport>());
-        services.AddSingleton<IPeerQuestions>(provider => provider.GetRequiredService<GrpcTransport>());
-        services.AddSingleton<ISeedQuestions>(provider => provider.GetRequiredService<GrpcTransport>());
+        services.AddSingleton<IPeerRequestSender>(provider => provider.GetRequiredService<GrpcTransport>());
+        services.AddSingleton<ISeedRequestSender>(provider => provider.GetRequiredService<GrpcTransport>());
         services.AddSingleton(provider => new NodePortService(
             provider.GetRequiredService<GrpcTransport>(), endpoint, advertisedHost, provider.GetRequiredService<ILoggerFactory>()));
         services.AddHostedService(provider => provider.GetRequiredService<NodePortService>());

@@ -30,7 +30,7 @@ internal static partial class NodeServices
         services.AddSingleton(CreateHost);
         services.AddSingleton<INodeHost>(provider => provider.GetRequiredService<NodeHost>());
         services.AddSingleton<IMessageReceiver>(provider => provider.GetRequiredService<NodeHost>());
-        services.AddSingleton(provider => new JoinDesk(provider.GetRequiredService<INodeHost>())
+        services.AddSingleton(provider => new JoinHandler(provider.GetRequiredService<INodeHost>())
         {
             // The transport is resolved lazily to break a circular dependency with JoinDesk.
             CallBack = (node, address, cancellation) => provider.GetRequiredService<GrpcTransport>().CallBackAsync(node, address, cancellation),
@@ -136,7 +136,7 @@ internal static partial class NodeServices
             },
             EventTime = time is ChaosTimeProvider ? provider.GetRequiredService<TimeProvider>() : null,
             Guard = provider.GetRequiredService<ClusterGuard>(),
-            Watch = provider.GetService<IHostWatch>(),
+            Watch = provider.GetService<IHostObserver>(),
             CommandCompleted = membership.OnCommandCompleted,
             Failed = failure => LifeEnded(log, settings.Id.Value, failure.Message,
                 failure is StoreFullException or StoreRefusedException or SettingException ? null : failure),
@@ -148,7 +148,7 @@ internal static partial class NodeServices
     {
         var settings = provider.GetRequiredService<NodeSettings>();
         return new Joiner(
-            provider.GetRequiredService<INodeHost>(), provider.GetRequiredService<ISeedQuestions>(),
+            provider.GetRequiredService<INodeHost>(), provider.GetRequiredService<ISeedRequestSender>(),
             [.. settings.ContactAddresses], settings.JoinRequest, provider.GetRequiredService<TimeProvider>());
     }
 

@@ -40,8 +40,8 @@ internal sealed class TransportMembershipUpdater : IDisposable
         services.AddNodeTransport(options, settings.NodeEndpoint, settings.NodeHost);
         services.AddSingleton<TransportMembershipUpdater>();
         services.AddSingleton<IPeerPortProvider>(provider => provider.GetRequiredService<NodePortService>());
-        services.AddSingleton<IPeerAnswers>(provider => new SubjectAnswers(
-            new Dictionary<string, IPeerAnswers>(StringComparer.Ordinal) { [JoinQuestion.Subject] = provider.GetRequiredService<JoinDesk>() },
+        services.AddSingleton<IPeerRequestHandler>(provider => new PeerRequestRouter(
+            new Dictionary<string, IPeerRequestHandler>(StringComparer.Ordinal) { [JoinRequest.Subject] = provider.GetRequiredService<JoinHandler>() },
             others: provider.GetPeerRequestHandler()));
     }
 

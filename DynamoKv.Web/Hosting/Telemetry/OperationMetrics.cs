@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Hosting.Telemetry;
 /// Records metrics for client operations and storage commits. Recording takes no locks and allocates nothing, because
 /// it runs on the node's event loop.
 /// </summary>
-internal sealed class OperationMetrics : IHostWatch, IOperationObserver
+internal sealed class OperationMetrics : IHostObserver, IOperationObserver
 {
     private static readonly OperationKind[] OperationKinds = Enum.GetValues<OperationKind>();
 

@@ -31,7 +31,7 @@ internal static partial class TelemetryServices
         services.AddMetrics();
         services.AddSingleton<OperationMetrics>();
         services.AddSingleton<IOperationObserver>(provider => provider.GetRequiredService<OperationMetrics>());
-        services.AddSingleton<IHostWatch>(provider => provider.GetRequiredService<OperationMetrics>());
+        services.AddSingleton<IHostObserver>(provider => provider.GetRequiredService<OperationMetrics>());
         services.AddSingleton<ServerMetrics>();
         if (options.Node is not null)
         {

@@ -68,7 +68,7 @@ internal sealed class TransportMetrics
         return [MetricConventions.CreateMeasurement(snapshot.QuestionsAsked, "direction", "asked"), MetricConventions.CreateMeasurement(snapshot.QuestionsAnswered, "direction", "answered")];
     }
 
-    private static IEnumerable<Measurement<long>> MeasureDroppedMessages(PeerFigures peer) =>
+    private static IEnumerable<Measurement<long>> MeasureDroppedMessages(PeerMetrics peer) =>
     [
         CreateDropMeasurement(peer, "queue_full", peer.Dropped.QueueFull),
         CreateDropMeasurement(peer, "unreachable", peer.Dropped.Unreachable),
@@ -78,18 +78,18 @@ internal sealed class TransportMetrics
         CreateDropMeasurement(peer, "receiver_full", peer.Dropped.ReceiverFull),
     ];
 
-    private static IEnumerable<Measurement<long>> MeasureLinkState(PeerFigures peer) => Enum.GetValues<LinkState>().Select(
+    private static IEnumerable<Measurement<long>> MeasureLinkState(PeerMetrics peer) => Enum.GetValues<LinkState>().Select(
         state => MetricConventions.CreateMeasurement(peer.State == state ? 1 : 0, "peer", peer.Peer.Value, "state", state.ToString().ToLowerInvariant()));
 
-    private static Measurement<long> CreateTrafficMeasurement(PeerFigures peer, string direction, long value) =>
+    private static Measurement<long> CreateTrafficMeasurement(PeerMetrics peer, string direction, long value) =>
         MetricConventions.CreateMeasurement(value, "peer", peer.Peer.Value, "direction", direction);
 
-    private static Measurement<long> CreateDropMeasurement(PeerFigures peer, string reason, long value) =>
+    private static Measurement<long> CreateDropMeasurement(PeerMetrics peer, string reason, long value) =>
         MetricConventions.CreateMeasurement(value, "peer", peer.Peer.Value, "reason", reason);
 
-    private void AddPeerCounter(string name, Func<PeerFigures, IEnumerable<Measurement<long>>> values, string unit, string help) =>
+    private void AddPeerCounter(string name, Func<PeerMetrics, IEnumerable<Measurement<long>>> values, string unit, string help) =>
         _meter.CreateObservableCounter("dynamokv." + name, () => MeasureEachPeer(values), unit, help);
 
-    private IEnumerable<Measurement<long>> MeasureEachPeer(Func<PeerFigures, IEnumerable<Measurement<long>>> values) =>
+    private IEnumerable<Measurement<long>> MeasureEachPeer(Func<PeerMetrics, IEnumerable<Measurement<long>>> values) =>
         _transport.Snapshot().Peers.SelectMany(values);
 }

@@ -85,7 +85,7 @@ internal sealed record MemberReport(
 /// <summary>Builds and caches the hash rings described by member reports. Not thread-safe.</summary>
 internal sealed class RingCache
 {
-    private RingCatalogue? _catalog;
+    private RingFactory? _catalog;
     private (ImmutableArray<RingMember> Members, HashRing Ring)? _foundersRing;
 
     /// <summary>Returns the key placement for a report, or null if the member has not joined a cluster.</summary>
@@ -98,7 +98,7 @@ internal sealed class RingCache
 
         if (_catalog is null || _catalog.Options != options)
         {
-            _catalog = RingCatalogue.With(options);
+            _catalog = RingFactory.With(options);
             _foundersRing = null;
         }
 

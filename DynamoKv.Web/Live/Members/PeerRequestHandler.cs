@@ -6,7 +6,7 @@ using DynamoKv.Web.Sessions.Serialization;
 namespace DynamoKv.Web.Live.Members;
 
 /// <summary>Handles UI and admin requests from other members, which the transport has authenticated.</summary>
-internal sealed class PeerRequestHandler(LocalMemberClient local) : IPeerAnswers
+internal sealed class PeerRequestHandler(LocalMemberClient local) : IPeerRequestHandler
 {
     /// <inheritdoc/>
     public Task<ReadOnlyMemory<byte>> AnswerAsync(

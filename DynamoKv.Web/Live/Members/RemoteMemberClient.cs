@@ -9,7 +9,7 @@ using DynamoKv.Web.Sessions.Serialization;
 namespace DynamoKv.Web.Live.Members;
 
 /// <summary>The client for a member in another process. Each request has its own timeout.</summary>
-internal sealed class RemoteMemberClient(NodeId node, IPeerQuestions questions, LiveOptions options, TimeProvider time) : IMemberClient
+internal sealed class RemoteMemberClient(NodeId node, IPeerRequestSender questions, LiveOptions options, TimeProvider time) : IMemberClient
 {
     /// <summary>
     /// The limit on concurrent forwarded requests. Each request is a separate call, and a node accepts only 32

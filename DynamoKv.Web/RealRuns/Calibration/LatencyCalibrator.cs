@@ -42,7 +42,7 @@ internal static class LatencyCalibrator
     public static CalibratedScenario Fit(ScenarioFile file, CalibrationSamples samples, RunRecord run)
     {
         var measured = new MeasuredLatencies(file, samples);
-        var simulated = RunFigures.Of(
+        var simulated = RunMetrics.Of(
             ScenarioRunner.RunToEnd(CalibrationProbe.Create(measured.Scenario), run.Seed).History);
         List<string> report =
         [

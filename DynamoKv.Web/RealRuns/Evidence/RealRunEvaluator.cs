@@ -58,7 +58,7 @@ internal sealed class RealRunEvaluator
         var screen = new VerdictScreen(_run, _audit, monitor);
         var plannedEnd = _run.InterruptedBecause is null ? _run.End : new Instant(long.MaxValue);
         var snapshot = CreateSnapshot();
-        var evaluation = new Judging(_run.File, snapshot, monitor, plannedEnd);
+        var evaluation = new RunEvaluation(_run.File, snapshot, monitor, plannedEnd);
         var checkedOutcome = evaluation.RunToEnd();
         var outcome = checkedOutcome with
         {

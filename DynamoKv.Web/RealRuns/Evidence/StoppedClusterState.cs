@@ -9,13 +9,13 @@ internal sealed class StoppedClusterState
 {
     private readonly Scenario _scenario;
     private readonly ImmutableArray<StoppedNodeDisk> _disks;
-    private readonly RingCatalogue _rings;
+    private readonly RingFactory _rings;
 
     public StoppedClusterState(Scenario scenario, IEnumerable<ObservedNode> nodes)
     {
         (_scenario, _disks) = (scenario, [.. nodes.Select(node => node.Disk).OfType<StoppedNodeDisk>()]);
         var founders = HashRing.Build(scenario.Members, scenario.Ring);
-        _rings = new RingCatalogue(founders);
+        _rings = new RingFactory(founders);
         InitialPlacement = new Placement(founders, Next: null, Epoch: 0) { Quorum = scenario.Node.Quorum };
         FinalPlacement = _disks.Select(FindPlacement).OfType<Placement>().MaxBy(known => known.Epoch)
             ?? InitialPlacement;

@@ -27,10 +27,10 @@ internal sealed record StoppedNodeDisk(DiskState Data, MembershipView Membership
 
     private static MembershipView ReadMembership(IReplicaStore store)
     {
-        var view = store.ReadNote(MembershipRole.MembershipStorageKey) is { } members
+        var view = store.ReadMetadata(MembershipRole.MembershipStorageKey) is { } members
             ? MembershipView.Of(MembershipFormat.Decode(members))
             : MembershipView.Empty;
-        return store.ReadNote(MembershipRole.QuorumStorageKey) is { } quorum
+        return store.ReadMetadata(MembershipRole.QuorumStorageKey) is { } quorum
             ? view.With(QuorumFormat.Decode(quorum))
             : view;
     }

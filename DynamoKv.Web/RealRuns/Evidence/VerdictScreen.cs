@@ -46,7 +46,7 @@ internal sealed class VerdictScreen(RealRunObservations run, TraceAudit audit, A
         Assertion.MerkleEqual or Assertion.SetComplete => DiskProblem,
         Assertion.NoLostWrites or Assertion.NoResurrection or Assertion.Durable => LossProblem,
         Assertion.Available or Assertion.Latency or Assertion.Recovered or Assertion.Siblings
-            or Assertion.NoWorse { Figure: not ServiceFigure.StaleReads } => null,
+            or Assertion.NoWorse { Figure: not ServiceMetric.StaleReads } => null,
         _ => TraceProblem, // Only the traces show suspicions, and which versions a write superseded.
     };
 

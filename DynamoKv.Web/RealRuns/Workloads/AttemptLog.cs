@@ -31,7 +31,7 @@ internal sealed class AttemptLog
             Attempt = attempt,
             Request = isSent ? request : request with { Operation = default },
             Entry = isSent ? request.Operation.Entry : null,
-            Element = (operation.Definition as ScriptAsk.Add)?.Element,
+            Element = (operation.Definition as ScriptOperation.Add)?.Element,
             Intended = operation.IntendedStart,
             Invoked = now,
             Loss = reason,

@@ -54,24 +54,24 @@ internal static class WorkloadSupport
     }
 
     // One sample of each kind of operation is enough, except that every named key must be checked.
-    private static IEnumerable<ScriptAsk> ListLoadOperations(WorkloadPart workload)
+    private static IEnumerable<ScriptOperation> ListLoadOperations(WorkloadPart workload)
     {
         ImmutableArray<string> names = workload.Keys.Names.IsEmpty ? ["key"] : workload.Keys.Names;
         foreach (var key in workload.Clients == 0 ? [] : names.Select(Key.Of))
         {
             if (workload.Mix.Get > 0)
             {
-                yield return new ScriptAsk.Get(key);
+                yield return new ScriptOperation.Get(key);
             }
 
             if (workload.Mix.Delete > 0)
             {
-                yield return new ScriptAsk.Delete(key, new ScriptContext.None());
+                yield return new ScriptOperation.Delete(key, new ScriptContext.None());
             }
 
             if (workload.Mix.Put > 0)
             {
-                yield return new ScriptAsk.Put(key, WriteContent.None, new ScriptContext.None())
+                yield return new ScriptOperation.Put(key, WriteContent.None, new ScriptContext.None())
                 {
                     IsAfterRead = workload.Puts is PutMode.Replace or PutMode.AddToSet,
                 };
@@ -79,12 +79,12 @@ internal static class WorkloadSupport
         }
     }
 
-    private static IEnumerable<string> FindProblems(ScriptAsk ask, RequestOptions options, NodeOptions cluster)
+    private static IEnumerable<string> FindProblems(ScriptOperation ask, RequestOptions options, NodeOptions cluster)
     {
-        var put = ask as ScriptAsk.Put;
-        var sendsGet = ask is ScriptAsk.Get or ScriptAsk.Add or ScriptAsk.Put { IsAfterRead: true };
+        var put = ask as ScriptOperation.Put;
+        var sendsGet = ask is ScriptOperation.Get or ScriptOperation.Add or ScriptOperation.Put { IsAfterRead: true };
         var isIfAbsent = put is { OnlyIfAbsent: true };
-        var mayReadInWrite = isIfAbsent || ask is ScriptAsk.Delete;
+        var mayReadInWrite = isIfAbsent || ask is ScriptOperation.Delete;
         var quorum = cluster.Quorum;
         (bool Applies, string Problem)[] checks =
         [
@@ -96,7 +96,7 @@ internal static class WorkloadSupport
                     || (options.PrimariesRead ?? quorum.PrimariesRead) != quorum.PrimariesRead),
                 "a delete or an 'only_if_absent' put may read first, but the HTTP API has no 'r' or 'pr' for writes. "
                 + "Set them in 'cluster.quorum' instead."),
-            (ask is not ScriptAsk.Get && options.OnlyIfUnchanged != isIfAbsent,
+            (ask is not ScriptOperation.Get && options.OnlyIfUnchanged != isIfAbsent,
                 "the HTTP API applies 'only_if_absent' and 'only_if_unchanged' only together, which routes the write "
                 + "to the first reachable replica. Use both or neither."),
             (options.Timeout is { } timeout && (timeout.Ticks % TimeSpan.TicksPerMillisecond != 0

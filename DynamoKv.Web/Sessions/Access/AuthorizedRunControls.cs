@@ -30,7 +30,7 @@ internal sealed class AuthorizedRunControls(IRunControls controls, IVisitorAcces
 
     public void Apply(ScenarioAction action) => RequireScope(GetRequiredScope(ActKinds.Of(action)[0])).Apply(action);
 
-    public FaultInCourse Apply(PlannedFault fault) => RequireScope(AccessScope.Chaos).Apply(fault);
+    public ActivePlannedFault Apply(PlannedFault fault) => RequireScope(AccessScope.Chaos).Apply(fault);
 
     public async Task<IClusterSession> ForkAsync(long eventNumber, ReplayMonitor? monitor = null) =>
         authorize(await RequireScope(AccessScope.Admin).ForkAsync(eventNumber, monitor));

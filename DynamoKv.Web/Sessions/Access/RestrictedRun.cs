@@ -41,15 +41,15 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public ImmutableArray<AssertionVerdict> Verdicts => run.Verdicts;
 
-    public RunFigures? Metrics => run.Metrics;
+    public RunMetrics? Metrics => run.Metrics;
 
     public ArchiveStatus ArchiveStatus => run.ArchiveStatus;
 
     public ImmutableArray<FaultWindow> FaultWindows => run.FaultWindows;
 
-    public ImmutableArray<FaultInCourse> ActivePlannedFaults => run.ActivePlannedFaults;
+    public ImmutableArray<ActivePlannedFault> ActivePlannedFaults => run.ActivePlannedFaults;
 
-    public ImmutableArray<FaultInCourse> ActiveScenarioFaultParts => run.ActiveScenarioFaultParts;
+    public ImmutableArray<ActivePlannedFault> ActiveScenarioFaultParts => run.ActiveScenarioFaultParts;
 
     public bool CanHeal(string fault) => run.CanHeal(fault);
 

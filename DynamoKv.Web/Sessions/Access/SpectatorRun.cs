@@ -52,7 +52,7 @@ internal sealed class SpectatorRunControls(IRunControls controls) : IRunControls
 
     public void Apply(ScenarioAction action) => throw CreateReadOnlyException();
 
-    public FaultInCourse Apply(PlannedFault fault) => throw CreateReadOnlyException();
+    public ActivePlannedFault Apply(PlannedFault fault) => throw CreateReadOnlyException();
 
     public Task<IClusterSession> ForkAsync(long eventNumber, ReplayMonitor? monitor = null) => controls.ForkAsync(eventNumber, monitor);
 

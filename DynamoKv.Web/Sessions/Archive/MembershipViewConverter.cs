@@ -34,5 +34,5 @@ internal sealed class MembershipViewConverter : JsonConverter<MembershipView>
         public byte[]? Numbers { get; init; }
     }
 
-    private sealed record HeartbeatDto(NodeId Node, Pulse Pulse);
+    private sealed record HeartbeatDto(NodeId Node, MemberHeartbeat Pulse);
 }

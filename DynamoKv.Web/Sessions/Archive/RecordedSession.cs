@@ -37,7 +37,7 @@ internal sealed class RecordedSession : IManagedRun
         (Name, _storedRun, Scenario, _events, _readOnlyReason, _releaseName, _time) = (name, stored, file, log, readOnlyReason, release, time);
         Ring = HashRing.Build(file.Cluster.Members, file.GetRingOptions(stored.Seed));
         _log = new ClusterEventLog(log, [ClusterSnapshot.Before(Ring.Members.Select(member => member.Id))]);
-        FaultWindows = FaultFold.Of(log, stored.Now);
+        FaultWindows = FaultPeriodCollector.Of(log, stored.Now);
         Restrictions = new SessionRestrictions(readOnlyReason, readOnlyReason, readOnlyReason, readOnlyReason)
         {
             ReadsDisabledReason = readOnlyReason,
@@ -71,7 +71,7 @@ internal sealed class RecordedSession : IManagedRun
 
     public ImmutableArray<AssertionVerdict> Verdicts => _storedRun.Verdicts;
 
-    public RunFigures? Metrics => _storedRun.Figures;
+    public RunMetrics? Metrics => _storedRun.Figures;
 
     public ImmutableArray<FaultWindow> FaultWindows { get; }
 

@@ -67,7 +67,7 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
     {
         try
         {
-            return archive.Tidy(retention, time.GetUtcNow(), openRunIds);
+            return archive.ApplyRetention(retention, time.GetUtcNow(), openRunIds);
         }
         catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
         {
@@ -121,7 +121,7 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
 
             try
             {
-                run.OnSaved(archive.Keep(capture.Run with { KeptAt = time.GetUtcNow() }, ScenarioWriter.Write(capture.Scenario), [.. SplitIntoChunks(capture.UnsavedEvents)]));
+                run.OnSaved(archive.Save(capture.Run with { KeptAt = time.GetUtcNow() }, ScenarioWriter.Write(capture.Scenario), [.. SplitIntoChunks(capture.UnsavedEvents)]));
             }
             catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
             {
@@ -141,9 +141,9 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
         try
         {
             return new ArchiveStatus(
-                !update.RequiresFullRewrite && archive.Note(run, update.FirstActionNumber, update.Actions)
+                !update.RequiresFullRewrite && archive.AppendActions(run, update.FirstActionNumber, update.Actions)
                     ? run.Id
-                    : archive.Keep(run, ScenarioWriter.Write(update.Scenario()), []).Id,
+                    : archive.Save(run, ScenarioWriter.Write(update.Scenario()), []).Id,
                 null);
         }
         catch (Exception exception) when (exception is StoreFullException or StoreFailedException)
@@ -183,7 +183,7 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
                 // The run may have been deleted, or opened and continued, during the replay.
                 if (archive.Find(run.Id)?.KeptAt == run.KeptAt && archive.ScenarioOf(run.Id) is { } scenario)
                 {
-                    archive.Keep(run, scenario, chunks);
+                    archive.Save(run, scenario, chunks);
                 }
             }
             catch (Exception exception) when (exception is StoreFullException or StoreFailedException)

@@ -53,7 +53,7 @@ internal static class RecordingComparison
             StoppedBecause = outcome.StopReason ?? (run.EndTime is { } end && outcome.Ran < end.SinceStart
                 ? $"Run {run.Name} has not reached the end of its scenario."
                 : null),
-            Waits = RunFigures.WaitsOf(outcome.History),
+            Waits = RunMetrics.WaitsOf(outcome.History),
             Metrics = new RunMetricsRecord([], [], [], [], [], [.. outcome.Faults.Select(ToSweepFault)]),
         };
 

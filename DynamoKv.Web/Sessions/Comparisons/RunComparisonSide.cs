@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Sessions.Comparisons;
 /// <param name="LastAnalyzedEvent">The last event that the metrics include.</param>
 /// <param name="IsTruncated">True if the run has later events that the metrics do not include.</param>
 internal sealed record RunComparisonSide(
-    IClusterSession Session, RunFigures Metrics, History History, ImmutableArray<AssertionVerdict> Verdicts, long LastAnalyzedEvent, bool IsTruncated)
+    IClusterSession Session, RunMetrics Metrics, History History, ImmutableArray<AssertionVerdict> Verdicts, long LastAnalyzedEvent, bool IsTruncated)
 {
     /// <summary>The maximum number of events that are read to compute the metrics.</summary>
     public const int MaxEvents = 300_000;
@@ -30,7 +30,7 @@ internal sealed record RunComparisonSide(
         // Only the outcome has the requests that found no running node.
         if (through == last && session.EvaluateOutcome() is { } outcome)
         {
-            var metrics = RunFigures.Of(outcome.History);
+            var metrics = RunMetrics.Of(outcome.History);
             return new RunComparisonSide(session, metrics, outcome.History, verdicts, last, IsTruncated: false);
         }
 
@@ -44,7 +44,7 @@ internal sealed record RunComparisonSide(
         }
 
         var history = reader.ToHistory();
-        return new RunComparisonSide(session, RunFigures.Of(history), history, verdicts, through, through < last);
+        return new RunComparisonSide(session, RunMetrics.Of(history), history, verdicts, through, through < last);
     }
 
     private static IEnumerable<LogEntry> ReadEvents(IClusterLog session, long through)

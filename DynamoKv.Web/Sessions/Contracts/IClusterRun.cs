@@ -15,10 +15,10 @@ public interface IClusterRun : IRunInfo
     IClusterFaultInjector? Faults => null;
 
     /// <summary>The active faults that users injected into this simulation using scenario syntax.</summary>
-    ImmutableArray<FaultInCourse> ActivePlannedFaults => [];
+    ImmutableArray<ActivePlannedFault> ActivePlannedFaults => [];
 
     /// <summary>The active parts of the scenario's own faults, each with its end time.</summary>
-    ImmutableArray<FaultInCourse> ActiveScenarioFaultParts => [];
+    ImmutableArray<ActivePlannedFault> ActiveScenarioFaultParts => [];
 
     /// <summary>Returns true if a simulation has an active or scheduled fault with this ID.</summary>
     bool CanHeal(string fault) => false;

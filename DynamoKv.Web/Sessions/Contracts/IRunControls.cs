@@ -41,7 +41,7 @@ public interface IRunControls
 
     /// <summary>Injects a scenario-style fault and returns its immediate effect.</summary>
     /// <exception cref="ArgumentException">The fault is invalid in the current state.</exception>
-    FaultInCourse Apply(PlannedFault fault);
+    ActivePlannedFault Apply(PlannedFault fault);
 
     /// <summary>Creates a run that shares this run's history up to an event.</summary>
     /// <exception cref="RunLimitException">The server has reached its limit of open runs.</exception>

@@ -12,7 +12,7 @@ public interface IRunVerdicts
     ImmutableArray<AssertionVerdict> Verdicts => [];
 
     /// <summary>The run's metrics as of the last check, or null if the run has not been checked.</summary>
-    RunFigures? Metrics => null;
+    RunMetrics? Metrics => null;
 
     /// <summary>Planned and manual faults, ordered by start time. An active fault's window ends now.</summary>
     ImmutableArray<FaultWindow> FaultWindows => [];

@@ -16,18 +16,18 @@ public sealed class QuorumMetricsCache(BuiltInScenarios scenarios)
     /// <summary>The largest supported N, which is the number of nodes in the scenario.</summary>
     public const int MaxReplicas = 5;
 
-    private readonly ConcurrentDictionary<Quorum, Lazy<RunFigures>> _metricsByQuorum = new();
+    private readonly ConcurrentDictionary<Quorum, Lazy<RunMetrics>> _metricsByQuorum = new();
 
     /// <summary>The scenario, or null if it is not installed on this server.</summary>
     public ScenarioFile? Scenario { get; } = scenarios.Find(ScenarioName)?.ParseResult.File;
 
     /// <exception cref="InvalidOperationException">The scenario is not installed.</exception>
-    public RunFigures GetMetrics(Quorum quorum) => _metricsByQuorum.GetOrAdd(quorum, wanted => new Lazy<RunFigures>(() => Simulate(wanted))).Value;
+    public RunMetrics GetMetrics(Quorum quorum) => _metricsByQuorum.GetOrAdd(quorum, wanted => new Lazy<RunMetrics>(() => Simulate(wanted))).Value;
 
-    private RunFigures Simulate(Quorum quorum)
+    private RunMetrics Simulate(Quorum quorum)
     {
         var file = Scenario ?? throw new InvalidOperationException($"Scenario '{ScenarioName}' was not found.");
         var cluster = file.Cluster with { Node = file.Cluster.Node with { Quorum = quorum } };
-        return RunFigures.Of(ScenarioRunner.RunToEnd(file with { Cluster = cluster, Assertions = [] }, file.Seed).History);
+        return RunMetrics.Of(ScenarioRunner.RunToEnd(file with { Cluster = cluster, Assertions = [] }, file.Seed).History);
     }
 }

@@ -58,5 +58,5 @@ internal sealed class SharedLinkResolver(IRunRegistry registry, PageRunTracker r
     }
 
     // A scheduled action has no simulation step number until it is applied.
-    private static string FormatAction(HandAction action) => action.ToScenarioLine();
+    private static string FormatAction(ManualAction action) => action.ToScenarioLine();
 }

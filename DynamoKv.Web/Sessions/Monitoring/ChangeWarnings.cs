@@ -86,6 +86,6 @@ internal static class ChangeWarnings
 
         return ChangeForecast.Create(
             planner.Membership with { Wait = GetWait(session, planner) }, plan ?? new([], [], []),
-            RingCatalogue.With(placement.Current.Options), forecaster.Options, forecaster.Profile, down, limits);
+            RingFactory.With(placement.Current.Options), forecaster.Options, forecaster.Profile, down, limits);
     }
 }

@@ -13,7 +13,7 @@ internal sealed record ReplicaGain(NodeId Node, double Held, double Gained, bool
             return [];
         }
 
-        var next = (planner.Membership with { Plan = plan }).StagedRing(RingCatalogue.With(now.Current.Options));
+        var next = (planner.Membership with { Plan = plan }).StagedRing(RingFactory.With(now.Current.Options));
         return Of(now with { Next = next, NextQuorum = plan.Quorum ?? now.NextQuorum });
     }
 

@@ -19,5 +19,5 @@ internal sealed class ParticipationConverter : JsonConverter<Participation>
 
     private sealed record ParticipationDto(
         ImmutableArray<NodeId> Asked, ImmutableArray<NodeId> Succeeded, ImmutableArray<NodeId> Failed, ImmutableArray<NodeId> Silent, int Required,
-        ImmutableArray<StandIn> Hinted);
+        ImmutableArray<FallbackReplica> Hinted);
 }

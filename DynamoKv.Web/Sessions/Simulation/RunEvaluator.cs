@@ -24,7 +24,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
 
     public ImmutableArray<AssertionVerdict> LatestVerdicts { get; private set; } = stored?.Verdicts ?? [];
 
-    public RunFigures? Metrics { get; private set; } = stored?.Figures;
+    public RunMetrics? Metrics { get; private set; } = stored?.Figures;
 
     public bool HasEvaluated => _evaluatedAt is not null;
 
@@ -65,7 +65,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
         if (!state.IsClosed && _evaluatedAt != state.Position && state.Log.Last <= MaxEventsUnderLock)
         {
             var outcome = state.Runner.BeginEvaluation().RunToEnd();
-            CacheResults(state.Position, outcome, RunFigures.Of(outcome.History));
+            CacheResults(state.Position, outcome, RunMetrics.Of(outcome.History));
         }
     }
 
@@ -102,7 +102,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
             }
 
             var outcome = evaluation.Judging.Outcome!;
-            var metrics = RunFigures.Of(outcome.History);
+            var metrics = RunMetrics.Of(outcome.History);
             lock (state.Gate)
             {
                 CacheResults(evaluation.Position, outcome, metrics);
@@ -125,7 +125,7 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
     private ImmutableArray<AssertionVerdict> GetVerdicts(Evaluation? evaluation) =>
         state.ReadUnderLock(() => evaluation is null ? LatestVerdicts : evaluation.Judging.Outcome!.Verdicts);
 
-    private void CacheResults(SimulationState.Progress position, RunOutcome outcome, RunFigures metrics)
+    private void CacheResults(SimulationState.Progress position, RunOutcome outcome, RunMetrics metrics)
     {
         if (_evaluatedAt is not { } previous || position.Steps >= previous.Steps)
         {
@@ -138,5 +138,5 @@ internal sealed class RunEvaluator(SimulationState state, StoredRun? stored)
         }
     }
 
-    private sealed record Evaluation(SimulationState.Progress Position, Judging Judging);
+    private sealed record Evaluation(SimulationState.Progress Position, RunEvaluation Judging);
 }

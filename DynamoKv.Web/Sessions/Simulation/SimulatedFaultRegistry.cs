@@ -96,7 +96,7 @@ internal sealed class SimulatedFaultRegistry : IFaultRegistry
 
     private static InjectedFault CreatePauseFault(NodeId node) => new($"pause-{node}", $"a pause of {node}", null);
 
-    private static InjectedFault ToInjectedFault(IClusterRun session, FaultInCourse fault) =>
+    private static InjectedFault ToInjectedFault(IClusterRun session, ActivePlannedFault fault) =>
         new(fault.Fault.Id, fault.Description, GetExpiry(session, fault.EndsAt));
 
     // A scenario heals every fault at its 'until' time. Simulated times are reported as offsets from the Unix epoch.

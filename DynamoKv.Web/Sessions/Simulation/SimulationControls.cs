@@ -94,9 +94,9 @@ internal sealed class SimulationControls(
 
     public void Apply(ScenarioAction action) => driver.Update(() => ApplyAndSave(action));
 
-    public FaultInCourse Apply(PlannedFault fault)
+    public ActivePlannedFault Apply(PlannedFault fault)
     {
-        FaultInCourse? active = null;
+        ActivePlannedFault? active = null;
         driver.Update(() =>
         {
             fault = fault.Id.Length > 0 ? fault : fault with { Id = GenerateFaultId() };
@@ -104,7 +104,7 @@ internal sealed class SimulationControls(
             active = _run.ActivePlannedFaults.FirstOrDefault(candidate => candidate.Fault == fault);
         });
         // The action was instantaneous, such as a bit flip or a join.
-        return active ?? new FaultInCourse(fault, null, []);
+        return active ?? new ActivePlannedFault(fault, null, []);
     }
 
     public Task<IClusterSession> ForkAsync(long eventNumber, ReplayMonitor? monitor = null)

@@ -87,13 +87,13 @@ public sealed class SimulationSession : IManagedRun
 
     public ImmutableArray<AssertionVerdict> Verdicts => _state.ReadUnderLock(() => _evaluator.FinalVerdicts);
 
-    public RunFigures? Metrics => _state.ReadUnderLock(() => _evaluator.Metrics);
+    public RunMetrics? Metrics => _state.ReadUnderLock(() => _evaluator.Metrics);
 
     public ImmutableArray<FaultWindow> FaultWindows => _state.ReadUnderLock(() => _state.Faults.Windows(_state.Run.Now));
 
-    public ImmutableArray<FaultInCourse> ActivePlannedFaults => _state.ReadUnderLock(() => _state.Run.ActivePlannedFaults);
+    public ImmutableArray<ActivePlannedFault> ActivePlannedFaults => _state.ReadUnderLock(() => _state.Run.ActivePlannedFaults);
 
-    public ImmutableArray<FaultInCourse> ActiveScenarioFaultParts =>
+    public ImmutableArray<ActivePlannedFault> ActiveScenarioFaultParts =>
         _state.ReadUnderLock(() => _state.Run.ActiveScenarioFaultParts);
 
     public bool IsTestCluster => TestCluster is not null;

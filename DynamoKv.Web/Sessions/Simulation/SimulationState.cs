@@ -34,7 +34,7 @@ internal sealed class SimulationState
 
     public ClusterEventLog Log { get; }
 
-    public FaultFold Faults { get; } = new();
+    public FaultPeriodCollector Faults { get; } = new();
 
     /// <summary>The scenario's node options with the current quorum. Safe to read without the lock.</summary>
     public NodeOptions NodeOptions => _nodeOptions;

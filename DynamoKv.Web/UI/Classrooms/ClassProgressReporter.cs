@@ -91,8 +91,8 @@ public sealed class ClassProgressReporter(ClassroomRegistry classrooms, ClassMem
     private static StepResult? ToResult(LessonStep step, StepMark mark, AskedQuestion? asked)
     {
         // A prediction allows one attempt and then always shows its outcome, so it has no hints or requested solution.
-        var (isPrediction, attempts) = (step is LessonStep.Bet, mark.Tries + (mark.IsPassed ? 1 : 0));
-        var question = step is LessonStep.Bet bet ? new AskedQuestion(bet.Question, bet.Options, null)
+        var (isPrediction, attempts) = (step is LessonStep.Prediction, mark.Tries + (mark.IsPassed ? 1 : 0));
+        var question = step is LessonStep.Prediction bet ? new AskedQuestion(bet.Question, bet.Options, null)
             : step is LessonStep.Quiz ? asked
             : null;
         return !step.HasTask || (attempts <= 0 && !mark.IsShown) ? null : new StepResult(attempts, mark.IsPassed)

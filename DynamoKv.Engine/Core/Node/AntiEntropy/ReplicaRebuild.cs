@@ -53,11 +53,11 @@ internal sealed class ReplicaRebuild(
         && trees.Peers.All(peer => DiskRegistry.HasHeardFrom(peer) || IsMissingFounder(peer));
 
     /// <summary>Marks a store that may lack data, before its node starts.</summary>
-    public static void Mark(IReplicaStore store) => store.WriteNote(MarkerName, new byte[] { 1 });
+    public static void Mark(IReplicaStore store) => store.WriteMetadata(MarkerName, new byte[] { 1 });
 
     public void OnStarted()
     {
-        IsActive = scope.RebuildsReplicas && store.ReadNote(MarkerName) is not null;
+        IsActive = scope.RebuildsReplicas && store.ReadMetadata(MarkerName) is not null;
         RequestDiskRegistry();
     }
 
@@ -112,7 +112,7 @@ internal sealed class ReplicaRebuild(
 
         try
         {
-            store.WriteNote(MarkerName, null);
+            store.WriteMetadata(MarkerName, null);
             IsActive = false;
         }
         catch (StoreFullException)

@@ -54,14 +54,14 @@ internal sealed class RefusedWriteForecast(
         }
 
         // The two rings count separately, so it can matter whose refusal arrives first and gets the last fallback node.
-        var isRace = asked.IsMoving && refusals.Count > 1 && quorum.State != TallyState.Reached;
+        var isRace = asked.IsMoving && refusals.Count > 1 && quorum.State != QuorumState.Reached;
         var (firstSuccesses, hasVacancy) = (quorum.SucceededCount, false);
         while (refusals.TryDequeue(out var failed))
         {
             var fallback = failed == coordinator ? null : fallbackRules?.FindNextFallback(quorum.Replicas, position);
             if (fallback is { } holder && holder != coordinator)
             {
-                quorum.Ask(new StandIn(holder, quorum.Replicas.IntendedOf(failed) ?? failed));
+                quorum.Ask(new FallbackReplica(holder, quorum.Replicas.IntendedOf(failed) ?? failed));
                 Send(holder);
             }
             else
@@ -71,7 +71,7 @@ internal sealed class RefusedWriteForecast(
         }
 
         return isRace && hasVacancy && quorum.SucceededCount > firstSuccesses ? Outlook.Unknown
-            : quorum.State == TallyState.Reached ? Outlook.Succeeds
+            : quorum.State == QuorumState.Reached ? Outlook.Succeeds
             : Outlook.Fails;
 
         void Send(NodeId node)

@@ -97,7 +97,7 @@ internal sealed class RequestForecast
         var operation = CreateOperation(position);
         var read = CollectEmptyResponses(operation, refusing: NodeLimits.None);
         var needsRepair = _options.ReadRepair == ReadRepairMode.Sync;
-        if (read.QuorumCounter.State != TallyState.Reached
+        if (read.QuorumCounter.State != QuorumState.Reached
             || (needsRepair && !CanReach(operation.CreateRepairQuorumCounter(), refusing: NodeLimits.None)))
         {
             return RequestOutlook.NoQuorum;
@@ -108,7 +108,7 @@ internal sealed class RequestForecast
             return RequestOutlook.NoQuorum with { Outcome = Outlook.OnlyIfHeld };
         }
 
-        return CollectEmptyResponses(operation, NodeLimits.Rebuilding).QuorumCounter.State == TallyState.Reached
+        return CollectEmptyResponses(operation, NodeLimits.Rebuilding).QuorumCounter.State == QuorumState.Reached
             ? CompleteRead(operation)
             : RequestOutlook.Unknown(NodeLimits.Rebuilding);
     }
@@ -150,7 +150,7 @@ internal sealed class RequestForecast
         return read;
     }
 
-    private bool CanReach(Tally quorum, NodeLimits refusing) => quorum.CanBeReachedWith(
+    private bool CanReach(QuorumCounter quorum, NodeLimits refusing) => quorum.CanBeReachedWith(
         NodeBitmask.GetMask(quorum.Asked, quorum.Asked.RemoveAll(node => !Responds(node, refusing))));
 
     // Keeps the limits that have an effect under the profile and the options.

@@ -143,7 +143,7 @@ internal sealed class BulkWriteCoordinator(NodeScope scope, WriteCoordinator wri
             TraceAcknowledgement(bulk, replica);
         }
 
-        if (!bulk.IsCompleted && bulk.QuorumCounter.State == TallyState.Reached)
+        if (!bulk.IsCompleted && bulk.QuorumCounter.State == QuorumState.Reached)
         {
             Complete(bulk);
         }

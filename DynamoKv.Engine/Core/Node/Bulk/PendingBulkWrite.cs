@@ -7,11 +7,11 @@ namespace DynamoKv.Engine.Node.Bulk;
 
 /// <summary>Tracks a group of puts that have the same replica set and are acknowledged together.</summary>
 /// <param name="tally">Counts the replicas that have stored all the puts.</param>
-internal sealed class PendingBulkWrite(Tally tally, int expectedCount)
+internal sealed class PendingBulkWrite(QuorumCounter tally, int expectedCount)
 {
     public List<BulkWriteItem> Puts { get; } = new((int)BitOperations.RoundUpToPowerOf2((uint)expectedCount));
 
-    public Tally QuorumCounter { get; } = tally;
+    public QuorumCounter QuorumCounter { get; } = tally;
 
     /// <summary>The ID of the first put, which identifies the bulk write.</summary>
     public OperationId Id => SplitOperationIds?[0] ?? Puts[0].Request.Operation;

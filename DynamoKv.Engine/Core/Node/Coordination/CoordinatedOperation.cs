@@ -14,20 +14,20 @@ internal sealed record CoordinatedOperation(
 
     public int RequiredResponses => Request.Kind == OperationKind.Get ? Math.Max(Quorum.R, NextQuorum.R) : Math.Max(Quorum.W, NextQuorum.W);
 
-    /// <inheritdoc cref="Tally.CountsEachReplicaOnce"/>
+    /// <inheritdoc cref="QuorumCounter.CountsEachReplicaOnce"/>
     public bool CountsEachReplicaOnce { get; init; }
 
-    public Tally CreateWriteQuorumCounter() =>
+    public QuorumCounter CreateWriteQuorumCounter() =>
         new(Replicas, Quorum.W, NextQuorum.W, Quorum.PrimariesWrite) { CountsEachReplicaOnce = CountsEachReplicaOnce };
 
     /// <summary>Creates the quorum counter for a synchronous read repair, which needs W acknowledgements.</summary>
-    public Tally CreateRepairQuorumCounter() => new(Replicas, Quorum.W, NextQuorum.W, primariesNeeded: 0);
+    public QuorumCounter CreateRepairQuorumCounter() => new(Replicas, Quorum.W, NextQuorum.W, primariesNeeded: 0);
 
     /// <summary>
     /// Creates the quorum counter for a read. With the basic quorum option, the read fails as soon as most replicas
     /// have failed.
     /// </summary>
-    public Tally CreateReadQuorumCounter() => new(Replicas, Quorum.R, NextQuorum.R, Quorum.PrimariesRead)
+    public QuorumCounter CreateReadQuorumCounter() => new(Replicas, Quorum.R, NextQuorum.R, Quorum.PrimariesRead)
     {
         FailuresThatEnd = Request.Options.IsBasicQuorum ? (Quorum.N / 2) + 1 : null,
     };

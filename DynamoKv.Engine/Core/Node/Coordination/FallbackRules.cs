@@ -11,7 +11,7 @@ internal sealed class FallbackRules(HashRing ring, ProtocolProfile profile, Func
         {
             if (!isReachable(replica) && FindNextFallback(selected, position) is { } fallback)
             {
-                selected = selected.With(new StandIn(Holder: fallback, Intended: replica));
+                selected = selected.With(new FallbackReplica(Holder: fallback, Intended: replica));
                 selected = selected with { Nodes = selected.Nodes.Remove(replica) };
             }
         }
@@ -22,7 +22,7 @@ internal sealed class FallbackRules(HashRing ring, ProtocolProfile profile, Func
     /// <summary>Returns the first healthy, unused node in the preference list, or null if there is none.</summary>
     public NodeId? FindNextFallback(AskedReplicas selected, RingPosition position)
     {
-        if (selected.Nodes.Length >= Tally.MaxAsked)
+        if (selected.Nodes.Length >= QuorumCounter.MaxAsked)
         {
             return null;
         }

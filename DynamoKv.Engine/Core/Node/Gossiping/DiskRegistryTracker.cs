@@ -50,7 +50,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
             return;
         }
 
-        var stored = local.Store.ReadNote(StorageKey);
+        var stored = local.Store.ReadMetadata(StorageKey);
         Current = stored is null ? DiskRegistry.Empty : DiskRegistry.Decode(stored);
         var initial = stored is null ? CreateDiskRegistry(view, previousIncarnation) : Current;
 
@@ -131,7 +131,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
     // Only an empty disk can be a first disk. Any other disk shows that the cluster and its members existed before.
     private DiskRegistry CreateDiskRegistry(MembershipView view, long previousIncarnation)
     {
-        var isNew = local.Store.ReadNote(ReplicaRebuild.MarkerName) is not null;
+        var isNew = local.Store.ReadMetadata(ReplicaRebuild.MarkerName) is not null;
         var isEmpty = isNew && previousIncarnation == 0;
         var own = new DiskRecord(scope.Self, isEmpty ? CreateId("disk") : DiskRecord.MaybeReplaced, isNew ? 0 : 1);
         var others = isEmpty ? [] : view.Members.Select(member => DiskRegistry.Empty.Find(member.Record.Id));
@@ -163,7 +163,7 @@ internal sealed class DiskRegistryTracker(NodeScope scope, LocalReplica local)
 
             if (registry != Current)
             {
-                local.Store.WriteNote(StorageKey, registry.Encode());
+                local.Store.WriteMetadata(StorageKey, registry.Encode());
                 Current = registry;
             }
 

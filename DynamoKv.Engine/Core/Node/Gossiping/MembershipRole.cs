@@ -15,7 +15,7 @@ namespace DynamoKv.Engine.Node.Gossiping;
 /// that separate rings find each other. Each node stores its view on disk, and computes the ring from it.
 /// </para>
 /// <para>
-/// A view also carries each member's latest heartbeat (its <see cref="Pulse"/>), and each round runs the failure
+/// A view also carries each member's latest heartbeat (its <see cref="MemberHeartbeat"/>), and each round runs the failure
 /// detector. Only an operator adds or removes a member, so an outage never changes the ring.
 /// </para>
 /// </remarks>
@@ -180,10 +180,10 @@ internal sealed class MembershipRole
     {
         try
         {
-            _localReplica.Store.WriteNote(MembershipStorageKey, MembershipFormat.Encode(View));
+            _localReplica.Store.WriteMetadata(MembershipStorageKey, MembershipFormat.Encode(View));
             if (View.Numbers is { } quorum)
             {
-                _localReplica.Store.WriteNote(QuorumStorageKey, QuorumFormat.Encode(quorum));
+                _localReplica.Store.WriteMetadata(QuorumStorageKey, QuorumFormat.Encode(quorum));
             }
 
             _hasUnsavedView = false;
@@ -232,7 +232,7 @@ internal sealed class MembershipRole
     {
         var readyFor = IsReadyForChange() ? View.Digest : 0;
         _heartbeatCounter++;
-        View = View.With(_scope.Self, new Pulse(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, readyFor)
+        View = View.With(_scope.Self, new MemberHeartbeat(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, readyFor)
         {
             KnowsNumbers = true,
             HasRestoredRows = _scope.HasRestoredRows,
@@ -290,7 +290,7 @@ internal sealed class MembershipRole
         }
 
         View = WithDefaultQuorum(LoadStoredView(), QuorumRecord.Founded(_scope.Options.Quorum));
-        _scope.HasRestoredRows = _localReplica.Store.ReadNote(TransferStateStore.RestoredMetadataKey) is not null;
+        _scope.HasRestoredRows = _localReplica.Store.ReadMetadata(TransferStateStore.RestoredMetadataKey) is not null;
         _planner.OnStarted();
         Departures.OnStarted(View);
         DiskRegistry.OnStarted(View, previousIncarnation);
@@ -302,8 +302,8 @@ internal sealed class MembershipRole
 
     private MembershipView LoadStoredView()
     {
-        var members = _localReplica.Store.ReadNote(MembershipStorageKey);
-        var quorum = _localReplica.Store.ReadNote(QuorumStorageKey);
+        var members = _localReplica.Store.ReadMetadata(MembershipStorageKey);
+        var quorum = _localReplica.Store.ReadMetadata(QuorumStorageKey);
         var view = members is null ? CreateFoundersView() : MembershipView.Of(MembershipFormat.Decode(members));
         return quorum is null ? view : view.With(QuorumFormat.Decode(quorum));
     }
@@ -371,7 +371,7 @@ internal sealed class MembershipRole
             return;
         }
 
-        var own = new Pulse(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, 0);
+        var own = new MemberHeartbeat(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, 0);
         if (other.Find(_scope.Self) is { } remembered && remembered.Pulse.IsNewerThan(own))
         {
             _localReplica.DotGenerator.StartIncarnationAfter(remembered.Pulse.Life);
@@ -395,7 +395,7 @@ internal sealed class MembershipRole
 
     // A new disk that has no cluster identity may hold only the configured list of founders.
     private bool KnowsActualRing() =>
-        HasClusterIdentity || _localReplica.Store.ReadNote(ReplicaRebuild.MarkerName) is null;
+        HasClusterIdentity || _localReplica.Store.ReadMetadata(ReplicaRebuild.MarkerName) is null;
 
     public MembershipSnapshot Snapshot() => new(
         [.. View.Members.Select(member => DescribeMember(member.Record, member.Pulse))],
@@ -408,7 +408,7 @@ internal sealed class MembershipRole
         Wait = Departures.GetWait(View),
     };
 
-    private MemberView DescribeMember(MemberRecord record, Pulse pulse)
+    private MemberView DescribeMember(MemberRecord record, MemberHeartbeat pulse)
     {
         var status = record.Id == _scope.Self ? PeerStatus.Up : FailureDetector.GetStatus(record.Id);
         var lastHeartbeat = FailureDetector.GetLastHeartbeatTime(record.Id);

@@ -27,7 +27,7 @@ public sealed record MembershipSnapshot(
     /// Returns the ring that the staged plan would produce, or null if nothing is staged. The result is the same in
     /// every process.
     /// </summary>
-    public HashRing? StagedRing(RingCatalogue rings) => Plan is null
+    public HashRing? StagedRing(RingFactory rings) => Plan is null
         ? null
         : MembershipView.Of(Members.Select(member => member.Record)).With(Plan.Staged).Place(rings)?.Next;
 }

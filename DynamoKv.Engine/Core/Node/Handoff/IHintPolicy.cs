@@ -3,7 +3,7 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// <summary>The decisions in which <see cref="PlainHintPolicy"/> and <see cref="SafeHintPolicy"/> differ.</summary>
 internal interface IHintPolicy
 {
-    /// <inheritdoc cref="Tally.CountsEachReplicaOnce"/>
+    /// <inheritdoc cref="QuorumCounter.CountsEachReplicaOnce"/>
     bool CountsEachReplicaOnce { get; }
 
     /// <summary>True if a write fails when the entry node that coordinates it cannot store its own hint.</summary>

@@ -29,7 +29,7 @@ internal sealed record ChangeForecast
     /// <param name="change">The records that the command writes, and its new quorum, if any.</param>
     /// <param name="limits">The limits of the running members, if any are known.</param>
     public static ChangeForecast Create(
-        MembershipSnapshot known, MembershipPlan change, RingCatalogue rings, NodeOptions options,
+        MembershipSnapshot known, MembershipPlan change, RingFactory rings, NodeOptions options,
         ProtocolProfile profile, IReadOnlySet<NodeId> down, IReadOnlyDictionary<NodeId, NodeLimits>? limits = null)
     {
         var view = Apply(change, known, options.Quorum);

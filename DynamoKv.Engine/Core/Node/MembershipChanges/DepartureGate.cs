@@ -26,7 +26,7 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintP
 
     public void OnStarted(MembershipView view)
     {
-        if (UsesDecisions && store.ReadNote(StorageKey) is { } stored)
+        if (UsesDecisions && store.ReadMetadata(StorageKey) is { } stored)
         {
             _stored = GivenUpMembers.Decode(stored, view);
             GivenUp = GivenUpMembers.None.Merge(_stored.Members, view);
@@ -103,7 +103,7 @@ internal sealed class DepartureGate(NodeScope scope, IReplicaStore store, IHintP
     {
         if (decisions != _stored)
         {
-            store.WriteNote(StorageKey, decisions.Encode());
+            store.WriteMetadata(StorageKey, decisions.Encode());
             _stored = decisions;
         }
     }

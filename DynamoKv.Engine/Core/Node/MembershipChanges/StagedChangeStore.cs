@@ -19,9 +19,9 @@ internal sealed class StagedChangeStore(NodeScope scope, IReplicaStore store)
 
     public void Load()
     {
-        var quorum = store.ReadNote(QuorumStorageKey) is { } bytes ? QuorumFormat.Decode(bytes).Current : null;
+        var quorum = store.ReadMetadata(QuorumStorageKey) is { } bytes ? QuorumFormat.Decode(bytes).Current : null;
         Current = StagedChanges.None with { Quorum = quorum };
-        foreach (var record in store.ReadNote(RecordsStorageKey) is { } stored ? MembershipFormat.Decode(stored) : [])
+        foreach (var record in store.ReadMetadata(RecordsStorageKey) is { } stored ? MembershipFormat.Decode(stored) : [])
         {
             Current = Current.With(record);
         }
@@ -85,11 +85,11 @@ internal sealed class StagedChangeStore(NodeScope scope, IReplicaStore store)
         var isPartlyStored = followsOtherWrite;
         try
         {
-            store.WriteNote(RecordsStorageKey, records);
+            store.WriteMetadata(RecordsStorageKey, records);
             isPartlyStored |= !changes.Records.Values.SequenceEqual(Current.Records.Values);
             if (changes.Quorum != Current.Quorum)
             {
-                store.WriteNote(QuorumStorageKey, quorum);
+                store.WriteMetadata(QuorumStorageKey, quorum);
             }
         }
         catch (StoreFullException full) when (isPartlyStored)

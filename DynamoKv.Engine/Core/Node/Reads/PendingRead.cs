@@ -16,7 +16,7 @@ internal sealed class PendingRead(CoordinatedOperation operation, bool doubtsFut
 
     public CoordinatedOperation Operation { get; } = operation;
 
-    public Tally QuorumCounter { get; } = operation.CreateReadQuorumCounter();
+    public QuorumCounter QuorumCounter { get; } = operation.CreateReadQuorumCounter();
 
     /// <summary>The replicas that a hedged read has not asked yet (<see cref="ReadFanOut"/>).</summary>
     public ImmutableArray<NodeId> Unasked { get; set; } = [];
@@ -60,7 +60,7 @@ internal sealed class PendingRead(CoordinatedOperation operation, bool doubtsFut
     public bool IsAwaitingSlowReplicas { get; set; }
 
     /// <summary>Counts the up-to-date replicas in a synchronous read repair. Null until the repair starts.</summary>
-    public Tally? RepairQuorumCounter { get; set; }
+    public QuorumCounter? RepairQuorumCounter { get; set; }
 
     /// <summary>Creates the retry of this read on a newer ring.</summary>
     /// <remarks>
@@ -112,7 +112,7 @@ internal sealed class PendingRead(CoordinatedOperation operation, bool doubtsFut
     /// Returns true if no live value was found and the quorum failed only because "not found" responses do not count
     /// toward it. The key is then reported as missing, as in riak_kv_get_core.
     /// </summary>
-    public bool IsNotFound(Instant now) => QuorumCounter is { State: TallyState.Missed, FailedByAbsence: true } && !IsInconclusive && !MergedVersions.AsOf(now).HasLiveValue;
+    public bool IsNotFound(Instant now) => QuorumCounter is { State: QuorumState.Missed, FailedByAbsence: true } && !IsInconclusive && !MergedVersions.AsOf(now).HasLiveValue;
 
     /// <summary>
     /// True if nothing was found, and no primary replica responded or one withholds the key. A fallback node sees only

@@ -128,7 +128,7 @@ internal sealed class ReadCoordinator(
             return;
         }
 
-        if (read.QuorumCounter.State == TallyState.Reached)
+        if (read.QuorumCounter.State == QuorumState.Reached)
         {
             CompleteWithQuorum(read);
         }
@@ -136,7 +136,7 @@ internal sealed class ReadCoordinator(
         {
             Succeed(read, repaired: []); // The request specified that empty responses do not count toward R.
         }
-        else if (read.QuorumCounter.State == TallyState.Missed)
+        else if (read.QuorumCounter.State == QuorumState.Missed)
         {
             Fail(read);
         }
@@ -262,7 +262,7 @@ internal sealed class ReadCoordinator(
         }
 
         // If the quorum was not reached, repair is safe only after every replica has responded.
-        if (read.QuorumCounter.State == TallyState.Reached || read.HaveAllResponded)
+        if (read.QuorumCounter.State == QuorumState.Reached || read.HaveAllResponded)
         {
             _repairer.RepairReplicas(read.GetStaleReplicas(), read);
         }
@@ -303,9 +303,9 @@ internal sealed class ReadCoordinator(
         }
     }
 
-    private void CompleteIfRepaired(PendingRead read, Tally repair)
+    private void CompleteIfRepaired(PendingRead read, QuorumCounter repair)
     {
-        if (repair.State == TallyState.Reached && !read.IsCompleted)
+        if (repair.State == QuorumState.Reached && !read.IsCompleted)
         {
             repair.AssertQuorum();
             Succeed(read, read.GetStaleReplicas());

@@ -47,7 +47,7 @@ internal sealed class ReadRepairer(NodeScope scope, LocalReplica local, HintMana
     /// Starts a synchronous repair that needs W acknowledgements. Up-to-date replicas count immediately, and all other
     /// replicas that were asked are sent the merged versions.
     /// </summary>
-    public Tally StartSynchronousRepair(PendingRead read)
+    public QuorumCounter StartSynchronousRepair(PendingRead read)
     {
         var repair = read.Operation.CreateRepairQuorumCounter();
         foreach (var replica in read.Operation.Replicas.Nodes.Except(read.Unasked))

@@ -23,7 +23,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
     private long _lastRoundNumber;
 
     /// <summary>The members that did not vote on the last proposal, or null if all voted.</summary>
-    public SilentWitnesses? UnresponsiveVoters { get; private set; }
+    public ReapBlockers? UnresponsiveVoters { get; private set; }
 
     /// <inheritdoc cref="ReapParticipant.ReapedUntil"/>
     public Instant? ReapedUntil => _participant.ReapedUntil;
@@ -233,7 +233,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         {
             _round = null;
             _pausedRounds.Clear(); // Their second votes would wait for the same members. A later scan finds their keys.
-            UnresponsiveVoters = new SilentWitnesses(round.PendingVoters, UnresponsiveVoters?.Since ?? scope.WallTime);
+            UnresponsiveVoters = new ReapBlockers(round.PendingVoters, UnresponsiveVoters?.Since ?? scope.WallTime);
             scope.Outbox.Trace(new TraceEvent.ReapingEnded(round.Number, 0, round.Keys.Length, round.PendingVoters, round.IsSecondPhase));
         }
     }

@@ -46,13 +46,13 @@ internal sealed class NewDiskExemption(NodeScope scope, IReplicaStore store)
     public void End()
     {
         (_isFirstStart, Boundary) = (false, 0);
-        if (store.ReadNote(StorageKey) is not null)
+        if (store.ReadMetadata(StorageKey) is not null)
         {
             TryStore(null);
         }
     }
 
-    private long? ReadBoundary() => store.ReadNote(StorageKey) is { } stored
+    private long? ReadBoundary() => store.ReadMetadata(StorageKey) is { } stored
         ? long.Parse(Encoding.ASCII.GetString(stored), CultureInfo.InvariantCulture)
         : null;
 
@@ -62,7 +62,7 @@ internal sealed class NewDiskExemption(NodeScope scope, IReplicaStore store)
     {
         try
         {
-            store.WriteNote(StorageKey, content);
+            store.WriteMetadata(StorageKey, content);
         }
         catch (StoreFullException)
         {

@@ -22,7 +22,7 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
     public void OnStarted(long previousIncarnation)
     {
         var covered = CoverOwnWrites(IsStored(IncarnationKey, Encode(previousIncarnation)) ? 0 : previousIncarnation);
-        TrySave(ReapHorizon.Decode(local.Store.ReadNote(StorageKey)).Merge(covered));
+        TrySave(ReapHorizon.Decode(local.Store.ReadMetadata(StorageKey)).Merge(covered));
     }
 
     /// <summary>Merges a peer's horizon. A peer that sends none can reap without recording it.</summary>
@@ -48,7 +48,7 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
     private static byte[] Encode(long number) =>
         Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture));
 
-    private bool IsStored(string name, byte[] content) => content.AsSpan().SequenceEqual(local.Store.ReadNote(name));
+    private bool IsStored(string name, byte[] content) => content.AsSpan().SequenceEqual(local.Store.ReadMetadata(name));
 
     private bool TrySave(ReapHorizon horizon)
     {
@@ -58,8 +58,8 @@ internal sealed class ReapHorizonTracker(NodeScope scope, LocalReplica local)
         {
             if (_saved != state)
             {
-                local.Store.WriteNote(StorageKey, horizon.Encode());
-                local.Store.WriteNote(IncarnationKey, Encode(state.Incarnation));
+                local.Store.WriteMetadata(StorageKey, horizon.Encode());
+                local.Store.WriteMetadata(IncarnationKey, Encode(state.Incarnation));
                 _saved = state;
             }
 

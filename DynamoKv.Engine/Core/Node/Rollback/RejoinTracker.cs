@@ -25,10 +25,10 @@ internal sealed class RejoinTracker(NodeScope scope, LocalReplica local, Members
 
     private bool HasData => local.Statistics.Keys > 0 || local.Buffer.Count > 0 || local.Store.HintTargets.Count > 0;
 
-    private bool IsRestored => local.Store.ReadNote(RestoredMarkerName) is not null;
+    private bool IsRestored => local.Store.ReadMetadata(RestoredMarkerName) is not null;
 
     /// <summary>Marks an empty store that receives a backup, before its node starts.</summary>
-    public static void MarkRestored(IReplicaStore store) => store.WriteNote(RestoredMarkerName, new byte[] { 1 });
+    public static void MarkRestored(IReplicaStore store) => store.WriteMetadata(RestoredMarkerName, new byte[] { 1 });
 
     /// <summary>
     /// Starts an audit if a peer's view shows that this node has rejoined with old data, or may have copied old data

@@ -48,7 +48,7 @@ internal sealed class RollbackAudit(
 
     public void OnStarted()
     {
-        if (horizon.Current is not null && local.Store.ReadNote(MarkerName) is not null)
+        if (horizon.Current is not null && local.Store.ReadMetadata(MarkerName) is not null)
         {
             Begin();
         }
@@ -59,7 +59,7 @@ internal sealed class RollbackAudit(
     public void Restart()
     {
         Begin();
-        local.Store.WriteNote(MarkerName, new byte[] { 1 });
+        local.Store.WriteMetadata(MarkerName, new byte[] { 1 });
     }
 
     /// <summary>Asks the new replicas of the current page.</summary>
@@ -145,7 +145,7 @@ internal sealed class RollbackAudit(
                 StartPage(DequeueUndecidedKeys());
                 break;
             default:
-                local.Store.WriteNote(MarkerName, null);
+                local.Store.WriteMetadata(MarkerName, null);
                 _undecided = new(); // Frees the queue's memory.
                 scope.Recovery.EndAudit();
                 scope.Roles.OnRollbackAudited();

@@ -11,19 +11,19 @@ internal sealed class SetAsideRows(IReplicaStore store)
     /// <exception cref="StoreFullException">The disk is full.</exception>
     public void Append(IEnumerable<KeyVersions> rows)
     {
-        while (store.ReadNote(GetName(_pageCount)) is not null)
+        while (store.ReadMetadata(GetName(_pageCount)) is not null)
         {
             _pageCount++;
         }
 
-        store.WriteNote(GetName(_pageCount), Encoding.ASCII.GetBytes(string.Join(' ', rows.Select(row =>
+        store.WriteMetadata(GetName(_pageCount), Encoding.ASCII.GetBytes(string.Join(' ', rows.Select(row =>
             $"{Convert.ToBase64String(Encoding.UTF8.GetBytes(row.Key.Text))}:{Convert.ToBase64String(row.Versions.Encode())}"))));
     }
 
     /// <summary>Returns the rows in the order in which they were set aside, which is key order within a scan.</summary>
     public IEnumerable<KeyVersions> Read()
     {
-        for (var page = 0; store.ReadNote(GetName(page)) is { } bytes; page++)
+        for (var page = 0; store.ReadMetadata(GetName(page)) is { } bytes; page++)
         {
             foreach (var fields in Encoding.ASCII.GetString(bytes).Split(' ').Select(row => row.Split(':')))
             {
@@ -37,10 +37,10 @@ internal sealed class SetAsideRows(IReplicaStore store)
     /// <summary>Removes the last page first, so that a failure leaves no gap.</summary>
     public void Clear()
     {
-        var count = Enumerable.Range(0, int.MaxValue).First(page => store.ReadNote(GetName(page)) is null);
+        var count = Enumerable.Range(0, int.MaxValue).First(page => store.ReadMetadata(GetName(page)) is null);
         for (_pageCount = 0; count > 0; count--)
         {
-            store.WriteNote(GetName(count - 1), null);
+            store.WriteMetadata(GetName(count - 1), null);
         }
     }
 

@@ -22,10 +22,10 @@ internal sealed class OrphanedRowPage
     public ImmutableArray<Key> Keys => [.. _orphans.Keys];
 
     /// <summary>Groups the unconfirmed keys by replica, sorted by node ID.</summary>
-    public IEnumerable<(NodeId Primary, ImmutableArray<StrayKey> Keys)> GetUnconfirmedKeysByReplica() =>
+    public IEnumerable<(NodeId Primary, ImmutableArray<OrphanedKey> Keys)> GetUnconfirmedKeysByReplica() =>
         from orphan in _orphans.Values
         from primary in orphan.UnconfirmedReplicas
-        group new StrayKey(orphan.Row.Key, orphan.Row.Versions.Digest) by primary into replicaKeys
+        group new OrphanedKey(orphan.Row.Key, orphan.Row.Versions.Digest) by primary into replicaKeys
         orderby replicaKeys.Key
         select (replicaKeys.Key, replicaKeys.ToImmutableArray());
 
@@ -33,10 +33,10 @@ internal sealed class OrphanedRowPage
         [.. keys.Where(_orphans.ContainsKey).Select(key => _orphans[key].Row)];
 
     /// <summary>Records a replica's confirmations. A confirmation with a different digest is ignored.</summary>
-    public void Acknowledge(NodeId primary, ImmutableArray<StrayKey> keys) => Record(primary, keys, isHeld: true);
+    public void Acknowledge(NodeId primary, ImmutableArray<OrphanedKey> keys) => Record(primary, keys, isHeld: true);
 
     /// <summary>Stops waiting for a replica that refuses rows. The caller must then keep them on disk.</summary>
-    public void Reject(NodeId primary, ImmutableArray<StrayKey> keys) => Record(primary, keys, isHeld: false);
+    public void Reject(NodeId primary, ImmutableArray<OrphanedKey> keys) => Record(primary, keys, isHeld: false);
 
     public int CountRejectedByAll() =>
         _orphans.Values.Count(orphan => orphan is { UnconfirmedReplicas.Count: 0, IsHeldByReplica: false });
@@ -77,7 +77,7 @@ internal sealed class OrphanedRowPage
         return finished;
     }
 
-    private void Record(NodeId primary, ImmutableArray<StrayKey> keys, bool isHeld)
+    private void Record(NodeId primary, ImmutableArray<OrphanedKey> keys, bool isHeld)
     {
         foreach (var key in keys)
         {

@@ -34,7 +34,7 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
             .Where(row => isTrusted
                 ? local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)
                 : _resurrectionGuard.TryAccept(row.Key, row.Versions, StoreReason.Transferred))
-            .Select(row => new StrayKey(row.Key, row.Versions.Digest));
+            .Select(row => new OrphanedKey(row.Key, row.Versions.Digest));
         scope.Outbox.Send(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged])
         {
             Rejected = isTrusted || !IsChanging ? [] : FindRejected(rows.Rows),
@@ -47,14 +47,14 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
         scope.Placement?.Epoch == epoch && (!IsChanging || scope.HandsOffOrphansOnLeave);
 
     // A leaving member's disk may be discarded next, so a row that is only in the write buffer must be sent again.
-    private bool IsHeld(StrayKey key) =>
+    private bool IsHeld(OrphanedKey key) =>
         local.Read(key.Key)?.Digest == key.Digest && !(IsChanging && local.Buffer.TryRead(key.Key, out _));
 
     // A row that did not fit on the disk is not listed, so its sender keeps trying.
-    private ImmutableArray<StrayKey> FindRejected(ImmutableArray<TransferRow> rows) =>
+    private ImmutableArray<OrphanedKey> FindRejected(ImmutableArray<TransferRow> rows) =>
     [
         .. from row in rows
            where _resurrectionGuard.Rejects(row.Key, row.Versions)
-           select new StrayKey(row.Key, row.Versions.Digest),
+           select new OrphanedKey(row.Key, row.Versions.Digest),
     ];
 }

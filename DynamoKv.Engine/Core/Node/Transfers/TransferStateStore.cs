@@ -15,19 +15,19 @@ internal sealed class TransferStateStore(IReplicaStore store)
     private static readonly ReadOnlyMemory<byte> FlagValue = new byte[] { 1 };
 
     // Earlier releases stored an empty metadata record to indicate that transfers were resumed.
-    public bool IsPaused => store.ReadNote(PausedMetadataKey) is { Length: > 0 };
+    public bool IsPaused => store.ReadMetadata(PausedMetadataKey) is { Length: > 0 };
 
     /// <summary>True if this node has ever been a member. Until then, its rows are not treated as orphaned.</summary>
-    public bool WasMember => store.ReadNote(WasMemberMetadataKey) is not null;
+    public bool WasMember => store.ReadMetadata(WasMemberMetadataKey) is not null;
 
     /// <summary>The number of orphaned rows that their owners rejected when this node left.</summary>
-    public long KeptRowCount => store.ReadNote(KeptRowsMetadataKey) is { Length: sizeof(long) } note
+    public long KeptRowCount => store.ReadMetadata(KeptRowsMetadataKey) is { Length: sizeof(long) } note
         ? BinaryPrimitives.ReadInt64LittleEndian(note)
         : 0;
 
     /// <summary>Returns a stream's saved progress for the given epoch, or null if there is none.</summary>
     public TransferProgress? FindProgress(RangeMove move, NodeId sender, long epoch) =>
-        store.ReadNote(GetProgressMetadataKey(move, sender)) is { } note
+        store.ReadMetadata(GetProgressMetadataKey(move, sender)) is { } note
         && TransferProgress.Decode(note) is { } progress
         && progress.Epoch == epoch
         && progress.MoveDigest == move.Digest
@@ -61,7 +61,7 @@ internal sealed class TransferStateStore(IReplicaStore store)
     {
         try
         {
-            store.WriteNote(name, content);
+            store.WriteMetadata(name, content);
             return true;
         }
         catch (StoreFullException)

@@ -3,13 +3,13 @@ using DynamoKv.Engine.Node.Coordination;
 namespace DynamoKv.Engine.Node.Writes;
 
 /// <summary>Tracks a write in progress and the replicas that have acknowledged it.</summary>
-internal sealed class PendingWrite(CoordinatedOperation operation, Tally tally, CreatedVersion version)
+internal sealed class PendingWrite(CoordinatedOperation operation, QuorumCounter tally, CreatedVersion version)
 {
     public CoordinatedOperation Operation { get; } = operation;
 
     public CreatedVersion Version { get; } = version;
 
-    public Tally QuorumCounter { get; } = tally;
+    public QuorumCounter QuorumCounter { get; } = tally;
 
     /// <summary>True once the client has a response.</summary>
     public bool IsCompleted { get; set; }

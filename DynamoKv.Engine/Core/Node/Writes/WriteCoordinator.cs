@@ -103,14 +103,14 @@ internal sealed class WriteCoordinator(
     // The client gets its response as soon as W nodes have acknowledged, or too many have refused.
     private void CompleteIfDecided(PendingWrite write)
     {
-        if (write.IsCompleted || write.QuorumCounter.State == TallyState.Pending)
+        if (write.IsCompleted || write.QuorumCounter.State == QuorumState.Pending)
         {
             return;
         }
 
         write.IsCompleted = true;
         var replicas = Participation.Of(write.QuorumCounter);
-        if (write.QuorumCounter.State == TallyState.Reached)
+        if (write.QuorumCounter.State == QuorumState.Reached)
         {
             write.QuorumCounter.AssertQuorum();
             responses.Complete(write.Operation, CreateSuccessResponse(write, replicas), write.Version.Discarded);
@@ -176,7 +176,7 @@ internal sealed class WriteCoordinator(
 
         if (selector.FindNextFallback(replicas, operation.Key) is { } fallback && fallback != scope.Self)
         {
-            write.QuorumCounter.Ask(new StandIn(fallback, intended)); // Its acknowledgement now counts toward W.
+            write.QuorumCounter.Ask(new FallbackReplica(fallback, intended)); // Its acknowledgement now counts toward W.
             scope.Outbox.Trace(new TraceEvent.FallbackAsked(operation.Id, operation.Key, fallback, intended));
             scope.Outbox.Send(fallback, new Message.ReplicaPut(
                 operation.Id, operation.Key, write.Version.Versions, scope.RingEpoch, IntendedFor: intended));
@@ -246,7 +246,7 @@ internal sealed class WriteCoordinator(
         }
     }
 
-    private ClientResponse? FindImmediateFailure(CoordinatedOperation operation, Tally quorum)
+    private ClientResponse? FindImmediateFailure(CoordinatedOperation operation, QuorumCounter quorum)
     {
         if (!quorum.CanBeReachedWith(scope.GetReachableMask(quorum.Asked)))
         {

@@ -62,7 +62,7 @@ public sealed class RunArchive(ArchiveDatabase database)
     /// <param name="scenario">The scenario text, including all user actions.</param>
     /// <returns>The run with its ID and stored size.</returns>
     /// <exception cref="Storage.StoreFullException">The disk is full. The archive is unchanged.</exception>
-    public StoredRun Keep(StoredRun run, string scenario, IReadOnlyList<RunLines> lines)
+    public StoredRun Save(StoredRun run, string scenario, IReadOnlyList<RunLines> lines)
     {
         ArgumentNullException.ThrowIfNull(run);
         ArgumentNullException.ThrowIfNull(lines);
@@ -91,14 +91,14 @@ public sealed class RunArchive(ArchiveDatabase database)
     }
 
     /// <summary>
-    /// Appends user actions and updates the run's progress, at a fraction of the cost of <see cref="Keep"/>. The update
+    /// Appends user actions and updates the run's progress, at a fraction of the cost of <see cref="Save"/>. The update
     /// survives if the process is killed immediately afterward.
     /// </summary>
     /// <param name="first">The 1-based number of the first action among all of the run's interventions.</param>
     /// <param name="acts">The actions, each formatted as a scenario line.</param>
     /// <returns>False if the run no longer exists.</returns>
     /// <exception cref="Storage.StoreFullException">The disk is full. The archive is unchanged.</exception>
-    public bool Note(StoredRun run, int first, IReadOnlyList<string> acts)
+    public bool AppendActions(StoredRun run, int first, IReadOnlyList<string> acts)
     {
         ArgumentNullException.ThrowIfNull(run);
         ArgumentNullException.ThrowIfNull(acts);
@@ -124,7 +124,7 @@ public sealed class RunArchive(ArchiveDatabase database)
     }
 
     /// <summary>Deletes runs beyond the retention limits, except open runs. Returns the number deleted.</summary>
-    public int Tidy(RunRetention retention, DateTimeOffset now, IReadOnlySet<long> open)
+    public int ApplyRetention(RunRetention retention, DateTimeOffset now, IReadOnlySet<long> open)
     {
         ArgumentNullException.ThrowIfNull(retention);
         var surplus = retention.SurplusOf(All(), now).Where(run => !open.Contains(run.Id)).ToArray();

@@ -104,7 +104,7 @@ internal sealed class RunRow
         IsOver = IsOver != 0,
         StoppedBecause = StoppedBecause,
         Verdicts = JsonSerializer.Deserialize<ImmutableArray<AssertionVerdict>>(Verdicts, json),
-        Figures = Figures is null ? null : JsonSerializer.Deserialize<RunFigures>(Figures, json),
+        Figures = Figures is null ? null : JsonSerializer.Deserialize<RunMetrics>(Figures, json),
         Bytes = Bytes,
         Quorum = QuorumN is { } n && QuorumR is { } r && QuorumW is { } w ? new Quorum((int)n, (int)r, (int)w) : null,
         Assertions = (int?)Assertions,

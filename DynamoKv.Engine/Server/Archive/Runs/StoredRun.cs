@@ -55,7 +55,7 @@ public sealed record StoredRun
     public ImmutableArray<AssertionVerdict> Verdicts { get; init; } = [];
 
     /// <summary>The run's metrics so far, or null if they have not been computed.</summary>
-    public RunFigures? Figures { get; init; }
+    public RunMetrics? Figures { get; init; }
 
     /// <summary>The scenario's N, R and W, or null if it was not stored.</summary>
     public Quorum? Quorum { get; init; }

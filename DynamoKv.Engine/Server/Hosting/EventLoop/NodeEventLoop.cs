@@ -37,7 +37,7 @@ internal sealed class NodeEventLoop
     }
 
     /// <summary>The event loop's metrics. Safe to read on any thread.</summary>
-    public HostFigures Metrics => new()
+    public HostMetrics Metrics => new()
     {
         Batches = Volatile.Read(ref _batchCount),
         Inputs = Volatile.Read(ref _inputCount),

@@ -14,13 +14,13 @@ internal sealed record ContactList(ImmutableArray<string> Entries)
     /// <summary>Stores the list, and erases the peers' stored addresses if they no longer apply.</summary>
     public void ApplyTo(IReplicaStore store, string ownAddress)
     {
-        var previous = store.ReadNote(StorageKey) is { } note ? Encoding.UTF8.GetString(note).Split('\n')[1..] : null;
+        var previous = store.ReadMetadata(StorageKey) is { } note ? Encoding.UTF8.GetString(note).Split('\n')[1..] : null;
         if (previous is not null && (Entries.IsEmpty || previous.ToHashSet().SetEquals(Entries)))
         {
             return;
         }
 
-        var members = store.ReadNote(MembershipRole.MembershipStorageKey) is { } bytes
+        var members = store.ReadMetadata(MembershipRole.MembershipStorageKey) is { } bytes
             ? MembershipFormat.Decode(bytes)
             : [];
 
@@ -31,11 +31,11 @@ internal sealed record ContactList(ImmutableArray<string> Entries)
         var peers = members.Where(member => member.Id != store.Node).SelectMany(peer => GetEntries(peer.Id, peer.Address));
         if (hasChanged && !Entries.IsEmpty && !members.IsEmpty && !Entries.Intersect(peers).Any())
         {
-            store.WriteNote(MembershipRole.MembershipStorageKey, MembershipFormat.Encode(
+            store.WriteMetadata(MembershipRole.MembershipStorageKey, MembershipFormat.Encode(
                 members.Select(member => member with { Address = "" })));
         }
 
-        store.WriteNote(StorageKey, Encoding.UTF8.GetBytes(string.Join('\n', ["contacts/1", .. Entries])));
+        store.WriteMetadata(StorageKey, Encoding.UTF8.GetBytes(string.Join('\n', ["contacts/1", .. Entries])));
     }
 
     private static string[] GetEntries(NodeId node, string address) => [address, $"{node}={address}"];

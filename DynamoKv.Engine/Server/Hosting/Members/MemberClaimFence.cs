@@ -61,16 +61,16 @@ internal sealed class MemberClaimFence(ClusterGuard guard, string? folder)
     }
 
     private static bool HasPeers(IReplicaStore store) =>
-        store.ReadNote(MembershipRole.MembershipStorageKey) is { } stored
+        store.ReadMetadata(MembershipRole.MembershipStorageKey) is { } stored
         && MembershipFormat.Decode(stored).Any(member => member.Id != store.Node);
 
     // The store then resembles a restored backup: the node adopts its seeds' cluster, hands off its rows, and rebuilds.
     private static void DiscardOwnCluster(IReplicaStore store)
     {
-        store.WriteNote(MembershipRole.MembershipStorageKey, null);
-        store.WriteNote(MembershipRole.QuorumStorageKey, null);
-        store.WriteNote(DiskRegistryTracker.StorageKey, null);
-        store.WriteNote(TransferStateStore.RestoredMetadataKey, new byte[] { 1 });
+        store.WriteMetadata(MembershipRole.MembershipStorageKey, null);
+        store.WriteMetadata(MembershipRole.QuorumStorageKey, null);
+        store.WriteMetadata(DiskRegistryTracker.StorageKey, null);
+        store.WriteMetadata(TransferStateStore.RestoredMetadataKey, new byte[] { 1 });
         store.Commit();
     }
 

@@ -19,19 +19,19 @@ internal static class MembershipBootstrapper
         var founders = options.Founders;
         options.Contacts.ApplyTo(store, options.Address);
         PublishedAddress.Record(store, options);
-        if (store.ReadNote(MembershipRole.MembershipStorageKey) is null)
+        if (store.ReadMetadata(MembershipRole.MembershipStorageKey) is null)
         {
             options.ValidateFounders?.Invoke();
             ReplicaRebuild.Mark(store);
             if (!founders.IsDefaultOrEmpty)
             {
-                store.WriteNote(MembershipRole.MembershipStorageKey, MembershipFormat.Encode(founders.Select(founder => founder.ToRecord()).OrderBy(record => record.Id)));
+                store.WriteMetadata(MembershipRole.MembershipStorageKey, MembershipFormat.Encode(founders.Select(founder => founder.ToRecord()).OrderBy(record => record.Id)));
             }
         }
 
-        if (store.ReadNote(MembershipRole.MembershipStorageKey) is not null && store.ReadNote(MembershipRole.QuorumStorageKey) is null)
+        if (store.ReadMetadata(MembershipRole.MembershipStorageKey) is not null && store.ReadMetadata(MembershipRole.QuorumStorageKey) is null)
         {
-            store.WriteNote(MembershipRole.QuorumStorageKey, QuorumFormat.Encode(QuorumRecord.Founded(quorum)));
+            store.WriteMetadata(MembershipRole.QuorumStorageKey, QuorumFormat.Encode(QuorumRecord.Founded(quorum)));
         }
     }
 }

@@ -15,7 +15,7 @@ internal static class PublishedAddress
     /// <summary>Records the configured address. Call this method before the founders are stored.</summary>
     public static void Record(IReplicaStore store, NodeHostOptions options)
     {
-        var members = store.ReadNote(MembershipRole.MembershipStorageKey);
+        var members = store.ReadMetadata(MembershipRole.MembershipStorageKey);
         var previous = Read(store);
         var waitsToBeAdded = options.Founders.IsDefaultOrEmpty && options.Contacts.Entries.IsEmpty;
         var isErased = members is not null
@@ -26,7 +26,7 @@ internal static class PublishedAddress
         var unpublished = mayBeForwarded && !isErased ? options.Address : "";
         if (unpublished != previous)
         {
-            store.WriteNote(StorageKey, Encoding.UTF8.GetBytes(unpublished));
+            store.WriteMetadata(StorageKey, Encoding.UTF8.GetBytes(unpublished));
         }
     }
 
@@ -34,5 +34,5 @@ internal static class PublishedAddress
     public static string Choose(IReplicaStore store, string configured) => Read(store) == configured ? "" : configured;
 
     private static string? Read(IReplicaStore store) =>
-        store.ReadNote(StorageKey) is { } note ? Encoding.UTF8.GetString(note) : null;
+        store.ReadMetadata(StorageKey) is { } note ? Encoding.UTF8.GetString(note) : null;
 }

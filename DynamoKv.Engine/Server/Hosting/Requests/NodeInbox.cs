@@ -22,7 +22,7 @@ internal sealed class NodeInbox(NodeId id, NodeHostOptions options, TimeProvider
     /// <summary>The reason that the node cannot serve requests, or null if the node is available.</summary>
     public string? UnavailableReason { get => _unavailableReason; set => _unavailableReason = value; }
 
-    public HostFigures AddMetrics(HostFigures metrics) => metrics with
+    public HostMetrics AddMetrics(HostMetrics metrics) => metrics with
     {
         WaitingInputs = Queue.Count,
         OpenRequests = Pending.OpenRequests,

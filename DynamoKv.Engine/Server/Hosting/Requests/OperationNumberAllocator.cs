@@ -19,7 +19,7 @@ internal sealed class OperationNumberAllocator
     /// <summary>Reserves the first block of numbers after a start. The next commit persists the reservation.</summary>
     public void Initialize(IReplicaStore store, Instant now)
     {
-        var stored = store.ReadNote(MetadataRecordName) is { Length: sizeof(long) } bytes ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : 0;
+        var stored = store.ReadMetadata(MetadataRecordName) is { Length: sizeof(long) } bytes ? BinaryPrimitives.ReadInt64LittleEndian(bytes) : 0;
         _lastAllocated = Math.Max(_lastAllocated, Math.Max(stored, now.Microseconds));
         Reserve(store);
     }
@@ -41,7 +41,7 @@ internal sealed class OperationNumberAllocator
         BinaryPrimitives.WriteInt64LittleEndian(bytes, _lastAllocated + BlockSize);
         try
         {
-            store.WriteNote(MetadataRecordName, bytes);
+            store.WriteMetadata(MetadataRecordName, bytes);
             _reservedThrough = _lastAllocated + BlockSize;
         }
         catch (StoreFullException) when (_reservedThrough - _lastAllocated > BlockSize / 4)

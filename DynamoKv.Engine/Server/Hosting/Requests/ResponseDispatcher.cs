@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Hosting.Requests;
 /// Code that resumes here must not block, because one thread completes many responses.
 /// </remarks>
 /// <param name="observer">Returns the current metrics observer, if any.</param>
-internal sealed class ResponseDispatcher(TimeProvider time, Func<IHostWatch?> observer)
+internal sealed class ResponseDispatcher(TimeProvider time, Func<IHostObserver?> observer)
 {
     private const int ResponsesPerWorkItem = 32;
 
@@ -37,7 +37,7 @@ internal sealed class ResponseDispatcher(TimeProvider time, Func<IHostWatch?> ob
 
     private readonly record struct BufferedResponse(PendingRequest Request, ClientResponse Response);
 
-    private sealed class DeliveryWorkItem(BufferedResponse[] responses, int count, TimeProvider time, IHostWatch? observer) : IThreadPoolWorkItem
+    private sealed class DeliveryWorkItem(BufferedResponse[] responses, int count, TimeProvider time, IHostObserver? observer) : IThreadPoolWorkItem
     {
         private readonly long _queuedAt = time.GetTimestamp();
 

@@ -49,7 +49,7 @@ internal sealed class HostedIncarnation : IDisposable
                 AdvertisedAddress = PublishedAddress.Choose(store, options.Address),
                 DeletedKeysMayReturn = options.DeletedKeysMayReturn,
             };
-            var node = new DynamoNode(id, nodeOptions, RingCatalogue.With(options.Ring), store, random, environment)
+            var node = new DynamoNode(id, nodeOptions, RingFactory.With(options.Ring), store, random, environment)
             {
                 Counters = counters,
             };
@@ -70,7 +70,7 @@ internal sealed class HostedIncarnation : IDisposable
     {
         try
         {
-            store.WriteNote(FreeSpaceProbeMetadataKey, new byte[FreeSpaceProbeBytes]);
+            store.WriteMetadata(FreeSpaceProbeMetadataKey, new byte[FreeSpaceProbeBytes]);
         }
         catch (StoreFullException)
         {
@@ -78,7 +78,7 @@ internal sealed class HostedIncarnation : IDisposable
         }
 
         store.Commit();
-        store.WriteNote(FreeSpaceProbeMetadataKey, null);
+        store.WriteMetadata(FreeSpaceProbeMetadataKey, null);
         store.Commit();
     }
 }

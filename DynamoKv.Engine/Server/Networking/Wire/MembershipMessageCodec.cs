@@ -84,7 +84,7 @@ internal static class MembershipMessageCodec
         _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
-    private static void Write(WireWriter writer, int field, Pulse pulse)
+    private static void Write(WireWriter writer, int field, MemberHeartbeat pulse)
     {
         var mark = writer.BeginMessage(field);
         writer.WriteInt64(1, pulse.Life);
@@ -98,7 +98,7 @@ internal static class MembershipMessageCodec
     private static MembershipView ReadView(WireReader reader)
     {
         var records = MembershipFormat.Decode(reader.ReadBytes(1));
-        var pulses = reader.ReadRepeated(2, (ref WireReader entry) => new Pulse(entry.ReadInt64(1), entry.ReadInt64(2), entry.ReadFixed64(3))
+        var pulses = reader.ReadRepeated(2, (ref WireReader entry) => new MemberHeartbeat(entry.ReadInt64(1), entry.ReadInt64(2), entry.ReadFixed64(3))
         {
             KnowsNumbers = entry.ReadBool(4),
             HasRestoredRows = entry.ReadBool(5),

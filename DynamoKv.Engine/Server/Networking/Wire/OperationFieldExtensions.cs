@@ -105,9 +105,9 @@ internal static class OperationFieldExtensions
     {
         var inner = reader.ReadMessage(field);
         var contacted = inner.NodeListField(1);
-        if (contacted.Length > Tally.MaxAsked)
+        if (contacted.Length > QuorumCounter.MaxAsked)
         {
-            throw new WireException($"The response lists {contacted.Length} replicas, but the maximum is {Tally.MaxAsked}.");
+            throw new WireException($"The response lists {contacted.Length} replicas, but the maximum is {QuorumCounter.MaxAsked}.");
         }
 
         var all = NodeBitmask.GetFullMask(contacted);
@@ -117,6 +117,6 @@ internal static class OperationFieldExtensions
         return replicas;
     }
 
-    private static ImmutableArray<StandIn> ReadFallbackNodes(ref WireReader reader) =>
-        reader.TrySeekField(6) ? reader.ReadRepeated(6, static (ref WireReader inner) => new StandIn(inner.ReadNodeId(1), inner.ReadNodeId(2))) : [];
+    private static ImmutableArray<FallbackReplica> ReadFallbackNodes(ref WireReader reader) =>
+        reader.TrySeekField(6) ? reader.ReadRepeated(6, static (ref WireReader inner) => new FallbackReplica(inner.ReadNodeId(1), inner.ReadNodeId(2))) : [];
 }

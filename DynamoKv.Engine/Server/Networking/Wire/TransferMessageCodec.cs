@@ -98,7 +98,7 @@ internal static class TransferMessageCodec
         }
     }
 
-    private static void WriteKeys(WireWriter writer, int field, ImmutableArray<StrayKey> keys)
+    private static void WriteKeys(WireWriter writer, int field, ImmutableArray<OrphanedKey> keys)
     {
         foreach (var (key, digest) in keys)
         {
@@ -109,6 +109,6 @@ internal static class TransferMessageCodec
     private static ImmutableArray<TransferRow> ReadRows(ref WireReader reader, int field) =>
         reader.ReadRows(field, (key, versions) => new TransferRow(key, versions));
 
-    private static ImmutableArray<StrayKey> ReadKeys(ref WireReader reader, int field) =>
-        reader.ReadKeyDigests(field, (key, digest) => new StrayKey(key, digest));
+    private static ImmutableArray<OrphanedKey> ReadKeys(ref WireReader reader, int field) =>
+        reader.ReadKeyDigests(field, (key, digest) => new OrphanedKey(key, digest));
 }

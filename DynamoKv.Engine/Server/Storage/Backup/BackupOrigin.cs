@@ -14,8 +14,8 @@ internal sealed record BackupOrigin(string? Cluster, string? Ring)
     public int? ReplicationFactor { get; private init; }
 
     public static BackupOrigin FromStore(IReplicaStore store) => Create(
-        store.ReadNote(DiskRegistryTracker.StorageKey) is { } registry ? DiskRegistry.Decode(registry) : null,
-        store.ReadNote(MembershipRole.MembershipStorageKey) is { } members ? MembershipFormat.Decode(members) : []);
+        store.ReadMetadata(DiskRegistryTracker.StorageKey) is { } registry ? DiskRegistry.Decode(registry) : null,
+        store.ReadMetadata(MembershipRole.MembershipStorageKey) is { } members ? MembershipFormat.Decode(members) : []);
 
     public static BackupOrigin FromNode(DynamoNode node) =>
         Create(node.DiskRegistry.Current, node.MembershipSnapshot().Members.Select(member => member.Record)) with

@@ -89,13 +89,13 @@ internal static class NodeBackup
         }
 
         var age = terms.Now - reader.CreatedAt;
-        var registry = store.ReadNote(DiskRegistryTracker.StorageKey) is { } note ? DiskRegistry.Decode(note) : null;
+        var registry = store.ReadMetadata(DiskRegistryTracker.StorageKey) is { } note ? DiskRegistry.Decode(note) : null;
         var hasReapedSinceBackup =
             reader.IsSetAside || ReapWatermark.Combine(ReapWatermark.Read(store), registry) >= reader.CreatedAt;
         var isRestored = terms.DeletedKeysMayReturn || returning == 0 || !(hasReapedSinceBackup || age >= (reader.Grace ?? terms.Grace));
         if (isRestored)
         {
-            store.WriteNote(TransferStateStore.RestoredMetadataKey, new byte[] { 1 });
+            store.WriteMetadata(TransferStateStore.RestoredMetadataKey, new byte[] { 1 });
             if (wasEmpty)
             {
                 ReplicaRebuild.Mark(store);

@@ -32,9 +32,9 @@ internal sealed partial class SqliteReplicaStore
 
     public void RemoveHint(NodeId target, Key key) => ExecuteWrite(() => _hints.Remove(target, key), "remove a hint");
 
-    public byte[]? ReadNote(string name) => ExecuteRead(() => _metadata.Read(name), "read a metadata record");
+    public byte[]? ReadMetadata(string name) => ExecuteRead(() => _metadata.Read(name), "read a metadata record");
 
-    public void WriteNote(string name, ReadOnlyMemory<byte>? content) =>
+    public void WriteMetadata(string name, ReadOnlyMemory<byte>? content) =>
         ExecuteWrite(() => _metadata.Write(name, content), "write a metadata record", content?.Length ?? 0);
 
     private IReadOnlyList<Hint> ReadHintsForKey(Key key) => ExecuteRead(() => _hints.GetByKey(key), "read its hints");

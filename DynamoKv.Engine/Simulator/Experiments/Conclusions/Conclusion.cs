@@ -93,7 +93,7 @@ internal sealed class Conclusion
     private static bool HasBlindWrites(ImpactRow row) => row.Cell.File.Workload switch
     {
         { Clients: > 0, Mix.Put: > 0 } and ({ Puts: PutMode.Blind } or { Puts: PutMode.LastRead, Mix.Get: 0 }) => true,
-        { } workload => workload.Script.Select(step => step.Ask).OfType<ScriptAsk.Put>()
+        { } workload => workload.Script.Select(step => step.Ask).OfType<ScriptOperation.Put>()
             .GroupBy(put => put.Key).SelectMany(puts => puts.Skip(1))
             .Any(put => put is { Context: ScriptContext.None, OnlyIfAbsent: false }),
         null => false,

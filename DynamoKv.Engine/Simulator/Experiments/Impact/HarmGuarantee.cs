@@ -40,10 +40,10 @@ internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
         ?? RuleOut("Quorums are strict and R + W > N, so every read reaches a replica of every acknowledged write.");
 
     public static bool HasDeletes(ScenarioFile file) => file.Workload is { } workload
-        && (workload.Mix.Delete > 0 || workload.Script.Any(step => step.Ask is ScriptAsk.Delete));
+        && (workload.Mix.Delete > 0 || workload.Script.Any(step => step.Ask is ScriptOperation.Delete));
 
     public static bool HasSets(ScenarioFile file) => file.Workload is { } workload
-        && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptAsk.Add));
+        && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptOperation.Add));
 
     /// <summary>Returns why a read quorum can miss an acknowledged write, or null if it cannot.</summary>
     public static HarmGuarantee? FindOverlapRisk(ScenarioFile file)

@@ -48,7 +48,7 @@ internal sealed record ReportDocument(
             })]);
     }
 
-    private static ReportFigure Of(CellFigure metric) => new(
+    private static ReportFigure Of(CellMetric metric) => new(
         metric.Name, metric.Value, metric.Text,
         metric.PerSeed.ToImmutableSortedDictionary(one => one.Seed.ToString(System.Globalization.CultureInfo.InvariantCulture), one => one.Value, StringComparer.Ordinal))
     {

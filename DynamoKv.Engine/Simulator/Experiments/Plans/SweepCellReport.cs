@@ -13,7 +13,7 @@ namespace DynamoKv.Engine.Experiments.Plans;
 /// <param name="AsExpected">The number of runs that had the expected result.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SweepCellReport(
-    ImmutableArray<(string Path, string Value)> Values, int Runs, int AsExpected, ImmutableArray<CellFigure> Figures)
+    ImmutableArray<(string Path, string Value)> Values, int Runs, int AsExpected, ImmutableArray<CellMetric> Figures)
 {
     /// <summary>
     /// The seed of the first run with an unexpected result, falling back to the first run. Null if no run has
@@ -41,7 +41,7 @@ public sealed record SweepCellReport(
     /// <summary>The scenario keywords whose absence makes the results of this cell misleading.</summary>
     internal ImmutableArray<string> Warnings { get; init; } = [];
 
-    public CellFigure? Find(string name) => Figures.FirstOrDefault(metric => metric.Name == name);
+    public CellMetric? Find(string name) => Figures.FirstOrDefault(metric => metric.Name == name);
 }
 
 /// <summary>One metric of a sweep cell, such as "stale reads".</summary>
@@ -49,7 +49,7 @@ public sealed record SweepCellReport(
 /// <param name="Text">The value and its confidence interval, formatted for display.</param>
 /// <param name="PerSeed">The value for each seed, which allows paired comparisons between cells.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CellFigure(string Name, double? Value, string Text, ImmutableArray<(ulong Seed, double Value)> PerSeed)
+public sealed record CellMetric(string Name, double? Value, string Text, ImmutableArray<(ulong Seed, double Value)> PerSeed)
 {
     /// <summary>The 95% confidence interval, or null if none can be computed, such as with a single seed.</summary>
     public Interval? Interval { get; init; }

@@ -13,7 +13,7 @@ internal static class SweepMarkdownTable
         [
             ["", .. cells.Select(cell => cell.Title.Length == 0 ? "Measured" : cell.Label)],
             ["Runs with the expected result", .. cells.Select(FormatOutcome)],
-            .. metricNames.Select(name => (string[])[CellFigure.LabelOf(name), .. cells.Select(cell => cell.Find(name)?.Text ?? "")]),
+            .. metricNames.Select(name => (string[])[CellMetric.LabelOf(name), .. cells.Select(cell => cell.Find(name)?.Text ?? "")]),
         ];
         if (cells.Length > MaxCellColumns)
         {

@@ -38,7 +38,7 @@ internal sealed class AvailabilityTails(int trials) : PublishedExperiment
         Quorums.SelectMany((quorum, index) => Cut(FormatCaseName(quorum), 1 + (1000 * (ulong)index), trials, TrialsPerPart));
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -54,7 +54,7 @@ internal sealed class AvailabilityTails(int trials) : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures)
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures)
     {
         foreach (var quorum in Quorums)
         {
@@ -68,7 +68,7 @@ internal sealed class AvailabilityTails(int trials) : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         return [Draw("write", quorum => quorum.W), Draw("read", quorum => quorum.R)];
 

@@ -43,7 +43,7 @@ internal sealed class BoundedStaleness(int trials) : PublishedExperiment
         PublishedTable.Cells.SelectMany((cell, index) => Cut(FormatCaseName(cell), 1 + (1000 * (ulong)index), trials, TrialsPerPart));
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -61,7 +61,7 @@ internal sealed class BoundedStaleness(int trials) : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures)
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures)
     {
         foreach (var cell in PublishedTable.Cells)
         {
@@ -84,7 +84,7 @@ internal sealed class BoundedStaleness(int trials) : PublishedExperiment
         TailLatencyComparison.Summarize([.. rows.Where(row => row.Published.Length > 0)]);
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures) => LatencySet.Published.Select(set => new Plot
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures) => LatencySet.Published.Select(set => new Plot
     {
         Title = $"Predicted and measured fraction of fresh reads with {set.Name} latencies",
         XLabel = "Time since the write was acknowledged (ms)",
@@ -92,12 +92,12 @@ internal sealed class BoundedStaleness(int trials) : PublishedExperiment
         Lines = [.. PublishedTable.Cells.Where(cell => cell.Set == set && cell.R + cell.W <= 3).SelectMany(cell => BuildPlotLines(cell, figures))],
     });
 
-    private static IEnumerable<PlotLine> BuildPlotLines(PublishedCell cell, Figures figures) => FreshnessPlotLines.Create(
+    private static IEnumerable<PlotLine> BuildPlotLines(PublishedCell cell, ExperimentMetrics figures) => FreshnessPlotLines.Create(
         $"R={cell.R} W={cell.W}",
         GetPlotTimes(cell).Select(time => (time, figures.Share(GetModelMetricName(cell, time)))),
         FreshnessTimes.GetTimes(cell.Set).Select(time => (time, figures.Share(GetMeasuredMetricName(cell, time)))));
 
-    private static void MeasureModel(PublishedCell cell, ExperimentPart part, Figures figures)
+    private static void MeasureModel(PublishedCell cell, ExperimentPart part, ExperimentMetrics figures)
     {
         var random = new DeterministicRandom(part.Seed).Stream("model");
         var model = WarsModel.Simulate(cell.Set, 3, cell.R, cell.W, ModelTrialsPerMeasuredTrial * part.Trials, random);

@@ -34,7 +34,7 @@ internal sealed class ExponentialForm(int trials) : PublishedExperiment
         Quorums.SelectMany((quorum, index) => Cut($"R={quorum.R} W={quorum.W}", 1 + (1000 * (ulong)index), trials, TrialsPerPart));
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -56,7 +56,7 @@ internal sealed class ExponentialForm(int trials) : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures) =>
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures) =>
         from quorum in Quorums
         from point in Enumerable.Range(0, ReadDelayCount)
         select ResultRowBuilder.CompareProportion(
@@ -64,7 +64,7 @@ internal sealed class ExponentialForm(int trials) : PublishedExperiment
             ExpectedFreshFraction(quorum, GetReadDelay(point)), figures.Share($"R={quorum.R} W={quorum.W} {point}"));
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         yield return new Plot
         {
@@ -75,7 +75,7 @@ internal sealed class ExponentialForm(int trials) : PublishedExperiment
         };
     }
 
-    private static IEnumerable<PlotLine> BuildPlotLines((int R, int W) quorum, Figures figures)
+    private static IEnumerable<PlotLine> BuildPlotLines((int R, int W) quorum, ExperimentMetrics figures)
     {
         var points = Enumerable.Range(0, ReadDelayCount).ToArray();
         yield return new PlotLine($"R={quorum.R}, predicted", [.. points.Select(point => (GetReadDelay(point), ExpectedFreshFraction(quorum, GetReadDelay(point))))]);

@@ -35,7 +35,7 @@ internal sealed class FigureThree : PublishedExperiment
         [(nameof(VersionMode.Dotted), 1, 1), (nameof(VersionMode.VectorClock), 1, 1)];
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         using var run = new SimulationRun(CreateScenario(Enum.Parse<VersionMode>(part.Case), part.Seed), new MemoryStoreFactory());
@@ -67,7 +67,7 @@ internal sealed class FigureThree : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures) =>
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures) =>
         from part in Parts
         from known in PublishedClocks
         let measured = figures.TextOf($"{part.Case} {known.Version}")

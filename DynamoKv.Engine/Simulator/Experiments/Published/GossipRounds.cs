@@ -44,7 +44,7 @@ internal sealed class GossipRounds(int rumors, int largest) : PublishedExperimen
             : Cut(FormatCaseName(size.Nodes), 1, Math.Min(rumors, 10 * LargeClusterRumorsPerPart), LargeClusterRumorsPerPart));
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -60,14 +60,14 @@ internal sealed class GossipRounds(int rumors, int largest) : PublishedExperimen
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures) =>
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures) =>
         Sizes.Where(size => Parts.Any(part => part.Case == FormatCaseName(size.Nodes))).Select(size => ResultRowBuilder.CompareMean(
         $"{FormatCaseName(size.Nodes)}: gossip rounds to reach every node", size.Published,
         PredictRounds(size.Nodes),
         figures.MeanOf(FormatCaseName(size.Nodes))));
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         yield return ReferencePlot.Create(
             "Rounds of unsynchronized gossip to reach every node", "Cluster size", "Gossip rounds",

@@ -39,7 +39,7 @@ internal sealed class Inversion(int trials) : PublishedExperiment
         Cases.SelectMany((one, index) => Cut(one.Case, 1 + (1000 * (ulong)index), trials, TrialsPerPart));
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -48,11 +48,11 @@ internal sealed class Inversion(int trials) : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures) =>
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures) =>
         Cases.Select(one => ResultRowBuilder.CompareProportion(FormatLabel(one.Write, one.Repair), null, one.Known, figures.Share(one.Case)));
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         yield return ReferencePlot.Create(
             "New/old inversions", "Mean write delay", "Fraction of trials with an inversion",

@@ -45,7 +45,7 @@ internal sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperi
             .SelectMany(name => Enumerable.Range(1, GetRepeatCount(name)).Select(seed => (name, (ulong)seed, adds)));
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -68,7 +68,7 @@ internal sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperi
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures)
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures)
     {
         var (lastWriteWinsLoss, dottedLoss, perRun) = (figures.Share(LastWriteWinsCase), figures.Share(DottedCase), figures.MeanOf(LastWriteWinsCase));
         // Additions within a run are correlated, so each run counts as one sample.
@@ -86,7 +86,7 @@ internal sealed class LastWriteWinsLoss(int repeats, int adds) : PublishedExperi
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         double[] times = [.. ThinkTimes.Where(time => figures.Share(FormatCaseName(VersionMode.LastWriteWins, time)).Trials > 0)];
         yield return new Plot

@@ -56,7 +56,7 @@ internal sealed class OwnStaleness : PublishedExperiment
         _cells.SelectMany((cell, index) => Cut(cell.Name, 1 + (1000 * (ulong)index), _trials, TrialsPerPart));
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -92,7 +92,7 @@ internal sealed class OwnStaleness : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures)
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures)
     {
         foreach (var cell in _cells)
         {
@@ -117,7 +117,7 @@ internal sealed class OwnStaleness : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         if (_cells.All(cell => cell.ReadDelays.Length == 1))
         {

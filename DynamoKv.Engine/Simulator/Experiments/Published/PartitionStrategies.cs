@@ -43,7 +43,7 @@ internal sealed class PartitionStrategies(int repeats, int keys) : PublishedExpe
         select (FormatCaseName(size, strategy), (ulong)seed, keys);
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -65,7 +65,7 @@ internal sealed class PartitionStrategies(int repeats, int keys) : PublishedExpe
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures)
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures)
     {
         foreach (var size in MetadataSizes)
         {
@@ -82,7 +82,7 @@ internal sealed class PartitionStrategies(int repeats, int keys) : PublishedExpe
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         yield return new Plot
         {
@@ -95,7 +95,7 @@ internal sealed class PartitionStrategies(int repeats, int keys) : PublishedExpe
         };
     }
 
-    private static (Agreement, string) CheckRanking(Figures figures, int size)
+    private static (Agreement, string) CheckRanking(ExperimentMetrics figures, int size)
     {
         var (one, two, three) = (GetMean(1), GetMean(2), GetMean(3));
         if (one.Count < 2 || two.Count < 2 || three.Count < 2)

@@ -31,7 +31,7 @@ internal abstract class PublishedExperiment : IExperiment
     public string Run(ExperimentPart part, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
-        var figures = new Figures();
+        var figures = new ExperimentMetrics();
         Measure(part, figures, stop);
         return figures.ToLine();
     }
@@ -40,7 +40,7 @@ internal abstract class PublishedExperiment : IExperiment
     public ExperimentReport Conclude(IReadOnlyDictionary<int, string> results)
     {
         ArgumentNullException.ThrowIfNull(results);
-        var sum = Figures.Sum(results);
+        var sum = ExperimentMetrics.Sum(results);
         var rows = Rows(sum).ToImmutableArray();
         return new ExperimentReport
         {
@@ -56,13 +56,13 @@ internal abstract class PublishedExperiment : IExperiment
     /// <summary>Lists the experiment's parts. Parts that measure the same case must have distinct seeds.</summary>
     protected abstract IEnumerable<(string Case, ulong Seed, int Trials)> Plan();
 
-    protected abstract void Measure(ExperimentPart part, Figures figures, CancellationToken stop);
+    protected abstract void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop);
 
-    protected abstract IEnumerable<ResultRow> Rows(Figures figures);
+    protected abstract IEnumerable<ResultRow> Rows(ExperimentMetrics figures);
 
     protected virtual string Summary(ImmutableArray<ResultRow> rows) => "";
 
-    protected virtual IEnumerable<Plot> Plots(Figures figures) => [];
+    protected virtual IEnumerable<Plot> Plots(ExperimentMetrics figures) => [];
 
     /// <summary>Splits a case's trials into parts with consecutive seeds.</summary>
     protected static IEnumerable<(string Case, ulong Seed, int Trials)> Cut(string name, ulong firstSeed, int trials, int most)

@@ -32,7 +32,7 @@ internal sealed class RingShares(int rings) : PublishedExperiment
         [.. Sizes.SelectMany(size => Cut(FormatCaseName(size), 1, rings, RingsPerPart)), .. SingleTokenNodeCounts.SelectMany(nodes => Cut(FormatCaseName(nodes), 1, rings, RingsPerPart))];
 
     /// <inheritdoc/>
-    protected override void Measure(ExperimentPart part, Figures figures, CancellationToken stop)
+    protected override void Measure(ExperimentPart part, ExperimentMetrics figures, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(part);
         ArgumentNullException.ThrowIfNull(figures);
@@ -48,7 +48,7 @@ internal sealed class RingShares(int rings) : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<ResultRow> Rows(Figures figures)
+    protected override IEnumerable<ResultRow> Rows(ExperimentMetrics figures)
     {
         foreach (var size in Sizes)
         {
@@ -67,7 +67,7 @@ internal sealed class RingShares(int rings) : PublishedExperiment
     }
 
     /// <inheritdoc/>
-    protected override IEnumerable<Plot> Plots(Figures figures)
+    protected override IEnumerable<Plot> Plots(ExperimentMetrics figures)
     {
         yield return ReferencePlot.Create(
             "Variation of ring shares", "Nodes × tokens per node", "Squared coefficient of variation",

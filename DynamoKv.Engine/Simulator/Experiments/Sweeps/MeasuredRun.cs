@@ -17,10 +17,10 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
         };
 
     private readonly RunLogReader _reader = new(runner.File);
-    private Judging? _evaluation;
+    private RunEvaluation? _evaluation;
 
     /// <summary>The result, which is available after <see cref="Step"/> has returned false.</summary>
-    public (RunOutcome Outcome, RunFigures Figures, SweepRun Metrics) Result { get; private set; }
+    public (RunOutcome Outcome, RunMetrics Figures, SweepRun Metrics) Result { get; private set; }
 
     /// <summary>Performs the next unit of work. Returns false once the result is available.</summary>
     public bool Step()

@@ -51,7 +51,7 @@ internal sealed record PairedComparison(string Figure, double Difference, Interv
             : new PairedComparison(name, mean.Value, mean.Interval(StudentQuantile.TwoSided95(differences.Length - 1)), differences.Length);
     }
 
-    private static bool IsPartial(CellFigure figure, SweepCellReport cell) => figure.Value is null && figure.PerSeed.Length < cell.Runs;
+    private static bool IsPartial(CellMetric figure, SweepCellReport cell) => figure.Value is null && figure.PerSeed.Length < cell.Runs;
 
     private static string FormatNumber(double value) => value.ToString("0.####", CultureInfo.InvariantCulture);
 }

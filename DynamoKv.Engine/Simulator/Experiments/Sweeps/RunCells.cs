@@ -24,7 +24,7 @@ internal static class RunCells
     /// </summary>
     public static SweepCellReport Of(
         ImmutableArray<(string Path, string Value)> values,
-        IReadOnlyList<(ulong Seed, bool? IsAsExpected, RunFigures Figures, SortedDictionary<string, long[]>? Waits)> runs)
+        IReadOnlyList<(ulong Seed, bool? IsAsExpected, RunMetrics Figures, SortedDictionary<string, long[]>? Waits)> runs)
     {
         ArgumentNullException.ThrowIfNull(runs);
         (ulong, SweepRun Run)[] sorted =
@@ -33,12 +33,12 @@ internal static class RunCells
             values, runs.Count, runs.Count(run => run.IsAsExpected == true),
             SweepMetrics.Aggregate(sorted, CellPool.Create(sorted.Select(one => one.Run))));
 
-        static SweepRun ToSweepRun(bool? isAsExpected, RunFigures metrics, SortedDictionary<string, long[]>? waits) =>
+        static SweepRun ToSweepRun(bool? isAsExpected, RunMetrics metrics, SortedDictionary<string, long[]>? waits) =>
             new(isAsExpected, GetAveragedMetrics(metrics), GetProportions(metrics), [], [], []) { Waits = waits };
     }
 
     /// <summary>Returns a run's proportion metrics as [hits, trials] pairs.</summary>
-    internal static SortedDictionary<string, long[]> GetProportions(RunFigures metrics)
+    internal static SortedDictionary<string, long[]> GetProportions(RunMetrics metrics)
     {
         var requestCount = metrics.Done + metrics.Failed + metrics.Unknown;
         var shares = new SortedDictionary<string, long[]>(StringComparer.Ordinal);
@@ -55,7 +55,7 @@ internal static class RunCells
         return shares;
     }
 
-    internal static SortedDictionary<string, double> GetAveragedMetrics(RunFigures metrics)
+    internal static SortedDictionary<string, double> GetAveragedMetrics(RunMetrics metrics)
     {
         var all = new SortedDictionary<string, double>(StringComparer.Ordinal);
         Add(MetricCatalog.MostSiblings, metrics.MostSiblings);

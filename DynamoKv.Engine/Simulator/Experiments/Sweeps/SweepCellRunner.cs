@@ -25,7 +25,7 @@ internal static class SweepCellRunner
     /// <summary>Finishes and measures a run. The outcome computes its log hash only on request.</summary>
     /// <param name="runner">A new run from <see cref="ScenarioRunner.CreateMeasured"/>.</param>
     /// <param name="onAdvanced">Receives the simulated time that has passed since the previous call.</param>
-    public static (RunOutcome Outcome, RunFigures Figures, SweepRun Metrics) Run(
+    public static (RunOutcome Outcome, RunMetrics Figures, SweepRun Metrics) Run(
         ScenarioRunner runner, Action<TimeSpan>? onAdvanced, CancellationToken stop)
     {
         var measured = new MeasuredRun(runner);
@@ -42,11 +42,11 @@ internal static class SweepCellRunner
     }
 
     /// <summary>Computes the metrics of a finished run, which the sampler has followed from its start.</summary>
-    public static (RunFigures Figures, SweepRun Metrics) Measure(RunOutcome outcome, ClusterSampler sampler)
+    public static (RunMetrics Figures, SweepRun Metrics) Measure(RunOutcome outcome, ClusterSampler sampler)
     {
-        var gets = RunFigures.MeasureLatencies(outcome.History, HistoryKind.Read);
-        var puts = RunFigures.MeasureLatencies(outcome.History, HistoryKind.Write, HistoryKind.Add);
-        var figures = RunFigures.Create(outcome.History, gets, puts);
+        var gets = RunMetrics.MeasureLatencies(outcome.History, HistoryKind.Read);
+        var puts = RunMetrics.MeasureLatencies(outcome.History, HistoryKind.Write, HistoryKind.Add);
+        var figures = RunMetrics.Create(outcome.History, gets, puts);
         var timeline = TimelineRecorder.Record(outcome.History, sampler.Grid, sampler.IntervalSamples, [
             .. outcome.Faults.Select(fault => (fault.What, fault.From, fault.Until)),
             .. sampler.InstantFaults.Select(fault => (fault.What, fault.At, fault.At))]);

@@ -27,10 +27,10 @@ internal static class SweepFigurePlot
             ? Of(cells, metric.Word)
             : Of([.. cells.Select(cell => cell with { Figures = [FromTimeline(cell)] })], metric.Word, metric.Label);
 
-        CellFigure FromTimeline(SweepCellReport cell)
+        CellMetric FromTimeline(SweepCellReport cell)
         {
             var total = cell.Timeline.Total?[metric];
-            return new CellFigure(metric.Name, total?.Value, "", [])
+            return new CellMetric(metric.Name, total?.Value, "", [])
             {
                 Interval = total?.Interval,
                 IsShare = metric.Unit == MetricUnit.Share,
@@ -49,7 +49,7 @@ internal static class SweepFigurePlot
         cells = MoveXAxisParameterFirst(cells);
         var (axis, names) = (SweptAxis.ForParameter(cells, parameterIndex: 0), SweepNames.GetParameterLabels(cells[0].Values));
         var isSecondHalf = MetricCatalog.FindByName(known.Name)?.Window == MetricWindow.SecondHalf;
-        label ??= CellFigure.LabelOf(known.Name) + (isSecondHalf ? " (second half)" : "");
+        label ??= CellMetric.LabelOf(known.Name) + (isSecondHalf ? " (second half)" : "");
         var metricName = label.Split(" (")[0];
         var groups = cells.GroupBy(cell => string.Join(", ", cell.Values.Skip(1).Select((one, index) => $"{names[index + 1]} = {one.Value}"))).ToArray();
         var seriesLabels = SweptAxis.ShortenLabels([.. groups.Select(group => group.Key)]);
@@ -109,7 +109,7 @@ internal static class SweepFigurePlot
         };
     }
 
-    private static CellFigure? FindMetric(SweepCellReport cell, string figure) =>
+    private static CellMetric? FindMetric(SweepCellReport cell, string figure) =>
         cell.Figures.FirstOrDefault(one => one.Word == figure) is { Value: { } value } found
             && double.IsFinite(value) ? found : null;
 

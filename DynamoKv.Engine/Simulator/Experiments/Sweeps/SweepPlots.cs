@@ -37,7 +37,7 @@ internal static class SweepPlots
             XPlaces = axis.Ticks,
             IsXLogarithmic = axis.IsLogarithmic,
             IsStaggered = true,
-            Lines = [.. LatencyMetrics.Select(name => PlotLine.Of(CellFigure.LabelOf(name), GetPoints(name)) with { IsMarksOnly = cells[0].Values.Length > 1 })],
+            Lines = [.. LatencyMetrics.Select(name => PlotLine.Of(CellMetric.LabelOf(name), GetPoints(name)) with { IsMarksOnly = cells[0].Values.Length > 1 })],
         };
 
         (double X, double? Y)[] GetPoints(string name) =>

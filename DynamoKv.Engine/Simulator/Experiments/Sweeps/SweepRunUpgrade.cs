@@ -42,7 +42,7 @@ internal static class SweepRunUpgrade
 
     /// <summary>Returns true if the run did not measure a metric, as opposed to having no data for it.</summary>
     /// <remarks>A run with neither quantiles nor series measured only what clients observe.</remarks>
-    public static bool IsUnmeasured(SweepRun run, CellFigure metric) =>
+    public static bool IsUnmeasured(SweepRun run, CellMetric metric) =>
         (run.Timeline is null && AddedWithTimelines.Any(added => added.Name == metric.Name))
         || (run.Quantiles is null && (AddedWithQuantiles.Any(added => added.Name == metric.Name)
             || AssertionMetrics.IsAssertion(metric.Name)

@@ -92,7 +92,7 @@ internal static class SweepTables
             .Select(metric => (metric.Name, metric.Column)),
     ];
 
-    private static string[] FormatMetricFields(CellFigure? metric) =>
+    private static string[] FormatMetricFields(CellMetric? metric) =>
         [FormatNumber(metric?.Value), FormatNumber(metric?.Interval?.Low), FormatNumber(metric?.Interval?.High)];
 
     internal static string FormatNumber(double? value) =>

@@ -55,7 +55,7 @@ internal sealed class ScriptRecorder
     {
         var first = attempts[0];
         var start = new ScriptStart.At(first.Intended);
-        var step = new ScriptStep(id, first.Client ?? $"c{_steps.Count + 1}", start, new ScriptAsk.Get(first.Key))
+        var step = new ScriptStep(id, first.Client ?? $"c{_steps.Count + 1}", start, new ScriptOperation.Get(first.Key))
         {
             Via = first.Operation?.Entry,
         };
@@ -84,8 +84,8 @@ internal sealed class ScriptRecorder
         _steps.AddRange(attempts[^1].Kind switch
         {
             OperationKind.Get => [step],
-            OperationKind.Delete => [step with { Ask = new ScriptAsk.Delete(key, context) }],
-            _ when mode == PutMode.AddToSet => [step with { Ask = new ScriptAsk.Add(key, step.Id) }],
+            OperationKind.Delete => [step with { Ask = new ScriptOperation.Delete(key, context) }],
+            _ when mode == PutMode.AddToSet => [step with { Ask = new ScriptOperation.Add(key, step.Id) }],
 
             // A script has no single step that reads and then replaces a value.
             _ when mode == PutMode.Replace =>
@@ -95,10 +95,10 @@ internal sealed class ScriptRecorder
                 {
                     Id = $"{step.Id}-put",
                     Start = new ScriptStart.After(step.Id, StepEnd.Ok, TimeSpan.Zero),
-                    Ask = new ScriptAsk.Put(key, content, new ScriptContext.OfStep(step.Id)),
+                    Ask = new ScriptOperation.Put(key, content, new ScriptContext.OfStep(step.Id)),
                 },
             ],
-            _ => (ScriptStep[])[step with { Ask = new ScriptAsk.Put(key, content, context) }],
+            _ => (ScriptStep[])[step with { Ask = new ScriptOperation.Put(key, content, context) }],
         });
     }
 
@@ -111,8 +111,8 @@ internal sealed class ScriptRecorder
             Ask = recorded.Request switch
             {
                 ClientRequest.Put put =>
-                    new ScriptAsk.Put(put.Key, put.Content, FindSource(put.Key, put.Context), put.OnlyIfAbsent),
-                ClientRequest.Delete delete => new ScriptAsk.Delete(delete.Key, FindSource(delete.Key, delete.Context)),
+                    new ScriptOperation.Put(put.Key, put.Content, FindSource(put.Key, put.Context), put.OnlyIfAbsent),
+                ClientRequest.Delete delete => new ScriptOperation.Delete(delete.Key, FindSource(delete.Key, delete.Context)),
                 _ => step.Ask,
             },
         });

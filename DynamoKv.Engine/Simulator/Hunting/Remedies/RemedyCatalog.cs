@@ -36,7 +36,7 @@ internal static class RemedyCatalog
             [StrictQuorum, changes.OverlappingQuorums, SynchronousReadRepair, DottedVersions, SynchronousDiskWrites],
         ],
         Assertion.StaleReads or Assertion.FreshProbability or Assertion.Regular or Assertion.Session
-            or Assertion.NoWorse { Figure: ServiceFigure.StaleReads } => ListFreshnessCandidates(changes),
+            or Assertion.NoWorse { Figure: ServiceMetric.StaleReads } => ListFreshnessCandidates(changes),
         Assertion.NoLostWrites or Assertion.SetComplete or Assertion.Durable =>
         [
             .. EachAndAll(DottedVersions, SynchronousDiskWrites, changes.WriteMajority, StrictQuorum),

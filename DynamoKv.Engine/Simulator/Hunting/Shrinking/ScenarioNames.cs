@@ -39,7 +39,7 @@ internal static partial class ScenarioNames
     private static ScenarioFile RenameSteps(ScenarioFile file)
     {
         var ids = ScriptEditor.GetScript(file)
-            .GroupBy(step => step.Ask switch { ScriptAsk.Get => "r", ScriptAsk.Delete => "d", _ => "w" })
+            .GroupBy(step => step.Ask switch { ScriptOperation.Get => "r", ScriptOperation.Delete => "d", _ => "w" })
             .SelectMany(steps => steps.Select((step, index) => (Old: step.Id, New: $"{steps.Key}{index + 1}")))
             .ToDictionary();
         return ScriptEditor.MapSteps(file, step => step with
@@ -48,8 +48,8 @@ internal static partial class ScenarioNames
             Start = step.Start is ScriptStart.After after ? after with { Step = ids[after.Step] } : step.Start,
             Ask = (step.Ask, ScriptEditor.GetContextStep(step)) switch
             {
-                (ScriptAsk.Put put, { } source) => put with { Context = new ScriptContext.OfStep(ids[source]) },
-                (ScriptAsk.Delete delete, { } source) =>
+                (ScriptOperation.Put put, { } source) => put with { Context = new ScriptContext.OfStep(ids[source]) },
+                (ScriptOperation.Delete delete, { } source) =>
                     delete with { Context = new ScriptContext.OfStep(ids[source]) },
                 _ => step.Ask,
             },
@@ -82,9 +82,9 @@ internal static partial class ScenarioNames
         var names = new Dictionary<string, string>();
         return ScriptEditor.MapSteps(file, step => step.Ask switch
         {
-            ScriptAsk.Add add when GeneratedValue().IsMatch(add.Element) =>
+            ScriptOperation.Add add when GeneratedValue().IsMatch(add.Element) =>
                 step with { Ask = add with { Element = Rename(add.Element) } },
-            ScriptAsk.Put put when Encoding.UTF8.GetString(put.Content.Value.Span) is var value
+            ScriptOperation.Put put when Encoding.UTF8.GetString(put.Content.Value.Span) is var value
                 && GeneratedValue().IsMatch(value) => step with
                 {
                     Ask = put with { Content = put.Content with { Value = Encoding.UTF8.GetBytes(Rename(value)) } },

@@ -22,6 +22,6 @@ internal static class ScenarioSize
         + (CountOperations(file) is { } count ? FormatCount(count, "operation", "operations") : "generated load");
 
     /// <summary>Returns true if a manual action starts a fault. Ending a fault does not count.</summary>
-    public static bool IsFault(HandAction line) =>
+    public static bool IsFault(ManualAction line) =>
         line.Action is not (RequestAction or CommandAction or HealAction or RestartAction or ResumeAction);
 }

@@ -21,8 +21,8 @@ internal static class ScriptEditor
     /// <summary>Returns the ID of the step whose context a write uses, or null if there is none.</summary>
     public static string? GetContextStep(ScriptStep step) => step.Ask switch
     {
-        ScriptAsk.Put { Context: ScriptContext.OfStep source } => source.Step,
-        ScriptAsk.Delete { Context: ScriptContext.OfStep source } => source.Step,
+        ScriptOperation.Put { Context: ScriptContext.OfStep source } => source.Step,
+        ScriptOperation.Delete { Context: ScriptContext.OfStep source } => source.Step,
         _ => null,
     };
 

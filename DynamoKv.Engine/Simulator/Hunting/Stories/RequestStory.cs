@@ -11,7 +11,7 @@ namespace DynamoKv.Engine.Hunting.Stories;
 internal sealed class RequestStory(ScenarioFile file)
 {
     private readonly bool _usesSets = file.Workload is { } workload
-        && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptAsk.Add));
+        && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptOperation.Add));
 
     /// <summary>Describes a request and its result in one line.</summary>
     public string DescribeWhole(RecordedRequest request) =>

@@ -69,7 +69,7 @@ public abstract record Assertion
     /// <param name="Than">The baseline window.</param>
     /// <param name="By">The allowed degradation.</param>
     public sealed record NoWorse(
-        TimeWindow Window, TimeWindow Than, ServiceFigure Figure = ServiceFigure.Availability, double By = 0, double Percentile = 99, HistoryKind? Operation = null) : Assertion;
+        TimeWindow Window, TimeWindow Than, ServiceMetric Figure = ServiceMetric.Availability, double By = 0, double Percentile = 99, HistoryKind? Operation = null) : Assertion;
 
     /// <summary>Asserts that no peer suspects the given node of being unreachable.</summary>
     public sealed record NobodySuspects(NodeId Node, TimeWindow Window = default) : Assertion;
@@ -99,7 +99,7 @@ public abstract record Assertion
 }
 
 /// <summary>The metric that an <see cref="Assertion.NoWorse"/> assertion compares.</summary>
-public enum ServiceFigure
+public enum ServiceMetric
 {
     Availability,
 

@@ -102,7 +102,7 @@ internal static class AssertionGrammar
             fields =>
             [
                 fields.Define("figure", "Metric to compare.",
-                    ScalarCodecs.Choice(("availability", ServiceFigure.Availability), ("latency", ServiceFigure.Latency), ("stale_reads", ServiceFigure.StaleReads)),
+                    ScalarCodecs.Choice(("availability", ServiceMetric.Availability), ("latency", ServiceMetric.Latency), ("stale_reads", ServiceMetric.StaleReads)),
                     x => x.Figure, (x, v) => x with { Figure = v }),
                 fields.Define("window", "Time window to evaluate.", TimeWindowCodec, x => x.Window, (x, v) => x with { Window = v }, isRequired: true),
                 fields.Define("than", "Baseline time window to compare against.", TimeWindowCodec, x => x.Than, (x, v) => x with { Than = v }, isRequired: true),

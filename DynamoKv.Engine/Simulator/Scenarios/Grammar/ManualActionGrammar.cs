@@ -11,7 +11,7 @@ internal static class ManualActionGrammar
     private static readonly MappingFieldFactory<ActionArguments> ArgumentFields = new(new ActionArguments());
     private static readonly FaultParameterGrammar<ActionArguments> FaultDetailFields = new(ArgumentFields);
 
-    public static ScenarioValueCodec<HandAction> Action { get; } = new ConvertingCodec<ActionEntry, HandAction>(
+    public static ScenarioValueCodec<ManualAction> Action { get; } = new ConvertingCodec<ActionEntry, ManualAction>(
         new MappingCodec<ActionEntry>(
             "by_hand", "Each entry is one manual action. Nodes are given by name, not by selector.", EntryFields.Defaults,
             [
@@ -186,9 +186,9 @@ internal static class ManualActionGrammar
     private static MappingField<ActionEntry> ActionField(string name, string summary, ScenarioValueCodec<Func<string?, ScenarioAction>> shape) => EntryFields.Define<Func<string?, ScenarioAction>>(
         name, summary, shape, _ => null!, (line, make) => line with { ActionCount = line.ActionCount + 1, ActionFactory = make });
 
-    private static ConversionResult<HandAction> BuildAction(ActionEntry line) => line.ActionCount == 1
-        ? new HandAction(Instant.After(line.At), line.Step, line.ActionFactory!(line.Id is null && IsFaultIdOptional(line) ? "" : line.Id))
-        : ConversionResult<HandAction>.Failure(
+    private static ConversionResult<ManualAction> BuildAction(ActionEntry line) => line.ActionCount == 1
+        ? new ManualAction(Instant.After(line.At), line.Step, line.ActionFactory!(line.Id is null && IsFaultIdOptional(line) ? "" : line.Id))
+        : ConversionResult<ManualAction>.Failure(
             "Each 'by_hand' entry must have exactly one action: put, get, delete, command, a fault, heal, crash, restart, pause, resume, start, join, leave or a message action.");
 
     // Bit flips need no fault ID, and commit failures generate their own ID.

@@ -48,7 +48,7 @@ internal static class ScenarioGrammar
         ScenarioFields.Define("faults", "Faults to inject and membership changes to make.",
             new ListCodec<PlannedFault>(FaultGrammar.ScheduledFault, isBlock: true), file => file.Faults, (file, faults) => file with { Faults = faults }),
         ScenarioFields.Define("by_hand", "Manual actions, in time order. Saving a run as a scenario records the user's actions here.",
-            new ListCodec<HandAction>(ManualActionGrammar.Action, isBlock: true), file => file.ManualActions, (file, lines) => file with { ManualActions = lines }),
+            new ListCodec<ManualAction>(ManualActionGrammar.Action, isBlock: true), file => file.ManualActions, (file, lines) => file with { ManualActions = lines }),
         ScenarioFields.Define("assert", "Assertions to check.", new ListCodec<Assertion>(AssertionGrammar.Assertion, isBlock: true), file => file.Assertions,
             (file, assertions) => file with { Assertions = assertions }),
         ScenarioFields.Define("target", "Success rate and latency that each row of the impact table is checked against.",

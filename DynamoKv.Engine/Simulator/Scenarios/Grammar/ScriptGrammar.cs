@@ -123,12 +123,12 @@ internal static class ScriptGrammar
         return end is { } known ? new ScriptStart.After(draft.After[..dot], known, draft.Delay) : null;
     }
 
-    private static ScriptAsk BuildRequest(string operation, RequestDraft request) => operation switch
+    private static ScriptOperation BuildRequest(string operation, RequestDraft request) => operation switch
     {
-        "get" => new ScriptAsk.Get(request.Key),
-        "delete" => new ScriptAsk.Delete(request.Key, ParseContextSource(request.ContextSource)),
-        _ when request.IsAddToSet => new ScriptAsk.Add(request.Key, request.Value ?? throw new ArgumentException("'modify: add_to_set' requires 'value', which is the element to add.")),
-        _ => new ScriptAsk.Put(request.Key, BuildContent(request), request.OnlyIfAbsent ? new ScriptContext.None() : ParseContextSource(request.ContextSource), request.OnlyIfAbsent),
+        "get" => new ScriptOperation.Get(request.Key),
+        "delete" => new ScriptOperation.Delete(request.Key, ParseContextSource(request.ContextSource)),
+        _ when request.IsAddToSet => new ScriptOperation.Add(request.Key, request.Value ?? throw new ArgumentException("'modify: add_to_set' requires 'value', which is the element to add.")),
+        _ => new ScriptOperation.Put(request.Key, BuildContent(request), request.OnlyIfAbsent ? new ScriptContext.None() : ParseContextSource(request.ContextSource), request.OnlyIfAbsent),
     };
 
     internal static ScriptContext ParseContextSource(string text) => text switch

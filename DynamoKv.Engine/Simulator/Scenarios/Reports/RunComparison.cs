@@ -9,7 +9,7 @@ namespace DynamoKv.Engine.Scenarios.Reports;
 /// <param name="Right">The second run's event after the common prefix, or null if its log ends there.</param>
 /// <param name="IsCut">True if the comparison reached the event limit before finding a difference.</param>
 internal sealed record RunComparison(
-    long? PartAt, LogEntry? Left, LogEntry? Right, long SharedEvents, bool IsCut, ImmutableArray<FigurePair> Figures, ImmutableArray<VerdictPair> Verdicts)
+    long? PartAt, LogEntry? Left, LogEntry? Right, long SharedEvents, bool IsCut, ImmutableArray<MetricPair> Figures, ImmutableArray<VerdictPair> Verdicts)
 {
     public const int MaxEvents = 1_000_000;
 
@@ -27,7 +27,7 @@ internal sealed record RunComparison(
 
     internal static RunComparison Of(ComparedRun left, ComparedRun right, long commonPrefixLength, LogEntry? leftEntry, LogEntry? rightEntry, bool isCut) => new(
         leftEntry is not null && rightEntry is not null && !isCut ? commonPrefixLength + 1 : null, isCut ? null : leftEntry, isCut ? null : rightEntry, commonPrefixLength, isCut,
-        FigurePair.Of(left.Figures, right.Figures), PairVerdicts(left.Verdicts, right.Verdicts));
+        MetricPair.Of(left.Figures, right.Figures), PairVerdicts(left.Verdicts, right.Verdicts));
 
     private static ImmutableArray<VerdictPair> PairVerdicts(ImmutableArray<AssertionVerdict> left, ImmutableArray<AssertionVerdict> right) =>
         [.. left.Concat(right).Select(verdict => verdict.Id).Distinct().Select(id => new VerdictPair(
@@ -37,7 +37,7 @@ internal sealed record RunComparison(
 /// <summary>
 /// One run in a comparison: its event log, optional metrics and verdicts. The log is enumerated once.
 /// </summary>
-internal sealed record ComparedRun(IEnumerable<LogEntry> Log, RunFigures? Figures, ImmutableArray<AssertionVerdict> Verdicts);
+internal sealed record ComparedRun(IEnumerable<LogEntry> Log, RunMetrics? Figures, ImmutableArray<AssertionVerdict> Verdicts);
 
 /// <summary>An assertion's verdicts in two runs. A verdict is null if that run lacks the assertion.</summary>
 internal sealed record VerdictPair(string Id, AssertionVerdict? Left, AssertionVerdict? Right)
@@ -47,9 +47,9 @@ internal sealed record VerdictPair(string Id, AssertionVerdict? Left, AssertionV
 
 /// <summary>The values of one metric, such as "get_p99", in two runs. A missing value is null.</summary>
 /// <param name="Unit">The unit, such as "ms", or empty for a count.</param>
-internal sealed record FigurePair(string Name, string Unit, double? Left, double? Right)
+internal sealed record MetricPair(string Name, string Unit, double? Left, double? Right)
 {
-    private static readonly (string Name, string Unit, Func<RunFigures, double?> Of)[] MetricDefinitions =
+    private static readonly (string Name, string Unit, Func<RunMetrics, double?> Of)[] MetricDefinitions =
     [
         ("done", "", metrics => metrics.Done), ("failed", "", metrics => metrics.Failed), ("unknown", "", metrics => metrics.Unknown),
         ("attempts", "", metrics => metrics.Attempts), ("reads", "", metrics => metrics.Reads), ("stale", "", metrics => metrics.Stale), ("most_siblings", "", metrics => metrics.MostSiblings),
@@ -60,6 +60,6 @@ internal sealed record FigurePair(string Name, string Unit, double? Left, double
     /// <summary>The second run's value minus the first run's value, or null if either is missing.</summary>
     public double? Difference => Right - Left;
 
-    public static ImmutableArray<FigurePair> Of(RunFigures? left, RunFigures? right) =>
-        [.. MetricDefinitions.Select(metric => new FigurePair(metric.Name, metric.Unit, left is null ? null : metric.Of(left), right is null ? null : metric.Of(right)))];
+    public static ImmutableArray<MetricPair> Of(RunMetrics? left, RunMetrics? right) =>
+        [.. MetricDefinitions.Select(metric => new MetricPair(metric.Name, metric.Unit, left is null ? null : metric.Of(left), right is null ? null : metric.Of(right)))];
 }

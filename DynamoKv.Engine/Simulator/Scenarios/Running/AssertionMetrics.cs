@@ -70,7 +70,7 @@ internal static class AssertionMetrics
 
     private static string GetUnit(Assertion assertion) => assertion switch
     {
-        Assertion.Latency or Assertion.NoWorse { Figure: ServiceFigure.Latency } => "ms",
+        Assertion.Latency or Assertion.NoWorse { Figure: ServiceMetric.Latency } => "ms",
         Assertion.Converged or Assertion.Eventually => "s",
         Assertion.StaleReads or Assertion.Available or Assertion.Recovered or Assertion.NoWorse
             or Assertion.FreshProbability or Assertion.PbsMatches or Assertion.SetComplete => "share",

@@ -7,7 +7,7 @@ internal sealed class RunLogReader(ScenarioFile file)
 {
     public HistoryReader History { get; } = new(RunEvidence.GetHistoryReaderOptions(file));
 
-    public FaultFold Faults { get; } = new();
+    public FaultPeriodCollector Faults { get; } = new();
 
     public int EntriesRead { get; private set; }
 

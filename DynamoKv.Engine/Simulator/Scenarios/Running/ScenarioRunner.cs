@@ -71,9 +71,9 @@ public sealed class ScenarioRunner : IDisposable
     }
 
     /// <summary>Snapshots the run so that another thread can check the assertions while the run continues.</summary>
-    public Judging BeginEvaluation() => BeginEvaluation(reader: null);
+    public RunEvaluation BeginEvaluation() => BeginEvaluation(reader: null);
 
-    internal Judging BeginEvaluation(RunLogReader? reader) =>
+    internal RunEvaluation BeginEvaluation(RunLogReader? reader) =>
         new(_file, RunSnapshot.Capture(Run), _monitor.TakeSnapshot(), End, reader);
 
     /// <summary>Creates an in-memory run that tracks convergence even if no assertion needs it.</summary>

@@ -41,10 +41,10 @@ internal static class ServiceAssertions
         var stale = new Staleness { Window = assertion.Than }.Measure(history);
         (string? Before, HistoryChecker Checker) bound = assertion.Figure switch
         {
-            ServiceFigure.Latency => (
+            ServiceMetric.Latency => (
                 slowest is { } wait ? FormatDuration(wait) : null,
                 new Latency { Kinds = kinds, Window = assertion.Window, Share = assertion.Percentile / 100, Max = (slowest ?? TimeSpan.Zero) * (1 + assertion.By) }),
-            ServiceFigure.StaleReads => (
+            ServiceMetric.StaleReads => (
                 stale.Reads == 0 ? null : FormatPercent(stale.StaleShare), new Staleness { Window = assertion.Window, MaxShare = stale.StaleShare + assertion.By }),
             _ =>
                 (available.Total == 0 ? null : FormatPercent(available.Share),
@@ -64,8 +64,8 @@ internal static class ServiceAssertions
         var verdict = AssertionEvaluator.RunHistoryChecker(assertion, "no_worse", bound.Checker, history);
         var metric = assertion.Figure switch
         {
-            ServiceFigure.Latency => "latency",
-            ServiceFigure.StaleReads => "stale read rate",
+            ServiceMetric.Latency => "latency",
+            ServiceMetric.StaleReads => "stale read rate",
             _ => "availability",
         };
         return verdict with { Sentence = $"{verdict.Sentence} In the baseline window, the {metric} was {bound.Before}." };

@@ -11,7 +11,7 @@ internal static class VacuousAssertionDetector
     public static string? FindReason(Assertion assertion, RunEvidence evidence) => assertion switch
     {
         Assertion.StaleReads stale => ExplainMissingReads(evidence, stale.Key, stale.Window),
-        Assertion.NoWorse { Figure: ServiceFigure.StaleReads } worse => ExplainMissingReads(evidence, null, worse.Window),
+        Assertion.NoWorse { Figure: ServiceMetric.StaleReads } worse => ExplainMissingReads(evidence, null, worse.Window),
         Assertion.Linearizable linear => ExplainMissingReads(evidence, linear.Key),
         Assertion.Regular regular => ExplainMissingReads(evidence, regular.Key),
         Assertion.NoFalseSiblings => ExplainMissingReads(evidence),

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>A scripted client operation that runs at most once, at a fixed time or after another step.</summary>
 /// <param name="Client">The name of a workload client or of an additional client.</param>
-public sealed record ScriptStep(string Id, string Client, ScriptStart Start, ScriptAsk Ask)
+public sealed record ScriptStep(string Id, string Client, ScriptStart Start, ScriptOperation Ask)
 {
     /// <summary>R, W and the timeout for this step, or null to use the defaults.</summary>
     public RequestOptions? Options { get; init; }

@@ -42,7 +42,7 @@ internal static class VersionJson
     }
 
     /// <summary>Writes each fallback as "D for A", where A is the intended replica. Omits an empty list.</summary>
-    public static void WriteFallbackNodes(this JsonLineWriter json, string name, ImmutableArray<StandIn> fallbacks)
+    public static void WriteFallbackNodes(this JsonLineWriter json, string name, ImmutableArray<FallbackReplica> fallbacks)
     {
         if (fallbacks.IsEmpty)
         {

@@ -83,7 +83,7 @@ internal sealed class SimulationWorld : IDisposable
 
     public Instant Now { get; set; }
 
-    public RingCatalogue GetInitialRings(NodeId node) => Membership.GetInitialRings(node);
+    public RingFactory GetInitialRings(NodeId node) => Membership.GetInitialRings(node);
 
     public SimulatedNode GetProcess(NodeId node) => Processes[Nodes[node]];
 

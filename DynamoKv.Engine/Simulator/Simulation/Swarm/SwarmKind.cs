@@ -62,7 +62,7 @@ internal sealed record SwarmKind(string CommandLineOptions, Func<ulong, SwarmPla
 
     public string FormatReproCommand(ulong seed, SwarmProfile profile)
     {
-        var command = $"{SwarmJudge.LineFor(seed)} {CommandLineOptions}".TrimEnd();
+        var command = $"{SwarmRunner.LineFor(seed)} {CommandLineOptions}".TrimEnd();
         return profile switch
         {
             SwarmProfile.Production => $"{command} --profile production",

@@ -18,8 +18,8 @@ internal static class LessonStyle
     {
         (bool IsMet, string Advice)[] rules =
         [
-            (steps is [LessonStep.Hook, ..], "Start with a 'hook' step, so that students see the problem first."),
-            (steps.Any(step => step is LessonStep.Bet), "Add a 'bet' step, in which students predict an outcome."),
+            (steps is [LessonStep.Demonstration, ..], "Start with a 'hook' step, so that students see the problem first."),
+            (steps.Any(step => step is LessonStep.Prediction), "Add a 'bet' step, in which students predict an outcome."),
             (steps.Any(step => step is LessonStep.Do), "Add a 'do' step, in which students act on the cluster."),
             (steps.Any(step => step is LessonStep.Point), "Add a 'point' step that explains an idea from the Dynamo paper."),
             (steps is [.., LessonStep.Sandbox] or [.., LessonStep.Sandbox, LessonStep.Recap],
@@ -31,7 +31,7 @@ internal static class LessonStyle
 
     private static IEnumerable<(string Field, string Text)> ReviewStep(LessonStep step, bool isSlide)
     {
-        var (prediction, task, focus) = (step as LessonStep.Bet, step as LessonStep.Do, step.Shows);
+        var (prediction, task, focus) = (step as LessonStep.Prediction, step as LessonStep.Do, step.Shows);
         var text = $"{step.Text} {prediction?.Question} {prediction?.Options[prediction.Right].Says}";
         var unmentioned = new[] { focus.Node?.Value, focus.With?.Value, focus.Key?.Text, focus.Asks?.Text }.OfType<string>()
             .FirstOrDefault(name => !Regex.IsMatch(text, $@"(?<!\w){Regex.Escape(name)}(?!\w)"));

@@ -75,9 +75,9 @@ internal sealed class LessonTester
     {
         switch (Step)
         {
-            case LessonStep.Hook hook:
+            case LessonStep.Demonstration hook:
                 return TryPlay(player, hook.Script, "play");
-            case LessonStep.Bet prediction:
+            case LessonStep.Prediction prediction:
                 return TestOutcome(player, start, prediction.Holds, "holds", "reveal");
             case LessonStep.Do task:
                 var isPlayable = TestOutcome(player, start, task.Check, "check", "good");

@@ -22,14 +22,14 @@ internal static class StepGrammar
 
     private static readonly MappingFieldFactory<ExpectedPicture> PictureFields = new(ExpectedPicture.None);
     private static readonly MappingFieldFactory<LessonTerm> TermFields = new(new LessonTerm("", ""));
-    private static readonly MappingFieldFactory<BetOption> OptionFields = new(new BetOption("", false, ""));
+    private static readonly MappingFieldFactory<AnswerOption> OptionFields = new(new AnswerOption("", false, ""));
     private static readonly MappingFieldFactory<StepFocus> FocusFields = new(StepFocus.None);
     private static readonly MappingFieldFactory<LessonMistake> MistakeFields = new(new LessonMistake(LessonCheck.Never, "", []));
 
     public static ScenarioValueCodec<LessonStep> Step { get; } = new TaggedUnionCodec<LessonStep>(
         "a step (such as { kind: hook, id: watch, ... })", "kind",
         DefineStep("hook", "A step in which the student watches. The run stops when the step's actions or time end.",
-            new LessonStep.Hook(DefaultHookDuration),
+            new LessonStep.Demonstration(DefaultHookDuration),
             fields =>
             [
                 fields.Define("play", "Actions to play instead of `lasts`.", ActionList,
@@ -50,12 +50,12 @@ internal static class StepGrammar
                     SharedLessonCodecs.PaperSections, x => x.ChapterSections, (x, v) => x with { ChapterSections = v }),
             ],
             ValidateHook),
-        DefineStep("bet", "A step in which the student predicts an outcome and then sees what happens.", new LessonStep.Bet(),
+        DefineStep("bet", "A step in which the student predicts an outcome and then sees what happens.", new LessonStep.Prediction(),
             fields =>
             [
                 fields.Define("question", "Question text.", ScalarCodecs.Text,
                     x => x.Question, (x, v) => x with { Question = v }, isRequired: true),
-                fields.Define("options", "Two to six answers. Exactly one must be correct.", new ListCodec<BetOption>(CreateOptionCodec()), x => x.Options, (x, v) => x with { Options = v },
+                fields.Define("options", "Two to six answers. Exactly one must be correct.", new ListCodec<AnswerOption>(CreateOptionCodec()), x => x.Options, (x, v) => x with { Options = v },
                     isRequired: true),
                 fields.DefineOptional("figure", "Interactive figure to show instead of the cluster, before and after the prediction.",
                     FigureName, x => x.Figure, (x, v) => x with { Figure = v }),
@@ -152,7 +152,7 @@ internal static class StepGrammar
         });
     }
 
-    private static MappingCodec<BetOption> CreateOptionCodec() => new(
+    private static MappingCodec<AnswerOption> CreateOptionCodec() => new(
         "steps: bet: options", "One possible answer.", OptionFields.Defaults,
         OptionFields.Define("text", "Answer text.", ScalarCodecs.Text, x => x.Text, (x, v) => x with { Text = v }, isRequired: true),
         OptionFields.Define("right", "Whether this answer is correct.", ScalarCodecs.Boolean,
@@ -208,7 +208,7 @@ internal static class StepGrammar
             ? "Only a 'bet', 'question' or 'do' step can have 'picture_then'. Use 'picture' instead."
             : null;
 
-    private static string? ValidateHook(LessonStep.Hook hook) => hook switch
+    private static string? ValidateHook(LessonStep.Demonstration hook) => hook switch
     {
         { Figure: null, FigurePositions.IsEmpty: false } => "A step with 'positions' needs a 'figure'.",
         { Figure: not null, OpensChapter: true } => "A step with 'chapter' shows the agenda. Remove 'figure'.",
@@ -219,7 +219,7 @@ internal static class StepGrammar
         _ => null,
     };
 
-    private static string? ValidatePrediction(LessonStep.Bet prediction) =>
+    private static string? ValidatePrediction(LessonStep.Prediction prediction) =>
         prediction.Options.Length is < 2 or > MaxOptions ? $"A prediction must have 2 to {MaxOptions} options."
         : prediction is not ({ FigurePositions.IsEmpty: true } or { Figure: not null, FigurePositions.Length: 2 })
             ? "A prediction with 'positions' needs a 'figure' and exactly two positions."

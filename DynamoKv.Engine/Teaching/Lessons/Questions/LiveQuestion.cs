@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Lessons.Questions;
 /// <summary>A generated multiple-choice question with exactly one correct answer.</summary>
 /// <param name="About">The key that the question concerns, if any.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AskedQuestion(string Text, ImmutableArray<BetOption> Options, Key? About)
+public sealed record AskedQuestion(string Text, ImmutableArray<AnswerOption> Options, Key? About)
 {
     /// <summary>The names of the views that would give away the answer, such as "versions".</summary>
     public ImmutableArray<string> ToldBy { get; init; } = [];
@@ -62,7 +62,7 @@ public abstract record LiveQuestion
             var primaries = moment.PrimariesOf(Key);
             return preferenceList.Length < 2 ? null : new AskedQuestion(
                 $"A client writes the key '{Key}' now. Which node is first in the key's preference list?",
-                [.. preferenceList.Order().Select(node => new BetOption(node.Value, node == preferenceList[0], ExplainOption(node, preferenceList, primaries)))], Key);
+                [.. preferenceList.Order().Select(node => new AnswerOption(node.Value, node == preferenceList[0], ExplainOption(node, preferenceList, primaries)))], Key);
         }
 
         private string ExplainOption(NodeId node, ImmutableArray<NodeId> preferenceList, ImmutableArray<NodeId> primaries) =>
@@ -109,7 +109,7 @@ public abstract record LiveQuestion
             return new AskedQuestion(
                 $"The key '{key}' has two versions: '{first}' with vector clock {leftClock} and '{second}' with vector clock {rightClock}. Which one does the store keep?",
                 [
-                    new BetOption($"'{first}'", isOlder, explanation), new BetOption($"'{second}'", isNewer, explanation), new BetOption("Both, as siblings", !isNewer && !isOlder, explanation),
+                    new AnswerOption($"'{first}'", isOlder, explanation), new AnswerOption($"'{second}'", isNewer, explanation), new AnswerOption("Both, as siblings", !isNewer && !isOlder, explanation),
                 ],
                 key)
             {
@@ -139,7 +139,7 @@ public abstract record LiveQuestion
                 (found.Hashes * 2, "That is too many. When two hashes match, the nodes skip everything below them."),
                 (1, $"One hash would be enough for a single tree. However, the nodes share {found.Ranges.Length} ranges, each with its own tree, and every root is compared."),
             ];
-            var right = new BetOption(FormatNumber(found.Hashes), true, found.DifferingKeys == 0
+            var right = new AnswerOption(FormatNumber(found.Hashes), true, found.DifferingKeys == 0
                 ? $"The replicas are identical, so only the {found.Ranges.Length} pairs of roots are compared."
                 : $"The nodes compare the roots of {found.Ranges.Length} ranges and then descend only toward the leaves that differ ({found.DifferingLeaves} in total).");
             var wrong = distractors.Where(distractor => distractor.Count != found.Hashes
@@ -152,7 +152,7 @@ public abstract record LiveQuestion
             return new AskedQuestion(
                 $"{Source} and {Target} compare their Merkle trees now. How many hashes do they compare to find all differences?",
                 [
-                    .. wrong.Select(distractor => new BetOption(FormatNumber(distractor.Count), false, distractor.Says)).Append(right)
+                    .. wrong.Select(distractor => new AnswerOption(FormatNumber(distractor.Count), false, distractor.Says)).Append(right)
                         .OrderBy(option => option.Text.Length).ThenBy(option => option.Text, StringComparer.Ordinal),
                 ],
                 null)

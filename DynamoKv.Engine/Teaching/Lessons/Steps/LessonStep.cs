@@ -38,7 +38,7 @@ public abstract record LessonStep
     internal ExpectedPicture PictureThen { get; init; } = ExpectedPicture.None;
 
     /// <summary>The number of words that a student reads before any feedback: the text and the question.</summary>
-    internal int WordCount => $"{Text} {(this as Bet)?.Question}"
+    internal int WordCount => $"{Text} {(this as Prediction)?.Question}"
         .Split(default(char[]), StringSplitOptions.RemoveEmptyEntries).Count(word => word.Any(char.IsLetterOrDigit));
 
     /// <summary>The figure that a hook or a prediction shows instead of the cluster.</summary>
@@ -73,7 +73,7 @@ public abstract record LessonStep
     public Key? KeyOnceDone => Shows.Key ?? Path.OfType<LessonAct.Ask>().FirstOrDefault()?.Key;
 
     /// <summary>A step in which the student watches scripted actions, or a period of simulated time.</summary>
-    public sealed record Hook(TimeSpan Lasts) : LessonStep
+    public sealed record Demonstration(TimeSpan Lasts) : LessonStep
     {
         /// <summary>The actions to play. If there are any, they replace <see cref="Lasts"/>.</summary>
         internal ImmutableArray<LessonAct> Play { get; init; } = [];
@@ -86,12 +86,12 @@ public abstract record LessonStep
     }
 
     /// <summary>A step in which the student predicts an outcome before seeing it.</summary>
-    public sealed record Bet : LessonStep
+    public sealed record Prediction : LessonStep
     {
         public string Question { get; init; } = "";
 
         /// <summary>The possible answers, exactly one of which is correct.</summary>
-        public ImmutableArray<BetOption> Options { get; init; } = [];
+        public ImmutableArray<AnswerOption> Options { get; init; } = [];
 
         /// <summary>The views to open only after the prediction, because they would reveal the answer.</summary>
         public ImmutableArray<string> ViewsThen { get; init; } = [];
@@ -179,7 +179,7 @@ public abstract record LessonStep
 
 /// <summary>One possible answer to a prediction or question, with its feedback text.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BetOption(string Text, bool IsRight, string Says);
+public sealed record AnswerOption(string Text, bool IsRight, string Says);
 
 /// <summary>A common mistake in a task: a check that detects it, feedback, and actions that reproduce it.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

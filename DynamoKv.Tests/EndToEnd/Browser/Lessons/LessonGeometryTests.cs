@@ -55,7 +55,7 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
         var steps = LessonFiles.Load(name).Steps;
         var (index, step) = steps.Index().Single(one => one.Item.Id == id);
         var marks = LessonProgress.Begin.Marks.SetItems(steps.Take(index + 1).Where(one => one.HasTask).Select(one =>
-            KeyValuePair.Create(one.Id, new StepMark(Choice: (one as LessonStep.Bet)?.Right, IsPassed: true))));
+            KeyValuePair.Create(one.Id, new StepMark(Choice: (one as LessonStep.Prediction)?.Right, IsPassed: true))));
         var state = new SavedLessonState(new(index, index, marks), null, 0).Serialize();
 
         await watched.Page.EvaluateAsync(
@@ -77,7 +77,7 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
             problems.AddRange(await MeasureAsync(watched.Page, name, step, new(index, index, marks)));
             if (step.HasTask)
             {
-                marks = marks.SetItem(step.Id, new StepMark(Choice: (step as LessonStep.Bet)?.Right, IsPassed: true));
+                marks = marks.SetItem(step.Id, new StepMark(Choice: (step as LessonStep.Prediction)?.Right, IsPassed: true));
                 problems.AddRange(await MeasureAsync(watched.Page, name, step, new(index, index, marks)));
             }
         }

@@ -28,7 +28,7 @@ public sealed class LessonKeyboardBrowserTests(BrowserFixture fixture) : Browser
             await driver.WaitForStepAsync(step);
             await (step switch
             {
-                LessonStep.Bet or LessonStep.Quiz => AnswerAsync(driver, keyboard),
+                LessonStep.Prediction or LessonStep.Quiz => AnswerAsync(driver, keyboard),
                 LessonStep.Do task => SolveAsync(driver, keyboard, task),
                 _ => Task.CompletedTask,
             });

@@ -34,7 +34,7 @@ internal sealed partial class SimulatedStudent(IPage page, Lesson lesson)
             await _driver.AssertRingIsWholeAsync(step);
             await (step switch
             {
-                LessonStep.Bet prediction => PredictAsync(prediction),
+                LessonStep.Prediction prediction => PredictAsync(prediction),
                 LessonStep.Quiz => AnswerQuizAsync(),
                 LessonStep.Do task => SolveAsync(task),
                 _ => Task.CompletedTask,
@@ -44,7 +44,7 @@ internal sealed partial class SimulatedStudent(IPage page, Lesson lesson)
         await (await _driver.OpenMenuAsync(ClassAccessText.ToLessons)).ClickAsync();
     }
 
-    private async Task PredictAsync(LessonStep.Bet prediction)
+    private async Task PredictAsync(LessonStep.Prediction prediction)
     {
         var index = _hasMadeWrongPrediction ? prediction.Right : (prediction.Right + 1) % prediction.Options.Length;
         var option = prediction.Options[index];

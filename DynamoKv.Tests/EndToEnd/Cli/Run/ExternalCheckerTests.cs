@@ -36,7 +36,7 @@ public sealed class ExternalCheckerTests : IDisposable
             runner.Advance(TimeSpan.FromSeconds(1));
         }
 
-        var metrics = RunFigures.Of(runner.Evaluate().History);
+        var metrics = RunMetrics.Of(runner.Evaluate().History);
         var (all, half) = (metrics.Done + metrics.Failed + metrics.Unknown, 0.5);
         Assert.True(metrics.Stale > 0 && metrics.Done < all && metrics.Attempts > all, $"{metrics}");
         string[] assertions =

@@ -36,8 +36,8 @@ public sealed class TransferNarrationTests
         },
         { new Message.TransferPaused(2, 255, null), """{"epoch":2,"move":"00000000000000ff"}""" },
         { new Message.TransferFinished(2, 255), """{"epoch":2,"move":"00000000000000ff"}""" },
-        { new Message.StrayCheck(2, [new StrayKey(Cart, 1)]), """{"epoch":2,"keys":["cart"]}""" },
-        { new Message.StrayChecked(2, [new StrayKey(Cart, 1)], []), """{"epoch":2,"held":["cart"],"wanted":[]}""" },
+        { new Message.StrayCheck(2, [new OrphanedKey(Cart, 1)]), """{"epoch":2,"keys":["cart"]}""" },
+        { new Message.StrayChecked(2, [new OrphanedKey(Cart, 1)], []), """{"epoch":2,"held":["cart"],"wanted":[]}""" },
         { new Message.StrayRows(2, [new TransferRow(Cart, SiblingSet.Empty)]), """{"epoch":2,"keys":["cart"]}""" },
         { new Message.StrayRowsMerged(2, []), """{"epoch":2,"keys":[]}""" },
     };

@@ -14,7 +14,7 @@ public sealed class MembershipViewTests
         Gen.Select(RecordGenerator.Array[0, 6], Gen.Select(Gen.Int[0, 4], Gen.Int[0, 3], Gen.Int[0, 3]).Array[0, 6], (records, pulses) =>
             pulses.Aggregate(
                 MembershipView.Of(records.DistinctBy(record => record.Id)),
-                (view, pulse) => view.With(new NodeId($"n{pulse.Item1}"), new Pulse(pulse.Item2, pulse.Item3, (ulong)pulse.Item3))));
+                (view, pulse) => view.With(new NodeId($"n{pulse.Item1}"), new MemberHeartbeat(pulse.Item2, pulse.Item3, (ulong)pulse.Item3))));
 
     [Fact]
     public void Merging_is_commutative_associative_and_idempotent() =>
@@ -66,7 +66,7 @@ public sealed class MembershipViewTests
     public void Next_ring_becomes_the_current_ring_when_a_change_completes(PartitionStrategy strategy)
     {
         var founders = Enumerable.Range(0, 4).Select(number => new RingMember(new NodeId($"n{number}"), 4)).ToArray();
-        var rings = new RingCatalogue(HashRing.Build(founders, new RingOptions(strategy, 32)));
+        var rings = new RingFactory(HashRing.Build(founders, new RingOptions(strategy, 32)));
         var view = MembershipView.Of(founders.Select(MemberRecord.Founder));
         view = view.With(new MemberRecord(new NodeId("m"), "", 4, null, 0, MemberPhase.Joining, new Instant(5), []));
         view = view.With(view.Find(new NodeId("n1"))!.Value.Record with { Phase = MemberPhase.Leaving, ChangedAt = new Instant(5) });
@@ -78,11 +78,11 @@ public sealed class MembershipViewTests
         Assert.DoesNotContain(after.Current.Members, member => member.Id == new NodeId("n1"));
     }
 
-    private static ImmutableArray<Stay> CreateMembershipPeriods(int generation, MemberPhase phase, int changed)
+    private static ImmutableArray<MembershipPeriod> CreateMembershipPeriods(int generation, MemberPhase phase, int changed)
     {
-        var past = Enumerable.Range(0, generation).Select(number => new Stay(new Instant(number), new Instant(number)));
+        var past = Enumerable.Range(0, generation).Select(number => new MembershipPeriod(new Instant(number), new Instant(number)));
         return phase == MemberPhase.Joining ? [.. past]
-            : [.. past, new Stay(new Instant(changed), phase == MemberPhase.Removed ? new Instant(changed) : null)];
+            : [.. past, new MembershipPeriod(new Instant(changed), phase == MemberPhase.Removed ? new Instant(changed) : null)];
     }
 
     private static void AssertSameMembers(MembershipView left, MembershipView right) =>

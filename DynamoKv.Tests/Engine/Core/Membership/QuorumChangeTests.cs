@@ -67,13 +67,13 @@ public sealed class QuorumChangeTests
             var group = change.GroupOf(position);
             ImmutableArray<NodeId> contacted = [.. group.Primaries.Union(group.Next)];
             var (now, next) = (change.Quorum.LimitTo(change.Current.Members.Length), change.NextQuorum.LimitTo(change.Next!.Members.Length));
-            var tally = new Tally(new AskedReplicas(contacted, group.Primaries, group.Next, []), now.W, next.W, primariesNeeded: 0);
+            var tally = new QuorumCounter(new AskedReplicas(contacted, group.Primaries, group.Next, []), now.W, next.W, primariesNeeded: 0);
             foreach (var node in contacted.Where((_, index) => ((succeeding >> index) & 1) == 1))
             {
                 tally.Succeed(node);
             }
 
-            if (tally.State != TallyState.Reached)
+            if (tally.State != QuorumState.Reached)
             {
                 return;
             }

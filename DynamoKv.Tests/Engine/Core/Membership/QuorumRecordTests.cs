@@ -15,7 +15,7 @@ public sealed class QuorumRecordTests
         Gen.Int[0, 3], RecordGenerator, Gen.Int[0, 2], (members, numbers, incarnation) => MembershipView
         .Of(Enumerable.Range(0, members).Select(number => MemberRecord.Founder(new RingMember(new NodeId($"n{number}"), 4))))
         .With(numbers)
-        .With(new NodeId("n0"), new Pulse(incarnation, 1, 0)));
+        .With(new NodeId("n0"), new MemberHeartbeat(incarnation, 1, 0)));
 
     [Fact]
     public void Merging_quorum_records_is_commutative_associative_and_idempotent() =>

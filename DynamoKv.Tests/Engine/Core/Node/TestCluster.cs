@@ -176,7 +176,7 @@ internal sealed class TestCluster : IDisposable
     private void Start(NodeId node)
     {
         _stores[node] = new InstrumentedReplicaStore(_storeFactory.Open(node), () => IsDiskFull(node));
-        _nodes[node] = new DynamoNode(node, _options, new RingCatalogue(Ring), _stores[node], new DeterministicRandom(1));
+        _nodes[node] = new DynamoNode(node, _options, new RingFactory(Ring), _stores[node], new DeterministicRandom(1));
         Step(node, NodeInput.Started);
     }
 

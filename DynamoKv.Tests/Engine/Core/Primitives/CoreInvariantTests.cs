@@ -6,7 +6,7 @@ public sealed class CoreInvariantTests
     [Fact]
     public void Invariant_violation_message_includes_the_expectation_and_the_actual_value()
     {
-        var tally = new Tally([], needed: 2, [], primariesNeeded: 0);
+        var tally = new QuorumCounter([], needed: 2, [], primariesNeeded: 0);
 
         var error = Assert.Throws<InvalidOperationException>(tally.AssertQuorum);
 

@@ -27,7 +27,7 @@ internal static class ProtocolSamples
         [typeof(CausalContext)] = new CausalContext(SampleClock, new NodeId("n3")),
         [typeof(WriteContent)] = WriteContent.Text("milk") with { TimeToLive = TimeSpan.FromMinutes(2) },
         [typeof(Participation)] = new Participation(CreateNodeIds("n1", "n2", "n3"), CreateNodeIds("n1"), CreateNodeIds("n2"), CreateNodeIds("n3"), 2)
-            .WithHinted([new StandIn(new NodeId("n1"), new NodeId("n4"))]),
+            .WithHinted([new FallbackReplica(new NodeId("n1"), new NodeId("n4"))]),
         [typeof(RingPosition)] = new RingPosition(17),
     };
 

@@ -73,7 +73,7 @@ public sealed class ClusterQuorumSettingsTests : IAsyncLifetime
     {
         using (var disk = _stores.Open(Node1))
         {
-            disk.WriteNote("membership", MembershipFormat.Encode([MemberRecord.Founder(new Engine.Ring.RingMember(Node1, 8))]));
+            disk.WriteMetadata("membership", MembershipFormat.Encode([MemberRecord.Founder(new Engine.Ring.RingMember(Node1, 8))]));
             disk.Commit();
         }
 

@@ -109,12 +109,12 @@ internal sealed class FaultInjectingStore(IReplicaStore inner, StoreFaultInjecto
 
     public void RemoveHint(NodeId target, Key key) => inner.RemoveHint(target, key);
 
-    public byte[]? ReadNote(string name) => inner.ReadNote(name);
+    public byte[]? ReadMetadata(string name) => inner.ReadMetadata(name);
 
-    public void WriteNote(string name, ReadOnlyMemory<byte>? content)
+    public void WriteMetadata(string name, ReadOnlyMemory<byte>? content)
     {
         _metadataBytes += content?.Length ?? 0;
-        inner.WriteNote(name, content);
+        inner.WriteMetadata(name, content);
     }
 
     public bool IsCommitFree => !_hasUncommittedRows;

@@ -56,7 +56,7 @@ internal sealed class InProcessNetwork
 }
 
 /// <summary>Sends requests directly to in-process seed nodes, which are looked up by address.</summary>
-internal sealed class InProcessSeedClient(NodeId caller, IReadOnlyDictionary<string, IPeerAnswers> handlers) : ISeedQuestions
+internal sealed class InProcessSeedClient(NodeId caller, IReadOnlyDictionary<string, IPeerRequestHandler> handlers) : ISeedRequestSender
 {
     public Task<ReadOnlyMemory<byte>> AskAsync(string address, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) =>
         handlers.TryGetValue(address, out var handler)

@@ -13,10 +13,10 @@ public sealed class InterruptedJoinTests
         using var host = CreateHost(stores, options: WithFounders(Node1));
         await WithTimeout(host.StartAsync(new InProcessNetwork().Connect(host)));
         using var cancellationSource = new CancellationTokenSource();
-        using var desk = new JoinDesk(new InterruptingHost(host, cancellationSource.CancelAsync));
+        using var desk = new JoinHandler(new InterruptingHost(host, cancellationSource.CancelAsync));
 
-        var joinRequest = new JoinQuestion(Node2.Value, "http://node-2", 8).Encode();
-        await WithTimeout(desk.AnswerAsync(Node2, JoinQuestion.Subject, joinRequest, cancellationSource.Token));
+        var joinRequest = new JoinRequest(Node2.Value, "http://node-2", 8).Encode();
+        await WithTimeout(desk.AnswerAsync(Node2, JoinRequest.Subject, joinRequest, cancellationSource.Token));
         var membership = await WithTimeout(host.LookAsync(node => node.Snapshot().Membership, CancellationToken.None));
 
         Assert.True(cancellationSource.IsCancellationRequested);
@@ -31,12 +31,12 @@ public sealed class InterruptedJoinTests
         using var stores = new MemoryStoreFactory();
         using var host = CreateHost(stores, options: WithFounders(Node1));
         await WithTimeout(host.StartAsync(new InProcessNetwork().Connect(host)));
-        using var busy = new JoinDesk(new InterruptingHost(host, () => throw new NodeBusyException("The node is busy.")));
-        using var idle = new JoinDesk(host);
-        var joinRequest = new JoinQuestion(Node2.Value, "http://node-2", 8).Encode();
+        using var busy = new JoinHandler(new InterruptingHost(host, () => throw new NodeBusyException("The node is busy.")));
+        using var idle = new JoinHandler(host);
+        var joinRequest = new JoinRequest(Node2.Value, "http://node-2", 8).Encode();
 
-        var first = JoinAnswer.Decode((await WithTimeout(busy.AnswerAsync(Node2, JoinQuestion.Subject, joinRequest, CancellationToken.None))).Span);
-        var second = JoinAnswer.Decode((await WithTimeout(idle.AnswerAsync(Node2, JoinQuestion.Subject, joinRequest, CancellationToken.None))).Span);
+        var first = JoinResponse.Decode((await WithTimeout(busy.AnswerAsync(Node2, JoinRequest.Subject, joinRequest, CancellationToken.None))).Span);
+        var second = JoinResponse.Decode((await WithTimeout(idle.AnswerAsync(Node2, JoinRequest.Subject, joinRequest, CancellationToken.None))).Span);
 
         Assert.Equal((JoinOutcome.Wait, JoinOutcome.Accepted), (first!.Outcome, second!.Outcome));
         await WithTimeout(host.StopAsync());
@@ -49,10 +49,10 @@ public sealed class InterruptedJoinTests
         using var host = CreateHost(stores, options: WithFounders(Node1));
         await WithTimeout(host.StartAsync(new InProcessNetwork().Connect(host)));
         var other = MemberRecord.Founder(new RingMember(Node3, 8)) with { Phase = MemberPhase.Joining, ChangedAt = new Instant(1), Stays = [] };
-        using var desk = new JoinDesk(new InterruptingHost(host, () => Task.FromResult(host.TryReceive(Node3, new Message.Gossip(MembershipView.Of([other]))))));
-        var joinRequest = new JoinQuestion(Node2.Value, "http://node-2", 8).Encode();
+        using var desk = new JoinHandler(new InterruptingHost(host, () => Task.FromResult(host.TryReceive(Node3, new Message.Gossip(MembershipView.Of([other]))))));
+        var joinRequest = new JoinRequest(Node2.Value, "http://node-2", 8).Encode();
 
-        var response = JoinAnswer.Decode((await WithTimeout(desk.AnswerAsync(Node2, JoinQuestion.Subject, joinRequest, CancellationToken.None))).Span);
+        var response = JoinResponse.Decode((await WithTimeout(desk.AnswerAsync(Node2, JoinRequest.Subject, joinRequest, CancellationToken.None))).Span);
 
         Assert.Equal(JoinOutcome.Wait, response?.Outcome);
         Assert.EndsWith("waiting for node-3.", response?.Sentence, StringComparison.Ordinal);

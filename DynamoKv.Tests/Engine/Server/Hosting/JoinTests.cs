@@ -10,7 +10,7 @@ public sealed class JoinTests : IAsyncLifetime
     private readonly MemoryStoreFactory _stores = new();
     private readonly InProcessNetwork _network = new();
     private readonly List<NodeHost> _hosts = [];
-    private readonly Dictionary<string, IPeerAnswers> _joinHandlers = [];
+    private readonly Dictionary<string, IPeerRequestHandler> _joinHandlers = [];
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
@@ -125,7 +125,7 @@ public sealed class JoinTests : IAsyncLifetime
             return node;
         }
 
-        using var desk = new JoinDesk(seed) { CallBack = StageDuringCallAsync };
+        using var desk = new JoinHandler(seed) { CallBack = StageDuringCallAsync };
         _joinHandlers["http://node-1"] = desk;
 
         Assert.Equal(JoinOutcome.Wait, (await SendJoinRequestAsync(Node2, CreateJoinRequest(Node2))).Outcome);
@@ -140,8 +140,8 @@ public sealed class JoinTests : IAsyncLifetime
         Assert.Equal((JoinOutcome.Refused, true), (elsewhere.Outcome, elsewhere.Sentence.Contains("different node ID", StringComparison.Ordinal)));
         Assert.Equal(JoinOutcome.Refused, (await SendJoinRequestAsync(Node3, CreateJoinRequest(Node2))).Outcome);
         Assert.Equal(JoinOutcome.Refused, (await SendJoinRequestAsync(Node3, CreateJoinRequest(Node3) with { Tokens = 0 })).Outcome);
-        var malformed = await _joinHandlers["http://node-1"].AnswerAsync(Node3, JoinQuestion.Subject, "nonsense"u8.ToArray(), CancellationToken.None);
-        Assert.Equal(JoinOutcome.Refused, JoinAnswer.Decode(malformed.Span)!.Outcome);
+        var malformed = await _joinHandlers["http://node-1"].AnswerAsync(Node3, JoinRequest.Subject, "nonsense"u8.ToArray(), CancellationToken.None);
+        Assert.Equal(JoinOutcome.Refused, JoinResponse.Decode(malformed.Span)!.Outcome);
     }
 
     [Fact]
@@ -159,7 +159,7 @@ public sealed class JoinTests : IAsyncLifetime
         var seed = await StartAsync(Node1, WithFounders(Node1));
         Task<NodeId> CallAsync(NodeId node, string address, CancellationToken cancellation) =>
             address == "http://node-2" ? Task.FromResult(Node3) : Task.FromException<NodeId>(new SeedSilentException(address, "Connection refused."));
-        using var desk = new JoinDesk(seed) { CallBack = CallAsync };
+        using var desk = new JoinHandler(seed) { CallBack = CallAsync };
         _joinHandlers["http://node-1"] = desk;
 
         var unreachable = await SendJoinRequestAsync(Node2, CreateJoinRequest(Node2) with { Address = "http://behind-a-firewall" });
@@ -190,23 +190,23 @@ public sealed class JoinTests : IAsyncLifetime
         await WaitUntilAsync(async () => await GetMembersAsync(seed) is ["node-1 Joined", "node-2 Joined", "node-3 Joined"], "node-2 is a member again");
     }
 
-    private static JoinQuestion CreateJoinRequest(NodeId node) => new(node.Value, $"http://{node}", 8);
+    private static JoinRequest CreateJoinRequest(NodeId node) => new(node.Value, $"http://{node}", 8);
 
     private async Task<NodeHost> StartAsync(NodeId id, NodeHostOptions options)
     {
         var host = CreateHost(_stores, FastOptions with { Quorum = new Quorum(2, 1, 1) }, options, id);
         _hosts.Add(host);
-        _joinHandlers.Add($"http://{id}", new JoinDesk(host));
+        _joinHandlers.Add($"http://{id}", new JoinHandler(host));
         await WithTimeout(host.StartAsync(_network.Connect(host)));
         return host;
     }
 
     private InProcessSeedClient CreateSeedClient(NodeId caller) => new(caller, _joinHandlers);
 
-    private async Task<JoinAnswer> SendJoinRequestAsync(NodeId caller, JoinQuestion request)
+    private async Task<JoinResponse> SendJoinRequestAsync(NodeId caller, JoinRequest request)
     {
-        var response = await WithTimeout(CreateSeedClient(caller).AskAsync("http://node-1", JoinQuestion.Subject, request.Encode(), CancellationToken.None));
-        return JoinAnswer.Decode(response.Span)!;
+        var response = await WithTimeout(CreateSeedClient(caller).AskAsync("http://node-1", JoinRequest.Subject, request.Encode(), CancellationToken.None));
+        return JoinResponse.Decode(response.Span)!;
     }
 
     private static Task<bool> IsRebuildingAsync(NodeHost host) =>

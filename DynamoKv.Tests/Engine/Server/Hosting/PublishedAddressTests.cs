@@ -42,7 +42,7 @@ public sealed class PublishedAddressTests : IDisposable
     {
         using var store = _stores.Open(Node1);
         var record = new Founder(new RingMember(Node1), "http://gateway:7001").ToRecord();
-        store.WriteNote(MembershipRole.MembershipStorageKey, MembershipFormat.Encode([record]));
+        store.WriteMetadata(MembershipRole.MembershipStorageKey, MembershipFormat.Encode([record]));
         store.Commit();
     }
 

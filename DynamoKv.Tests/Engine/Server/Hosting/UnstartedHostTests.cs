@@ -15,7 +15,7 @@ public sealed class UnstartedHostTests
         var error = await Assert.ThrowsAsync<NodeBusyException>(() => WithTimeout(host.PutAsync("cart", "milk")));
 
         Assert.Equal(host.Trouble, error.Message);
-        Assert.Equal(new HostFigures { RefusedRequests = 1 }, host.Figures);
+        Assert.Equal(new HostMetrics { RefusedRequests = 1 }, host.Figures);
         Assert.True(host.StopAsync().IsCompletedSuccessfully);
     }
 }

@@ -7,7 +7,7 @@ namespace DynamoKv.Tests.Networking;
 /// A fake peer RPC handler. "echo" returns the caller and payload, "large" returns a payload of the requested size,
 /// "count" streams forever, and "never" hangs.
 /// </summary>
-internal sealed class FakePeerRpcHandler : IPeerAnswers
+internal sealed class FakePeerRpcHandler : IPeerRequestHandler
 {
     private int _openStreamCount;
 

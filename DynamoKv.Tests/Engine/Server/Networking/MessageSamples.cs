@@ -29,13 +29,13 @@ internal static class MessageSamples
     private static readonly SiblingSet SampleSiblings = SiblingSet.Of([LiveVersion, Tombstone]);
     private static readonly CausalContext SampleContext = new(LiveVersion.Clock, B);
 
-    private static readonly Participation Replicas = new([A, B, C], [A], [B], [C], 2) { Hinted = [new StandIn(C, B)] };
+    private static readonly Participation Replicas = new([A, B, C], [A], [B], [C], 2) { Hinted = [new FallbackReplica(C, B)] };
 
     private static readonly MembershipView SampleMembership = MembershipView
         .Of([MemberRecord.Founder(new RingMember(A)), new MemberRecord(
             B, "http://10.0.0.2:8082", 64, "rack 1/ä", 2, MemberPhase.Leaving, new Instant(12),
-            [new Stay(new Instant(1), new Instant(3)), new Stay(new Instant(4), null)])])
-        .With(A, new Pulse(4, 5, 0xFEED) { KnowsNumbers = true })
+            [new MembershipPeriod(new Instant(1), new Instant(3)), new MembershipPeriod(new Instant(4), null)])])
+        .With(A, new MemberHeartbeat(4, 5, 0xFEED) { KnowsNumbers = true })
         .With(new QuorumRecord(Quorum.Default, new Quorum(5, 3, 3, 1, 2), 3, new Instant(77)));
 
     /// <summary>At least one sample per message type. Optional fields appear both set and unset.</summary>
@@ -140,10 +140,10 @@ internal static class MessageSamples
         new Message.TransferBatch(1, 2, null, null, [], null, IsLast: false, 0),
         new Message.TransferPaused(1, 2, A) { HasCorruptRows = true },
         new Message.TransferFinished(1, 2),
-        new Message.StrayCheck(1, [new StrayKey(Key1, 2)]),
-        new Message.StrayChecked(1, [new StrayKey(Key1, 2)], [Key2]),
+        new Message.StrayCheck(1, [new OrphanedKey(Key1, 2)]),
+        new Message.StrayChecked(1, [new OrphanedKey(Key1, 2)], [Key2]),
         new Message.StrayRows(1, [new TransferRow(Key1, SampleSiblings)]),
-        new Message.StrayRowsMerged(1, [new StrayKey(Key1, 2)]),
-        new Message.StrayRowsMerged(1, [new StrayKey(Key1, 2)]) { Rejected = [new StrayKey(Key2, 3)] },
+        new Message.StrayRowsMerged(1, [new OrphanedKey(Key1, 2)]),
+        new Message.StrayRowsMerged(1, [new OrphanedKey(Key1, 2)]) { Rejected = [new OrphanedKey(Key2, 3)] },
     ];
 }

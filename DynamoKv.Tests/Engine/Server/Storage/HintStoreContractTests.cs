@@ -38,20 +38,20 @@ public abstract class HintStoreContractTests : IDisposable
         using (var store = Factory.Open(NodeA))
         {
             store.WriteHint(CreateHint(B, "cart", "milk", 7));
-            store.WriteNote("plan", new byte[] { 1 });
+            store.WriteMetadata("plan", new byte[] { 1 });
             store.Commit();
             store.WriteHint(CreateHint(B, "cart", "bread", 8));
             store.WriteHint(CreateHint(C, "cart", "milk", 8));
             store.RemoveHint(B, ToKey("cart"));
-            store.WriteNote("plan", null);
-            store.WriteNote("membership", new byte[] { 2 });
+            store.WriteMetadata("plan", null);
+            store.WriteMetadata("membership", new byte[] { 2 });
         }
 
         using var reopened = Factory.Open(NodeA);
         AssertHintsEqual(CreateHint(B, "cart", "milk", 7), reopened.ReadHint(B, ToKey("cart")));
         Assert.Equal([B], reopened.HintTargets.Select(target => target.Target));
-        Assert.Equal(new byte[] { 1 }, reopened.ReadNote("plan")!);
-        Assert.Null(reopened.ReadNote("membership"));
+        Assert.Equal(new byte[] { 1 }, reopened.ReadMetadata("plan")!);
+        Assert.Null(reopened.ReadMetadata("membership"));
     }
 
     [Fact]
@@ -144,13 +144,13 @@ public abstract class HintStoreContractTests : IDisposable
     public void Metadata_entry_can_be_written_replaced_and_removed()
     {
         using var store = Factory.Open(NodeA);
-        Assert.Null(store.ReadNote("plan"));
-        store.WriteNote("plan", Array.Empty<byte>());
-        Assert.Empty(store.ReadNote("plan")!);
-        store.WriteNote("plan", new byte[] { 1, 2 });
-        Assert.Equal(new byte[] { 1, 2 }, store.ReadNote("plan")!);
-        store.WriteNote("plan", null);
-        Assert.Null(store.ReadNote("plan"));
+        Assert.Null(store.ReadMetadata("plan"));
+        store.WriteMetadata("plan", Array.Empty<byte>());
+        Assert.Empty(store.ReadMetadata("plan")!);
+        store.WriteMetadata("plan", new byte[] { 1, 2 });
+        Assert.Equal(new byte[] { 1, 2 }, store.ReadMetadata("plan")!);
+        store.WriteMetadata("plan", null);
+        Assert.Null(store.ReadMetadata("plan"));
     }
 
     private static Hint CreateHint(NodeId target, string key, string value, long since) =>

@@ -106,7 +106,7 @@ public sealed class HuntSetupTests
         var script = scenario.Workload!.Script;
         Assert.Equal((2, null, 0), (scenario.Workload.Clients, scenario.Background, scenario.ManualActions.Length));
         Assert.Equal(["ann", "ann", "Bob #2", "manual"], script.Select(step => step.Client));
-        Assert.Equal(new ScriptContext.OfStep(script[0].Id), ((ScriptAsk.Put)script[1].Ask).Context);
+        Assert.Equal(new ScriptContext.OfStep(script[0].Id), ((ScriptOperation.Put)script[1].Ask).Context);
         Assert.Equal(3, history.OfKey(Key.Of("cart")).Rows.Count(row => row.IsWrite));
         Assert.Equal(3, setup.Notes.Length);
     }

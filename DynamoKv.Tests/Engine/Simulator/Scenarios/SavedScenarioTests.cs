@@ -164,7 +164,7 @@ public sealed class SavedScenarioTests
         {
             Workload = null,
             Background = DemoScenario.Create().Workload,
-            ManualActions = [.. actions.Select((action, index) => new HandAction(new Instant(index), index, action))],
+            ManualActions = [.. actions.Select((action, index) => new ManualAction(new Instant(index), index, action))],
         };
 
         var read = SampleScenarios.Parse(ScenarioWriter.Write(file));
@@ -179,8 +179,8 @@ public sealed class SavedScenarioTests
     [Fact]
     public void Replay_skips_a_manual_action_that_is_no_longer_valid()
     {
-        HandAction invalid = new(new Instant(500), null, new RestartAction(new NodeId("A")));
-        HandAction valid = new(new Instant(900), null, new PauseAction(new NodeId("B")));
+        ManualAction invalid = new(new Instant(500), null, new RestartAction(new NodeId("A")));
+        ManualAction valid = new(new Instant(900), null, new PauseAction(new NodeId("B")));
         var file = SmallScenario with { Faults = [], ManualActions = [invalid, valid] };
         using var run = new SimulationRun(file.ToScenario(), new MemoryStoreFactory());
 

@@ -185,7 +185,7 @@ public sealed class MembershipChangeSimulationTests
         run.RunFor(300);
         run.Apply(new CommandAction(a, new NodeCommand.StageJoin(run.NextCommand, F, "", 8, null)));
         run.RunFor(300);
-        var rings = RingCatalogue.With(new RingOptions(strategy, 32));
+        var rings = RingFactory.With(new RingOptions(strategy, 32));
         var stagedRing = run.Inspect(a)!.Membership.StagedRing(rings)!;
         run.RunFor(300);
         Assert.Same(stagedRing, run.Inspect(a)!.Membership.StagedRing(rings));

@@ -119,7 +119,7 @@ public sealed class LessonTaskReplayTests
 
         LessonStepAnswer.Moves Join(int nodes, int tokens) => new(
             [.. Enumerable.Range(0, nodes).Select(index =>
-                new HandAction(start, null, new JoinAction(new NodeId($"n{index}"), tokens)))],
+                new ManualAction(start, null, new JoinAction(new NodeId($"n{index}"), tokens)))],
             start + TimeSpan.FromMinutes(50), 0);
     }
 

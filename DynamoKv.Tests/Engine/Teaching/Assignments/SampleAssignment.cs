@@ -58,7 +58,7 @@ internal static class SampleAssignment
         ItemAnswer.ToLesson.Empty,
         (answer, step) => step.Item switch
         {
-            LessonStep.Bet bet => answer.With(bet.Id, new LessonStepAnswer.Choice(bet.Right)),
+            LessonStep.Prediction bet => answer.With(bet.Id, new LessonStepAnswer.Choice(bet.Right)),
             LessonStep.Quiz quiz => answer.With(quiz.Id, Answer(lesson, step.Index, quiz)),
             LessonStep.Do task => answer.With(task.Id, Play(lesson, step.Index, task.Good)),
             _ => answer,

@@ -66,7 +66,7 @@ public sealed class LessonCheckTests : IDisposable
     public void Replay_check_reproduces_the_lost_write_only_under_last_write_wins()
     {
         var (moment, _) = PlayStep<LessonCheck>("last-write-wins", "same-seed");
-        var dotted = ((AllCheck)((LessonStep.Bet)FindStep("last-write-wins", "same-seed").Step).Holds).Of.OfType<SameSeedCheck>().Single();
+        var dotted = ((AllCheck)((LessonStep.Prediction)FindStep("last-write-wins", "same-seed").Step).Holds).Of.OfType<SameSeedCheck>().Single();
         var losing = (VerdictCheck)dotted.That with { Outcome = VerdictOutcome.Fail };
 
         Assert.True(dotted.Look(moment).Holds);
@@ -124,7 +124,7 @@ public sealed class LessonCheckTests : IDisposable
         _players.Add(player);
         var since = player.Head;
         player.Play(task);
-        var check = task is LessonStep.Bet prediction ? prediction.Holds : ((LessonStep.Do)task).Check;
+        var check = task is LessonStep.Prediction prediction ? prediction.Holds : ((LessonStep.Do)task).Check;
         return (player.Look(since), (T)(check is T ? check : ((AllCheck)check).Of.OfType<T>().First()));
     }
 

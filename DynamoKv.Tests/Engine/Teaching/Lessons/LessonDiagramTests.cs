@@ -23,7 +23,7 @@ public sealed partial class LessonDiagramTests
             {
                 shown = step.Shows.Asks ?? step.Shows.Key ?? shown;
                 var named = KeyNameRegex().Matches(step.Text).Select(match => match.Groups[1].Value).ToArray();
-                if (step is not (LessonStep.Hook or LessonStep.Quiz) && shown is { } key && named.Length > 0 && !named.Contains(key.Text))
+                if (step is not (LessonStep.Demonstration or LessonStep.Quiz) && shown is { } key && named.Length > 0 && !named.Contains(key.Text))
                 {
                     problems.Add($"{lesson.Id}, {step.Id}: names {named[0]}, shows {key}");
                 }
@@ -61,7 +61,7 @@ public sealed partial class LessonDiagramTests
         foreach (var step in lesson.Steps.Where(step => !step.Path.IsEmpty))
         {
             using var player = LessonPlayer.At(lesson, lesson.Steps.IndexOf(step));
-            var (since, check) = (player.Head, step is LessonStep.Bet prediction ? prediction.Holds : ((LessonStep.Do)step).Check);
+            var (since, check) = (player.Head, step is LessonStep.Prediction prediction ? prediction.Holds : ((LessonStep.Do)step).Check);
             var shown = player.Show(step);
             if (!check.RunsAgain && !check.Look(player.Look(since).RewindTo(SnapshotAt(player, shown))).Holds)
             {
@@ -91,7 +91,7 @@ public sealed partial class LessonDiagramTests
     public void Byte_counts_in_the_Merkle_lesson_match_the_diagram()
     {
         var lesson = LessonFiles.Load("merkle-trees");
-        var price = (LessonStep.Bet)lesson.Steps.First(step => step.Id == "price");
+        var price = (LessonStep.Prediction)lesson.Steps.First(step => step.Id == "price");
         using var player = LessonPlayer.At(lesson, lesson.Steps.IndexOf(price));
         var moment = player.Look(0);
         var pair = ReplicaComparison.Of(moment.Snapshot, moment.Placement, price.Shows.Node!.Value, price.Shows.With!.Value, 3, moment.Options.AntiEntropy!.Leaves);
@@ -141,7 +141,7 @@ public sealed partial class LessonDiagramTests
     public void Key_counts_in_the_load_balancing_lesson_match_the_cluster()
     {
         var lesson = LessonFiles.Load("even-load");
-        var uneven = (LessonStep.Bet)lesson.Steps.First(step => step.Id == "uneven");
+        var uneven = (LessonStep.Prediction)lesson.Steps.First(step => step.Id == "uneven");
         var nodes = GetSnapshotAfterStep(lesson, "uneven").Nodes.Values.OrderBy(node => node.KeyCount).ToArray();
         var (emptiest, fullest) = (nodes[0], nodes[^1]);
         var keys = nodes.SelectMany(node => node.Rows.Keys).Distinct().Count();
@@ -168,7 +168,7 @@ public sealed partial class LessonDiagramTests
     public void New_node_receives_the_number_of_keys_stated_in_the_ring_lesson()
     {
         var lesson = LessonFiles.Load("the-ring");
-        var joins = (LessonStep.Bet)lesson.Steps.First(step => step.Id == "joins");
+        var joins = (LessonStep.Prediction)lesson.Steps.First(step => step.Id == "joins");
         var nodes = GetSnapshotAfterStep(lesson, "joins").Nodes;
         var carts = nodes.Values.SelectMany(node => node.Rows.Keys).Distinct().Count();
 
@@ -181,7 +181,7 @@ public sealed partial class LessonDiagramTests
     public void Caption_shows_the_context_that_the_student_was_asked_to_predict()
     {
         var lesson = LessonFiles.Load("versions-that-disagree");
-        var prediction = (LessonStep.Bet)lesson.Steps.First(step => step.Id == "receipt");
+        var prediction = (LessonStep.Prediction)lesson.Steps.First(step => step.Id == "receipt");
         using var player = LessonPlayer.At(lesson, lesson.Steps.IndexOf(prediction) + 1);
 
         var exchangeEntry = player.Run.Log.Reverse().SelectMany(entry => lesson.Captions.Select(caption => caption.Of(entry))).First(exchangeEntry => exchangeEntry is not null);

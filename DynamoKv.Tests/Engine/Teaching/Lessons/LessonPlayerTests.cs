@@ -36,7 +36,7 @@ public sealed class LessonPlayerTests
     {
         var key = Engine.Primitives.Key.Of("cart:zoe");
         using var player = LessonPlayer.At(Lesson, 1);
-        var (prediction, since, before) = ((LessonStep.Bet)Lesson.Steps[1], player.Head, player.Look(player.Head).Snapshot);
+        var (prediction, since, before) = ((LessonStep.Prediction)Lesson.Steps[1], player.Head, player.Look(player.Head).Snapshot);
         player.Play(prediction);
         var moment = player.Look(since);
 

@@ -24,7 +24,7 @@ public sealed class LessonProgressTests
     [Fact]
     public void A_wrong_prediction_does_not_block_progress()
     {
-        var prediction = (LessonStep.Bet)Lesson.Steps[1];
+        var prediction = (LessonStep.Prediction)Lesson.Steps[1];
         var lost = LessonProgress.Begin.Next(Lesson).Choose(Lesson, 0);
         var won = LessonProgress.Begin.Next(Lesson).Choose(Lesson, prediction.Right);
 
@@ -164,7 +164,7 @@ public sealed class LessonProgressTests
             var question = (Lesson.Steps[index] as LessonStep.Quiz)?.Ask.Ask(player.Look(since));
             progress = Lesson.Steps[index] switch
             {
-                LessonStep.Bet prediction => progress.Choose(Lesson, prediction.Right),
+                LessonStep.Prediction prediction => progress.Choose(Lesson, prediction.Right),
                 LessonStep.Quiz => progress.Choose(Lesson, question!.Options.ToList().FindIndex(option => option.IsRight), question),
                 _ => progress.Notice(Lesson, player.Look(since)),
             };

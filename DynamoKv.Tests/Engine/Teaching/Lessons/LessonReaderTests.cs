@@ -39,7 +39,7 @@ public sealed class LessonReaderTests
     [InlineData("after", 0.25, 4)]
     public void A_step_uses_its_own_playback_speed_unless_the_user_chose_a_slower_one(string step, double before, double expected)
     {
-        var still = new LessonStep.Hook(TimeSpan.Zero);
+        var still = new LessonStep.Demonstration(TimeSpan.Zero);
         var lesson = new Lesson
         {
             Speed = 4,

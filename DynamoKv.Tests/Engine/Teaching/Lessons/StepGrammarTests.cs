@@ -58,7 +58,7 @@ public sealed class StepGrammarTests
 
     [Fact]
     public void The_word_count_includes_the_question_but_not_operators() =>
-        Assert.Equal(6, new LessonStep.Bet { Text = "R + W\n\nmatters.", Question = "Is it 3?" }.WordCount);
+        Assert.Equal(6, new LessonStep.Prediction { Text = "R + W\n\nmatters.", Question = "Is it 3?" }.WordCount);
 
     private static LessonReading Edit(string original, string replacement)
     {

@@ -205,7 +205,7 @@ public sealed class RiakQuorumTests(RiakServer server, RiakQuorumTests.Recording
         private ClientResponse Respond(ClientRequest request)
         {
             LastOptions = request.Options;
-            var fallback = new Participation([D], [D], [], [], required: 1).WithHinted([new StandIn(D, A)]);
+            var fallback = new Participation([D], [D], [], [], required: 1).WithHinted([new FallbackReplica(D, A)]);
             var isProperties = request.Key.Text.StartsWith("riak-props:", StringComparison.Ordinal);
             var stored = isProperties ? BucketProperties : SiblingSet.Empty;
             var context = new CausalContext(VectorClock.Empty, null);

@@ -31,7 +31,7 @@ public sealed class NodeTransportServicesTests
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Services.AddSingleton<IMessageReceiver>(inbox);
-        builder.Services.AddSingleton<IPeerAnswers>(new FakePeerRpcHandler());
+        builder.Services.AddSingleton<IPeerRequestHandler>(new FakePeerRpcHandler());
         builder.Services.AddNodeTransport(
             TransportTestNode.CreateOptions("app") with { FindNodePort = (address, _) => Task.FromResult(address) }, new IPEndPoint(IPAddress.Loopback, 0));
         await using var app = builder.Build();
@@ -44,7 +44,7 @@ public sealed class NodeTransportServicesTests
 
         Assert.Equal((peer.Id, new Message.Ping()), await inbox.NextAsync());
         Assert.Same(transport, app.Services.GetRequiredService<ITransport>());
-        Assert.Same(transport, app.Services.GetRequiredService<IPeerQuestions>());
+        Assert.Same(transport, app.Services.GetRequiredService<IPeerRequestSender>());
         await app.StopAsync(TestContext.Current.CancellationToken);
     }
 }

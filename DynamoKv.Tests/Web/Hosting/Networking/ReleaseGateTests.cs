@@ -74,7 +74,7 @@ public sealed class ReleaseGateTests
         SeedSilentException[] errors =
         [
             await Assert.ThrowsAsync<SeedSilentException>(
-                () => current.Transport.AskAsync(old.Address, JoinQuestion.Subject, default, TestCancellation)),
+                () => current.Transport.AskAsync(old.Address, JoinRequest.Subject, default, TestCancellation)),
             await Assert.ThrowsAsync<SeedSilentException>(
                 () => current.Transport.CallBackAsync(old.Id, old.Address, TestCancellation)),
         ];
@@ -115,7 +115,7 @@ public sealed class ReleaseGateTests
     }
 
     /// <summary>Sends a member's real status report, after it has been too busy a number of times.</summary>
-    private sealed class Reporter(string? release, int busyCount = 0) : IPeerAnswers
+    private sealed class Reporter(string? release, int busyCount = 0) : IPeerRequestHandler
     {
         private int _questionCount;
 

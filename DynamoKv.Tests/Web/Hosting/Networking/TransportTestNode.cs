@@ -36,10 +36,10 @@ internal sealed class TransportTestNode : IAsyncDisposable
         AnswerWithin = TimeSpan.FromSeconds(15),
     };
 
-    public static Task<TransportTestNode> StartAsync(string id, IPeerAnswers? rpcHandler = null, RecordingMessageReceiver? inbox = null) =>
+    public static Task<TransportTestNode> StartAsync(string id, IPeerRequestHandler? rpcHandler = null, RecordingMessageReceiver? inbox = null) =>
         StartAsync(CreateOptions(id), rpcHandler, inbox);
 
-    public static async Task<TransportTestNode> StartAsync(TransportOptions options, IPeerAnswers? rpcHandler = null, RecordingMessageReceiver? inbox = null)
+    public static async Task<TransportTestNode> StartAsync(TransportOptions options, IPeerRequestHandler? rpcHandler = null, RecordingMessageReceiver? inbox = null)
     {
         var received = inbox ?? new RecordingMessageReceiver();
         var notices = new ConcurrentQueue<TransportNotice>();
@@ -73,7 +73,7 @@ internal sealed class TransportTestNode : IAsyncDisposable
             $"{receiver.Id} receives from {Id}");
     }
 
-    public PeerFigures GetPeerMetrics(NodeId peer) => Transport.Snapshot().Peers.Single(metrics => metrics.Peer == peer);
+    public PeerMetrics GetPeerMetrics(NodeId peer) => Transport.Snapshot().Peers.Single(metrics => metrics.Peer == peer);
 
     /// <summary>Polls every 5 ms until the condition holds, and fails the test after <see cref="Eventually.Timeout"/>.</summary>
     public static async Task WaitUntilAsync(Func<bool> condition, string description)

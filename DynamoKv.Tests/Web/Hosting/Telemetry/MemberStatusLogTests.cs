@@ -24,7 +24,7 @@ public sealed class MemberStatusLogTests : IDisposable
         var notice = new ClusterHealthLogger(_loggerFactory.CreateLogger<ClusterHealthLogger>(), _time);
         var peerDown = CreateSnapshot((NodeB, PeerStatus.Down, MemberPhase.Joined)) with
         {
-            Reaping = new SilentWitnesses([NodeB], Instant.Zero),
+            Reaping = new ReapBlockers([NodeB], Instant.Zero),
         };
         notice.Update(peerDown);
         notice.Update(peerDown);

@@ -111,7 +111,7 @@ public sealed class CalibrationTests
     {
         var file = Parse("workload: { clients: 4, rate: { open: 4/s }, coordination: client_driven }");
         var samples = CreateSamples([.. Enum.GetValues<MessageLeg>().Select(leg => (B, leg, 3))]);
-        var figures = new RunFigures { Done = 0, Failed = 0, Unknown = 0, Reads = 0, Stale = 0, MostSiblings = 0 };
+        var figures = new RunMetrics { Done = 0, Failed = 0, Unknown = 0, Reads = 0, Stale = 0, MostSiblings = 0 };
         var run = new RunRecord("small", "", 42, "", true, 0, 0, 0, figures with { GetP50 = 8, PutP50 = realPut }, [])
         {
             Real = new RealRunRecord(0, 0, 0, null) { OverloadedBecause = overload },

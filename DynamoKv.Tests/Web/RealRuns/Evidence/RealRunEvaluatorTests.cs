@@ -338,7 +338,7 @@ public sealed class RealRunEvaluatorTests
         var (outcome, record, _, _) = RealRunEvaluator.Evaluate(simulated.Observed);
 
         Assert.Equal(simulated.Outcome.Verdicts.Select(Summarize), outcome.Verdicts.Select(Summarize));
-        Assert.Equal(RunFigures.Of(simulated.Outcome.History), record.Figures);
+        Assert.Equal(RunMetrics.Of(simulated.Outcome.History), record.Figures);
         Assert.Equal(simulated.Outcome.SkippedStepsWarning, outcome.SkippedStepsWarning);
         Assert.Equal(
             simulated.Metrics.Figures.Where(metric => !MessageMetrics.Contains(metric.Key)),

@@ -150,7 +150,7 @@ public sealed class ReplayCheckTests : IDisposable
     [Fact]
     public void Damaged_chunk_is_reported()
     {
-        _archive.Keep(
+        _archive.Save(
             _saved with { LogHash = "other" }, _archive.ScenarioOf(_saved.Id)!,
             [RunLines.Of(1, _lines[..30]), new RunLines(31, 5, [0xFF, 0xFF, 0xFF])]);
 
@@ -171,7 +171,7 @@ public sealed class ReplayCheckTests : IDisposable
     }
 
     // Periodic saves produce smaller chunks than a save of the whole log.
-    private void Store(string[] lines, long? events = null) => _archive.Keep(
+    private void Store(string[] lines, long? events = null) => _archive.Save(
         _saved with { LogHash = "other", Events = events ?? _saved.Events }, _archive.ScenarioOf(_saved.Id)!,
         [.. lines.Chunk(100).Select((chunk, index) => RunLines.Of((index * 100) + 1, chunk))]);
 }

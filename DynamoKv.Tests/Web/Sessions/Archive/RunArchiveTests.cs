@@ -21,7 +21,7 @@ public sealed class RunArchiveTests
         using var database = ArchiveDatabase.InMemory();
         var archive = new RunArchive(database);
         var verdict = new AssertionVerdict("a1", "siblings", Expected.Fail, VerdictOutcome.Unknown, "Nobody read \"anything\".", [3, 17]);
-        var metrics = new RunFigures { Done = 5, Failed = 1, Unknown = 0, Reads = 3, Stale = 1, MostSiblings = 2, GetP50 = 1.25 };
+        var metrics = new RunMetrics { Done = 5, Failed = 1, Unknown = 0, Reads = 3, Stale = 1, MostSiblings = 2, GetP50 = 1.25 };
 
         var run =
             CreateStoredRun(0, 1) with
@@ -34,7 +34,7 @@ public sealed class RunArchiveTests
                 Assertions = 7,
                 StoppedBecause = "over"
             };
-        var saved = archive.Keep(run, "name: x\n", [RunLines.Of(1, ["one", "two"])]);
+        var saved = archive.Save(run, "name: x\n", [RunLines.Of(1, ["one", "two"])]);
 
         var found = archive.Find(saved.Id)!;
         Assert.Equal((saved.Title, saved.Seed, saved.Now, saved.KeptAt), (found.Title, found.Seed, found.Now, found.KeptAt));
@@ -53,9 +53,9 @@ public sealed class RunArchiveTests
     {
         using var database = ArchiveDatabase.InMemory();
         var archive = new RunArchive(database);
-        archive.Keep(CreateStoredRun(0, 1) with { Name = "run-7" }, "a", []);
-        var last = archive.Keep(CreateStoredRun(0, 2) with { Name = "run-7" }, "b", []);
-        archive.Keep(CreateStoredRun(0, 3), "c", []);
+        archive.Save(CreateStoredRun(0, 1) with { Name = "run-7" }, "a", []);
+        var last = archive.Save(CreateStoredRun(0, 2) with { Name = "run-7" }, "b", []);
+        archive.Save(CreateStoredRun(0, 3), "c", []);
 
         Assert.Equal(last.Id, archive.Find("run-7")!.Id);
         Assert.Equal("run-7", archive.Find(last.Id)!.Name);
@@ -68,9 +68,9 @@ public sealed class RunArchiveTests
     {
         using var database = ArchiveDatabase.InMemory();
         var archive = new RunArchive(database);
-        var first = archive.Keep(CreateStoredRun(0, 1) with { Parent = 3 }, "a", [RunLines.Of(1, ["one"])]);
+        var first = archive.Save(CreateStoredRun(0, 1) with { Parent = 3 }, "a", [RunLines.Of(1, ["one"])]);
 
-        var second = archive.Keep(CreateStoredRun(first.Id, 2), "b", [RunLines.Of(2, ["two", "three"])]);
+        var second = archive.Save(CreateStoredRun(first.Id, 2), "b", [RunLines.Of(2, ["two", "three"])]);
 
         Assert.Equal(first.Id, second.Id);
         Assert.Equal(3, second.Recorded);
@@ -85,22 +85,22 @@ public sealed class RunArchiveTests
         using var database = ArchiveDatabase.InMemory();
         var archive = new RunArchive(database);
         const string ScenarioText = "name: x\nby_hand:\n  - { at: 1s, one }\n  - { at: 2s, two }\nassert:\n  - { a }\n";
-        var saved = archive.Keep(CreateStoredRun(0, 1), ScenarioText, []);
+        var saved = archive.Save(CreateStoredRun(0, 1), ScenarioText, []);
 
-        Assert.True(archive.Note(CreateStoredRun(saved.Id, 2) with { Interventions = 3, Steps = 30 }, 3, ["{ at: 3s, three }"]));
-        Assert.True(archive.Note(CreateStoredRun(saved.Id, 3) with { Interventions = 4, Steps = 40 }, 4, ["{ at: 4s, four }"]));
+        Assert.True(archive.AppendActions(CreateStoredRun(saved.Id, 2) with { Interventions = 3, Steps = 30 }, 3, ["{ at: 3s, three }"]));
+        Assert.True(archive.AppendActions(CreateStoredRun(saved.Id, 3) with { Interventions = 4, Steps = 40 }, 4, ["{ at: 4s, four }"]));
         const string ExpectedScenario = "name: x\nby_hand:\n  - { at: 1s, one }\n  - { at: 2s, two }\n  - { at: 3s, three }\n  - { at: 4s, four }\nassert:\n  - { a }\n";
         Assert.Equal(ExpectedScenario, archive.ScenarioOf(saved.Id));
 
         // This snapshot of the run predates the last action but is saved afterward.
-        archive.Keep(
+        archive.Save(
             CreateStoredRun(saved.Id, 2) with { Interventions = 3, Steps = 30 },
             ScenarioText.Replace("assert", "  - { at: 3s, three }\nassert", StringComparison.Ordinal), []);
 
         Assert.Equal(ExpectedScenario, archive.ScenarioOf(saved.Id));
         Assert.Equal((4, 40L), (archive.Find(saved.Id)!.Interventions, archive.Find(saved.Id)!.Steps));
         Assert.True(archive.Delete(saved.Id));
-        Assert.False(archive.Note(CreateStoredRun(saved.Id, 4), 5, ["{ at: 5s, five }"]));
+        Assert.False(archive.AppendActions(CreateStoredRun(saved.Id, 4), 5, ["{ at: 5s, five }"]));
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class RunArchiveTests
 
         Assert.Equal((42UL, 2, "abc"), (saved.Seed, saved.Interventions, saved.LogHash));
         Assert.Equal(ScenarioText, archive.ScenarioOf(saved.Id));
-        Assert.True(archive.Note(saved with { Interventions = 3, Steps = 30 }, 3, ["{ at: 3s, three }"]));
+        Assert.True(archive.AppendActions(saved with { Interventions = 3, Steps = 30 }, 3, ["{ at: 3s, three }"]));
         Assert.Equal(ScenarioText + "  - { at: 3s, three }\n", archive.ScenarioOf(saved.Id));
     }
 
@@ -134,7 +134,7 @@ public sealed class RunArchiveTests
     {
         using var database = ArchiveDatabase.InMemory();
         var archive = new RunArchive(database);
-        var saved = archive.Keep(CreateStoredRun(0, 1), "a", [RunLines.Of(1, ["one"])]);
+        var saved = archive.Save(CreateStoredRun(0, 1), "a", [RunLines.Of(1, ["one"])]);
 
         Assert.True(archive.Delete(saved.Id));
 
@@ -152,17 +152,17 @@ public sealed class RunArchiveTests
     {
         using var database = ArchiveDatabase.InMemory();
         var archive = new RunArchive(database);
-        var ids = Enumerable.Range(1, 6).Select(minute => archive.Keep(CreateStoredRun(0, minute), new string('x', 10), []).Id).ToArray();
+        var ids = Enumerable.Range(1, 6).Select(minute => archive.Save(CreateStoredRun(0, minute), new string('x', 10), []).Id).ToArray();
         var size = archive.Find(ids[0])!.Bytes;
 
-        Assert.Equal(1, archive.Tidy(new RunRetention { MaxRuns = 5 }, Noon.AddHours(1), ImmutableHashSet<long>.Empty));
-        Assert.Equal(1, archive.Tidy(new RunRetention { MaxBytes = size * 4 }, Noon.AddHours(1), ImmutableHashSet<long>.Empty));
+        Assert.Equal(1, archive.ApplyRetention(new RunRetention { MaxRuns = 5 }, Noon.AddHours(1), ImmutableHashSet<long>.Empty));
+        Assert.Equal(1, archive.ApplyRetention(new RunRetention { MaxBytes = size * 4 }, Noon.AddHours(1), ImmutableHashSet<long>.Empty));
         Assert.Equal(ids[2..].Reverse(), archive.All().Select(run => run.Id));
 
-        Assert.Equal(1, archive.Tidy(new RunRetention { MaxAge = TimeSpan.FromMinutes(56) }, Noon.AddHours(1), ImmutableHashSet.Create(ids[3])));
+        Assert.Equal(1, archive.ApplyRetention(new RunRetention { MaxAge = TimeSpan.FromMinutes(56) }, Noon.AddHours(1), ImmutableHashSet.Create(ids[3])));
         Assert.Equal([ids[5], ids[4], ids[3]], archive.All().Select(run => run.Id));
-        Assert.Equal(0, archive.Tidy(new SimulationOptions().Retention, Noon.AddDays(89), ImmutableHashSet<long>.Empty));
-        Assert.Equal(3, archive.Tidy(new SimulationOptions().Retention, Noon.AddDays(91), ImmutableHashSet<long>.Empty));
+        Assert.Equal(0, archive.ApplyRetention(new SimulationOptions().Retention, Noon.AddDays(89), ImmutableHashSet<long>.Empty));
+        Assert.Equal(3, archive.ApplyRetention(new SimulationOptions().Retention, Noon.AddDays(91), ImmutableHashSet<long>.Empty));
     }
 
     [Fact]
@@ -171,10 +171,10 @@ public sealed class RunArchiveTests
         using var folder = new TemporaryFolder();
         using var database = ArchiveDatabase.Open(folder.Path, new ArchiveOptions { MaxPages = 60 });
         var archive = new RunArchive(database);
-        var saved = archive.Keep(CreateStoredRun(0, 1), "small", [RunLines.Of(1, ["one"])]);
+        var saved = archive.Save(CreateStoredRun(0, 1), "small", [RunLines.Of(1, ["one"])]);
         var noise = new RunLines(2, 1, [.. Enumerable.Range(0, 400_000).Select(index => (byte)(index * 7919 >> 3))]);
 
-        Assert.Throws<StoreFullException>(() => archive.Keep(CreateStoredRun(saved.Id, 5), "larger", [noise]));
+        Assert.Throws<StoreFullException>(() => archive.Save(CreateStoredRun(saved.Id, 5), "larger", [noise]));
 
         Assert.Equal((Noon.AddMinutes(1), 1L), (archive.Find(saved.Id)!.KeptAt, archive.Find(saved.Id)!.Recorded));
         Assert.Equal("small", archive.ScenarioOf(saved.Id));

@@ -53,7 +53,7 @@ public sealed class FullDiskTextTests
     [InlineData(false)]
     public void Stopped_member_holds_up_reaping_only_if_it_has_missed_a_vote(bool hasMissedVote)
     {
-        var missed = new SilentWitnesses([NodeC], Instant.Zero);
+        var missed = new ReapBlockers([NodeC], Instant.Zero);
         var proposer = Member(NodeB) with { Reaping = hasMissedVote ? missed : null };
 
         var lines = Describe(Member(NodeA), proposer, null, FullDiskOutage.WasFull);

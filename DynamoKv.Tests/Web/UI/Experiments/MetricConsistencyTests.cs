@@ -42,7 +42,7 @@ public sealed class MetricConsistencyTests : ViewTestBase
         var compare = new ComparisonCharts(side.PlotData, side.PlotData).All;
         var lab = RenderLabPlots(session);
 
-        var figures = RunFigures.Of(outcome.History);
+        var figures = RunMetrics.Of(outcome.History);
         Assert.True(figures is { Failed: > 0, Unknown: > 0, Amplification: > 1 }, figures.ToString());
         Assert.Equal(figures, side.Metrics);
         AssertSame(MetricCatalog.SuccessRate);

@@ -7,6 +7,6 @@ namespace DynamoKv.Web.UI.Classrooms.Model;
 internal static class AskedQuestionExtensions
 {
     /// <param name="step">The step that generated the question.</param>
-    public static LessonStep.Bet ToPrediction(this AskedQuestion question, LessonStep step) =>
+    public static LessonStep.Prediction ToPrediction(this AskedQuestion question, LessonStep step) =>
         new() { Id = step.Id, Text = step.Text, Question = question.Text, Options = question.Options };
 }

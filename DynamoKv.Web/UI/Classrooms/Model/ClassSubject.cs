@@ -58,7 +58,7 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
     {
         var lesson = lessons.Presentable.FirstOrDefault(one => one.Id == prediction.StepId.Split('/')[0]);
         var step = lesson?.Steps.FirstOrDefault(one => ToClassStep(lesson, one).Id == prediction.StepId);
-        return lesson is null || step is not LessonStep.Bet ? null : new PredictionLocation(lesson, lesson.Steps.IndexOf(step));
+        return lesson is null || step is not LessonStep.Prediction ? null : new PredictionLocation(lesson, lesson.Steps.IndexOf(step));
     }
 
     public static ClassStep ToClassStep(Lesson lesson, LessonStep step) => new(
@@ -79,10 +79,10 @@ public sealed class ClassSubjectCatalog(LessonLibrary lessons, ScenarioLibrary l
         FirstStep = new PredictionLocation(lesson, 0),
         Figures = [.. lesson.Steps.Where(step => step.Figure is not null)],
         Steps = [.. lesson.Steps.Where(step => step.HasTask).Select(step => ToClassStep(lesson, step))],
-        Predictions = [.. lesson.Steps.OfType<LessonStep.Bet>().Select(prediction => CreatePrediction(lesson, prediction))],
+        Predictions = [.. lesson.Steps.OfType<LessonStep.Prediction>().Select(prediction => CreatePrediction(lesson, prediction))],
     };
 
-    public static PredictionDefinition CreatePrediction(Lesson lesson, LessonStep.Bet prediction) => new(
+    public static PredictionDefinition CreatePrediction(Lesson lesson, LessonStep.Prediction prediction) => new(
         prediction.Question, [.. prediction.Options.Select(option => option.Text)], prediction.Right)
     {
         Explanations = [.. prediction.Options.Select(option => option.Says)],

@@ -12,7 +12,7 @@ public sealed record LectureStep(Lesson Lesson, int Index)
     /// <summary>True if the slide's picture is a list: a lecture's agenda or its recap.</summary>
     internal bool ShowsList => Lesson.IsLecture && (IsTitle || Step is { OpensChapter: true } or LessonStep.Recap);
 
-    internal bool IsTitle => Index == 0 && Step is LessonStep.Hook { IsInserted: true, Figure: null };
+    internal bool IsTitle => Index == 0 && Step is LessonStep.Demonstration { IsInserted: true, Figure: null };
 
     internal bool ShowsRun => Step.Figure is null && !ShowsList;
 
@@ -33,9 +33,9 @@ public sealed record LectureStep(Lesson Lesson, int Index)
         ImmutableArray<SlidePhase> asking = hasClass ? [SlidePhase.Asked, SlidePhase.Closed] : [SlidePhase.Asked];
         return Step switch
         {
-            LessonStep.Bet { Figure: null } =>
+            LessonStep.Prediction { Figure: null } =>
                 [SlidePhase.Introduced, .. asking, SlidePhase.Demonstrated, SlidePhase.Revealed],
-            LessonStep.Bet or LessonStep.Quiz => [SlidePhase.Introduced, .. asking, SlidePhase.Revealed],
+            LessonStep.Prediction or LessonStep.Quiz => [SlidePhase.Introduced, .. asking, SlidePhase.Revealed],
             LessonStep.Do => [SlidePhase.Introduced, SlidePhase.Revealed],
             _ => [SlidePhase.Introduced],
         };
@@ -43,7 +43,7 @@ public sealed record LectureStep(Lesson Lesson, int Index)
 
     /// <summary>Returns the positions through which the Next key moves the figure within a phase.</summary>
     internal ImmutableArray<int> GetFigurePositions(SlidePhase phase) =>
-        Step is LessonStep.Bet { FigurePositions: [var before, var after] }
+        Step is LessonStep.Prediction { FigurePositions: [var before, var after] }
             ? [phase == SlidePhase.Revealed ? after : before]
             : Step.FigurePositions;
 

@@ -12,7 +12,7 @@ public sealed record PredictionLocation(Lesson Lesson, int StepIndex)
     /// <summary>The views that the lesson opens at this step. Empty means that the current views stay open.</summary>
     public ImmutableArray<string> Views => Lesson.ViewsAt(StepIndex);
 
-    public LessonStep.Bet PredictionStep => (LessonStep.Bet)Lesson.Steps[StepIndex];
+    public LessonStep.Prediction PredictionStep => (LessonStep.Prediction)Lesson.Steps[StepIndex];
 
     public StepFocus Focus => Lesson.FocusAt(StepIndex);
 

@@ -32,7 +32,7 @@ public sealed record Slide(LectureStep Source, SlidePhase Phase, int Page, Slide
     public LessonStep Step => Source.Step;
 
     /// <summary>The step's question and options, or null if the step asks nothing.</summary>
-    public LessonStep.Bet? Question => GeneratedQuestion?.ToPrediction(Step) ?? Step as LessonStep.Bet;
+    public LessonStep.Prediction? Question => GeneratedQuestion?.ToPrediction(Step) ?? Step as LessonStep.Prediction;
 
     /// <summary>Returns true if two slides differ at most in what playback changes, such as the caption.</summary>
     internal static bool IsSamePage(Slide? one, Slide? other) => ReferenceEquals(one, other)

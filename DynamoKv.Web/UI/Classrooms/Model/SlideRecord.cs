@@ -83,7 +83,7 @@ internal sealed record SlideRecord(
 
     /// <summary>The question that a quiz step generated from the run.</summary>
     internal sealed record GeneratedQuestionRecord(
-        string Text, ImmutableArray<BetOption> Options, string? About, ImmutableArray<string> ToldBy)
+        string Text, ImmutableArray<AnswerOption> Options, string? About, ImmutableArray<string> ToldBy)
     {
         public AskedQuestion ToQuestion() =>
             new(Text, Options, About is null ? null : Key.Of(About)) { ToldBy = ToldBy };

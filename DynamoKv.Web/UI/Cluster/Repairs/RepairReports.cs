@@ -18,7 +18,7 @@ internal sealed class RepairReports(IReadOnlyCluster session)
 
     public IEnumerable<DashboardNode> UnavailableMembers => Members.Where(IsUnavailable);
 
-    public IEnumerable<KeptFor> Hints => Nodes.SelectMany(node => node.View.KeptHints);
+    public IEnumerable<HintBacklog> Hints => Nodes.SelectMany(node => node.View.KeptHints);
 
     /// <summary>The anti-entropy state of each node that responds.</summary>
     public Dictionary<NodeId, AntiEntropySnapshot> States { get; } = [];

@@ -39,7 +39,7 @@ internal static class ProgressMerger
 
     private static StepMark Merge(LessonStep step, StepMark own, StepMark incoming)
     {
-        if (step is LessonStep.Bet && (own.FirstChoice is not null || own.IsPassed))
+        if (step is LessonStep.Prediction && (own.FirstChoice is not null || own.IsPassed))
         {
             return own; // A prediction allows one attempt.
         }

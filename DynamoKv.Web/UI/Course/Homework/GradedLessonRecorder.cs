@@ -69,8 +69,8 @@ internal sealed class GradedLessonRecorder(StudentWork work, string itemId, Less
         (step, answer.Steps.GetValueOrDefault(step.Id)) switch
         {
             (LessonStep.Do, LessonStepAnswer.Moves) => new StepMark(IsPassed: true),
-            (LessonStep.Bet bet, LessonStepAnswer.Choice choice) when choice.Option >= bet.Options.Length => null,
-            (LessonStep.Bet or LessonStep.Quiz, LessonStepAnswer.Choice { Option: var option }) =>
+            (LessonStep.Prediction bet, LessonStepAnswer.Choice choice) when choice.Option >= bet.Options.Length => null,
+            (LessonStep.Prediction or LessonStep.Quiz, LessonStepAnswer.Choice { Option: var option }) =>
                 new StepMark(Choice: option, FirstChoice: option, IsShown: true),
             _ => null,
         };

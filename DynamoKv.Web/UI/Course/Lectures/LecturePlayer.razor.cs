@@ -210,10 +210,10 @@ public sealed partial class LecturePlayer
         {
             _figurePosition = picture.Index == _shownPicture?.Index ? _figurePosition : null;
             _shownPicture = picture;
-            var plays = step.ShowsRun && (picture.ShowsOutcome || step.Step is LessonStep.Hook);
+            var plays = step.ShowsRun && (picture.ShowsOutcome || step.Step is LessonStep.Demonstration);
             _player.Navigator.Show(step.Lesson, step.GetProgress(_cursor.Phase), isAnimated && plays);
         }
-        else if (_cursor.Phase == SlidePhase.Revealed && step.Step is LessonStep.Bet)
+        else if (_cursor.Phase == SlidePhase.Revealed && step.Step is LessonStep.Prediction)
         {
             _player.Playback.Skip(); // The answer describes the end of the demonstration.
         }

@@ -32,7 +32,7 @@ internal sealed class LessonNavigator
     public int Attempt { get; private set; }
 
     /// <summary>True while the outcome of a prediction plays for the first time.</summary>
-    public bool IsRevealing => _lesson.Step is LessonStep.Bet && Playback.IsShowingNewEvents;
+    public bool IsRevealing => _lesson.Step is LessonStep.Prediction && Playback.IsShowingNewEvents;
 
     /// <summary>Shows the current step after the page has loaded.</summary>
     /// <param name="isNew">True if the student has never opened the lesson, so its first step should play.</param>
@@ -88,7 +88,7 @@ internal sealed class LessonNavigator
             _lesson.Update(before.Choose(_lesson.Lesson, option, _quiz.Question));
         }
 
-        if (_lesson.Step is not LessonStep.Bet)
+        if (_lesson.Step is not LessonStep.Prediction)
         {
             _scroller.ShowFeedbackAfterRender();
         }
@@ -130,7 +130,7 @@ internal sealed class LessonNavigator
         if (_lesson.Progress.CanGoOn(_lesson.Lesson) && !IsRevealing)
         {
             _lesson.Update(_lesson.Progress.Next(_lesson.Lesson));
-            Enter(isAnimated: _lesson.Step is LessonStep.Hook { Figure: null });
+            Enter(isAnimated: _lesson.Step is LessonStep.Demonstration { Figure: null });
             _scroller.FocusStepTitleAfterRender();
         }
     }
@@ -169,7 +169,7 @@ internal sealed class LessonNavigator
     {
         _lesson.IsRetrying = isRetry || (_lesson.IsStepComplete && _lesson.Attempts.Find(_lesson.Step, isSolved: false) is not null);
         Playback.Reset();
-        if (_opener.TryOpen(isSolved: _lesson.Step is LessonStep.Hook || _lesson.ShouldShowOutcome(_lesson.Step)))
+        if (_opener.TryOpen(isSolved: _lesson.Step is LessonStep.Demonstration || _lesson.ShouldShowOutcome(_lesson.Step)))
         {
             Present(isAnimated);
         }

@@ -86,7 +86,7 @@ public sealed partial class LessonPage : IAsyncDisposable
         }
 
         Workspace.Keyboard.Bind(ShortcutAction.Bet, _ => Workspace.Focus.FocusAsync(
-            Current.Step is LessonStep.Bet or LessonStep.Quiz && !Current.IsStepComplete
+            Current.Step is LessonStep.Prediction or LessonStep.Quiz && !Current.IsStepComplete
                 ? PredictionForm.GetOptionId(0)
                 : LessonPane.StepTitleId));
     }
@@ -158,7 +158,7 @@ public sealed partial class LessonPage : IAsyncDisposable
 
         var (saved, runName, query) = (SavedLessonState.Parse(text, Current.Lesson), RunName, _query);
         Current.Restore(saved);
-        Navigator.Resume(saved, isNew: Recorder is null && StartStep is null ? text is null : Current.Step is LessonStep.Hook);
+        Navigator.Resume(saved, isNew: Recorder is null && StartStep is null ? text is null : Current.Step is LessonStep.Demonstration);
         // The views and selection in a link to another run may belong to another step.
         if (_player.Opener.Error is null && (runName is null || runName == saved.Run))
         {

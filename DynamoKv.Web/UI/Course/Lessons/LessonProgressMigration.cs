@@ -59,6 +59,6 @@ internal static class LessonProgressMigration
     };
 
     private static StepMark ForgetAnswer(LessonStep step, StepMark mark) => new(
-        mark.Tries, Choice: mark.IsPassed ? (step as LessonStep.Bet)?.Right : null,
+        mark.Tries, Choice: mark.IsPassed ? (step as LessonStep.Prediction)?.Right : null,
         IsPassed: mark.IsPassed, IsShown: mark.IsShown);
 }

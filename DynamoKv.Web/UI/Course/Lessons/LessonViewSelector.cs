@@ -18,10 +18,10 @@ internal sealed class LessonViewSelector(DisplayedRun run, LessonState lesson, V
         var (step, index) = (lesson.Step, lesson.Progress.Step);
         var isAnswered = lesson.ShouldShowOutcome(step);
         views.VisibleViews = ViewCatalog.FromNames(
-            isAnswered && step is LessonStep.Bet { ViewsThen: { Length: > 0 } outcome } ? outcome : lesson.Lesson.ViewsAt(index));
+            isAnswered && step is LessonStep.Prediction { ViewsThen: { Length: > 0 } outcome } ? outcome : lesson.Lesson.ViewsAt(index));
 
         var focus = lesson.Lesson.FocusAt(index);
-        var scriptKey = (step as LessonStep.Hook)?.Play.OfType<LessonAct.Ask>().FirstOrDefault()?.Key;
+        var scriptKey = (step as LessonStep.Demonstration)?.Play.OfType<LessonAct.Ask>().FirstOrDefault()?.Key;
         focus = focus with
         {
             Key = (isAnswered ? step.KeyOnceDone ?? focus.Asks : null) ?? focus.Key ?? scriptKey,

@@ -15,7 +15,7 @@ internal static partial class StepSubjectReader
     /// <param name="question">The generated question on screen, if any.</param>
     public static StageSubject Read(Lesson lesson, LessonStep step, string? question, ClusterSnapshot cluster)
     {
-        string[] texts = [step.Text, (step as LessonStep.Bet)?.Question ?? question ?? ""];
+        string[] texts = [step.Text, (step as LessonStep.Prediction)?.Question ?? question ?? ""];
         var fragments = texts.SelectMany(text => LessonMarkup.Parse(text.ReplaceLineEndings(" "), cluster)).ToArray();
         bool Mentions(string word) => texts.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase));
 
@@ -38,7 +38,7 @@ internal static partial class StepSubjectReader
     }
 
     private static IEnumerable<Key> ListKeys(LessonStep step) =>
-        ((step as LessonStep.Hook)?.Play ?? step.Path).OfType<LessonAct.Ask>().Select(ask => ask.Key)
+        ((step as LessonStep.Demonstration)?.Play ?? step.Path).OfType<LessonAct.Ask>().Select(ask => ask.Key)
             .Concat(new[] { step.Shows.Key, step.Shows.Asks }.OfType<Key>());
 
     [GeneratedRegex(@"[\w-]+")]

@@ -177,7 +177,7 @@ public sealed partial class TeachPage
     /// <summary>Gives the class the stage or figure of a lesson's first step, and returns its selection.</summary>
     private Selection ShowFirstStep(PredictionLocation first, PredictionRun run)
     {
-        var watched = first.Lesson.Steps[first.StepIndex] as LessonStep.Hook;
+        var watched = first.Lesson.Steps[first.StepIndex] as LessonStep.Demonstration;
         ApplyChange(now => now.SetPredictionRun(run));
         ApplyChange(now => now.SetExhibit(watched?.Figure is null ? null : new ClassExhibit.OfFigure(watched)));
         var scriptKey = watched?.Play.OfType<LessonAct.Ask>().FirstOrDefault()?.Key;

@@ -8,7 +8,7 @@ public sealed record MetricComparisonRow(string Name, string First, string Secon
 {
     private const string MissingValue = "–";
 
-    public static IReadOnlyList<MetricComparisonRow> CreateRows(RunFigures first, RunFigures second) =>
+    public static IReadOnlyList<MetricComparisonRow> CreateRows(RunMetrics first, RunMetrics second) =>
     [
         CreateCountRow(CompareText.Succeeded, first.Done, second.Done), CreateCountRow(CompareText.Failed, first.Failed, second.Failed),
         CreateCountRow(CompareText.Unknown, first.Unknown, second.Unknown),

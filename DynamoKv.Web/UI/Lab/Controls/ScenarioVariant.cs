@@ -51,7 +51,7 @@ internal static class ScenarioVariant
 
             // Recorded actions belong to the steps of the old run.
             ManualActions = [.. basis.ManualActions.Where(line => line.AfterStep is null && !IsCarried(line, start))
-                .Concat(carried.OfType<ScenarioAction>().Select(action => new HandAction(start, null, action)))
+                .Concat(carried.OfType<ScenarioAction>().Select(action => new ManualAction(start, null, action)))
                 .OrderBy(line => line.At)],
         };
         var reading = ScenarioReader.Read(ScenarioWriter.Write(variant));
@@ -64,6 +64,6 @@ internal static class ScenarioVariant
         : workload.Script.IsEmpty ? null
         : workload with { Clients = 0 };
 
-    private static bool IsCarried(HandAction line, Instant start) =>
+    private static bool IsCarried(ManualAction line, Instant start) =>
         line.At == start && (line.Action is LoadAction || LabSettings.IsNetworkFault(line.Action));
 }

@@ -8,7 +8,7 @@ namespace DynamoKv.Web.UI.Player.Membership;
 /// <summary>What the Membership tab shows about a simulated or real cluster, as of the latest update.</summary>
 internal sealed class MembershipModel
 {
-    private readonly LastResult<RingCatalogue> _catalog = new();
+    private readonly LastResult<RingFactory> _catalog = new();
     private readonly LastResult<RingComparison> _comparison = new();
     private readonly LastResult<PlanReview> _changeReview = new();
     private readonly LastResult<PlanReview> _removalReview = new();
@@ -123,7 +123,7 @@ internal sealed class MembershipModel
     private HashRing? FindStagedRing()
     {
         var options = Placement.Current.Options;
-        var catalog = _catalog.Get(options, () => RingCatalogue.With(options));
+        var catalog = _catalog.Get(options, () => RingFactory.With(options));
         return Newest is null ? null : (Newest with { Plan = Plan }).StagedRing(catalog);
     }
 

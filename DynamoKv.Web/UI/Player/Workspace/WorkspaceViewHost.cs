@@ -10,7 +10,7 @@ namespace DynamoKv.Web.UI.Player.Workspace;
 /// <summary>Connects views to a <see cref="RunWorkspace"/>: builds their contexts and forwards their calls.</summary>
 internal sealed class WorkspaceViewHost(RunWorkspace workspace, ViewArrangement views) : IViewHost
 {
-    private RingCatalogue? _rings;
+    private RingFactory? _rings;
 
     public static WorkspaceViewHost Attach(RunWorkspace workspace, ViewArrangement views)
     {
@@ -86,7 +86,7 @@ internal sealed class WorkspaceViewHost(RunWorkspace workspace, ViewArrangement 
         }
 
         var options = run.Session.Ring.Options;
-        _rings = _rings?.Options == options ? _rings : RingCatalogue.With(options);
+        _rings = _rings?.Options == options ? _rings : RingFactory.With(options);
         return planner.Membership.StagedRing(_rings);
     }
 }

@@ -19,7 +19,7 @@ public sealed record NodeMark(NodeView View, NodeStyle Style, int TokenCount, do
     public ImmutableArray<StoredValueLabel> ValueLabels { get; init; } = [];
 
     /// <summary>The hints that the node holds, grouped by intended replica.</summary>
-    public ImmutableArray<KeptFor> Hints { get; init; } = [.. View.KeptHints];
+    public ImmutableArray<HintBacklog> Hints { get; init; } = [.. View.KeptHints];
 
     /// <summary>The nodes whose messages cannot reach this node because of a partition or a cut link.</summary>
     public ImmutableArray<NodeId> BlockedSenders { get; init; } = [];

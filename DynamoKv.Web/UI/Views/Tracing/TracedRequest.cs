@@ -44,7 +44,7 @@ internal sealed class TracedRequest(ClientRequest request)
     public ImmutableArray<NodeId> Chosen { get; private set; } = [];
 
     /// <summary>The fallback nodes that received the write, in order, each with the replica it replaces.</summary>
-    public List<StandIn> Fallbacks { get; } = [];
+    public List<FallbackReplica> Fallbacks { get; } = [];
 
     public int Required { get; private set; }
 
@@ -213,7 +213,7 @@ internal sealed class TracedRequest(ClientRequest request)
     {
         if (!Fallbacks.Exists(known => known.Holder == holder))
         {
-            Fallbacks.Add(new StandIn(holder, intended));
+            Fallbacks.Add(new FallbackReplica(holder, intended));
         }
     }
 }

@@ -43,10 +43,10 @@ internal sealed class FaultScheduler : IScheduledTask
     }
 
     /// <summary>The unfinished manual faults, in the order in which they were injected.</summary>
-    public ImmutableArray<FaultInCourse> ActiveManualFaults => [.. _manualFaults.Where(runner => !runner.IsFinished).Select(runner => runner.State)];
+    public ImmutableArray<ActivePlannedFault> ActiveManualFaults => [.. _manualFaults.Where(runner => !runner.IsFinished).Select(runner => runner.State)];
 
     /// <summary>The active parts of the scenario's faults, each with its own end time.</summary>
-    public ImmutableArray<FaultInCourse> ActiveScenarioParts =>
+    public ImmutableArray<ActivePlannedFault> ActiveScenarioParts =>
         [.. _scenarioFaults.Where(runner => !runner.IsFinished).SelectMany(runner => runner.PartStates)];
 
     /// <summary>True if a fault that cuts clients off is active or can still start.</summary>

@@ -42,12 +42,12 @@ internal sealed class PlannedFaultRunner(SimulationWorld world, PlannedFault fau
     /// <summary>The time when the last effect ended, or null if the fault has not started or finished.</summary>
     public Instant? EndedAt => IsFinished ? _lastEndTime : null;
 
-    public FaultInCourse State =>
+    public ActivePlannedFault State =>
         new(fault, LastStartTime + fault.For, [.. _activeParts.Where(IsPartActive).Select(part => part.StartAction)]);
 
     /// <summary>The state of each active part, with the time when that part ends.</summary>
-    public IEnumerable<FaultInCourse> PartStates =>
-        _activeParts.Where(IsPartActive).Select(part => new FaultInCourse(fault, part.EndsAt, [part.StartAction]));
+    public IEnumerable<ActivePlannedFault> PartStates =>
+        _activeParts.Where(IsPartActive).Select(part => new ActivePlannedFault(fault, part.EndsAt, [part.StartAction]));
 
     // The length of a rolling fault is unknown until its nodes have been selected.
     private Instant? LastStartTime => (fault.Start is FaultStart.Every every ? every.To : _startTime)

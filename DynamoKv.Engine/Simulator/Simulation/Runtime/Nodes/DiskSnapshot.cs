@@ -23,7 +23,7 @@ internal sealed record DiskSnapshot(
 
         foreach (var (name, content) in Metadata.Notes)
         {
-            store.WriteNote(name, content);
+            store.WriteMetadata(name, content);
         }
 
         if (Metadata.Incarnation > 0)

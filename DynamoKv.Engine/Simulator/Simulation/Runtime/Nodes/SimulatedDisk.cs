@@ -155,13 +155,13 @@ internal sealed class SimulatedDisk(
     }
 
     /// <inheritdoc/>
-    public byte[]? ReadNote(string name) => inner.ReadNote(name);
+    public byte[]? ReadMetadata(string name) => inner.ReadMetadata(name);
 
     /// <inheritdoc/>
-    public void WriteNote(string name, ReadOnlyMemory<byte>? content)
+    public void WriteMetadata(string name, ReadOnlyMemory<byte>? content)
     {
         ThrowIfFull(name, static name => $"the metadata record '{name}'");
-        inner.WriteNote(name, content);
+        inner.WriteMetadata(name, content);
         _metadata = _metadata.WithNote(name, content?.ToArray());
         HasUncommittedWrites = true;
     }

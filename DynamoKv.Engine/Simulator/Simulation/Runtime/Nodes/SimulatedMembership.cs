@@ -6,14 +6,14 @@ namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
 internal sealed class SimulatedMembership
 {
     private readonly SimulationWorld _world;
-    private readonly RingCatalogue _rings;
-    private readonly Dictionary<NodeId, RingCatalogue> _standaloneRings = [];
+    private readonly RingFactory _rings;
+    private readonly Dictionary<NodeId, RingFactory> _standaloneRings = [];
     private readonly List<(long Event, Placement Placement)> _placements;
 
     public SimulatedMembership(SimulationWorld world)
     {
         _world = world;
-        _rings = new RingCatalogue(world.Ring);
+        _rings = new RingFactory(world.Ring);
         _placements = [(0, new Placement(world.Ring, Next: null, Epoch: 0) { Quorum = world.Scenario.Node.Quorum })];
         foreach (var island in world.Scenario.Islands)
         {
@@ -31,7 +31,7 @@ internal sealed class SimulatedMembership
         && DiskRegistry.Decode(note).ClusterId != 0);
 
     /// <summary>Returns a node's initial rings. A node that is added during the run starts with no ring.</summary>
-    public RingCatalogue GetInitialRings(NodeId node) =>
+    public RingFactory GetInitialRings(NodeId node) =>
         _standaloneRings.GetValueOrDefault(node) ?? (IsInitialMember(node) ? _rings : _rings.For(null));
 
     /// <summary>True if a node was started with its own founders list, so its ring is not the cluster's.</summary>

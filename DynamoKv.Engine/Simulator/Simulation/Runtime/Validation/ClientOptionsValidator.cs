@@ -134,7 +134,7 @@ internal static class ClientOptionsValidator
         (step.Via is { } via && !nodes.Contains(via) ? ValidationMessages.FormatUnknownNode(via, nodes.ToString()) : null)
         ?? ValidateStart(step, stepIds)
         ?? (GetContext(step.Ask) is ScriptContext.OfStep of && !stepIds.Contains(of.Step) ? $"'context' refers to step '{of.Step}', which does not exist." : null)
-        ?? (step.Ask is ScriptAsk.Add add && (add.Element.Length == 0 || add.Element.Any(char.IsWhiteSpace))
+        ?? (step.Ask is ScriptOperation.Add add && (add.Element.Length == 0 || add.Element.Any(char.IsWhiteSpace))
             ? "A set element must not be empty or contain whitespace."
             : null);
 
@@ -148,10 +148,10 @@ internal static class ClientOptionsValidator
         _ => "The step has no start time. Specify 'at' or 'after'.",
     };
 
-    private static ScriptContext? GetContext(ScriptAsk operation) => operation switch
+    private static ScriptContext? GetContext(ScriptOperation operation) => operation switch
     {
-        ScriptAsk.Put put => put.Context,
-        ScriptAsk.Delete delete => delete.Context,
+        ScriptOperation.Put put => put.Context,
+        ScriptOperation.Delete delete => delete.Context,
         _ => null,
     };
 

@@ -45,22 +45,22 @@ internal sealed class OperationGenerator(NamedClientPool clients, ClientLoad loa
         return new LogicalOperation(clients.PeekNextOperationNumber(), name, definition, due, first, clients.Options.Request);
     }
 
-    private ScriptAsk CreateOperationDefinition(Key key, double share, string name, long sequence)
+    private ScriptOperation CreateOperationDefinition(Key key, double share, string name, long sequence)
     {
         if (share < load.GetShare)
         {
-            return new ScriptAsk.Get(key);
+            return new ScriptOperation.Get(key);
         }
 
         if (share < load.GetShare + load.DeleteShare)
         {
-            return new ScriptAsk.Delete(key, _context);
+            return new ScriptOperation.Delete(key, _context);
         }
 
         var value = load.Values.IsEmpty ? name : load.Values[(int)(sequence % load.Values.Length)];
         return load.Puts == PutMode.AddToSet
-            ? new ScriptAsk.Add(key, name)
-            : new ScriptAsk.Put(key, WriteContent.Text(value.PadRight(load.ValueBytes, '.')), _context)
+            ? new ScriptOperation.Add(key, name)
+            : new ScriptOperation.Put(key, WriteContent.Text(value.PadRight(load.ValueBytes, '.')), _context)
             {
                 IsAfterRead = load.Puts == PutMode.Replace,
             };

@@ -54,18 +54,18 @@ internal sealed partial class ClientSession
 
     private ClientRequest CreateFirstRequest(LogicalOperation logicalOperation) => logicalOperation.Definition switch
     {
-        ScriptAsk.Put { IsAfterRead: false } put => new ClientRequest.Put(
+        ScriptOperation.Put { IsAfterRead: false } put => new ClientRequest.Put(
             default, put.Key, logicalOperation.Options, put.Content, put.OnlyIfAbsent ? null : ResolveContext(put.Context, put.Key), put.OnlyIfAbsent),
-        ScriptAsk.Delete delete => new ClientRequest.Delete(default, delete.Key, logicalOperation.Options, ResolveContext(delete.Context, delete.Key)),
+        ScriptOperation.Delete delete => new ClientRequest.Delete(default, delete.Key, logicalOperation.Options, ResolveContext(delete.Context, delete.Key)),
         _ => new ClientRequest.Get(default, logicalOperation.Definition.Key, logicalOperation.Options),
     };
 
     private ClientRequest.Put CreateWriteAfterRead(in ClientReply read)
     {
         var (definition, options) = (_currentOperation!.Definition, _currentOperation.Options);
-        var content = definition is ScriptAsk.Add add
+        var content = definition is ScriptOperation.Add add
             ? ClientSet.MergeSiblings(read.Siblings, add.Element)
-            : ((ScriptAsk.Put)definition).Content;
+            : ((ScriptOperation.Put)definition).Content;
         return new ClientRequest.Put(default, definition.Key, options, content, read.Context, OnlyIfAbsent: false);
     }
 
@@ -84,7 +84,7 @@ internal sealed partial class ClientSession
         Operation = operation,
         Kind = request.Kind,
         Key = request.Key,
-        Element = _currentOperation.Definition is ScriptAsk.Add add ? add.Element : null,
+        Element = _currentOperation.Definition is ScriptOperation.Add add ? add.Element : null,
         Intended = _currentOperation.IntendedStart,
         Invoked = host.Now,
     });

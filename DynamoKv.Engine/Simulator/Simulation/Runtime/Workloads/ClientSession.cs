@@ -136,7 +136,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
     private void RecordRead(in ClientReply read)
     {
         _lastReadContexts[_currentOperation!.Definition.Key] = read.Context!;
-        if (_currentOperation.Definition is ScriptAsk.Add or ScriptAsk.Put { IsAfterRead: true })
+        if (_currentOperation.Definition is ScriptOperation.Add or ScriptOperation.Put { IsAfterRead: true })
         {
             _readBeforeWrite = read;
         }

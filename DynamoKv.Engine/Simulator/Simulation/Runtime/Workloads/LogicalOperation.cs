@@ -3,14 +3,14 @@ using DynamoKv.Engine.Simulation.Clients;
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 /// <summary>A client operation, including all of its attempts from the intended start to completion.</summary>
-internal sealed class LogicalOperation(long number, string name, ScriptAsk definition, Instant intendedStart, int firstNode, RequestOptions options)
+internal sealed class LogicalOperation(long number, string name, ScriptOperation definition, Instant intendedStart, int firstNode, RequestOptions options)
 {
     /// <summary>The one-based sequence number among all logical operations of the run.</summary>
     public long Number => number;
 
     public string Name => name;
 
-    public ScriptAsk Definition => definition;
+    public ScriptOperation Definition => definition;
 
     public Instant IntendedStart => intendedStart;
 

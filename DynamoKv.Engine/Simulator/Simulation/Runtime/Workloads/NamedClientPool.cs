@@ -138,7 +138,7 @@ internal sealed class NamedClientPool
 
     public void OnOperationCompleted(LogicalOperation logicalOperation, ClientOutcome outcome, ClientReply? reply)
     {
-        var isRead = logicalOperation.Definition is ScriptAsk.Get;
+        var isRead = logicalOperation.Definition is ScriptOperation.Get;
         if (reply is { IsRejection: false })
         {
             (isRead ? _getLatencies : _putLatencies).Add(_host.Now - logicalOperation.IntendedStart);

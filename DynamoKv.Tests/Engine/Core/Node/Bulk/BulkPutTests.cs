@@ -71,7 +71,7 @@ public sealed class BulkPutTests
     public void One_timer_expires_all_deduplication_entries_for_a_batch()
     {
         using var cluster = new TestCluster(3);
-        var scope = new DynamoNode(A, new NodeOptions(), new RingCatalogue(cluster.Ring), cluster.GetStore(A), new DeterministicRandom(1)).Scope;
+        var scope = new DynamoNode(A, new NodeOptions(), new RingFactory(cluster.Ring), cluster.GetStore(A), new DeterministicRandom(1)).Scope;
         scope.BeginStep(Instant.Zero, new Outbox(isTracing: false));
         var forwarded = new ForwardedRequestDeduplicator(scope);
         List<OperationId> puts = [new(B, 1), new(B, 2), new(C, 1)];

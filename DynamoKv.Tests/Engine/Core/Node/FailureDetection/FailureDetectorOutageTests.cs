@@ -19,7 +19,7 @@ public sealed class FailureDetectorOutageTests : IDisposable
         foreach (var node in new[] { Observer, Peer })
         {
             var options = new NodeOptions { Gossip = new GossipOptions() };
-            _nodes.Add(node, new DynamoNode(node, options, new RingCatalogue(ring), _storeFactory.Open(node), new DeterministicRandom(1)));
+            _nodes.Add(node, new DynamoNode(node, options, new RingFactory(ring), _storeFactory.Open(node), new DeterministicRandom(1)));
             Step(node, NodeInput.Started);
         }
     }

@@ -47,7 +47,7 @@ public sealed class GossipOracleTests
         var longest = new string('n', NodeId.MaxLength - 3);
         var view = MembershipView.Of(Enumerable.Range(0, 100).Select(number => new MemberRecord(
             new NodeId(longest + number.ToString("000", CultureInfo.InvariantCulture)), "10.20.30.40:65535", 65_536, "a rather long rack name", 20,
-            MemberPhase.Leaving, new Instant(1_795_000_000_000_000), [.. Enumerable.Repeat(new Stay(new(1_795_000_000_000_000), new(1_796_000_000_000_000)), 20)])));
+            MemberPhase.Leaving, new Instant(1_795_000_000_000_000), [.. Enumerable.Repeat(new MembershipPeriod(new(1_795_000_000_000_000), new(1_796_000_000_000_000)), 20)])));
         const int HeartbeatBytes = 3 * sizeof(long);
 
         Assert.InRange((MembershipFormat.Encode(view).Length / 100) + HeartbeatBytes, 500, 1023);
@@ -66,7 +66,7 @@ public sealed class GossipOracleTests
         public LockstepGossipCluster(int nodes, ulong seed)
         {
             var members = Enumerable.Range(0, nodes).Select(number => new RingMember(new NodeId($"n{number}"), 1)).ToArray();
-            var rings = new RingCatalogue(HashRing.Build(members, new RingOptions()));
+            var rings = new RingFactory(HashRing.Build(members, new RingOptions()));
             var random = new DeterministicRandom(seed);
             foreach (var member in members)
             {

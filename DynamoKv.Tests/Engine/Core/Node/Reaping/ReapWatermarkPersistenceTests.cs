@@ -15,7 +15,7 @@ public sealed class ReapWatermarkPersistenceTests
         var ring = HashRing.Build([new RingMember(NodeA, 8)], new RingOptions());
         var reaping = new ReapingOptions();
         var options = new NodeOptions { Quorum = new(1, 1, 1), Reaping = reaping };
-        var node = new DynamoNode(NodeA, options, new RingCatalogue(ring), store, new DeterministicRandom(1));
+        var node = new DynamoNode(NodeA, options, new RingFactory(ring), store, new DeterministicRandom(1));
         var outbox = new Outbox(isTracing: false);
         node.Step(NodeInput.Started, Instant.Zero, outbox);
         var put = new ClientRequest.Put(

@@ -26,10 +26,10 @@ public sealed class OrphanedRowTrustTests
             Generation = generation,
             Phase = phase,
             ChangedAt = new Instant(2),
-            Stays = [new Stay(Instant.Zero, isInRing ? null : new Instant(1))],
+            Stays = [new MembershipPeriod(Instant.Zero, isInRing ? null : new Instant(1))],
         };
         var placement = MembershipView.Of([MemberRecord.Founder(Founder), record])
-            .Place(RingCatalogue.With(new RingOptions()))!;
+            .Place(RingFactory.With(new RingOptions()))!;
 
         Assert.Equal(
             isTrusted, OrphanedRowTrust.IsTrusted(Sender.Id, placement.Epoch + epochLead, placement, auditsRejoins));

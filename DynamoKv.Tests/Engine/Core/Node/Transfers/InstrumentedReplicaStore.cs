@@ -80,9 +80,9 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
 
     public void RemoveHint(NodeId target, Key key) => inner.RemoveHint(target, key);
 
-    public byte[]? ReadNote(string name) => inner.ReadNote(name);
+    public byte[]? ReadMetadata(string name) => inner.ReadMetadata(name);
 
-    public void WriteNote(string name, ReadOnlyMemory<byte>? content) => GetWritableStore().WriteNote(name, content);
+    public void WriteMetadata(string name, ReadOnlyMemory<byte>? content) => GetWritableStore().WriteMetadata(name, content);
 
     public void Commit() => inner.Commit();
 

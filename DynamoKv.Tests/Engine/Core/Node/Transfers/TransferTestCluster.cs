@@ -259,7 +259,7 @@ internal sealed partial class TransferTestCluster : IDisposable
         };
         var profile = new ProtocolProfile(Features | ProtocolFeatures.ScanThrottling) { ScanThrottle = _scanThrottle };
         _nodes[node] = new DynamoNode(
-            node, _options, new RingCatalogue(null), _stores[node], new DeterministicRandom(1), NodeEnvironment.Plain with { Profile = profile });
+            node, _options, new RingFactory(null), _stores[node], new DeterministicRandom(1), NodeEnvironment.Plain with { Profile = profile });
         Step(node, NodeInput.Started);
         if (_placement.Next is null)
         {

@@ -13,7 +13,7 @@ public sealed class DotGeneratorTests
         bool isCovered, long counter, long incarnation)
     {
         var (node, key) = (new NodeId("A"), Key.Of("cart"));
-        var rings = new RingCatalogue(HashRing.Build([new RingMember(node)], new RingOptions()));
+        var rings = new RingFactory(HashRing.Build([new RingMember(node)], new RingOptions()));
         var scope = new DynamoNode(node, new NodeOptions(), rings, new MemoryStoreFactory().Open(node), new DeterministicRandom(1)).Scope;
         using var stores = new MemoryStoreFactory();
         var dots = new DotGenerator(scope, stores.Open(node));

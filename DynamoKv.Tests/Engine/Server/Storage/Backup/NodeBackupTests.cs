@@ -278,7 +278,7 @@ public sealed class NodeBackupTests : IDisposable
         using var store = _storeFactory.Open(NodeA);
         var ring = HashRing.Build([new RingMember(NodeA, 8)], new RingOptions());
         var options = new NodeOptions { Quorum = new(1, 1, 1) };
-        var node = new DynamoNode(NodeA, options, new RingCatalogue(ring), store, new DeterministicRandom(1));
+        var node = new DynamoNode(NodeA, options, new RingFactory(ring), store, new DeterministicRandom(1));
         node.Step(NodeInput.Started, Instant.Zero, new Outbox(isTracing: false));
         var dot = action(node);
         store.Commit();

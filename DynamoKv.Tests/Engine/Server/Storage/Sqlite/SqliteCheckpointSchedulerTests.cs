@@ -50,7 +50,7 @@ public sealed class SqliteCheckpointSchedulerTests : SqliteStoreTestBase
     public void Metadata_writes_use_the_lower_checkpoint_threshold()
     {
         using var store = OpenStore(SmallWalOptions);
-        CommitRepeatedly(store, number => store.WriteNote("note", BitConverter.GetBytes(number)));
+        CommitRepeatedly(store, number => store.WriteMetadata("note", BitConverter.GetBytes(number)));
         Assert.InRange(WalPageCount, TablePageLimit, TablePageLimit + MaxPagesPerCommit);
     }
 
@@ -58,7 +58,7 @@ public sealed class SqliteCheckpointSchedulerTests : SqliteStoreTestBase
     public void All_writes_share_one_checkpoint_threshold_if_no_table_threshold_is_set()
     {
         using var store = OpenStore(new() { Durability = SqliteDurability.Normal, CheckpointPages = 1_500 });
-        CommitRepeatedly(store, number => store.WriteNote("note", BitConverter.GetBytes(number)), commits: 2_000);
+        CommitRepeatedly(store, number => store.WriteMetadata("note", BitConverter.GetBytes(number)), commits: 2_000);
         Assert.InRange(WalPageCount, 1_500, 1_500 + MaxPagesPerCommit);
     }
 
@@ -66,7 +66,7 @@ public sealed class SqliteCheckpointSchedulerTests : SqliteStoreTestBase
     public void Checkpoint_threshold_of_zero_disables_automatic_checkpoints()
     {
         using var store = OpenStore(SmallWalOptions with { CheckpointPages = 0 });
-        CommitRepeatedly(store, number => store.WriteNote("note", BitConverter.GetBytes(number)));
+        CommitRepeatedly(store, number => store.WriteMetadata("note", BitConverter.GetBytes(number)));
         Assert.InRange(WalPageCount, CommitCount, long.MaxValue);
     }
 

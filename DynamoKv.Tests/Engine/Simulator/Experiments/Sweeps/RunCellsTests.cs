@@ -60,6 +60,6 @@ public sealed class RunCellsTests
     {
         public int Siblings { get; init; }
 
-        public RunFigures Metrics => new() { Done = 1, Failed = 0, Unknown = 0, Reads = 0, Stale = 0, MostSiblings = Siblings, GetP99 = P99 };
+        public RunMetrics Metrics => new() { Done = 1, Failed = 0, Unknown = 0, Reads = 0, Stale = 0, MostSiblings = Siblings, GetP99 = P99 };
     }
 }

@@ -85,7 +85,7 @@ public sealed class SweepFigurePlotTests
                         (other, column) => (one, other, share: 0.02 * ((row * secondValues.Length) + column)))
                     .Select(cell => new SweepCellReport(
             [(first, cell.one), (second, cell.other)], 3, 3,
-            [new CellFigure("stale reads", cell.share, "", [])
+            [new CellMetric("stale reads", cell.share, "", [])
                 { IsShare = true, Interval = new Interval(cell.share - 0.01, cell.share + 0.01) }]))),
     ];
 }

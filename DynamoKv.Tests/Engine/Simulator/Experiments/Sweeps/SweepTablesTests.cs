@@ -55,8 +55,8 @@ public sealed class SweepTablesTests
     private static SweepCellReport CreateCell(string latency, string antiEntropy, double stale, double? tail) => new(
         [("network.latency", latency), ("cluster.anti_entropy", antiEntropy)], 1, 1,
         [
-            .. tail is { } wait ? [new CellFigure("get p99.9, ms", wait, "", [(7, wait)])] : Array.Empty<CellFigure>(),
-            new CellFigure("stale reads", stale, "", [(7, stale)])
+            .. tail is { } wait ? [new CellMetric("get p99.9, ms", wait, "", [(7, wait)])] : Array.Empty<CellMetric>(),
+            new CellMetric("stale reads", stale, "", [(7, stale)])
                 { IsShare = true, Interval = new Interval(0.125, 0.75) },
         ]);
 }

@@ -23,7 +23,7 @@ public sealed class RequestCountsTests
 
         var slice = Assert.Single(TimelineRecorder.RecordIntervals(history, [0, 2_000_000]));
 
-        var (figures, writes) = (RunFigures.Of(history), slice.WriteRequests);
+        var (figures, writes) = (RunMetrics.Of(history), slice.WriteRequests);
         Assert.Equal((figures.Failed + figures.Unknown, 0), (writes.Failed, slice.ReadRequests.Total));
         Assert.True(writes[Enum.Parse<FailureCause>(cause)] > writes.Failed / 2, writes.ToString());
         Assert.Equal(writes, JsonSerializer.Deserialize<RunSlice>(JsonSerializer.Serialize(slice))!.WriteRequests);
@@ -35,7 +35,7 @@ public sealed class RequestCountsTests
         var file = ReadFile(
             $"until: 1s\nworkload: {{ clients: 1, rate: {{ open: 50/s }}, keys: {{ count: 1 }}, {Sets} }}");
 
-        Assert.Equal(1, RunFigures.Of(ScenarioRunner.RunToEnd(file, 1).History).MostSiblings);
+        Assert.Equal(1, RunMetrics.Of(ScenarioRunner.RunToEnd(file, 1).History).MostSiblings);
     }
 
     [Fact]

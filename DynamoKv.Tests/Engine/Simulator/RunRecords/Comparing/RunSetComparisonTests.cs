@@ -146,7 +146,7 @@ public sealed class RunSetComparisonTests
 
     private static RunRecord CreateRun(int seed, string outcome = "pass", int stale = 0) => new(
         "s", "", (ulong)seed, "", true, 3, 0, 0,
-        new RunFigures { Done = 1_000, Failed = 0, Unknown = 0, Reads = 1_000, Stale = stale, MostSiblings = 1 },
+        new RunMetrics { Done = 1_000, Failed = 0, Unknown = 0, Reads = 1_000, Stale = stale, MostSiblings = 1 },
         [new VerdictRecord("fresh", "stale_reads", "any", outcome, true, "", [])]);
 
     private static History CreateReads(params string[] values) => History.Of(values.Select(CreateRead));

@@ -20,7 +20,7 @@ public sealed class RunComparisonTests
     [Fact]
     public void Runs_diverge_at_the_first_differing_event()
     {
-        var manualCrash = new HandAction(Instant.After(TimeSpan.FromSeconds(2)), null, new CrashAction(new NodeId("A"), CrashLoss.Memory));
+        var manualCrash = new ManualAction(Instant.After(TimeSpan.FromSeconds(2)), null, new CrashAction(new NodeId("A"), CrashLoss.Memory));
         var (left, right) = (RunScenario(SmallScenario, 5), RunScenario(SmallScenario with { ManualActions = [manualCrash] }, 5));
 
         var compared = RunComparison.Of(left, right);
@@ -83,6 +83,6 @@ public sealed class RunComparisonTests
         using var runner = new ScenarioRunner(file, seed, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
         var outcome = runner.Evaluate();
-        return new ComparedRun([.. runner.Run.Log], RunFigures.Of(outcome.History), outcome.Verdicts);
+        return new ComparedRun([.. runner.Run.Log], RunMetrics.Of(outcome.History), outcome.Verdicts);
     }
 }

@@ -22,7 +22,7 @@ public sealed class AvailabilityVerdictTests
               - { id: a1, kind: availability }
               - { id: a2, kind: latency, p: 100, max: 10s }
             """), 1);
-        var metrics = RunFigures.Of(outcome.History);
+        var metrics = RunMetrics.Of(outcome.History);
 
         Assert.True(outcome.IsAsExpected, string.Join('\n', outcome.Verdicts));
         Assert.Equal((0, 0), (metrics.Failed, metrics.Unknown));

@@ -105,11 +105,11 @@ public sealed class ClientScriptTests
             "{ at: 10s, id: w1, client: c1, put: { key: \"cart:alice\", value: milk, context: none } }" },
         { GetStep("r1", StartAfter("w1", milliseconds: 5), "c2"), "{ after: w1.ok, delay: 5ms, id: r1, client: c2, get: { key: \"cart:alice\" } }" },
         {
-            new ScriptStep("d1", "c2", StartAfter("w1", StepEnd.Done), new ScriptAsk.Delete(CartKey, new ScriptContext.OfStep("r1"))) { Via = new NodeId("A") },
+            new ScriptStep("d1", "c2", StartAfter("w1", StepEnd.Done), new ScriptOperation.Delete(CartKey, new ScriptContext.OfStep("r1"))) { Via = new NodeId("A") },
             "{ after: w1.done, id: d1, client: c2, via: A, delete: { key: \"cart:alice\", context: \"r1.context\" } }"
         },
         {
-            new ScriptStep("a1", "c2", StartAt(1), new ScriptAsk.Add(CartKey, "eggs")) { Options = new RequestOptions(Write: 1) },
+            new ScriptStep("a1", "c2", StartAt(1), new ScriptOperation.Add(CartKey, "eggs")) { Options = new RequestOptions(Write: 1) },
             "{ at: 1ms, id: a1, client: c2, put: { key: \"cart:alice\", value: eggs, modify: add_to_set, w: 1 } }"
         },
     };
@@ -126,7 +126,7 @@ public sealed class ClientScriptTests
         { new ClientOptions { Script = [GetStep("r1", StartAfter("r1"))] }, "wait for itself" },
         { new ClientOptions { Script = [PutStep("w1", StartAt(1), context: new ScriptContext.OfStep("x"))] }, "'context' refers to step 'x'" },
         { new ClientOptions { Script = [GetStep("r1", StartAt(1)) with { Via = new NodeId("Z") }] }, "node 'Z'" },
-        { new ClientOptions { Script = [new ScriptStep("a", "c", StartAt(1), new ScriptAsk.Add(CartKey, "a b"))] }, "whitespace" },
+        { new ClientOptions { Script = [new ScriptStep("a", "c", StartAt(1), new ScriptOperation.Add(CartKey, "a b"))] }, "whitespace" },
         { new ClientOptions { Retry = new ClientRetry(-1, Ms(1)) }, "retry.max" },
         { new ClientOptions { Retry = new ClientRetry(1, Ms(0)) }, "retry.timeout" },
         { new ClientOptions { Load = SteadyLoad with { Clients = 0 } }, "load.clients" },

@@ -20,9 +20,9 @@ internal static class ClientTestHelpers
         FiveNodeScenario with { Clients = new ClientOptions { Script = [.. script] } };
 
     public static ScriptStep PutStep(string id, ScriptStart start, string value = "milk", string client = "ann", ScriptContext? context = null) =>
-        new(id, client, start, new ScriptAsk.Put(CartKey, WriteContent.Text(value), context ?? new ScriptContext.LastRead()));
+        new(id, client, start, new ScriptOperation.Put(CartKey, WriteContent.Text(value), context ?? new ScriptContext.LastRead()));
 
-    public static ScriptStep GetStep(string id, ScriptStart start, string client = "ann") => new(id, client, start, new ScriptAsk.Get(CartKey));
+    public static ScriptStep GetStep(string id, ScriptStart start, string client = "ann") => new(id, client, start, new ScriptOperation.Get(CartKey));
 
     public static ScriptStart StartAt(double milliseconds) => new ScriptStart.At(AtMs(milliseconds));
 

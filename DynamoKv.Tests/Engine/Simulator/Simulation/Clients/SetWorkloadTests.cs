@@ -39,7 +39,7 @@ public sealed class SetWorkloadTests
     [Fact]
     public void Adding_to_a_set_merges_siblings_before_writing()
     {
-        var add = new ScriptStep("a1", "bob", StartAfter("w2"), new ScriptAsk.Add(CartKey, "eggs"));
+        var add = new ScriptStep("a1", "bob", StartAfter("w2"), new ScriptOperation.Add(CartKey, "eggs"));
         using var run = RunClientScenario(CreateClientScenario(
             GetStep("r0", StartAt(1), "cleo"),
             PutStep("w1", StartAt(10), "milk tea"),

@@ -64,7 +64,7 @@ public sealed class LogEntriesTests
 
         Assert.InRange(events.Length, 100, run.Log.Count / 2);
         Assert.Equal(HistoryReader.Read(run.Log).Rows.Select(row => row.ToString()), HistoryReader.Read(events).Rows.Select(row => row.ToString()));
-        Assert.Equal(FaultFold.Of(run.Log, run.Now), FaultFold.Of(events, run.Now));
+        Assert.Equal(FaultPeriodCollector.Of(run.Log, run.Now), FaultPeriodCollector.Of(events, run.Now));
     }
 
     [Theory]

@@ -80,7 +80,7 @@ internal sealed class ChangePredictions(SimulationRun run, ChangeClient client, 
 
     private ChangeForecast Predict(NodeId via, MembershipPlan change, ImmutableSortedSet<NodeId> down) =>
         ChangeForecast.Create(
-            run.Inspect(via)!.Membership, change, RingCatalogue.With(run.Ring.Options), run.Scenario.Node,
+            run.Inspect(via)!.Membership, change, RingFactory.With(run.Ring.Options), run.Scenario.Node,
             ProtocolProfile.Production, down);
 
     private void Require(bool isTrue, string problem) =>

@@ -222,7 +222,7 @@ public sealed class GivenUpMemberTests
         var known = run.Inspect(via)!.Membership;
         return ChangeForecast.Create(
             known with { Wait = known.Wait! with { NeededForRecovery = neededForRecovery } }, new([], [], []),
-            RingCatalogue.With(run.Ring.Options), run.Scenario.Node, ProtocolProfile.Production,
+            RingFactory.With(run.Ring.Options), run.Scenario.Node, ProtocolProfile.Production,
             run.Nodes.Where(node => !run.IsUp(node)).ToHashSet());
     }
 

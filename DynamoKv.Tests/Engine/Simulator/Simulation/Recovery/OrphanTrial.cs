@@ -125,7 +125,7 @@ internal sealed class OrphanTrial(OrphanCase plan, ulong seed) : IDisposable
         _run.RunFor(600);
         Send(isolated, new NodeCommand.PauseTransfers(default));
         Send(members[0], new NodeCommand.StageJoin(default, joining, "", Tokens, null));
-        var next = _run.Inspect(members[0])!.Membership.StagedRing(RingCatalogue.With(_run.Ring.Options))!;
+        var next = _run.Inspect(members[0])!.Membership.StagedRing(RingFactory.With(_run.Ring.Options))!;
         var moving = FindKeys(key => _run.Ring.PreferenceListOf(key, plan.N).Contains(isolated)
             && !next.PreferenceListOf(key, plan.N).Contains(isolated));
         (_deleted, _orphans) = (moving[..2], moving[2..]);

@@ -137,7 +137,7 @@ internal sealed class RecoveryTrial(RecoveryCase plan, ulong seed) : IDisposable
         var known = _run.Inspect(via)!.Membership;
         var down = _run.Nodes.Where(node => !_run.IsUp(node)).ToHashSet();
         return ChangeForecast.Create(
-            known, ChangeForecast.PlanRemoval(known, command), RingCatalogue.With(_run.Ring.Options),
+            known, ChangeForecast.PlanRemoval(known, command), RingFactory.With(_run.Ring.Options),
             _run.Scenario.Node, ProtocolProfile.Production, down);
     }
 

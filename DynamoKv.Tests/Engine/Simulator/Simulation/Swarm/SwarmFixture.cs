@@ -21,7 +21,7 @@ public sealed class SwarmFixture
             AcknowledgedWriteCount += outcome.Verdict.AcknowledgedWrites;
             if (!outcome.Verdict.Holds)
             {
-                Failures.Add($"Seed {outcome.Seed}: {string.Join("; ", outcome.Verdict.Violations)}\n{SwarmJudge.LineFor(outcome.Seed)}");
+                Failures.Add($"Seed {outcome.Seed}: {string.Join("; ", outcome.Verdict.Violations)}\n{SwarmRunner.LineFor(outcome.Seed)}");
             }
         }
     }

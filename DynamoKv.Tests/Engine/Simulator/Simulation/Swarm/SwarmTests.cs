@@ -38,11 +38,11 @@ public sealed class SwarmTests(SwarmFixture fixture) : IClassFixture<SwarmFixtur
     }
 
     [Fact]
-    public void Public_entry_point_reports_nothing_for_a_passing_seed() => Assert.Null(SwarmJudge.Run(1));
+    public void Public_entry_point_reports_nothing_for_a_passing_seed() => Assert.Null(SwarmRunner.Run(1));
 
     [Fact]
     public void Reproduction_command_includes_the_seed() =>
-        Assert.Equal("dotnet run --project DynamoKv.Benchmarks -c Release -- swarm --seed 123", SwarmJudge.LineFor(123));
+        Assert.Equal("dotnet run --project DynamoKv.Benchmarks -c Release -- swarm --seed 123", SwarmRunner.LineFor(123));
 
     [Fact]
     public void Reproduction_command_includes_the_version_mode_and_the_profile() => Assert.EndsWith(

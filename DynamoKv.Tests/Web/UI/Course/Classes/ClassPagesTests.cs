@@ -197,7 +197,7 @@ public sealed class ClassPagesTests : ClassroomPageTestBase
         var subject = BunitContext.Services.GetRequiredService<ClassSubjectCatalog>().GetAll().First(each => each.LessonId is not null);
         var lesson = LessonLibrary.BuiltInOnly.Find(subject.LessonId!)!.Lesson!;
         classroom.Apply(now => now.StartSubject(subject.Id, subject.Title, subject.Steps));
-        var prediction = lesson.Steps.First(step => step is LessonStep.Bet);
+        var prediction = lesson.Steps.First(step => step is LessonStep.Prediction);
         var marks = LessonProgress.Begin.Marks.SetItem(prediction.Id, new StepMark(Tries: 2, IsPassed: true));
 
         await BunitContext.Services.GetRequiredService<ClassProgressReporter>().ReportAsync(lesson, LessonProgress.Begin with { Marks = marks });

@@ -154,7 +154,7 @@ public sealed class DraftMergerTests
     private static string? SaveTask(LessonStep task, string draft, bool isSolved)
     {
         var actions = draft.Select(node => new CrashAction(new NodeId($"{node}"), CrashLoss.Memory))
-            .Select((crash, index) => new HandAction(Instant.After(TimeSpan.FromSeconds(index)), index, crash));
+            .Select((crash, index) => new ManualAction(Instant.After(TimeSpan.FromSeconds(index)), index, crash));
         var moves = new LessonStepAnswer.Moves(
             [.. actions], Instant.After(TimeSpan.FromSeconds(draft.Length)), draft.Length + 1);
         var attempts = TaskAttempts.None with { Unfinished = ItemAnswer.ToLesson.Empty.With(task.Id, moves) };

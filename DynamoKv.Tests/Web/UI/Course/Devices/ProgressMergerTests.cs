@@ -108,7 +108,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         var (theirs, ours) = (sent.Progress.MarkOf(step), own.Progress.MarkOf(step));
         var mark = merged.Progress.MarkOf(step);
         Assert.Equal(theirs.IsOver || ours.IsOver, mark.IsOver);
-        if (step is LessonStep.Bet && ours.FirstChoice is not null)
+        if (step is LessonStep.Prediction && ours.FirstChoice is not null)
         {
             Assert.Equal(ours, mark);
             return;
@@ -171,7 +171,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         var tries = random.NextInt32(4) + (isPassed ? 0 : 1);
         return step switch
         {
-            LessonStep.Bet => new(isPassed ? 0 : 1, first, first, isPassed, !isPassed, "Feedback"),
+            LessonStep.Prediction => new(isPassed ? 0 : 1, first, first, isPassed, !isPassed, "Feedback"),
             LessonStep.Quiz => new(tries, last, first, isPassed, mustBeOver && !isPassed, "Feedback"),
             _ => new(tries, IsPassed: isPassed, IsShown: mustBeOver && !isPassed),
         };
@@ -182,7 +182,7 @@ public sealed class ProgressMergerTests(ITestOutputHelper output)
         var (marks, solved) = (LessonProgress.Begin.Marks, ItemAnswer.ToLesson.Empty);
         foreach (var (index, step) in lesson.Steps.Index().Where(step => step.Item.HasTask))
         {
-            int? choice = step is LessonStep.Do ? null : (step as LessonStep.Bet)?.Right ?? 0;
+            int? choice = step is LessonStep.Do ? null : (step as LessonStep.Prediction)?.Right ?? 0;
             marks = marks.Add(step.Id, new StepMark(0, choice, choice, IsPassed: true));
             if (step is LessonStep.Do task)
             {

@@ -41,7 +41,7 @@ public sealed class BundledLectureTests
         Assert.All(chapters, steps =>
         {
             Assert.True(steps.First().OpensChapter);
-            Assert.InRange(steps.Count(step => step is LessonStep.Bet), 1, 2);
+            Assert.InRange(steps.Count(step => step is LessonStep.Prediction), 1, 2);
             Assert.StartsWith("The cost:", steps.Last().Title, StringComparison.Ordinal);
         });
     }
@@ -72,7 +72,7 @@ public sealed class BundledLectureTests
 
     [Fact]
     public void The_title_of_a_vote_is_its_question() => Assert.All(
-        ReadSlides(90).Select(slide => slide.Step).OfType<LessonStep.Bet>(), vote => Assert.Equal(vote.Question, vote.Title));
+        ReadSlides(90).Select(slide => slide.Step).OfType<LessonStep.Prediction>(), vote => Assert.Equal(vote.Question, vote.Title));
 
     [Fact]
     public void Every_chapter_names_its_sections_of_the_paper() =>
@@ -89,7 +89,7 @@ public sealed class BundledLectureTests
     public void The_slides_that_the_short_lecture_skips_never_write()
     {
         var skipped = ReadSlides(90).Except(ReadSlides(50)).Select(slide => slide.Step);
-        var requests = skipped.SelectMany(step => (step as LessonStep.Hook)?.Play ?? step.Path).OfType<LessonAct.Ask>();
+        var requests = skipped.SelectMany(step => (step as LessonStep.Demonstration)?.Play ?? step.Path).OfType<LessonAct.Ask>();
 
         Assert.Equal([OperationKind.Get], requests.Select(request => request.Kind).Distinct());
     }
@@ -108,7 +108,7 @@ public sealed class BundledLectureTests
 
     private static string ReadText(LectureStep slide) => $"{slide.Step.Title} {slide.Step.Text} " + slide.Step switch
     {
-        LessonStep.Bet vote => vote.Question + string.Concat(vote.Options.Select(one => $" {one.Text} {one.Says}")),
+        LessonStep.Prediction vote => vote.Question + string.Concat(vote.Options.Select(one => $" {one.Text} {one.Says}")),
         LessonStep.Recap recap => string.Concat(recap.Terms.Select(term => $" {term.Name} {term.Definition}")),
         _ => "",
     };

@@ -9,7 +9,7 @@ public sealed class FigureTests
 {
     [Fact]
     public void Every_lesson_has_a_figure() => Assert.All(
-        LessonFiles.Names, name => Assert.Contains(LessonFiles.Load(name).Steps, step => step is LessonStep.Hook { Figure: not null }));
+        LessonFiles.Names, name => Assert.Contains(LessonFiles.Load(name).Steps, step => step is LessonStep.Demonstration { Figure: not null }));
 
     // The pattern has a letter for each position: y if the result contains the text, and n if it does not.
     [Theory]

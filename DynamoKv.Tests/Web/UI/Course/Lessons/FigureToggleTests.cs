@@ -93,5 +93,5 @@ public sealed class FigureToggleTests : ComponentTestBase
         view.FindAll("[aria-pressed=true]").Select(toggle => toggle.GetAttribute("aria-label"));
 
     private IRenderedComponent<FigureView> Render(FigureKind kind) => BunitContext.Render<FigureView>(
-        with => with.Add(view => view.Step, new LessonStep.Hook(TimeSpan.Zero) { Figure = kind }));
+        with => with.Add(view => view.Step, new LessonStep.Demonstration(TimeSpan.Zero) { Figure = kind }));
 }

@@ -41,7 +41,7 @@ public sealed class LessonPaneTests : ComponentTestBase
     public void After_a_wrong_prediction_the_next_button_asks_for_the_correct_answer()
     {
         var lesson = LessonFiles.Load("n-r-w");
-        var prediction = lesson.Steps.OfType<LessonStep.Bet>().First();
+        var prediction = lesson.Steps.OfType<LessonStep.Prediction>().First();
 
         Assert.Equal(LessonText.AnswerFirst, FindNextButton(new StepMark()).GetAttribute("title"));
         Assert.Equal(LessonText.CorrectAnswerFirst, FindNextButton(new StepMark(Tries: 1, Choice: 0)).GetAttribute("title"));
@@ -52,7 +52,7 @@ public sealed class LessonPaneTests : ComponentTestBase
     [Fact]
     public void Actions_by_other_clients_include_the_client_name()
     {
-        var prediction = (LessonStep.Bet)LessonFiles.Load("versions-that-disagree").Steps.First(step => step.Id == "cem");
+        var prediction = (LessonStep.Prediction)LessonFiles.Load("versions-that-disagree").Steps.First(step => step.Id == "cem");
 
         Assert.Equal("put(cart:alice, context, milk, bread, ham) at C as cem", prediction.Reveal[0].Words);
     }
@@ -72,7 +72,7 @@ public sealed class LessonPaneTests : ComponentTestBase
     public void A_value_in_an_answer_is_rendered_as_code_without_backticks()
     {
         var lesson = LessonFiles.Load("siblings-and-a-final");
-        var prediction = lesson.Steps.OfType<LessonStep.Bet>().First();
+        var prediction = lesson.Steps.OfType<LessonStep.Prediction>().First();
 
         var pane = RenderPane(lesson, prediction, new StepMark());
 

@@ -91,7 +91,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
     public void Every_built_in_step_declares_its_pictures() => ProblemAssert.None(
         from name in LessonFiles.Names
         from step in LessonFiles.Load(name).Steps
-        where step.Picture.IsEmpty || (step is LessonStep.Bet or LessonStep.Do && step.PictureThen.IsEmpty)
+        where step.Picture.IsEmpty || (step is LessonStep.Prediction or LessonStep.Do && step.PictureThen.IsEmpty)
         select $"{name}.yaml: the step {step.Id} has no '{(step.Picture.IsEmpty ? "picture" : "picture_then")}'.");
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
     [Fact]
     public void No_feedback_is_printed_twice() => ProblemAssert.None(
         from name in LessonFiles.Names
-        from prediction in LessonFiles.Load(name).Steps.OfType<LessonStep.Bet>()
+        from prediction in LessonFiles.Load(name).Steps.OfType<LessonStep.Prediction>()
         from wrong in prediction.Options.Where(option => !option.IsRight)
         from sentence in wrong.Says.TrimEnd('.').Split(". ")
             .Intersect(prediction.Options[prediction.Right].Says.TrimEnd('.').Split(". "))
@@ -217,7 +217,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
                 await RenderAsync(id, text, step, new(index, index, marks))));
             if (step.HasTask)
             {
-                marks = marks.SetItem(step.Id, new StepMark(Choice: (step as LessonStep.Bet)?.Right, IsPassed: true));
+                marks = marks.SetItem(step.Id, new StepMark(Choice: (step as LessonStep.Prediction)?.Right, IsPassed: true));
                 var outcome = await RenderAsync(id, text, step, new(index, index, marks));
                 pictures.Add(new($"{step.Id} picture_then", step, step.PictureThen, outcome));
             }

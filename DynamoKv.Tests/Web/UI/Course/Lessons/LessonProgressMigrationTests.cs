@@ -114,13 +114,13 @@ public sealed class LessonProgressMigrationTests
     private static Lesson CreateLesson(string id, string stepIds)
     {
         var ids = stepIds.Split(' ');
-        var prediction = new LessonStep.Bet { Options = [new("No", false, "Wrong"), new("Yes", true, "Right")] };
+        var prediction = new LessonStep.Prediction { Options = [new("No", false, "Wrong"), new("Yes", true, "Right")] };
         return new Lesson
         {
             Id = id,
             Steps =
             [
-                new LessonStep.Hook(TimeSpan.Zero) { Id = ids[0] },
+                new LessonStep.Demonstration(TimeSpan.Zero) { Id = ids[0] },
                 .. ids[1..^1].Select(step => prediction with { Id = step }),
                 new LessonStep.Sandbox([]) { Id = ids[^1] },
             ],

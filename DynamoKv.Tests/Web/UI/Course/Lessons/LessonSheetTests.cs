@@ -10,7 +10,7 @@ namespace DynamoKv.Tests.UI.Course.Lessons;
 public sealed class LessonSheetTests : LessonPageTestBase
 {
     private static readonly Lesson Lesson = LessonFiles.Load("two-calls");
-    private static readonly LessonStep.Bet Prediction = Lesson.Steps.OfType<LessonStep.Bet>().First();
+    private static readonly LessonStep.Prediction Prediction = Lesson.Steps.OfType<LessonStep.Prediction>().First();
 
     [Fact]
     public void The_handout_contains_the_questions_but_not_the_answers()

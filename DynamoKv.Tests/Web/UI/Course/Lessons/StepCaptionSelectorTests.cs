@@ -18,7 +18,7 @@ public sealed class StepCaptionSelectorTests
         var entry = new LogEntry(1, default, new NodeId("D"), 0, new TraceEvent.PeerHeardAgain(new NodeId("C")));
         var subject = new StageSubject([], [.. named.Select(letter => new NodeId(letter.ToString()))]);
 
-        Assert.Equal(isAbout, StepCaptionSelector.IsAbout(entry, new LessonStep.Hook(default), null, subject));
+        Assert.Equal(isAbout, StepCaptionSelector.IsAbout(entry, new LessonStep.Demonstration(default), null, subject));
         Assert.True(StepCaptionSelector.IsAbout(entry, new LessonStep.Sandbox([]), null, subject));
     }
 
@@ -30,6 +30,6 @@ public sealed class StepCaptionSelectorTests
         var entry = new LogEntry(1, default, new NodeId("D"), 0, new TraceEvent.PeerSuspected(new NodeId("C")));
         var subject = new StageSubject([], [new NodeId("C")]) { HasSuspicions = hasSuspicions };
 
-        Assert.Equal(hasSuspicions, StepCaptionSelector.IsAbout(entry, new LessonStep.Hook(default), null, subject));
+        Assert.Equal(hasSuspicions, StepCaptionSelector.IsAbout(entry, new LessonStep.Demonstration(default), null, subject));
     }
 }

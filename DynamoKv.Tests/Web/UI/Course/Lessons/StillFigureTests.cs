@@ -52,7 +52,7 @@ public sealed class StillFigureTests : ComponentTestBase
 
         var view = BunitContext.Render<FigureView>(parameters => parameters.Add(figure => figure.Step, step));
 
-        Assert.IsType<LessonStep.Hook>(step);
+        Assert.IsType<LessonStep.Demonstration>(step);
         Assert.NotEmpty(view.FindAll("svg .slip"));
         Assert.Empty(view.FindAll("input"));
     }

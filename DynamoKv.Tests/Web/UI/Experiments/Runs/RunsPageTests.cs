@@ -112,7 +112,7 @@ public sealed class RunsPageTests : ComponentTestBase
             new PartitionAction("split", [[a], [b]]), new CommandAction(b, new NodeCommand.StageLeave(1, a)),
             new FullDiskAction("full", b), new PauseAction(b),
         ];
-        var lines = actions.Select(action => new HandAction(Instant.Zero, null, action));
+        var lines = actions.Select(action => new ManualAction(Instant.Zero, null, action));
 
         var title = LabRunTitle.Create(SmallScenario with { ManualActions = [.. lines] });
 

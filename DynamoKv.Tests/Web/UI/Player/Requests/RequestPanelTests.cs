@@ -195,7 +195,7 @@ public sealed class RequestPanelTests : ComponentTestBase
         var replicas =
             new Participation(
                 [EventLogBuilder.A, EventLogBuilder.B], [EventLogBuilder.A, EventLogBuilder.B], [], [],
-                required: 2).WithHinted([new StandIn(EventLogBuilder.A, EventLogBuilder.C)]);
+                required: 2).WithHinted([new FallbackReplica(EventLogBuilder.A, EventLogBuilder.C)]);
 
         Assert.StartsWith(
             TextTemplate.Format(RequestText.ResultOnlyFallbacks, 2),

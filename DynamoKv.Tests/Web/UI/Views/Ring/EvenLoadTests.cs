@@ -18,7 +18,7 @@ public sealed partial class EvenLoadTests : ViewTestBase
     [Fact]
     public void The_ring_flags_the_same_unbalanced_nodes_as_the_lesson()
     {
-        var uneven = (LessonStep.Bet)Lesson.Steps.First(step => step.Id == "uneven");
+        var uneven = (LessonStep.Prediction)Lesson.Steps.First(step => step.Id == "uneven");
         using var player = LessonPlayer.At(Lesson, Lesson.Steps.IndexOf(uneven) + 1);
         var context = CreateContext(player);
 

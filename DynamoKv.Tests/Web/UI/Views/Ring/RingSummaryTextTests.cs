@@ -51,7 +51,7 @@ public sealed class RingSummaryTextTests
         var known = ClusterSnapshot.Before(TwoNodeRing.Members.Select(member => member.Id));
         Assert.EndsWith(RingText.LeadNotWritten, RingSummaryText.Format(RingLayout.Create(TwoNodeRing, known, Cart, 2)), StringComparison.Ordinal);
 
-        var reportingNode = known.Nodes[new NodeId("A")] with { Told = new NodeAccount(Instant.Zero, 1_000, []) };
+        var reportingNode = known.Nodes[new NodeId("A")] with { Told = new NodeStatusReport(Instant.Zero, 1_000, []) };
         var partly = known with { Nodes = known.Nodes.SetItem(reportingNode.Id, reportingNode) };
         Assert.Matches($"^{TextTemplate.Format(RingText.Lead, Cart, "[AB], [AB]")}$", RingSummaryText.Format(RingLayout.Create(TwoNodeRing, partly, Cart, 2)));
         var row = Assert.Single(KeyReplicaComparison.SelectKeys(partly, partly.Nodes, new Engine.Membership.Placement(TwoNodeRing, null, 0), new NodeOptions(), Cart));

@@ -106,7 +106,7 @@ public sealed class RingViewTests : ViewTestBase
         var response = Session.SendCommandAsync(A, new NodeCommand.StageLeave(default, E), CancellationToken.None);
         AdvanceTicks(3);
         Assert.IsType<CommandAnswer.PlanShown>(response.Result);
-        return Assert.IsType<HashRing>(Assert.IsType<NodeSnapshot>(Session.GetNodeStatus(A)).Membership.StagedRing(RingCatalogue.With(Session.Ring.Options)));
+        return Assert.IsType<HashRing>(Assert.IsType<NodeSnapshot>(Session.GetNodeStatus(A)).Membership.StagedRing(RingFactory.With(Session.Ring.Options)));
     }
 
     private static IEnumerable<Key> GetStoredKeys(ClusterSnapshot snapshot) =>

@@ -51,7 +51,7 @@ public sealed partial class ClockClaimPropertyTests : ViewTestBase
     {
         var demo = DemoFile.Create(seed, Quorum.Default);
         var nodes = demo.Cluster.Nodes;
-        List<HandAction> faults = [];
+        List<ManualAction> faults = [];
         for (var second = 1; second <= FaultsPerRun; second++)
         {
             var (node, name) = (nodes[random.NextInt32(nodes.Length)], $"cut{second}");
@@ -59,8 +59,8 @@ public sealed partial class ClockClaimPropertyTests : ViewTestBase
             (ScenarioAction Start, ScenarioAction End) fault = random.NextInt32(2) == 0
                 ? (new CrashAction(node, CrashLoss.Memory), new RestartAction(node))
                 : (new PartitionAction(name, [side, nodes.RemoveRange(side)]), new HealAction(name));
-            faults.Add(new HandAction(Instant.After(TimeSpan.FromSeconds(second)), null, fault.Start));
-            faults.Add(new HandAction(Instant.After(TimeSpan.FromSeconds(second + 0.9)), null, fault.End));
+            faults.Add(new ManualAction(Instant.After(TimeSpan.FromSeconds(second)), null, fault.Start));
+            faults.Add(new ManualAction(Instant.After(TimeSpan.FromSeconds(second + 0.9)), null, fault.End));
         }
 
         var workload = demo.Background! with { Clients = 4, OperationsPerSecond = 8, Keys = Keys, Start = default };

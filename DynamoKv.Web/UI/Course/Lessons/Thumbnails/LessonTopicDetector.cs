@@ -11,7 +11,7 @@ internal static class LessonTopicDetector
     public static LessonTopic Detect(Lesson lesson)
     {
         var tasks = lesson.Steps.OfType<LessonStep.Do>().ToArray();
-        var checks = lesson.Steps.OfType<LessonStep.Bet>().Select(prediction => prediction.Holds)
+        var checks = lesson.Steps.OfType<LessonStep.Prediction>().Select(prediction => prediction.Holds)
             .Concat(tasks.Select(task => task.Check)).SelectMany(Flatten).ToArray();
         return Checks<MerkleTreesCheck>() || Checks<ComparisonCheck>() ? LessonTopic.MerkleTrees
             : Checks<WriteBufferCheck>() ? LessonTopic.Latency

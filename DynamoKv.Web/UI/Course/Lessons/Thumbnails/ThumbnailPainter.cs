@@ -30,7 +30,7 @@ internal sealed class ThumbnailPainter
     private ThumbnailPainter(Lesson lesson)
     {
         var cluster = lesson.Scenario.Cluster;
-        var puts = lesson.Steps.SelectMany(step => step is LessonStep.Hook hook ? hook.Play : step.Path)
+        var puts = lesson.Steps.SelectMany(step => step is LessonStep.Demonstration hook ? hook.Play : step.Path)
             .OfType<LessonAct.Ask>().Where(request => request.Kind == OperationKind.Put).ToArray();
         var members = cluster.Members.Take(MaxNodes)
             .Select(member => member with { Tokens = Math.Min(member.Tokens, MaxTokensPerNode) });

@@ -27,7 +27,7 @@ internal static class AssertionRows
         ];
     }
 
-    private static string FormatValue(CellFigure metric)
+    private static string FormatValue(CellMetric metric)
     {
         var unit = AssertionMetrics.GetUnit(metric.Name);
         return metric.Value is not null && unit is "ms" or "s" ? $"{metric.Text} {unit}" : metric.Text;

@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Scenarios.Running;
 /// Evaluates the assertions of a run snapshot incrementally, so that the caller can report progress, do other work or
 /// cancel. Not thread-safe.
 /// </summary>
-public sealed class Judging
+public sealed class RunEvaluation
 {
     private const int EntriesPerBatch = 2_000;
 
@@ -20,7 +20,7 @@ public sealed class Judging
     private RunEvidence? _evidence;
 
     /// <param name="reader">A reader that has followed the run, or null to read the log from its start.</param>
-    internal Judging(
+    internal RunEvaluation(
         ScenarioFile file, RunSnapshot run, AssertionMonitor monitor, Instant end, RunLogReader? reader = null)
     {
         (_file, _snapshot, _monitor, _end) = (file, run, monitor, end);

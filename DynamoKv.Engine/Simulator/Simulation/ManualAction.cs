@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Simulation;
 /// <param name="AfterStep">
 /// The step after which to apply the action, or null to wait for all steps due at that time.
 /// </param>
-public sealed record HandAction(Instant At, long? AfterStep, ScenarioAction Action)
+public sealed record ManualAction(Instant At, long? AfterStep, ScenarioAction Action)
 {
     /// <summary>Formats the action, for example "{ at: 12.3s, crash: { node: C, lose: memory } }".</summary>
     public string ToScenarioLine()

@@ -2,7 +2,7 @@
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>Sends authenticated requests to a seed node whose ID is not yet known. Thread-safe.</summary>
-internal interface ISeedQuestions
+internal interface ISeedRequestSender
 {
     /// <summary>Sends a request to a seed address, such as http://127.0.0.1:8081, and returns the response.</summary>
     /// <exception cref="SeedSilentException">The seed is unreachable or the request timed out.</exception>

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Projections;
 /// <param name="Keys">The number of rows on the node's disk.</param>
 /// <param name="Kept">The hints that the node stores for other nodes, sorted by target.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeAccount(Instant At, long Keys, ImmutableArray<KeptFor> Kept)
+public sealed record NodeStatusReport(Instant At, long Keys, ImmutableArray<HintBacklog> Kept)
 {
     /// <summary>The number of rows in <see cref="Keys"/> that are tombstones.</summary>
     public long Tombstones { get; init; }

@@ -4,7 +4,7 @@ using DynamoKv.Engine.Experiments.Statistics;
 namespace DynamoKv.Engine.Experiments.Plans;
 
 /// <summary>Collects an experiment's named metrics, which can be merged losslessly and saved as JSON.</summary>
-internal sealed class Figures
+internal sealed class ExperimentMetrics
 {
     private readonly SortedDictionary<string, Proportion> _shares = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, Tail> _tails = new(StringComparer.Ordinal);
@@ -33,7 +33,7 @@ internal sealed class Figures
 
     public void Note(string name, string text) => _texts[name] = text;
 
-    public void Add(Figures other)
+    public void Add(ExperimentMetrics other)
     {
         ArgumentNullException.ThrowIfNull(other);
         foreach (var (name, share) in other._shares)
@@ -66,10 +66,10 @@ internal sealed class Figures
 
     /// <summary>Parses a line that <see cref="ToLine"/> produced.</summary>
     /// <exception cref="JsonException">The line is malformed.</exception>
-    public static Figures FromLine(string line)
+    public static ExperimentMetrics FromLine(string line)
     {
         var stored = JsonSerializer.Deserialize<SerializedMetrics>(line) ?? throw new JsonException("The stored experiment result is empty.");
-        var metrics = new Figures();
+        var metrics = new ExperimentMetrics();
         foreach (var (name, share) in stored.Shares)
         {
             metrics._shares[name] = new Proportion(share[0], share[1]);
@@ -94,10 +94,10 @@ internal sealed class Figures
     }
 
     /// <summary>Parses the result lines and merges them in order of part number.</summary>
-    public static Figures Sum(IReadOnlyDictionary<int, string> lines)
+    public static ExperimentMetrics Sum(IReadOnlyDictionary<int, string> lines)
     {
         ArgumentNullException.ThrowIfNull(lines);
-        var sum = new Figures();
+        var sum = new ExperimentMetrics();
         foreach (var (_, line) in lines.OrderBy(pair => pair.Key))
         {
             sum.Add(FromLine(line));

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Networking;
 /// Queries other members for the UI and administration, over the same authenticated transport as protocol messages.
 /// Replication never depends on these requests. Thread-safe.
 /// </summary>
-internal interface IPeerQuestions
+internal interface IPeerRequestSender
 {
     /// <summary>Sends a request to a member and returns its response.</summary>
     /// <exception cref="PeerSilentException">The peer is unreachable or the request timed out.</exception>
@@ -17,7 +17,7 @@ internal interface IPeerQuestions
 }
 
 /// <summary>Handles requests from other cluster members. Thread-safe.</summary>
-internal interface IPeerAnswers
+internal interface IPeerRequestHandler
 {
     Task<ReadOnlyMemory<byte>> AnswerAsync(NodeId asker, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation);
 

@@ -10,7 +10,7 @@ namespace DynamoKv.Engine.Scenarios.Running;
 /// percentile is null if there are too few samples.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RunFigures
+public sealed record RunMetrics
 {
     /// <summary>
     /// The number of client operations that succeeded. An operation counts once, even if the client retried it.
@@ -68,18 +68,18 @@ public sealed record RunFigures
     /// <summary>The 99.9th percentile write latency, in milliseconds.</summary>
     public double? PutP999 { get; init; }
 
-    public static RunFigures Of(History history)
+    public static RunMetrics Of(History history)
     {
         ArgumentNullException.ThrowIfNull(history);
         var gets = MeasureLatencies(history, HistoryKind.Read);
         return Create(history, gets, puts: MeasureLatencies(history, HistoryKind.Write, HistoryKind.Add));
     }
 
-    internal static RunFigures Create(History history, LatencyReport gets, LatencyReport puts)
+    internal static RunMetrics Create(History history, LatencyReport gets, LatencyReport puts)
     {
         var service = new Availability().Measure(history);
         var stale = new Staleness().Measure(history);
-        return new RunFigures
+        return new RunMetrics
         {
             Done = service.Done,
             Failed = service.Failed,

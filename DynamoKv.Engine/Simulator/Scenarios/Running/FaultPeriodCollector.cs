@@ -3,7 +3,7 @@ using DynamoKv.Engine.Projections.Series;
 namespace DynamoKv.Engine.Scenarios.Running;
 
 /// <summary>Derives the periods in which faults were active from an event log. Not thread-safe.</summary>
-internal sealed class FaultFold
+internal sealed class FaultPeriodCollector
 {
     private readonly FaultWindowTracker _windows = new();
 
@@ -11,7 +11,7 @@ internal sealed class FaultFold
     public static ImmutableArray<FaultWindow> Of(IEnumerable<LogEntry> log, Instant end)
     {
         ArgumentNullException.ThrowIfNull(log);
-        var fold = new FaultFold();
+        var fold = new FaultPeriodCollector();
         foreach (var entry in log)
         {
             fold.Take(entry);

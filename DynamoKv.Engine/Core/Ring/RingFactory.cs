@@ -4,19 +4,19 @@ namespace DynamoKv.Engine.Ring;
 /// Builds rings and caches the most recent ones, so that the nodes in a simulated cluster can share them. Not
 /// thread-safe, so each simulation needs its own catalog.
 /// </summary>
-public sealed class RingCatalogue
+public sealed class RingFactory
 {
     private const int MaxCachedRings = 16;
 
     private readonly Queue<(ImmutableArray<RingChange> History, HashRing Ring)> _cachedRings;
 
     /// <summary>Creates a catalog with the given initial ring, or null if the cluster is not yet known.</summary>
-    public RingCatalogue(HashRing? founders)
+    public RingFactory(HashRing? founders)
         : this(founders, founders?.Options ?? new RingOptions(), new(), new())
     {
     }
 
-    private RingCatalogue(
+    private RingFactory(
         HashRing? founders, RingOptions options, Queue<(ImmutableArray<RingChange>, HashRing)> cachedRings, PositionCache positions) =>
         (Founders, Options, _cachedRings, Positions) = (founders, options, cachedRings, positions);
 
@@ -29,9 +29,9 @@ public sealed class RingCatalogue
     public RingOptions Options { get; }
 
     /// <summary>Creates a catalog with no initial ring. All rings are built from membership histories.</summary>
-    public static RingCatalogue With(RingOptions options) => new(null, options, new(), new());
+    public static RingFactory With(RingOptions options) => new(null, options, new(), new());
 
-    public RingCatalogue For(HashRing? founders) => new(founders, Options, _cachedRings, Positions);
+    public RingFactory For(HashRing? founders) => new(founders, Options, _cachedRings, Positions);
 
     /// <summary>
     /// Returns the ring that results from an ordered history of joins and leaves, or null if no members remain.

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Membership;
 /// <param name="ReadyFor">
 /// The digest of the membership for which the member has received all its data, or 0 if there is none.
 /// </param>
-public readonly record struct Pulse(long Life, long Heartbeat, ulong ReadyFor)
+public readonly record struct MemberHeartbeat(long Life, long Heartbeat, ulong ReadyFor)
 {
     /// <summary>Set in every heartbeat, because 0.11.0 changes N, R and W only if every member sends it.</summary>
     public bool KnowsNumbers { get; init; }
@@ -15,10 +15,10 @@ public readonly record struct Pulse(long Life, long Heartbeat, ulong ReadyFor)
     /// <summary>True while the member may hold restored rows that their replicas lack.</summary>
     internal bool HasRestoredRows { get; init; }
 
-    public static Pulse Newer(Pulse left, Pulse right) => right.IsNewerThan(left) ? right : left;
+    public static MemberHeartbeat Newer(MemberHeartbeat left, MemberHeartbeat right) => right.IsNewerThan(left) ? right : left;
 
-    public bool IsNewerThan(Pulse other) => Life > other.Life || (Life == other.Life && Heartbeat > other.Heartbeat);
+    public bool IsNewerThan(MemberHeartbeat other) => Life > other.Life || (Life == other.Life && Heartbeat > other.Heartbeat);
 }
 
 /// <summary>A member's record and its latest heartbeat.</summary>
-public readonly record struct MemberState(MemberRecord Record, Pulse Pulse);
+public readonly record struct MemberState(MemberRecord Record, MemberHeartbeat Pulse);

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Routes each peer request to the handler for its subject.</summary>
 /// <param name="others">An optional fallback handler for all other subjects.</param>
-internal sealed class SubjectAnswers(IReadOnlyDictionary<string, IPeerAnswers> desks, IPeerAnswers? others = null) : IPeerAnswers
+internal sealed class PeerRequestRouter(IReadOnlyDictionary<string, IPeerRequestHandler> desks, IPeerRequestHandler? others = null) : IPeerRequestHandler
 {
     /// <inheritdoc/>
     /// <exception cref="NotSupportedException">The subject has no handler.</exception>
@@ -18,6 +18,6 @@ internal sealed class SubjectAnswers(IReadOnlyDictionary<string, IPeerAnswers> d
         NodeId asker, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation) =>
         GetHandler(subject).StreamAsync(asker, subject, question, cancellation);
 
-    private IPeerAnswers GetHandler(string subject) => desks.GetValueOrDefault(subject) ?? others
+    private IPeerRequestHandler GetHandler(string subject) => desks.GetValueOrDefault(subject) ?? others
         ?? throw new NotSupportedException($"This node does not support '{subject}' requests. The sender may be running a newer version.");
 }

@@ -3,7 +3,7 @@ using System.Numerics;
 namespace DynamoKv.Engine.Quorums;
 
 /// <summary>Counts an operation's responses toward its quorum. Only a node's first response counts.</summary>
-public sealed class Tally
+public sealed class QuorumCounter
 {
     /// <summary>The maximum number of nodes per operation, because each node is one bit in a 64-bit mask.</summary>
     public const int MaxAsked = 64;
@@ -26,13 +26,13 @@ public sealed class Tally
     /// <param name="primariesNeeded">How many successful responses must be from primary replicas.</param>
     /// <exception cref="ArgumentException">There are too many nodes, or a node is listed twice.</exception>
     /// <exception cref="ArgumentOutOfRangeException">A count is negative.</exception>
-    public Tally(ImmutableArray<NodeId> asked, int needed, ImmutableArray<NodeId> primaries, int primariesNeeded)
+    public QuorumCounter(ImmutableArray<NodeId> asked, int needed, ImmutableArray<NodeId> primaries, int primariesNeeded)
         : this(new AskedReplicas(asked, primaries, primaries, []), needed, primariesNeeded)
     {
     }
 
     /// <summary>Creates a tally that requires the same quorum in both replica groups of a moving key.</summary>
-    public Tally(AskedReplicas replicas, int needed, int primariesNeeded)
+    public QuorumCounter(AskedReplicas replicas, int needed, int primariesNeeded)
         : this(replicas, needed, needed, primariesNeeded)
     {
     }
@@ -41,7 +41,7 @@ public sealed class Tally
     /// Creates a tally that requires <paramref name="needed"/> successes from the current primary replicas and their
     /// fallback nodes, and <paramref name="neededNext"/> from the replicas after the membership change.
     /// </summary>
-    public Tally(AskedReplicas replicas, int needed, int neededNext, int primariesNeeded)
+    public QuorumCounter(AskedReplicas replicas, int needed, int neededNext, int primariesNeeded)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(needed);
         ArgumentOutOfRangeException.ThrowIfNegative(neededNext);
@@ -66,10 +66,10 @@ public sealed class Tally
     internal bool CountsEachReplicaOnce { get; init; }
 
     /// <summary>The quorum state, which becomes Missed as soon as the quorum can no longer be reached.</summary>
-    public TallyState State =>
-        SatisfiesQuorum(_succeededMask) ? TallyState.Reached
-        : SatisfiesQuorum(AllNodesMask & ~_failedMask) && !(BitOperations.PopCount(_failedMask) >= FailuresThatEnd) ? TallyState.Pending
-        : TallyState.Missed;
+    public QuorumState State =>
+        SatisfiesQuorum(_succeededMask) ? QuorumState.Reached
+        : SatisfiesQuorum(AllNodesMask & ~_failedMask) && !(BitOperations.PopCount(_failedMask) >= FailuresThatEnd) ? QuorumState.Pending
+        : QuorumState.Missed;
 
     /// <summary>True if at least one node failed and every failure was a "key not found" response.</summary>
     public bool FailedByAbsence => _failedMask != 0 && _failedMask == _notFoundMask;
@@ -109,7 +109,7 @@ public sealed class Tally
 
     /// <summary>Adds a fallback node in place of an unresponsive primary replica.</summary>
     /// <exception cref="ArgumentException">There are too many nodes, or the node was already contacted.</exception>
-    public void Ask(StandIn standIn) => Ask(_replicas.With(standIn));
+    public void Ask(FallbackReplica standIn) => Ask(_replicas.With(standIn));
 
     /// <summary>Returns true if the quorum would be reached when all pending nodes in the mask succeed.</summary>
     public bool CanBeReachedWith(ulong willing) => SatisfiesQuorum((willing & ~_failedMask) | _succeededMask);

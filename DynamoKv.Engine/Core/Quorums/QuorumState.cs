@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Quorums;
 
 /// <summary>The state of an operation's quorum. Reached and Missed are final.</summary>
-public enum TallyState
+public enum QuorumState
 {
     Pending,
 

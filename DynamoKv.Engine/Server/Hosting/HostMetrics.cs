@@ -8,5 +8,5 @@ namespace DynamoKv.Engine.Hosting;
 /// <param name="RefusedRequests">The number of requests rejected for lack of capacity.</param>
 /// <param name="DroppedMessages">The number of peer messages dropped for lack of capacity.</param>
 /// <param name="Lives">The number of times the node has started in this process.</param>
-internal readonly record struct HostFigures(
+internal readonly record struct HostMetrics(
     long Batches, long Inputs, TimeSpan CommitTime, int WaitingInputs, int OpenRequests, int Timers, long RefusedRequests, long DroppedMessages, long Lives);

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Simulation;
 /// Observes a run at requested simulated times, without modifying the run. The observer is called just before the clock
 /// passes each time, so it sees the same state at any speed and in every replay.
 /// </summary>
-public interface IRunWatch
+public interface IRunObserver
 {
     /// <summary>Returns the next observation time after the given time.</summary>
     Instant NextAfter(Instant time);

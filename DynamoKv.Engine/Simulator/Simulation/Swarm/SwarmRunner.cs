@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Simulation.Swarm;
 
 /// <summary>Runs the random scenario for a seed and checks its invariants.</summary>
-internal static class SwarmJudge
+internal static class SwarmRunner
 {
     /// <summary>Runs the seed's scenario with dotted version vectors, as the "swarm" command does.</summary>
     /// <returns>A report of the violations with a command to reproduce them, or null if there are none.</returns>

@@ -3,12 +3,12 @@
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>The operation that a script step performs. All subtypes are defined here.</summary>
-public abstract record ScriptAsk(Key Key)
+public abstract record ScriptOperation(Key Key)
 {
     internal abstract string FormatScenarioFields(RequestOptions options);
 
     /// <summary>Reads the key. The client remembers the returned context.</summary>
-    public sealed record Get(Key Key) : ScriptAsk(Key)
+    public sealed record Get(Key Key) : ScriptOperation(Key)
     {
         internal override string FormatScenarioFields(RequestOptions options) => FormatOperation("get", [], options);
     }
@@ -17,7 +17,7 @@ public abstract record ScriptAsk(Key Key)
     /// <param name="OnlyIfAbsent">
     /// True to write only if a quorum read finds no value. Cannot be combined with a context.
     /// </param>
-    public sealed record Put(Key Key, WriteContent Content, ScriptContext Context, bool OnlyIfAbsent = false) : ScriptAsk(Key)
+    public sealed record Put(Key Key, WriteContent Content, ScriptContext Context, bool OnlyIfAbsent = false) : ScriptOperation(Key)
     {
         /// <summary>True to read the key first and write with that read's context. Used only by workloads.</summary>
         public bool IsAfterRead { get; init; }
@@ -32,14 +32,14 @@ public abstract record ScriptAsk(Key Key)
     }
 
     /// <summary>Deletes the versions in the context, or all stored versions if the context is omitted.</summary>
-    public sealed record Delete(Key Key, ScriptContext Context) : ScriptAsk(Key)
+    public sealed record Delete(Key Key, ScriptContext Context) : ScriptOperation(Key)
     {
         internal override string FormatScenarioFields(RequestOptions options) => FormatOperation("delete", [Context.ScenarioFields], options);
     }
 
     /// <summary>Adds an element to a set with a read-modify-write cycle.</summary>
     /// <param name="Element">Printable text without spaces.</param>
-    public sealed record Add(Key Key, string Element) : ScriptAsk(Key)
+    public sealed record Add(Key Key, string Element) : ScriptOperation(Key)
     {
         internal override string FormatScenarioFields(RequestOptions options) =>
             FormatOperation("put", [$"value: {ScenarioValueFormatter.FormatString(Element)}", "modify: add_to_set"], options);

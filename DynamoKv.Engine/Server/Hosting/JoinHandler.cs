@@ -8,7 +8,7 @@ namespace DynamoKv.Engine.Hosting;
 /// Handles join requests by staging and committing one join at a time, provided that no other membership change is in
 /// progress. Idempotent: a repeated request from the same address is accepted.
 /// </summary>
-internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
+internal sealed class JoinHandler(INodeHost host) : IPeerRequestHandler, IDisposable
 {
     private static readonly TimeSpan ConnectBackTimeout = TimeSpan.FromSeconds(3);
 
@@ -24,14 +24,14 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
     public async Task<ReadOnlyMemory<byte>> AnswerAsync(
         NodeId asker, string subject, ReadOnlyMemory<byte> question, CancellationToken cancellation)
     {
-        if (JoinQuestion.Decode(question.Span) is not { } join)
+        if (JoinRequest.Decode(question.Span) is not { } join)
         {
-            return new JoinAnswer(JoinOutcome.Refused, $"{host.Id} could not parse the join request from {asker}.").Encode();
+            return new JoinResponse(JoinOutcome.Refused, $"{host.Id} could not parse the join request from {asker}.").Encode();
         }
 
         if (join.Node != asker.Value)
         {
-            return new JoinAnswer(
+            return new JoinResponse(
                 JoinOutcome.Refused,
                 $"{asker} cannot send a join request on behalf of {join.Node}. Each node must send its own request.").Encode();
         }
@@ -43,7 +43,7 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         }
         catch (Exception busy) when (busy is NodeBusyException or NodeStoppedException)
         {
-            return new JoinAnswer(JoinOutcome.Wait, busy.Message).Encode();
+            return new JoinResponse(JoinOutcome.Wait, busy.Message).Encode();
         }
         finally
         {
@@ -61,7 +61,7 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
     /// <inheritdoc/>
     public void Dispose() => _joinLock.Dispose();
 
-    private async Task<JoinAnswer> ProcessJoinAsync(NodeId node, JoinQuestion join, CancellationToken cancellation)
+    private async Task<JoinResponse> ProcessJoinAsync(NodeId node, JoinRequest join, CancellationToken cancellation)
     {
         var membership = await host.LookAsync(localNode => localNode.MembershipSnapshot(), cancellation).ConfigureAwait(false);
         if (membership.Plan is { Quorum: null, Staged: [{ Phase: MemberPhase.Joining } only] } && only.Id == node && only.Address == join.Address)
@@ -78,7 +78,7 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
 
         if (await CheckReachabilityAsync(node, join.Address, cancellation).ConfigureAwait(false) is { } problem)
         {
-            return new JoinAnswer(JoinOutcome.Refused, problem);
+            return new JoinResponse(JoinOutcome.Refused, problem);
         }
 
         // This is the last point to honor cancellation, because an abandoned plan would block all later joins.
@@ -87,7 +87,7 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
             new NodeCommand.StageJoin(default, node, join.Address, join.Tokens, join.Rack), CancellationToken.None).ConfigureAwait(false);
         if (staged is CommandAnswer.Refused refused)
         {
-            return new JoinAnswer(JoinOutcome.Refused, refused.Reason);
+            return new JoinResponse(JoinOutcome.Refused, refused.Reason);
         }
 
         // An administrator may have staged a change while this node was calling back.
@@ -101,7 +101,7 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         var committed = await host.SendCommandAsync(commit, CancellationToken.None).ConfigureAwait(false);
         if (committed is not CommandAnswer.Refused commitRejection)
         {
-            return new JoinAnswer(JoinOutcome.Accepted, $"{host.Id} added {node} to the cluster. Keys are being transferred to {node}.");
+            return new JoinResponse(JoinOutcome.Accepted, $"{host.Id} added {node} to the cluster. Keys are being transferred to {node}.");
         }
 
         await host.SendCommandAsync(new NodeCommand.ClearPlan(default), CancellationToken.None).ConfigureAwait(false);
@@ -109,7 +109,7 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
         // Usually a concurrent join through another member caused the rejection. The rejection text is meant for
         // administrators, so try to give the joining node a better reason.
         membership = await host.LookAsync(localNode => localNode.MembershipSnapshot(), cancellation).ConfigureAwait(false);
-        return TryDecideFromMembership(membership, node, join) ?? new JoinAnswer(JoinOutcome.Wait, commitRejection.Reason);
+        return TryDecideFromMembership(membership, node, join) ?? new JoinResponse(JoinOutcome.Wait, commitRejection.Reason);
     }
 
     private async Task<string?> CheckReachabilityAsync(NodeId node, string address, CancellationToken cancellation)
@@ -141,7 +141,7 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
     }
 
     // Returns a response if the current membership is enough to decide, or null if the join must be attempted.
-    private JoinAnswer? TryDecideFromMembership(MembershipSnapshot membership, NodeId node, JoinQuestion join)
+    private JoinResponse? TryDecideFromMembership(MembershipSnapshot membership, NodeId node, JoinRequest join)
     {
         foreach (var (record, status, _, _, _, _) in membership.Members)
         {
@@ -149,21 +149,21 @@ internal sealed class JoinDesk(INodeHost host) : IPeerAnswers, IDisposable
             {
                 // If the member is down, a reachable node with the same ID may take over from a new address.
                 return record.Address == join.Address || record.Address.Length == 0 || status is PeerStatus.Down
-                    ? new JoinAnswer(JoinOutcome.Accepted, $"{node} is already a member.")
-                    : new JoinAnswer(
+                    ? new JoinResponse(JoinOutcome.Accepted, $"{node} is already a member.")
+                    : new JoinResponse(
                         JoinOutcome.Refused,
                         $"{node} cannot join from {join.Address} because it is already a member at {record.Address}. "
                         + "Choose a different node ID, or stop the existing node first.");
             }
         }
 
-        return membership.Members.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"{host.Id} is not a member of a cluster yet.")
-            : !membership.WaitingFor.IsEmpty ? new JoinAnswer(JoinOutcome.Wait, $"Another cluster change is in progress and is waiting for {string.Join(", ", membership.WaitingFor)}.")
+        return membership.Members.IsEmpty ? new JoinResponse(JoinOutcome.Wait, $"{host.Id} is not a member of a cluster yet.")
+            : !membership.WaitingFor.IsEmpty ? new JoinResponse(JoinOutcome.Wait, $"Another cluster change is in progress and is waiting for {string.Join(", ", membership.WaitingFor)}.")
             : membership.Plan is not null ? WaitForAdministrator()
             : null;
     }
 
-    private JoinAnswer WaitForAdministrator() => new(
+    private JoinResponse WaitForAdministrator() => new(
         JoinOutcome.Wait,
         $"{host.Id} has an uncommitted cluster plan. An administrator must commit or clear the plan.");
 }

@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>Receives a real node's metrics, mostly on its event loop. Methods must not block or throw.</summary>
-internal interface IHostWatch
+internal interface IHostObserver
 {
     /// <summary>Called when a client request has been answered.</summary>
     /// <param name="latency">The time from the request's arrival to its response, including the commit.</param>
