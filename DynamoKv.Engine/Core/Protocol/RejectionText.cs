@@ -18,13 +18,12 @@ internal static class RejectionText
     };
 
     public static ClientResponse.Refused RingMismatch(
-        OperationId id, NodeId sender, NodeId node, Participation replicas) => new(
-        id, node, replicas,
-        $"Node {sender} forwarded the request to {node}, but the two nodes disagree about which nodes store this "
-        + "key. Try again in a moment.")
+        OperationId id, NodeId sender, NodeId node, Participation replicas)
     {
-        Code = RejectionCode.RingMismatch,
-    };
+        var reason = $"Node {sender} forwarded the request to {node}, but the two nodes disagree about which nodes "
+            + "store this key. Try again in a moment.";
+        return new(id, node, replicas, reason) { Code = RejectionCode.RingMismatch };
+    }
 
     /// <summary>Returns the rejection as it is sent to a peer.</summary>
     public static ClientResponse.Refused ToPeer(ClientResponse.Refused refused) => refused with

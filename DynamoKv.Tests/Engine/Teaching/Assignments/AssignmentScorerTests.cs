@@ -1,6 +1,5 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Challenges;
-using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Acts;
 using DynamoKv.Tests.Lessons;
 using static DynamoKv.Tests.Assignments.SampleAssignment;

@@ -1,6 +1,5 @@
 // Tests saving a changed lesson from the editor.
 using Bunit;
-using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Lessons.Authoring;
 using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.Sessions.Library;
