@@ -25,10 +25,23 @@ internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage 
     }
 
     /// <summary>Called from JavaScript to open a dropped file in the matching editor.</summary>
+    /// <param name="name">The file's name.</param>
     /// <param name="size">The file size, in bytes.</param>
-    /// <param name="text">The file contents, or empty if the file is too large to read.</param>
+    /// <param name="bytes">The file contents, or empty if the file is too large to read.</param>
     [JSInvokable]
-    public async Task OpenAsync(long size, string text)
+    public async Task OpenAsync(string name, long size, byte[] bytes)
+    {
+        try
+        {
+            await OpenTextAsync(size, TextDecoding.Decode(bytes));
+        }
+        catch (TextEncodingException error)
+        {
+            snackbar.Add($"{name}: {error.Message}", Severity.Warning);
+        }
+    }
+
+    private async Task OpenTextAsync(long size, string text)
     {
         if (HomeworkSession.CanOpen(Encoding.UTF8.GetBytes(text)))
         {

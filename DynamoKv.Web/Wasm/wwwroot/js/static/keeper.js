@@ -33,7 +33,8 @@ export function hearDrops(receiver, maxBytes) {
     if (!isFileDrop(event)) return;
     event.preventDefault();
     const file = event.dataTransfer.files[0];
-    receiver.invokeMethodAsync('OpenAsync', file.size, file.size <= maxBytes ? await file.text() : '');
+    const bytes = new Uint8Array(file.size <= maxBytes ? await file.arrayBuffer() : 0);
+    receiver.invokeMethodAsync('OpenAsync', file.name, file.size, bytes);
   });
 }
 
