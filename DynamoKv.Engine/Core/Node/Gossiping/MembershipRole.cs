@@ -15,7 +15,7 @@ namespace DynamoKv.Engine.Node.Gossiping;
 /// that separate rings find each other. Each node stores its view on disk, and computes the ring from it.
 /// </para>
 /// <para>
-/// A view also carries each member's latest heartbeat (its <see cref="MemberHeartbeat"/>), and each round runs the failure
+/// A view also carries each member's latest <see cref="MemberHeartbeat"/>, and each round runs the failure
 /// detector. Only an operator adds or removes a member, so an outage never changes the ring.
 /// </para>
 /// </remarks>
@@ -232,7 +232,8 @@ internal sealed class MembershipRole
     {
         var readyFor = IsReadyForChange() ? View.Digest : 0;
         _heartbeatCounter++;
-        View = View.With(_scope.Self, new MemberHeartbeat(_localReplica.DotGenerator.Incarnation, _heartbeatCounter, readyFor)
+        var incarnation = _localReplica.DotGenerator.Incarnation;
+        View = View.With(_scope.Self, new MemberHeartbeat(incarnation, _heartbeatCounter, readyFor)
         {
             KnowsNumbers = true,
             HasRestoredRows = _scope.HasRestoredRows,

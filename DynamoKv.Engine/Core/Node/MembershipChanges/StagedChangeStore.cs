@@ -21,7 +21,8 @@ internal sealed class StagedChangeStore(NodeScope scope, IReplicaStore store)
     {
         var quorum = store.ReadMetadata(QuorumStorageKey) is { } bytes ? QuorumFormat.Decode(bytes).Current : null;
         Current = StagedChanges.None with { Quorum = quorum };
-        foreach (var record in store.ReadMetadata(RecordsStorageKey) is { } stored ? MembershipFormat.Decode(stored) : [])
+        var stored = store.ReadMetadata(RecordsStorageKey);
+        foreach (var record in stored is null ? [] : MembershipFormat.Decode(stored))
         {
             Current = Current.With(record);
         }

@@ -176,7 +176,7 @@ internal sealed class WriteCoordinator(
 
         if (selector.FindNextFallback(replicas, operation.Key) is { } fallback && fallback != scope.Self)
         {
-            write.QuorumCounter.Ask(new FallbackReplica(fallback, intended)); // Its acknowledgement now counts toward W.
+            write.QuorumCounter.Ask(new FallbackReplica(fallback, intended)); // Its acknowledgement counts toward W.
             scope.Outbox.Trace(new TraceEvent.FallbackAsked(operation.Id, operation.Key, fallback, intended));
             scope.Outbox.Send(fallback, new Message.ReplicaPut(
                 operation.Id, operation.Key, write.Version.Versions, scope.RingEpoch, IntendedFor: intended));

@@ -86,5 +86,5 @@ internal sealed class UnsupportedReleaseException(NodeId peer, NodeId self)
     private static string Describe(NodeId peer, NodeId self) =>
         $"{peer} runs a release older than {ReleaseGate.OldestRelease}, which {self} cannot work with. Either upgrade "
         + $"every node to {ReleaseGate.OldestRelease} first, one at a time, or stop every node and then start them all "
-        + "with the new release. See 'Upgrade from 0.10.0 or earlier' in docs/operate/upgrade.md.";
+        + "with the new release. See 'Upgrade from 0.10.0 or earlier' in the manual.";
 }

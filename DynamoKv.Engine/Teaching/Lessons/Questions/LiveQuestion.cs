@@ -109,7 +109,8 @@ public abstract record LiveQuestion
             return new AskedQuestion(
                 $"The key '{key}' has two versions: '{first}' with vector clock {leftClock} and '{second}' with vector clock {rightClock}. Which one does the store keep?",
                 [
-                    new AnswerOption($"'{first}'", isOlder, explanation), new AnswerOption($"'{second}'", isNewer, explanation), new AnswerOption("Both, as siblings", !isNewer && !isOlder, explanation),
+                    new AnswerOption($"'{first}'", isOlder, explanation), new AnswerOption($"'{second}'", isNewer, explanation),
+                    new AnswerOption("Both, as siblings", !isNewer && !isOlder, explanation),
                 ],
                 key)
             {

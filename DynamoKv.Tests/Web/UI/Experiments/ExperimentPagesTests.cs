@@ -99,7 +99,7 @@ public sealed class ExperimentPagesTests : ComponentTestBase
 
         page.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary([0x61, 0xFF, 0x61], "x.yaml"));
 
-        Assert.Contains("could not be read", page.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        Assert.Contains("x.yaml: Line 1 is not valid UTF-8", page.Find("[role=alert]").TextContent, StringComparison.Ordinal);
         Assert.Equal(Navigation.BaseUri, Navigation.Uri);
     }
 
