@@ -7,7 +7,7 @@
       <members>
         <xsl:copy-of select="members/member[
           contains(@name, ':DynamoKv.Engine.Experiments.Plans.Report') or
-          contains(@name, ':DynamoKv.Engine.Scenarios.Running.RunFigures')]" />
+          contains(@name, ':DynamoKv.Engine.Scenarios.Running.RunMetrics')]" />
       </members>
     </doc>
   </xsl:template>

@@ -1,13 +1,14 @@
 using System.ComponentModel;
 using System.Reflection;
 using System.Text.RegularExpressions;
+using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.UI.Course.Lessons;
 using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.Architecture;
 
-/// <summary>Checks that an engine type is public only if the supported API or a Razor component needs it.</summary>
+/// <summary>Checks that an engine type is public only if the supported API or the web application needs it.</summary>
 public sealed partial class SupportedApiTests
 {
     private const string ReadmePath = "DynamoKv.Engine/README.md";
@@ -39,12 +40,13 @@ public sealed partial class SupportedApiTests
                     + "projects can still use it."));
     }
 
+    // Razor components are always public, and the OpenAPI generator describes only the public types of other projects.
     [Fact]
-    public void A_hidden_type_is_public_only_because_a_component_exposes_it()
+    public void A_hidden_type_is_public_only_because_a_component_or_the_HTTP_API_exposes_it()
     {
         var components = new[] { typeof(LessonPane), typeof(DynamoKvServer) }
             .SelectMany(type => type.Assembly.GetExportedTypes()).Where(typeof(ComponentBase).IsAssignableFrom);
-        var reached = PublicSurface.FindReachableTypes(components);
+        var reached = PublicSurface.FindReachableTypes(components.Append(typeof(ReportDocument)));
 
         ProblemAssert.None(PublicTypes.Where(type => IsHidden(type) && !reached.Contains(type))
             .Select(type => $"No component exposes {type.FullName}. Make it internal."));

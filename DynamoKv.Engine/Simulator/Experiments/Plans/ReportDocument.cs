@@ -2,10 +2,12 @@
 namespace DynamoKv.Engine.Experiments.Plans;
 
 /// <summary>A measured result compared with its published and independently computed reference values.</summary>
-internal sealed record ReportRow(string What, string Published, string Independent, string Measured, string Interval, long N, string Agrees, string Reason);
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record ReportRow(string What, string Published, string Independent, string Measured, string Interval, long N, string Agrees, string Reason);
 
 /// <summary>One metric for a sweep cell, with its combined value and its value for each seed.</summary>
-internal sealed record ReportFigure(string Name, double? Value, string Text, IReadOnlyDictionary<string, double> Seeds)
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record ReportFigure(string Name, double? Value, string Text, IReadOnlyDictionary<string, double> Seeds)
 {
     /// <summary>The lower bound of the 95% confidence interval, or null if the metric has no interval.</summary>
     public double? Low { get; init; }
@@ -15,20 +17,24 @@ internal sealed record ReportFigure(string Name, double? Value, string Text, IRe
 }
 
 /// <summary>One cell of a sweep: a combination of parameter values and the results of its runs.</summary>
-internal sealed record ReportCell(string Title, IReadOnlyDictionary<string, string> Values, int Runs, int AsExpected, IReadOnlyList<ReportFigure> Figures);
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record ReportCell(string Title, IReadOnlyDictionary<string, string> Values, int Runs, int AsExpected, IReadOnlyList<ReportFigure> Figures);
 
 /// <summary>One data series of a plot, as [x, y] points ordered from left to right.</summary>
-internal sealed record ReportLine(string Name, IReadOnlyList<double[]> Points);
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record ReportLine(string Name, IReadOnlyList<double[]> Points);
 
 /// <summary>The title, axis labels and data series of a plot.</summary>
-internal sealed record ReportPlot(string Title, string XLabel, string YLabel, IReadOnlyList<ReportLine> Lines)
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record ReportPlot(string Title, string XLabel, string YLabel, IReadOnlyList<ReportLine> Lines)
 {
     /// <summary>The category labels for x = 1, 2 and so on. Empty if the x-axis is numeric.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 }
 
 /// <summary>An experiment report in machine-readable form, as saved to a file or returned by the API.</summary>
-internal sealed record ReportDocument(
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record ReportDocument(
     string Name, string Title, string Claim, string Source, string Seeds, int Done, int Parts, string Agrees,
     IReadOnlyList<ReportRow> Rows, IReadOnlyList<ReportCell> Cells, IReadOnlyList<ReportPlot> Plots)
 {
