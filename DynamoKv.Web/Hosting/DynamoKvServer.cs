@@ -280,6 +280,7 @@ public static class DynamoKvServer
     private static void ConfigurePipeline(WebApplication app)
     {
         app.UseReverseProxySupport(app.Services.GetRequiredService<ServerOptions>().Proxy);
+        app.UseMiddleware<RawPathMiddleware>();
         app.UseSecurityHeaders(app.Services.GetRequiredService<ServerOptions>().FrameAncestors);
         if (app.Services.GetRequiredService<ServerOptions>().Node is null)
         {

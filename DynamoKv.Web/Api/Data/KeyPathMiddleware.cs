@@ -34,6 +34,9 @@ internal sealed class KeyPathMiddleware(RequestDelegate next, TimeProvider time)
             ? key
             : null;
 
+    /// <summary>Returns true if a raw path belongs to a route that has a key.</summary>
+    public static bool HasKey(string rawPath) => TrySplit(rawPath, out _);
+
     public Task InvokeAsync(HttpContext context)
     {
         if (!TrySplit(GetRawPath(context), out var split))
