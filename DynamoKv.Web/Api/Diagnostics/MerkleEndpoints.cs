@@ -91,8 +91,7 @@ internal static class MerkleEndpoints
         var isDryRun = body.GetFlag("dry_run");
         var source = call.GetReportingNode();
         var target = call.ResolveTargetNode(source, body.GetRequiredString("target_node_id"));
-        var directions = (await VectorClockEndpoints.GetDifferencesAsync(call, source, target))
-            .ToDictionary(difference => difference.Key, difference => difference.Direction);
+        var directions = await VectorClockEndpoints.GetDirectionsAsync(call, source, target);
         var comparison = await ExchangeAsync(call, source, target, isDryRun, SyncMode.Both);
         return JsonBodyResult.Create(new ClockSyncAnswer(
             MerkleDtoMapper.FormatSummary(comparison), source.Value, target.Value, isDryRun,

@@ -1,44 +1,54 @@
-// Finds the keys whose versions differ between two nodes.
+// Compares the rows of two nodes key by key.
+using System.Runtime.CompilerServices;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
 
-/// <summary>A key whose versions differ between two replicas, with the result of merging them.</summary>
-internal sealed record ReplicaKeyDifference(Key Key, SiblingSet Source, SiblingSet Target, SiblingSet Merged)
+/// <summary>The versions of a key on two nodes, with the result of merging them.</summary>
+internal sealed record ComparedRow(Key Key, SiblingSet Source, SiblingSet Target, SiblingSet Merged)
 {
     public bool NeedsPull => !Merged.Equals(Source);
 
     public bool NeedsPush => !Merged.Equals(Target);
 
-    public string Direction => (NeedsPull, NeedsPush) switch
+    /// <summary>The way in which versions must be copied, or null if the nodes agree.</summary>
+    public string? Direction => (NeedsPull, NeedsPush) switch
     {
         (true, true) => "both",
         (true, false) => "pull",
-        _ => "push",
+        (false, true) => "push",
+        _ => null,
     };
 }
 
-/// <summary>Compares two nodes' versions of the keys that both nodes replicate.</summary>
+/// <summary>Reads all rows of two nodes side by side, without holding them in memory.</summary>
 internal static class ReplicaComparer
 {
-    /// <summary>Returns the keys that differ, in key order.</summary>
-    public static IEnumerable<ReplicaKeyDifference> FindDifferences(
-        (NodeId Id, IReadOnlyDictionary<Key, SiblingSet> Rows) source, (NodeId Id, IReadOnlyDictionary<Key, SiblingSet> Rows) target,
-        HashRing ring, int replicas, VersionRules rules)
-    {
-        foreach (var key in source.Rows.Keys.Union(target.Rows.Keys).Order())
-        {
-            var left = source.Rows.GetValueOrDefault(key) ?? SiblingSet.Empty;
-            var right = target.Rows.GetValueOrDefault(key) ?? SiblingSet.Empty;
-            if (!left.Equals(right) && IsReplicatedOnBoth(ring, key, source.Id, target.Id, replicas))
-            {
-                yield return new ReplicaKeyDifference(key, left, right, rules.Merge(left, right));
-            }
-        }
-    }
+    private const int PageSize = 500;
 
-    private static bool IsReplicatedOnBoth(HashRing ring, Key key, NodeId source, NodeId target, int replicas)
+    /// <summary>Streams every key that either node stores, in key order.</summary>
+    public static async IAsyncEnumerable<ComparedRow> CompareAsync(
+        IClusterSession session, NodeId source, NodeId target, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        var primaries = ring.PreferenceListOf(key, replicas);
-        return primaries.Contains(source) && primaries.Contains(target);
+        var rules = VersionRules.For(session.Options.VersionMode);
+        await using var left = Scan(source);
+        await using var right = Scan(target);
+        var (hasLeft, hasRight) = (await left.MoveNextAsync(), await right.MoveNextAsync());
+        while (hasLeft || hasRight)
+        {
+            var order = !hasRight ? -1
+                : !hasLeft ? 1
+                : Utf8KeyOrder.Instance.Compare(left.Current.Key, right.Current.Key);
+            var ours = order <= 0 ? left.Current.Versions : SiblingSet.Empty;
+            var theirs = order >= 0 ? right.Current.Versions : SiblingSet.Empty;
+            var merged = ours.Equals(theirs) ? ours : rules.Merge(ours, theirs);
+            yield return new ComparedRow((order <= 0 ? left : right).Current.Key, ours, theirs, merged);
+            hasLeft = order <= 0 ? await left.MoveNextAsync() : hasLeft;
+            hasRight = order >= 0 ? await right.MoveNextAsync() : hasRight;
+        }
+
+        IAsyncEnumerator<NodeRow> Scan(NodeId node) => RowScanner
+            .ScanNodeAsync(session.Rows, node, new RowQuery(null, "", PageSize), cancellation)
+            .GetAsyncEnumerator(cancellation);
     }
 }

@@ -17,9 +17,10 @@ internal sealed record ClockAnswer(
 
 /// <summary>The result of comparing the vector clocks of two nodes.</summary>
 [Description(
-    "The relationship field describes how the vector clocks of the two nodes compare: equal, before (the target is "
-    + "ahead), after (the source is ahead) or concurrent. conflicts lists up to 100 keys for which each node has a "
-    + "version that the other has not seen, with the versions from both nodes.")]
+    "The relationship field compares the versions of every key that either node stores: equal, before (only the "
+    + "target has versions that the other lacks), after (only the source does) or concurrent (both do). conflicts "
+    + "lists up to 100 keys for which each node has a version that the other has not seen, with the versions from "
+    + "both nodes.")]
 internal sealed record ClockComparisonAnswer(
     string SourceNode, string TargetNode, IReadOnlyDictionary<string, long> SourceClock, IReadOnlyDictionary<string, long> TargetClock, string Relationship,
     IReadOnlyList<ConflictInfo> Conflicts, double Timestamp);

@@ -23,8 +23,10 @@ internal static class VectorClockEndpoints
                 + "events, and the keys that have siblings. On a real node, only the first 10,000 keys are examined.", 400, 404);
         routes.MapApi("GET", "/vector-clock/compare/{target_node}", CompareAsync, ApiQueryParameters.QueriedNode).Describe<ClockComparisonAnswer>(
             ApiTag.Diagnostics, "compareVectorClocks", "Compare the vector clocks of two nodes",
-            "Compares the source node with the target node. The source is the node specified by 'via', or by "
-            + "default the first node that is up. Returns 503 if the two nodes cannot reach each other.", 400, 404, 503);
+            "Reads every key on the source node and the target node, and compares them. "
+            + "The source is the node specified by 'via', or by "
+            + "default the first node that is up. Returns 503 if the two nodes cannot reach each other.",
+            400, 404, 503, 504);
     }
 
     private static async Task<IResult> GetClockAsync(ApiRequestContext call)
@@ -54,29 +56,47 @@ internal static class VectorClockEndpoints
     {
         var source = call.GetReportingNode();
         var target = call.ResolveTargetNode(source, (string)call.Http.Request.RouteValues["target_node"]!);
-        var (left, right) = (await ReadRowsAsync(call, source), await ReadRowsAsync(call, target));
-        var (leftClock, rightClock) = (MergeClocks(left), MergeClocks(right));
-        var conflicts = FindDifferences(call, source, left, target, right).Where(difference => difference is { NeedsPull: true, NeedsPush: true })
-            .Take(MaxConflicts).Select(difference => new ConflictInfo(difference.Key.Text, ApiDtoMapper.ToSiblingInfos(difference.Merged)));
+        var (sourceClock, targetClock) = (VectorClock.Empty, VectorClock.Empty);
+        var (isSourceAhead, isTargetAhead) = (false, false);
+        var conflicts = new List<ConflictInfo>();
+        await foreach (var row in ReplicaComparer.CompareAsync(call.Session, source, target, call.CancellationToken))
+        {
+            // Merged clocks cannot decide the relationship, because a later write to any key hides a missed one.
+            isSourceAhead |= row.NeedsPush;
+            isTargetAhead |= row.NeedsPull;
+            (sourceClock, targetClock) = (sourceClock.Merge(row.Source.Context), targetClock.Merge(row.Target.Context));
+            if (row is { NeedsPull: true, NeedsPush: true } && conflicts.Count < MaxConflicts)
+            {
+                conflicts.Add(new ConflictInfo(row.Key.Text, ApiDtoMapper.ToSiblingInfos(row.Merged)));
+            }
+        }
+
+        var relationship = (isSourceAhead, isTargetAhead) switch
+        {
+            (true, true) => "concurrent",
+            (true, false) => "after",
+            (false, true) => "before",
+            _ => "equal",
+        };
         return JsonBodyResult.Create(new ClockComparisonAnswer(
-            source.Value, target.Value, ApiDtoMapper.ToCounterMap(leftClock), ApiDtoMapper.ToCounterMap(rightClock),
-            FormatRelation(leftClock.CompareTo(rightClock)), [.. conflicts], call.UnixTimeNow));
+            source.Value, target.Value, ApiDtoMapper.ToCounterMap(sourceClock), ApiDtoMapper.ToCounterMap(targetClock),
+            relationship, conflicts, call.UnixTimeNow));
     }
 
-    public static async Task<IEnumerable<ReplicaKeyDifference>> GetDifferencesAsync(ApiRequestContext call, NodeId source, NodeId target) =>
-        FindDifferences(call, source, await ReadRowsAsync(call, source), target, await ReadRowsAsync(call, target));
+    /// <summary>Returns the direction of each key that differs among the rows within the limit.</summary>
+    public static ValueTask<Dictionary<Key, string>> GetDirectionsAsync(
+        ApiRequestContext call, NodeId source, NodeId target) =>
+        ReplicaComparer.CompareAsync(call.Session, source, target, call.CancellationToken)
+            .Take(GetRowLimit(call)).Where(row => row.Direction is not null)
+            .ToDictionaryAsync(row => row.Key, row => row.Direction!, cancellationToken: call.CancellationToken);
 
     /// <summary>Reads a node's rows, up to <see cref="MaxRows"/> on a real node.</summary>
     public static Task<IReadOnlyList<NodeRow>> ReadRowsAsync(ApiRequestContext call, NodeId node) =>
-        RowScanner.ReadFirstRowsAsync(call.Session.Rows, node, call.Session.Mode == SessionMode.Live ? MaxRows : int.MaxValue, call.CancellationToken);
-
-    private static IEnumerable<ReplicaKeyDifference> FindDifferences(
-        ApiRequestContext call, NodeId source, IReadOnlyList<NodeRow> left, NodeId target, IReadOnlyList<NodeRow> right) => ReplicaComparer.FindDifferences(
-        (source, left.ToDictionary(row => row.Key, row => row.Versions)), (target, right.ToDictionary(row => row.Key, row => row.Versions)),
-        call.Session.Ring, call.Session.Options.Quorum.N, VersionRules.For(call.Session.Options.VersionMode));
+        RowScanner.ReadFirstRowsAsync(call.Session.Rows, node, GetRowLimit(call), call.CancellationToken);
 
     public static VectorClock MergeClocks(IReadOnlyList<NodeRow> rows) =>
         rows.Aggregate(VectorClock.Empty, (clock, row) => clock.Merge(row.Versions.Context));
 
-    private static string FormatRelation(ClockRelation relation) => relation.ToString().ToLowerInvariant();
+    private static int GetRowLimit(ApiRequestContext call) =>
+        call.Session.Mode == SessionMode.Live ? MaxRows : int.MaxValue;
 }
