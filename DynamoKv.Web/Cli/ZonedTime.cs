@@ -18,8 +18,8 @@ internal static partial class ZonedTime
                 : throw new SettingException(
                     $"Invalid value '{InputExcerpt.Truncate(text)}' for {option}. Specify a date, a time and a zone, "
                     + "such as 2027-01-04T09:10Z or '2027-01-04 10:10:30 +01:00'. The zone is UTC, an offset, or a "
-                    + "name such as Europe/Berlin. Abbreviations such as CST are ambiguous, and so are named zones "
-                    + "while their clocks change.");
+                    + "name such as Europe/Berlin. Use an offset if a name is refused: Windows cannot resolve these "
+                    + "names, and they are ambiguous while clocks change. Abbreviations such as CST are not accepted.");
     }
 
     private static TimeSpan? FindOffset(string zone, DateTime local)

@@ -31,4 +31,10 @@ public sealed class ZonedTimeTests
     [InlineData("04.01.2027 09:10 UTC")]
     public void Refuses_a_time_that_could_be_misread(string text) =>
         Assert.Throws<SettingException>(() => ZonedTime.Parse(text, "--time"));
+
+    [Fact]
+    public void Advises_an_offset_for_a_zone_that_cannot_be_resolved() => Assert.Contains(
+        "Use an offset",
+        Assert.Throws<SettingException>(() => ZonedTime.Parse("2027-01-04 09:10 Europe/Nowhere", "--time")).Message,
+        StringComparison.Ordinal);
 }

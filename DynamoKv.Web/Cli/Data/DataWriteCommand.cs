@@ -7,10 +7,15 @@ using DynamoKv.Web.Sessions.Hosting;
 namespace DynamoKv.Web.Cli.Data;
 
 /// <summary>The base class for put and delete. Never reports a write as failed if it may have been applied.</summary>
-internal abstract class DataWriteCommand(string name, string description, params Option[] options) : DataCommand(
+internal abstract class DataWriteCommand(
+    string name, string description, string withoutContext, params Option[] options) : DataCommand(
     name,
     description,
-    [CreateContextOption(), .. CreateQuorumOptions("-w", "Number of replicas that must store the write."), .. options])
+    [
+        CreateContextOption(withoutContext),
+        .. CreateQuorumOptions("-w", "Number of replicas that must store the write."),
+        .. options,
+    ])
 {
     /// <summary>Sends the write and reports its outcome.</summary>
     protected static async Task<int> WriteAsync(
@@ -52,11 +57,11 @@ internal abstract class DataWriteCommand(string name, string description, params
     }
 
     // An empty context, such as an unset shell variable, must not turn into a write that discards unread versions.
-    private static Option<string> CreateContextOption() => CliOptions.Create(
+    private static Option<string> CreateContextOption(string withoutContext) => CliOptions.Create(
         "--context",
         "value",
         "Context from a read of this key. The write supersedes only the versions that were read. "
-        + "Default: supersede every version that the coordinator has.",
+        + $"Default: {withoutContext}.",
         text => text.Length > 0 && text.All(character => character is > ' ' and <= '~')
             ? text
             : throw CliOptions.CreateInvalidValueError(

@@ -4,9 +4,13 @@ namespace DynamoKv.Web.Cli.Data;
 internal sealed class DeleteCommand : DataWriteCommand
 {
     public DeleteCommand()
-        : base("delete", "Delete a key.") => Add(CreateKeyArgument());
+        : base("delete", "Delete a key.", "read the key first, and delete the versions that are found") =>
+        Add(CreateKeyArgument());
 
     protected override string UsageNotes => """
+        Without --context, the key is read first, so the delete needs a read quorum. If the read finds nothing,
+        nothing is written, and a value that is stored only on unreachable replicas remains.
+
         Examples:
           dynamokv delete cart
           dynamokv delete cart -w 3

@@ -9,7 +9,8 @@ namespace DynamoKv.Web.Cli.Data;
 internal sealed class PutCommand : DataWriteCommand
 {
     public PutCommand()
-        : base("put", "Write a value to a key.", TimeToLiveOption.Create())
+        : base("put", "Write a value to a key.", "supersede every version that the coordinator has",
+            TimeToLiveOption.Create())
     {
         Add(CreateKeyArgument());
         Add(new Argument<string>("value") { Description = "The value, or '-' to read it from standard input." });
