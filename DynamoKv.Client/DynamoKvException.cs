@@ -22,4 +22,7 @@ public sealed class DynamoKvException(DynamoKvError error, string message, Excep
 
     /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>
     internal string? Details { get; init; }
+
+    /// <summary>True if other members kept the node from listing all keys. The node itself is healthy.</summary>
+    internal bool IsIncompleteListing { get; init; }
 }

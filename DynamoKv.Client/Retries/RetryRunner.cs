@@ -38,7 +38,15 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
                 }
                 catch (DynamoKvException error)
                 {
-                    _nodes.MarkFailed(node, error.RetryAfter);
+                    if (error.IsIncompleteListing)
+                    {
+                        _nodes.MarkHealthy(node);
+                    }
+                    else
+                    {
+                        _nodes.MarkFailed(node, error.RetryAfter);
+                    }
+
                     plan ??= new FailoverPlan(_nodes, Policy, options.TimeProvider);
                     if (!plan.TryContinue(node, error, out node, out var delay))
                     {

@@ -36,22 +36,26 @@ internal static class NodeResults
     public static ListedKeys ToListing(HttpExchange exchange)
     {
         var fields = exchange.ParseBody();
-        if (exchange.Status != 200 || fields is not { Keys: { } keys, AnsweredNodes: { } have, NeededNodes: { } need })
+
+        // A node of 0.11.0 reports an incomplete page with status 200.
+        if (exchange.Status is 200 or 503 && fields is { AnsweredNodes: { } have, NeededNodes: { } need } && have < need)
         {
-            throw ExchangeErrors.Describe(exchange, fields);
+            throw CreateIncompleteListingError(exchange.Node, exchange.Status, have, need, fields.MissingNodes);
         }
 
-        if (have >= need)
-        {
-            return new ListedKeys(keys, fields.NextCursor);
-        }
-
-        var names = fields.MissingNodes is [_, ..] missing ? $" Missing members: {string.Join(", ", missing)}." : "";
-        throw ExchangeErrors.Create(exchange, DynamoKvError.Unavailable, DescribeIncompleteListing(have, need) + names);
+        return exchange.Status == 200 && fields is { Keys: { } keys, AnsweredNodes: not null, NeededNodes: not null }
+            ? new ListedKeys(keys, fields.NextCursor)
+            : throw ExchangeErrors.Describe(exchange, fields);
     }
 
-    public static string DescribeIncompleteListing(int responded, int needed) =>
-        $"could not list all keys, because only {responded} of {needed} nodes responded. Retry when all are up.";
+    public static DynamoKvException CreateIncompleteListingError(
+        Uri node, int? status, int responded, int needed, string?[]? missing)
+    {
+        var names = missing is [_, ..] ? $" Missing members: {string.Join(", ", missing)}." : "";
+        var message = $"{ExchangeErrors.FormatAddress(node)} could not list all keys, because only {responded} of "
+            + $"{needed} nodes responded. Retry when all are up.{names}";
+        return new(DynamoKvError.Unavailable, message) { Node = node, Status = status, IsIncompleteListing = true };
+    }
 
     public static IReadOnlyList<BatchResult> ToBatch(HttpExchange exchange, IReadOnlyList<BatchOperation> operations)
     {

@@ -1,6 +1,7 @@
 // Response types for reads and writes. Property names are serialized in snake_case.
 using System.ComponentModel;
 using System.Text.Json.Serialization;
+using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.Runs;
 
 namespace DynamoKv.Web.Api.Data;
@@ -79,6 +80,9 @@ internal sealed record ProblemAnswer(string Type, string Title, int Status, stri
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReadResult? ReadResult { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CoverageInfo? Coverage { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScenarioProblemInfo>? Problems { get; init; }

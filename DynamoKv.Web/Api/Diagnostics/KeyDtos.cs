@@ -7,8 +7,8 @@ namespace DynamoKv.Web.Api.Diagnostics;
 
 /// <summary>One page of live keys.</summary>
 [Description(
-    "Lists the live keys on all running nodes, sorted by their UTF-8 bytes. If too few nodes responded "
-    + "(coverage.answered is less than coverage.needed), keys may be missing.")]
+    "Lists the live keys on all running nodes, sorted by their UTF-8 bytes. With partial=true, keys may be "
+    + "missing if coverage.answered is less than coverage.needed.")]
 internal sealed record KeysAnswer(IReadOnlyList<string> Keys, string? NextCursor, CoverageInfo Coverage)
 {
     /// <summary>The latest change of each key in the period. Present only with changed_from.</summary>

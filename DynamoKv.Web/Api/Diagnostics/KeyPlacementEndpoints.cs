@@ -13,10 +13,12 @@ internal static class KeyPlacementEndpoints
     {
         routes.MapApi(
                 "GET", "/keys", ListKeysAsync, ApiQueryParameters.Prefix, ApiQueryParameters.Limit,
-                ApiQueryParameters.Cursor, ChangePeriodParameters.From, ChangePeriodParameters.Until)
+                ApiQueryParameters.Cursor, ChangePeriodParameters.From, ChangePeriodParameters.Until,
+                ApiQueryParameters.AllowPartial)
             .Describe<KeysAnswer>(ApiTag.Data, "listKeys", "List keys",
-                "Returns one page of live keys, sorted by their UTF-8 bytes. On the last page, next_cursor is null.",
-                400, 404)
+                "Returns one page of live keys, sorted by their UTF-8 bytes. On the last page, next_cursor is null. "
+                + "If keys may be missing, returns 503 with the coverage, unless partial is true.",
+                400, 404, 503)
             .WithMetadata(ShortPagesHeader.Instance);
         routes.MapApi("GET", "/keys/{key}/preference-list", GetPreferenceList)
             .Describe<PreferenceListAnswer>(ApiTag.Diagnostics, "getPreferenceList", "Get a key's preference list",
@@ -35,6 +37,7 @@ internal static class KeyPlacementEndpoints
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
         var budget = ShortPagesHeader.ParseBudget(call.Http.Request);
         var period = ChangePeriodParameters.Parse(call.Query, cursor);
+        var allowsPartial = call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name);
         var page = await KeyListing.ListAsync(
             call.Session, call.LatestSnapshot, prefix, period, ParseLastKey(cursor), limit, budget,
             call.CancellationToken);
@@ -45,6 +48,11 @@ internal static class KeyPlacementEndpoints
         var coverage = new CoverageInfo(
             page.RespondingNodeCount, page.IsComplete ? page.RespondingNodeCount : page.TotalNodeCount,
             [.. page.UnresponsiveNodes.Select(node => node.Value)]);
+        if (!page.IsComplete && !allowsPartial)
+        {
+            return RefuseIncompletePage(coverage, call.Time);
+        }
+
         var response = new KeysAnswer([.. page.Rows.Select(row => row.Key.Text)], next, coverage);
         var now = call.Session.Now;
         return JsonBodyResult.Create(period is null ? response : response with
@@ -52,6 +60,16 @@ internal static class KeyPlacementEndpoints
             Changes = [.. page.Rows.Select(row => KeyChange.Create(row.Key, period.FindLatest(row.Versions), now))],
             ReapedUntil = ApiDtoMapper.ToSecondsOrNull(UndoHorizon.Read(call.Session).ReapedUntil),
         });
+    }
+
+    // There is no Retry-After, because clients would avoid this node, which is not at fault.
+    private static JsonBodyResult RefuseIncompletePage(CoverageInfo coverage, TimeProvider time)
+    {
+        var error = "The list would be incomplete, because these members did not supply their keys: "
+            + $"{string.Join(", ", coverage.Missing)}. Run 'admin status', and try again when they are up. An HTTP "
+            + "request can accept missing keys with partial=true.";
+        var problem = ProblemResults.CreateDetails(StatusCodes.Status503ServiceUnavailable, error, time);
+        return ProblemResults.Create(problem with { Coverage = coverage });
     }
 
     private static Key? ParseLastKey(PageCursor? cursor) => cursor is null ? null

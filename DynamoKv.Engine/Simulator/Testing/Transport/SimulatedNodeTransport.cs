@@ -46,12 +46,7 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
 
         if (scan.RowsByNode.Count < scan.NeededCount)
         {
-            var problem = NodeResults.DescribeIncompleteListing(scan.RowsByNode.Count, scan.NeededCount);
-            throw new DynamoKvException(DynamoKvError.Unavailable, $"{ExchangeErrors.FormatAddress(node)} {problem}")
-            {
-                Node = node,
-                Status = 200,
-            };
+            throw NodeResults.CreateIncompleteListingError(node, 503, scan.RowsByNode.Count, scan.NeededCount, null);
         }
 
         var keys = ListLiveKeys(scan, prefix ?? "", cursor).Take(NodeRequests.KeysPerPage + 1).ToList();

@@ -54,6 +54,16 @@ public sealed class ClientFailoverTests
     }
 
     [Fact]
+    public void A_node_is_not_avoided_after_an_incomplete_listing()
+    {
+        using var harness = new RetryHarness("ab");
+        harness.Script(FakeReply.Unavailable with { IsIncompleteListing = true });
+        harness.ListKeys();
+        Read(harness, 2);
+        Assert.Equal("ab" + "ab", harness.Transport.Hosts);
+    }
+
+    [Fact]
     public void A_node_is_avoided_after_an_unknown_outcome()
     {
         using var harness = new RetryHarness("ab");

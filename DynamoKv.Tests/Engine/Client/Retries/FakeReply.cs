@@ -27,6 +27,8 @@ internal sealed record FakeReply
 
     public TimeSpan? RetryAfter { get; init; }
 
+    public bool IsIncompleteListing { get; init; }
+
     public bool MayApply => Error is null && Outcome is WriteOutcome.Applied or WriteOutcome.Unknown;
 
     public static FakeReply Fail(DynamoKvError error, int? status = null) => new() { Error = error, Status = status };

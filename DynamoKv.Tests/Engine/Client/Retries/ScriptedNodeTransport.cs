@@ -67,7 +67,12 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
         if (!reply.Hangs)
         {
             var failure = reply.Error is { } error
-                ? new DynamoKvException(error, $"{error}") { Status = reply.Status, RetryAfter = reply.RetryAfter }
+                ? new DynamoKvException(error, $"{error}")
+                {
+                    Status = reply.Status,
+                    RetryAfter = reply.RetryAfter,
+                    IsIncompleteListing = reply.IsIncompleteListing,
+                }
                 : null;
             time.CreateTimer(
                 state => _ = failure is null

@@ -102,15 +102,19 @@ public sealed class HttpTransportFailureTests : IDisposable
             results.Select(result => result.Error?.Error));
     }
 
-    [Fact]
-    public async Task A_listing_with_incomplete_coverage_fails()
+    [Theory]
+    [InlineData(200, """{"keys":["a"],"next_cursor":null,""")]
+    [InlineData(503, """{"status":503,"error":"Incomplete.","detail":"Incomplete.",""")]
+    public async Task A_listing_with_incomplete_coverage_fails(int status, string start)
     {
         using var server = new CannedResponseServer(
-            Format(200, """{"keys":["a"],"next_cursor":null,"coverage":{"answered":2,"needed":3}}"""));
+            Format(status, start + """ "coverage":{"answered":2,"needed":3,"missing":["C"]}}"""));
 
         var error = await FailsAsync(Transport.ListKeysAsync(server.Address, null, null, Token));
 
         Assert.Equal(DynamoKvError.Unavailable, error.Error);
+        Assert.True(error.IsIncompleteListing);
+        Assert.EndsWith("Missing members: C.", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -135,8 +135,11 @@ public sealed class ClusterEndpointTests(SharedServer server)
 
         Assert.Equal("""{"answered":4,"needed":4,"missing":["A"]}""", coverage.GetRawText());
         server.GetSession(run).Controls!.Apply(new CrashAction(new NodeId("B"), CrashLoss.Memory));
-        coverage = (await server.GetAsync(run + "/keys"))["coverage"];
-        Assert.Equal("""{"answered":3,"needed":5,"missing":["A","B"]}""", coverage.GetRawText());
+        var refused = (await server.GetAsync(run + "/keys")).AssertProblem(503, "A, B", "partial=true");
+        var partial = await server.GetAsync(run + "/keys?partial=true");
+        Assert.Equal("""{"answered":3,"needed":5,"missing":["A","B"]}""", refused["coverage"].GetRawText());
+        Assert.Equal((200, refused["coverage"].GetRawText()), (partial.Status, partial["coverage"].GetRawText()));
+        Assert.Equal(["k"], partial["keys"].GetStrings());
     }
 
     [Fact]
