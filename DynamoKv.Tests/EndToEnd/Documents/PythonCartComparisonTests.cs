@@ -140,7 +140,7 @@ public sealed class PythonCartComparisonTests : IDisposable
                 break;
             case Disturbance.Expiry:
                 var context = history[^1].Headers[ContextHeader];
-                await _server.PutAsync(path + "?expires_at_ms=0", new { value = "expired", context });
+                await _server.PutAsync(path + "?expires_at_ms=1", new { value = "expired", context });
                 break;
             case Disturbance.Bare404:
                 RepeatOnNextRead(history[0]);

@@ -190,7 +190,7 @@ public sealed class PythonCartTests(ExampleServer server) : IClassFixture<Exampl
 
     [Theory]
     [InlineData("deleted", "cart._send('DELETE')")]
-    [InlineData("expired", "cart._send('PUT', json.dumps({'value': 'x'}).encode(), {'expires_at_ms': 0})")]
+    [InlineData("expired", "cart._send('PUT', json.dumps({'value': 'x'}).encode(), {'expires_at_ms': 1})")]
     public async Task Cart_that_is_gone_starts_empty_with_a_new_actor(string key, string removal) => Assert.Equal(
         "[] True 404 True ['eggs'] False False",
         await RunAsync(key, $"""

@@ -59,13 +59,14 @@ internal static class DataEndpoints
                 + "write without a context is a blind write, which supersedes the versions stored on its coordinator. "
                 + "With If-Match, the write succeeds only if the ETag matches the stored version. With If-None-Match: "
                 + "*, it succeeds only if the key does not exist. After ttl_seconds, the value is treated as deleted. "
+                + "Returns 400 for such a JSON body with a form's content type or none, and for a TTL with neither a "
+                + "body nor a content type. "
                 + "The response includes the ETag of the new version unless the key has siblings. It contains a "
                 + "warning in \"message\" if expires_at_ms has already passed, if an empty value was stored with a "
                 + "TTL, or if a JSON body was stored verbatim because it was sent with another content type. A "
                 + "simulation also warns there if the TTL exceeds the time that can pass between two requests.",
                 400, 409, 412, 413, 415, 503, 504)
-            .WithMetadata(PutBody)
-            .RequireAuthorization(AccessPolicies.Write);
+            .WithMetadata(PutBody);
         MapKeyRoute(routes, Get)
             .Describe<GetAnswer>(ApiTag.Data, "getValue", "Read a value",
                 "Returns the value and its context. If the key has concurrent versions, returns 300 with all "
@@ -89,13 +90,13 @@ internal static class DataEndpoints
                 + "X-Dynamo-Context header. Without a context, the server reads the key first and deletes exactly the "
                 + "versions that it finds. With If-Match, the delete succeeds only if the ETag matches the stored "
                 + "version.", 400, 404, 409, 412, 415, 503, 504)
-            .WithMetadata(RequestBodyMetadata.Optional(("context", ApiValueKind.Text)))
-            .RequireAuthorization(AccessPolicies.Write);
+            .WithMetadata(RequestBodyMetadata.Optional(("context", ApiValueKind.Text)));
     }
 
     private static RouteHandlerBuilder MapKeyRoute(IEndpointRouteBuilder routes, KeyRoute route) =>
         routes.MapApi(route.Method, KeyRoutePattern, route.HandleAsync, route.Parameters)
-            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance);
+            .WithMetadata(SkipsSnapshotRefresh.Instance, SupportsPreconditions.Instance)
+            .RequireAuthorization(AccessPolicies.CreatePolicy(route.Scope));
 
     private static async Task<IResult> PutAsync(ApiRequestContext call)
     {
@@ -177,7 +178,13 @@ internal static class DataEndpoints
         if (!RequestBody.IsJson(http.Request))
         {
             var bytes = await RequestBody.ReadValueAsync(http);
-            return (new WriteContent(bytes, GetContentType(http.Request)) { TimeToLive = ApplyExpiration(call, ttl) }, GetHeader(http.Request, ContextHeader));
+            var content = new WriteContent(bytes, GetContentType(http.Request))
+            {
+                TimeToLive = ApplyExpiration(call, ttl),
+            };
+            return MistakenPut.FindProblem(http.Request, content) is { } problem
+                ? throw ApiException.BadRequest(problem)
+                : (content, GetHeader(http.Request, ContextHeader));
         }
 
         var body = await RequestBody.ReadJsonAsync(http);

@@ -81,7 +81,7 @@ internal static class DataResults
 
     private static string? FindWarnings(ApiRequestContext call, WriteContent content)
     {
-        var mislabeled = RequestBody.IsJson(call.Http.Request) ? null : MislabeledJsonDetector.GetWarning(content);
+        var mislabeled = RequestBody.IsJson(call.Http.Request) ? null : MistakenPut.FindWarning(content);
         var slowClock = RunClock.GetTimeToLiveWarning(call.Session, content.TimeToLive);
         return JoinSentences(JoinSentences(mislabeled, ExpiryWarning.Find(content)), slowClock);
     }

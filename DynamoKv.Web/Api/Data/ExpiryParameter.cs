@@ -2,11 +2,10 @@ using DynamoKv.Engine.DataApi;
 
 namespace DynamoKv.Web.Api.Data;
 
-/// <summary>Parses expires_at_ms, and refuses times in the wrong unit, which would delete the value.</summary>
+/// <summary>Parses expires_at_ms, and refuses 0 and times in the wrong unit, which would delete the value.</summary>
 internal static class ExpiryParameter
 {
-    // As Unix milliseconds, this range ends in 1973. It includes all Unix seconds, and durations of up to three years.
-    private const long MinMistake = 1_000;
+    // As Unix milliseconds, this is in 1973. All Unix seconds, and durations of up to three years, are smaller.
     private const long MaxMistake = 100_000_000_000;
 
     /// <summary>Returns the TTL that ends at the time in the text.</summary>
@@ -22,8 +21,15 @@ internal static class ExpiryParameter
                 + "by 1,000, and then round it.");
         }
 
+        if (due == 0)
+        {
+            throw ApiException.BadRequest(
+                "The query parameter 'expires_at_ms' is 0, so the put would delete the value. Omit the parameter if "
+                + "the value should not expire, or send a DELETE to remove the key.");
+        }
+
         // A simulated clock starts at 0, so small times are valid there.
-        return cluster.Mode == SessionMode.Live && due is >= MinMistake and <= MaxMistake
+        return cluster.Mode == SessionMode.Live && due <= MaxMistake
             ? throw ApiException.BadRequest(
                 $"The query parameter 'expires_at_ms' is {due}, which is before 1974 in Unix milliseconds, so the put "
                 + "would delete the value. If it is a time in seconds, multiply it by 1,000. If it is a duration, "

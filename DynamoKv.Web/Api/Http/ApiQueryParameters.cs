@@ -36,8 +36,8 @@ internal static class ApiQueryParameters
     public static readonly QueryParameter ExpiresAt = new(
         "expires_at_ms", ApiValueKind.Number,
         "The expiration time in milliseconds on the cluster's clock, instead of ttl_seconds. To keep a value's TTL, "
-        + "send the expires_at of a read, multiplied by 1,000. A real node refuses values from 1,000 to 10^11, "
-        + "which are times in seconds or durations.");
+        + "send the expires_at of a read, multiplied by 1,000. 0 is refused. A real node also refuses values up to "
+        + "10^11, which are times in seconds or durations.");
     public static readonly QueryParameter RawValue = new("raw", ApiValueKind.Flag,
         "If true, returns the raw bytes of the value as a download, with its stored content type, instead of "
         + "the JSON response. In a generated client, read the response body as bytes.");

@@ -20,7 +20,7 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
         var everywhere = $"{path}?w={(isReal ? 2 : 3)}"; // Writing to all N replicas prevents siblings.
         await server.PutAsync(everywhere, new { value = "old", ttl_seconds = 86_400 });
         var seconds = (long)(await server.GetAsync(path))["siblings"][0].GetProperty("expires_at").GetDouble();
-        var past = isReal ? (seconds - 172_800) * 1_000 : 0; // A simulation starts at time 0.
+        var past = isReal ? (seconds - 172_800) * 1_000 : 1; // A simulation starts at time 0.
 
         var kept = await server.PutAsync($"{everywhere}&expires_at_ms={seconds * 1_000}", new { value = "kept" });
         var lost = await server.PutAsync($"{everywhere}&expires_at_ms={past}", new { value = "lost" });
@@ -34,16 +34,37 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_put_without_a_body_gets_a_warning_only_if_it_has_a_ttl(bool isReal)
+    public async Task A_ttl_without_a_body_needs_a_content_type(bool isReal)
     {
         var (server, root) = GetTarget(isReal);
+        var path = $"{root}/data/lease";
+        await server.PutAsync($"{path}?w={(isReal ? 2 : 3)}", new { value = "old" });
+        using var empty = ServerFixture.CreateTextContent("", "text/plain");
 
         var plain = await server.SendAsync(HttpMethod.Put, $"{root}/data/marker");
-        var withTtl = await server.SendAsync(HttpMethod.Put, $"{root}/data/lease?ttl_seconds=30");
+        var untyped = await server.SendAsync(HttpMethod.Put, $"{path}?ttl_seconds=30");
+        var kept = await server.GetAsync(path);
+        var typed = await server.SendAsync(HttpMethod.Put, $"{path}?ttl_seconds=30", empty);
 
         Assert.Equal((200, null), (plain.Status, GetMessage(plain.Json)));
-        Assert.Equal((200, ""), (withTtl.Status, withTtl["value"].GetString()));
-        Assert.StartsWith(Empty, GetMessage(withTtl.Json), StringComparison.Ordinal);
+        untyped.AssertProblem(400, "only the TTL");
+        Assert.Equal("old", kept["value"].GetString());
+        Assert.Equal((200, ""), (typed.Status, typed["value"].GetString()));
+        Assert.StartsWith(Empty, GetMessage(typed.Json), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_expiry_of_zero_is_refused(bool isReal)
+    {
+        var (server, root) = GetTarget(isReal);
+        var path = $"{root}/data/forever";
+        await server.PutAsync(path, new { value = "old" });
+
+        (await server.PutAsync($"{path}?expires_at_ms=0", new { value = "new" })).AssertProblem(400, "Omit");
+
+        Assert.Equal("old", (await server.GetAsync(path))["value"].GetString());
     }
 
     [Theory]
@@ -72,7 +93,8 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
     }
 
     [Theory]
-    [InlineData(999, false)]
+    [InlineData(1, true)]
+    [InlineData(999, true)]
     [InlineData(1_000, true)]
     [InlineData(3_600_000, true)]
     [InlineData(1_800_000_000, true)]
@@ -116,7 +138,7 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
     [Fact]
     public async Task A_simulation_adds_its_own_warning()
     {
-        var put = await simulator.SendAsync(HttpMethod.Put, "/api/v1/data/long-empty-lease?ttl_seconds=7200");
+        var put = await simulator.PutAsync("/api/v1/data/long-empty-lease?ttl_seconds=7200", new { value = "" });
 
         Assert.Matches($"^{Empty}.* This value can outlive its TTL", GetMessage(put.Json));
     }

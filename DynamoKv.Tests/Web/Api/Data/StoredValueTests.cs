@@ -4,6 +4,8 @@ namespace DynamoKv.Tests.Api.Data;
 
 public sealed class StoredValueTests(SharedServer server)
 {
+    private const string Form = "application/x-www-form-urlencoded";
+
     [Fact]
     public async Task Get_returns_the_expiry_for_a_ttl_set_in_the_body_or_the_query()
     {
@@ -30,7 +32,31 @@ public sealed class StoredValueTests(SharedServer server)
     }
 
     [Theory]
-    [InlineData("application/x-www-form-urlencoded", "{\"value\": \"milk\"}", true)]
+    [InlineData(Form, """{"value": "ham"}""")]
+    [InlineData(Form, """ {"value": "ham", "context": "AQAA", "ttl": 5}""")]
+    [InlineData(Form, """{"ttl_seconds": 5}""")]
+    [InlineData(Form, "\uFEFF{\"value\": \"ham\"}")]
+    [InlineData(null, """{"value": "ham"}""")]
+    public async Task A_json_put_with_a_default_content_type_is_refused_on_both_paths(string? type, string body)
+    {
+        foreach (var root in new[] { "/api/v1", server.CreateIsolatedRun() })
+        {
+            var path = $"{root}/data/{Guid.NewGuid():N}";
+            await server.PutAsync(path, new { value = "milk" });
+            using var content = new StringContent(body);
+            content.Headers.ContentType = type is null ? null : new(type);
+
+            var put = await server.SendAsync(HttpMethod.Put, path, content);
+
+            put.AssertProblem(400, "Content-Type: application/json");
+            Assert.Equal("milk", (await server.GetAsync(path))["value"].GetString());
+        }
+    }
+
+    [Theory]
+    [InlineData(Form, "milk", false)]
+    [InlineData(Form, "{}", false)]
+    [InlineData(Form, """{"value": "milk", "colour": "white"}""", false)]
     [InlineData("text/plain", "{\"value\": \"milk\", \"ttl_seconds\": 5}", true)]
     [InlineData("text/plain", "{\"value\": \"milk\", \"colour\": \"white\"}", false)]
     [InlineData("text/plain", "{\"value", false)]

@@ -43,6 +43,6 @@ internal static class AccessPolicies
     public static void DisallowAnonymous(this IEndpointConventionBuilder routes) => routes.Finally(endpoint =>
         endpoint.Metadata.OfType<IAllowAnonymous>().ToList().ForEach(item => endpoint.Metadata.Remove(item)));
 
-    private static AuthorizationPolicy CreatePolicy(AccessScope anyOf, string scheme = TokenScheme) =>
+    public static AuthorizationPolicy CreatePolicy(AccessScope anyOf, string scheme = TokenScheme) =>
         new([new RequiredScope(anyOf)], [scheme]);
 }

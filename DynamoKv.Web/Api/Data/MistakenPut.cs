@@ -1,0 +1,63 @@
+using System.Text.Json;
+
+namespace DynamoKv.Web.Api.Data;
+
+/// <summary>Detects a put whose raw body would replace a value with something that the client did not mean.</summary>
+internal static class MistakenPut
+{
+    private const string FormContentType = "application/x-www-form-urlencoded";
+
+    private const string UnlabeledEnvelope =
+        "Nothing was stored, because the body has the fields of a JSON put but was not sent as JSON. Add the header "
+        + "'Content-Type: application/json'. To store the whole body as the value, send it as "
+        + "application/vnd.dynamokv.value+json.";
+
+    private const string OnlyTimeToLive =
+        "Nothing was stored, because the put has a TTL but no value, and a put cannot change only the TTL. Read the "
+        + "key, and write its value again with the context and the new TTL. To store an empty value, send a "
+        + "Content-Type header.";
+
+    /// <summary>
+    /// Returns the reason to refuse the put, or null. A client that chose a content type means what it sends, but curl
+    /// and other tools send a form's type by default.
+    /// </summary>
+    public static string? FindProblem(HttpRequest request, WriteContent content)
+    {
+        var type = request.ContentType.AsSpan();
+        if (content.Value.IsEmpty)
+        {
+            return type.IsEmpty && content.TimeToLive is not null ? OnlyTimeToLive : null;
+        }
+
+        var isDefaultType = type.IsEmpty || type.StartsWith(FormContentType, StringComparison.OrdinalIgnoreCase);
+        return isDefaultType && IsEnvelope(content.Value) ? UnlabeledEnvelope : null;
+    }
+
+    /// <summary>Returns a warning if a stored value looks like the body of a JSON put, or null otherwise.</summary>
+    public static string? FindWarning(WriteContent content) => IsEnvelope(content.Value)
+        ? $"The entire body was stored as the value because it was sent as {content.ContentType}. To store only the "
+            + "'value' field, send the body as application/json."
+        : null;
+
+    private static bool IsEnvelope(ReadOnlyMemory<byte> bytes)
+    {
+        var json = bytes.Span.StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
+        if (!json.Span.TrimStart(" \t\r\n"u8).StartsWith("{"u8))
+        {
+            return false;
+        }
+
+        try
+        {
+            using var body = JsonDocument.Parse(json);
+            var root = body.RootElement;
+            return (root.TryGetProperty("value", out _) && root.TryGetProperty("context", out _))
+                || (root.GetPropertyCount() > 0
+                    && root.EnumerateObject().All(field => DataEndpoints.PutBodyFields.Contains(field.Name)));
+        }
+        catch (Exception problem) when (problem is JsonException or InvalidOperationException)
+        {
+            return false; // The value is not JSON, or a property name has an unpaired surrogate.
+        }
+    }
+}
