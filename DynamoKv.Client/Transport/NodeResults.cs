@@ -38,7 +38,8 @@ internal static class NodeResults
         var fields = exchange.ParseBody();
 
         // A node of 0.11.0 reports an incomplete page with status 200.
-        if (exchange.Status is 200 or 503 && fields is { AnsweredNodes: { } have, NeededNodes: { } need } && have < need)
+        if (exchange.Status is 200 or 503
+            && fields is { AnsweredNodes: { } have, NeededNodes: { } need } && have < need)
         {
             throw CreateIncompleteListingError(exchange.Node, exchange.Status, have, need, fields.MissingNodes);
         }
