@@ -12,4 +12,7 @@ internal static class ExitCodes
     public const int Inconclusive = 2;
 
     public const int ServerUnreachable = 3;
+
+    /// <summary>The exit code when an import had no error, but left out keys that may have been deleted.</summary>
+    public const int Incomplete = 4;
 }

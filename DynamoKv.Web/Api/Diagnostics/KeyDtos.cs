@@ -18,6 +18,10 @@ internal sealed record KeysAnswer(IReadOnlyList<string> Keys, string? NextCursor
     /// <summary>With changed_from, the time of the newest reaped delete. Deletes until then may be missing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ReapedUntil { get; init; }
+
+    /// <summary>With changed_from, the start of the grace period. Values that expired earlier may be missing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? ExpiredReapedUntil { get; init; }
 }
 
 /// <summary>The latest version that a key has from a period.</summary>

@@ -59,6 +59,9 @@ internal static class KeyPlacementEndpoints
         {
             Changes = [.. page.Rows.Select(row => KeyChange.Create(row.Key, period.FindLatest(row.Versions), now))],
             ReapedUntil = ApiDtoMapper.ToSecondsOrNull(UndoHorizon.Read(call.Session).ReapedUntil),
+            ExpiredReapedUntil = now.SinceStart - call.Session.Options.Reaping?.Grace is { Ticks: > 0 } due
+                ? due.TotalSeconds
+                : null,
         });
     }
 

@@ -5,16 +5,20 @@ namespace DynamoKv.Web.Api.ImportExport;
 /// quorum that overlaps every write quorum. A concurrent client write is never superseded, because the put either uses
 /// the context from that read or requires the key to be absent.
 /// </summary>
-internal sealed class ConditionalImport(ImportTarget target) : IImportMode
+/// <param name="restoresMissingKeys">True to also write exported keys whose tombstones may have been reaped.</param>
+internal sealed class ConditionalImport(ImportTarget target, bool restoresMissingKeys) : IImportMode
 {
     private static readonly CausalContext EmptyContext = new(VectorClock.Empty, null);
 
     private readonly long[] _skipCounts = new long[Enum.GetValues<ImportComparisonResult>().Length];
     private long _maybeDeletedCount;
     private long _siblingCount;
+    private long _withheldCount;
 
     public ImportSummary AddCounts(ImportSummary summary) => summary with
     {
+        Done = summary.Done && _withheldCount == 0,
+        Withheld = _withheldCount,
         Skipped = new(
             GetSkipCount(ImportComparisonResult.Same), GetSkipCount(ImportComparisonResult.Older),
             GetSkipCount(ImportComparisonResult.Deleted), GetSkipCount(ImportComparisonResult.Unknown)),
@@ -38,6 +42,14 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
             return RecordSkip(compared.Max(one => one.Is)); // Report Same only if no version has a more specific reason.
         }
 
+        var mayBeDeleted = read.Versions.IsEmpty
+            && line.MayPredateReapedDelete(ApiDtoMapper.ToSecondsOrNull(await target.GetReapedUntilAsync()));
+        if (mayBeDeleted && line.IsExported && !restoresMissingKeys)
+        {
+            Interlocked.Increment(ref _withheldCount);
+            return RecordSkip(ImportComparisonResult.Deleted);
+        }
+
         var replaces = toWrite[0].Is == ImportComparisonResult.Newer;
         var context = replaces ? read.Context : EmptyContext;
         var addsSibling = !replaces && ImportComparison.HasOtherValue(line, read.Versions);
@@ -57,7 +69,7 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
             return RecordSkip(ImportComparisonResult.Older); // A client created the key after the read.
         }
 
-        Interlocked.Add(ref _maybeDeletedCount, read.Versions.IsEmpty && await MayPredateReapedDeleteAsync(line) ? 1 : 0);
+        Interlocked.Add(ref _maybeDeletedCount, mayBeDeleted ? 1 : 0);
         Interlocked.Add(ref _siblingCount, addsSibling ? 1 : 0);
         return ImportOutcome.Imported;
     }
@@ -74,9 +86,6 @@ internal sealed class ConditionalImport(ImportTarget target) : IImportMode
         var put = new ClientRequest.Put(default, key, RequestOptions.None, content, seen, onlyIfAbsent);
         return await target.PutAsync(put) is not null;
     }
-
-    private async Task<bool> MayPredateReapedDeleteAsync(ImportLine line) =>
-        await target.GetReapedUntilAsync() is { } reapedUntil && !(line.ExportedAt > ApiDtoMapper.ToSeconds(reapedUntil));
 
     private ImportOutcome RecordSkip(ImportComparisonResult reason)
     {

@@ -89,13 +89,21 @@ internal sealed record ImportSkip(string Key, string SkippedBecause)
     + "The 'skipped' field counts the lines that were not written because of overwrite=false.")]
 internal sealed record ImportSummary(bool Done, long Lines, long Imported, long Expired, long Failed, long ErrorsLeftOut, double Timestamp)
 {
-    /// <summary>Counts of lines that overwrote newer or possibly newer data, in a plain import.</summary>
+    /// <summary>Counts of lines that overwrote newer or possibly newer data. Present only with overwrite=true.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportReplacements? Replaced { get; init; }
 
     /// <summary>Counts of skipped lines, by reason. Present only with overwrite=false.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportSkips? Skipped { get; init; }
+
+    /// <summary>The part of <see cref="ImportSkips.Deleted"/> that has no tombstone. 0.11.0 omits it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Description(
+        "The number of exported keys that were not written because the cluster has no record of them, and has reaped "
+        + "the tombstone of a later delete. They count in skipped.deleted, and make 'done' false. To write them, "
+        + "specify deleted_keys_may_return=true.")]
+    public long? Withheld { get; init; }
 
     /// <summary>Counts of the lines that the period did not select. Present only with changed_from.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -38,10 +38,10 @@ internal static class ImportExportEndpoints
                 ImportParameters.DryRun, ImportParameters.ChangedFrom, ImportParameters.ChangedUntil,
                 ImportParameters.DeletedKeysMayReturn, ImportParameters.ListSkipped)
             .DescribeNdjson<ImportSummary>(ApiTag.Backup, "importData", "Import data",
-                "Imports lines in the export format. By default, every line is written, even if the key has been "
-                + "updated or deleted since the export. The 'replaced' field of the summary counts those keys. With "
-                + "overwrite=false, a line is skipped if the cluster already has its value, or if the key was updated "
-                + "or deleted after the exported value was written. An invalid line does not affect the others. The "
+                "Imports lines in the export format. By default, a line is skipped if the cluster already has its "
+                + "value, or if the key was updated or may have been deleted after the exported value was written. "
+                + "With overwrite=true, every line is written, and the 'replaced' field of the summary counts the keys "
+                + "that had changed. An invalid line does not affect the others. The "
                 + "response has one line per error, then in a dry run one line per key that would change, and then a "
                 + "summary line.", 400, 404, 409, 415, 503)
             .WithMetadata(

@@ -14,6 +14,9 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>The export time in seconds on the source cluster's clock, or null if not specified.</summary>
     public double? ExportedAt { get; init; }
 
+    /// <summary>True if the line comes from an export or a backup, and false if it is handwritten.</summary>
+    public bool IsExported => ExportedAt is not null || Versions.Any(version => version.Dot is not null);
+
     public const int MaxSiblings = 100;
 
     /// <summary>The maximum size of a line, which must hold all siblings of a key.</summary>
@@ -56,6 +59,10 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>Returns the latest write time that is not in the future, and so did not come from a wrong clock.</summary>
     public double? GetLatestWriteTime(Instant now) =>
         Versions.Max(version => version.WrittenAt <= ApiDtoMapper.ToSeconds(now) ? version.WrittenAt : null);
+
+    /// <summary>Returns true if the line is not known to be newer than every delete that has been reaped.</summary>
+    /// <param name="reapedUntil">The time of the newest reaped delete in seconds, or null if there is none.</param>
+    public bool MayPredateReapedDelete(double? reapedUntil) => reapedUntil is not null && !(ExportedAt > reapedUntil);
 
     /// <summary>Returns the unexpired versions, each with its origin and its remaining time to live.</summary>
     public List<WriteContent> GetContentsAt(Instant now) =>

@@ -7,7 +7,8 @@ internal static class ImportParameters
 {
     public static readonly QueryParameter Overwrite = new(
         "overwrite", ApiValueKind.Flag,
-        "Whether the import overwrites keys that have been updated or deleted since the export. Default: true.");
+        "Whether the import overwrites keys that have been updated or deleted since the export. Default: false, "
+        + "or true with changed_from.");
     public static readonly QueryParameter DryRun = new(
         "dry_run", ApiValueKind.Flag,
         "If true, the import writes nothing. It lists the keys that it would change, and returns the same counts.");
@@ -20,28 +21,26 @@ internal static class ImportParameters
         "The end of the period, in seconds on the cluster's clock. Default and maximum: the start of the request.");
     public static readonly QueryParameter DeletedKeysMayReturn = new(
         "deleted_keys_may_return", ApiValueKind.Flag,
-        "With changed_from, also imports the keys that have no tombstone, and whose time of deletion is unknown.");
+        "Also imports the keys that have neither a value nor a tombstone, and may have been deleted since the export.");
     public static readonly QueryParameter ListSkipped = new(
         "list_skipped", ApiValueKind.Flag,
         "With changed_from, lists the keys that were not restored and do not already have the imported values.");
 
     public static IImportMode SelectMode(IQueryCollection query, ImportTarget target)
     {
-        var overwrites = query.GetOptionalFlag(Overwrite.Name) ?? true;
+        var overwrites = query.GetOptionalFlag(Overwrite.Name);
         var restoresMissingKeys = query.GetFlag(DeletedKeysMayReturn.Name);
         var until = GetTime(query, ChangedUntil, target.Now);
         if (GetTime(query, ChangedFrom, target.Now) is not { } from)
         {
-            var dependent = until is not null ? ChangedUntil
-                : restoresMissingKeys ? DeletedKeysMayReturn
-                : target.ListsSkippedKeys ? ListSkipped
-                : null;
+            var dependent = until is not null ? ChangedUntil : target.ListsSkippedKeys ? ListSkipped : null;
             return dependent is not null
                 ? throw ApiException.BadRequest($"The query parameter '{dependent.Name}' requires '{ChangedFrom.Name}'.")
-                : overwrites ? new OverwritingImport(target) : new ConditionalImport(target);
+                : overwrites == true ? new OverwritingImport(target)
+                : new ConditionalImport(target, restoresMissingKeys);
         }
 
-        if (!overwrites)
+        if (overwrites == false)
         {
             throw ApiException.BadRequest(
                 $"The query parameter '{ChangedFrom.Name}' replaces newer values, so omit '{Overwrite.Name}=false'.");

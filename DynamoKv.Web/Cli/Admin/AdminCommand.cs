@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Cli.Admin.Backups;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Cli.Admin;
 
@@ -28,7 +29,7 @@ internal sealed class AdminCommand : CliCommand
         AddOptions([.. options.UnionBy(common, option => option.Name)]);
     }
 
-    public override string HelpNotes => ExitCodeNotes;
+    public override string HelpNotes => ExitCodeNotes + (Name == "restore" ? RestoreCommand.ExitCodeNote : "");
 
     /// <summary>The positional argument syntax shown in error messages, or null to list the argument names.</summary>
     public string? ArgumentSyntax { get; init; }
@@ -71,6 +72,7 @@ internal sealed class AdminCommand : CliCommand
                 Streams = context.Streams,
                 Time = context.Time,
                 SelectedUrl = url,
+                CommandText = FormatCommand(result),
                 DefaultDataFolder = context.GetEnvironmentVariable("DynamoKv__Storage__Folder") is [_, ..] folder
                     ? HomePath.Expand(folder)
                     : NodeSettings.GetDefaultDataFolder(),
@@ -90,6 +92,10 @@ internal sealed class AdminCommand : CliCommand
         var syntax = ArgumentSyntax ?? string.Join(' ', Arguments.Select(argument => $"<{argument.Name}>"));
         return $"Wrong number of arguments. Expected '{$"{FullName} {syntax}".TrimEnd()}'. {HelpHint}";
     }
+
+    private string FormatCommand(ParseResult result) => $"dynamokv {FullName} " + string.Join(
+        ' ', result.CommandResult.Children.OfType<OptionResult>().Where(given => !given.Implicit).Select(given =>
+            given.Option.Name + (given.Tokens is [.., var last] ? $"={ShellQuoting.Quote(last.Value)}" : "")));
 
     // A key can start with a single dash.
     protected override bool IsPositional(string argument) => !argument.StartsWith("--", StringComparison.Ordinal);

@@ -27,6 +27,9 @@ internal sealed class AdminCommandContext(
     /// <summary>The data folder that a node would use in this environment without --data.</summary>
     public string DefaultDataFolder { get; init; } = "";
 
+    /// <summary>The command's name and options, quoted for a shell.</summary>
+    public string CommandText { get; init; } = "";
+
     public bool IsJsonOutput => HasOption("json");
 
     public bool HasOption(string name) => options.ContainsKey(name);

@@ -35,6 +35,8 @@ internal sealed class AdminCommandGroup : Command
             "File to write (a folder with --all, or - for standard output). The file appears only once it is complete. "
             + "Required unless --check is used."),
         CliOptions.CreateFlag("--all", "Back up every member into the folder specified by --out, and write a manifest."),
+        CliOptions.CreateFlag("--one-member",
+            "Back up only the member at --url, even if the cluster has more than N members, so that it lacks keys."),
         CliOptions.CreateString("--check", "path",
             "Verify an existing backup file, backup folder or export. Nothing is written."),
         CliOptions.CreateFlag("--export",
@@ -67,9 +69,9 @@ internal sealed class AdminCommandGroup : Command
             "Longest time without progress, in seconds. Default: no limit, and 5 to connect."),
         CliOptions.CreateFlag("--partial", "Import a backup even if it may lack acknowledged writes."),
         CliOptions.CreateFlag(RestoreMessages.OverrideOption,
-            "With --changed-from or a stopped node, also restore deleted keys whose tombstones have been reaped."),
+            "Also restore missing keys that may have been deleted, and whose tombstones have been reaped."),
         CliOptions.CreateFlag("--accept-other-cluster",
-            "Accept a backup of another cluster without a refusal or a warning."));
+            "Merge a backup of another cluster with the existing data, or continue an interrupted recovery."));
 
     // The common options are listed in the group's help, but they are accepted only after a subcommand.
     public override IEnumerable<CompletionItem> GetCompletions(CompletionContext context) =>

@@ -11,6 +11,9 @@ internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, s
     /// <summary>The time of the newest reaped delete, according to the latest page.</summary>
     public Instant? ReapedUntil { get; private set; }
 
+    /// <summary>A warning if values from the period may have expired and been reaped; otherwise, null.</summary>
+    public string? ExpiryWarning { get; private set; }
+
     /// <summary>Returns a warning if a period has deletes whose tombstones have been reaped; otherwise, null.</summary>
     public static string? DescribeReapedDeletes(Instant from, Instant? reapedUntil) => reapedUntil >= from
         ? $"Deletes until {UtcTimeText.Exact(reapedUntil.Value)} may no longer be dated, because the cluster has "
@@ -37,6 +40,10 @@ internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, s
             }
 
             ReapedUntil = page.ReapedUntil is { } time ? ApiDtoMapper.FromSeconds(time) : null;
+            ExpiryWarning = page.ExpiredReapedUntil is { } due && ApiDtoMapper.FromSeconds(due) >= period.From
+                ? $"Values that expired before {UtcTimeText.ToSecond(ApiDtoMapper.FromSeconds(due))} may have been "
+                    + "reaped. Such keys are not listed, even if they were written in the period."
+                : null;
             foreach (var change in page.Changes!)
             {
                 yield return change;

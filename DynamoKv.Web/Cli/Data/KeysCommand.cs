@@ -73,6 +73,11 @@ internal sealed class KeysCommand() : DataCommand(
             await context.Errors.WriteLineAsync($"{warning} Such deletes are not listed.");
         }
 
+        if (query.ExpiryWarning is not null)
+        {
+            await context.Errors.WriteLineAsync(query.ExpiryWarning);
+        }
+
         return DataExitCodes.Success;
     }
 }

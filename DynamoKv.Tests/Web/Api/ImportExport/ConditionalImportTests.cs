@@ -1,4 +1,4 @@
-// Tests that importing an old export with overwrite=false does not undo later changes.
+// Tests that importing an old export does not undo later changes.
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DynamoKv.Engine.Scenarios;
@@ -32,7 +32,6 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
     [Theory]
     [InlineData("changed_from=0&overwrite=false", "omit 'overwrite=false'")]
     [InlineData("changed_until=0", "requires 'changed_from'")]
-    [InlineData("deleted_keys_may_return=true", "requires 'changed_from'")]
     [InlineData("changed_from=0&changed_until=99999999999", "current time")]
     [InlineData("changed_from=NaN", "number of seconds")]
     public async Task An_invalid_period_is_rejected(string query, string expected)
@@ -69,12 +68,12 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
     }
 
     [Fact]
-    public async Task By_default_import_overwrites_newer_values_and_counts_them()
+    public async Task With_overwrite_an_import_replaces_newer_values_and_counts_them()
     {
         var run = server.CreateIsolatedRun();
         var export = await ExportThenChangeAsync(run);
 
-        var summary = ParseLastLine(await server.SendAsync(HttpMethod.Post, run + "/import", ServerFixture.CreateTextContent(export, NdjsonMediaType)));
+        var summary = ParseLastLine(await server.SendAsync(HttpMethod.Post, run + "/import?overwrite=true", ServerFixture.CreateTextContent(export, NdjsonMediaType)));
 
         Assert.Equal(4, GetCount(summary, "imported"));
         Assert.False(summary.TryGetProperty("skipped", out _));
@@ -90,7 +89,7 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
         await server.PutAsync(run + "/data/my/held?w=3", new { value = "v" });
 
         var lines = """{"key":"my/held","value":"other"}""" + "\n" + """{"key":"my/new","value":"n"}""";
-        var summary = ParseLastLine(await server.SendAsync(HttpMethod.Post, run + "/import", ServerFixture.CreateTextContent(lines, NdjsonMediaType)));
+        var summary = ParseLastLine(await server.SendAsync(HttpMethod.Post, run + "/import?overwrite=true", ServerFixture.CreateTextContent(lines, NdjsonMediaType)));
 
         Assert.Equal("""{"newer":0,"unknown":1}""", summary.GetProperty("replaced").GetRawText());
     }
@@ -166,20 +165,26 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
 
     [Slow]
     [Fact]
-    public async Task Counts_imported_keys_whose_tombstones_may_have_been_reaped()
+    public async Task An_exported_key_whose_tombstone_may_have_been_reaped_is_written_only_on_request()
     {
         var file = ScenarioReader.Read(
             "dynamokv: 1\nname: reaping\nuntil: 1d\ncluster:\n  reaping: { grace: 1s, every: 1s, settle: 100ms }\n").File!;
         var run = "/api/v1/runs/" + server.Runs.Create(file, seed: 1).Name;
         Assert.Equal(0, GetCount(await ImportAsync(run, """{"key":"my/first","value":"v","timestamp":1}"""), "maybe_deleted"));
 
+        var export = (await server.GetAsync(run + "/export?prefix=my/")).Text;
         await server.SendAsync(HttpMethod.Delete, run + "/data/my/first?w=3");
         var session = server.GetSession(run);
         await session.WaitUntilAsync(_ => UndoHorizon.Read(session).ReapedUntil is not null);
 
         Assert.Equal(0, GetCount(await ImportAsync(run, """{"key":"my/fresh","value":"v","exported_at":1e9}"""), "maybe_deleted"));
         Assert.Equal(1, GetCount(await ImportAsync(run, """{"key":"my/ageless","value":"v","timestamp":1}"""), "maybe_deleted"));
-        Assert.Equal(1, GetCount(await ImportAsync(run, """{"key":"my/old","value":"v","timestamp":1,"exported_at":0}"""), "maybe_deleted"));
+        var old = export.Replace("my/first", "my/old", StringComparison.Ordinal);
+        var plain = await ImportAsync(run, old);
+        Assert.Equal((1, false), (GetCount(plain, "withheld"), plain.GetProperty("done").GetBoolean()));
+        Assert.Empty(await ReadValuesAsync(run, "my/old"));
+        Assert.Equal(1, GetCount(await ImportAsync(run, old, "?deleted_keys_may_return=true"), "maybe_deleted"));
+        Assert.Equal(["v"], await ReadValuesAsync(run, "my/old"));
     }
 
     [Fact]
@@ -292,8 +297,8 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
         return known.ToJsonString() + "\n";
     }
 
-    private async Task<JsonElement> ImportAsync(string run, string lines) =>
-        ParseLastLine(await server.SendAsync(HttpMethod.Post, run + "/import?overwrite=false", ServerFixture.CreateTextContent(lines, NdjsonMediaType)));
+    private async Task<JsonElement> ImportAsync(string run, string lines, string query = "") =>
+        ParseLastLine(await server.SendAsync(HttpMethod.Post, run + "/import" + query, ServerFixture.CreateTextContent(lines, NdjsonMediaType)));
 
     private async Task<string?[]> ReadValuesAsync(string run, string key)
     {

@@ -250,7 +250,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     }
 
     private Task<BufferedResponse> ImportAsync(string run, string lines) =>
-        server.SendAsync(HttpMethod.Post, run + "/import", ServerFixture.CreateTextContent(lines, "application/x-ndjson"));
+        server.SendAsync(HttpMethod.Post, run + "/import?overwrite=true", ServerFixture.CreateTextContent(lines, "application/x-ndjson"));
 
     private static JsonElement[] ParseLines(BufferedResponse reply) =>
         [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonDocument.Parse(line).RootElement)];

@@ -20,7 +20,7 @@ public sealed class InterruptedImportTests
         using var client = server.CreateClient();
         using var body = ServerFixture.CreateTextContent(string.Concat("a\\cde".Select(key => $"{{\"key\":\"{key}\",\"value\":\"v\"}}\n")), "application/x-ndjson");
 
-        using var response = await client.PostAsync(new Uri("/api/v1/import", UriKind.Relative), body, TestContext.Current.CancellationToken);
+        using var response = await client.PostAsync(new Uri("/api/v1/import?overwrite=true", UriKind.Relative), body, TestContext.Current.CancellationToken);
 
         var reply = await BufferedResponse.ReadAsync(response);
         reply.AssertProblem(503, "A is stopping.", "line 4", "2 imported", "1 failed");

@@ -166,7 +166,7 @@ public sealed class RiakObjectTests(RiakServer server)
         var export = await server.GetAsync($"/api/v1/export?prefix=riak:default/{bucket}/");
         await server.DeleteAsync($"/buckets/{bucket}/keys/k?w=3");
 
-        await server.SendAsync(HttpMethod.Post, "/api/v1/import", ServerFixture.CreateTextContent(export.Text, "application/x-ndjson"));
+        await server.SendAsync(HttpMethod.Post, "/api/v1/import?overwrite=true", ServerFixture.CreateTextContent(export.Text, "application/x-ndjson"));
 
         Assert.Equal("blue", (await server.GetAsync($"/buckets/{bucket}/keys/k")).Headers["X-Riak-Meta-Color"]);
     }

@@ -24,6 +24,7 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
     [Theory]
     [InlineData(null, "node-a+tokens=8,node-b+tokens=8", "", "one of 2 members", "--partial")]
     [InlineData(null, null, "", "whether its cluster had other members", "--partial")]
+    [InlineData("00ff", SingleMember, "", "already has keys", "--accept-other-cluster")]
     [InlineData("00ff", SingleMember, "--overwrite", "from cluster 00ff", "--accept-other-cluster")]
     public async Task A_risky_backup_needs_an_option(
         string? cluster, string? ring, string mode, string reason, string option)
@@ -38,19 +39,6 @@ public sealed class BackupImportTests(AdminCommandFixture node) : IClassFixture<
         Assert.Equal((1, 0), (refused.Code, accepted.Code));
         Assert.Matches($"{reason}.*{option}", refused.Errors);
         Assert.Equal(["milk"], await node.Host.GetValuesAsync(_key));
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(true, "--dry-run")]
-    [InlineData(false, "--accept-other-cluster")]
-    public async Task Another_clusters_backup_is_merged_with_a_warning(bool warns, params string[] options)
-    {
-        WriteBackup(new BackupText(TestRows.NodeA, 1) { Origin = new("00ff", SingleMember) }, (_key, TestRows.CreateValue("milk")));
-
-        var result = await RestoreAsync(options);
-
-        Assert.Equal((0, warns), (result.Code, result.Errors.Contains("from cluster 00ff", StringComparison.Ordinal)));
     }
 
     [Fact]

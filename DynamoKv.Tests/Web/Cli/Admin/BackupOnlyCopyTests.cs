@@ -92,6 +92,22 @@ public sealed class BackupOnlyCopyTests : IAsyncDisposable
         Assert.Matches("part of the data of node-2, node-3.* may be missing", backup.Text);
     }
 
+    [Slow]
+    [Fact]
+    public async Task One_of_more_than_N_members_is_saved_only_on_request()
+    {
+        await StartFourNodesAsync();
+        var file = _nodes.Folder("node-1.backup");
+
+        var refused = await RunAsync("--out", file, "--url", _nodes.Url(0));
+        Assert.Equal((1, false), (refused.Code, File.Exists(file)));
+        var accepted = await RunAsync("--out", file, "--url", _nodes.Url(0), "--one-member");
+
+        Assert.Matches("4 members and N is 3.*--all.*--one-member", refused.Text);
+        Assert.Equal(0, accepted.Code);
+        Assert.Contains("lacks keys", (await RunAsync("--check", file)).Text, StringComparison.Ordinal);
+    }
+
     private static async Task<(int Code, string Text)> RunAsync(params string[] options)
     {
         await using var output = new StringWriter();

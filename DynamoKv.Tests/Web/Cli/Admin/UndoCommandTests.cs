@@ -157,6 +157,19 @@ public sealed class UndoCommandTests : IAsyncLifetime
         Assert.Matches("^20[-0-9]+T[0-9:.]+Z +deleted +deleted-after\n$", text);
     }
 
+    [Theory]
+    [InlineData(50, false)]
+    [InlineData(70, true)]
+    public async Task The_keys_command_warns_if_expired_values_may_have_been_reaped(int minutesAgo, bool warns)
+    {
+        var from = UtcTimeText.Exact(LiveTime.Now(TimeProvider.System) + TimeSpan.FromMinutes(-minutesAgo));
+
+        var result = await DataCommandResult.RunAsync(
+            ["keys", "--changed-from", from, "--url", _node.Url], token: AdminCommandFixture.AdminToken);
+
+        Assert.Equal(warns, result.Errors.Contains("Values that expired", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_cursor_keeps_the_period_of_its_listing()
     {
@@ -213,7 +226,10 @@ public sealed class UndoCommandTests : IAsyncLifetime
         var undo = await RestoreAsync(mayReturn ? [.. options, "--deleted-keys-may-return"] : options);
 
         Assert.Equal(!mayReturn, undo.Output.Contains("1 row was skipped because the key is missing", StringComparison.Ordinal));
-        Assert.Equal(expected, await ReadAsync("reaped"));
+        Assert.Equal((mayReturn ? 0 : 4, expected), (undo.Code, await ReadAsync("reaped")));
+
+        // The export also lacks the fixture's two keys.
+        Assert.EndsWith($"remain: {(mayReturn ? 2 : 3)}", undo.Output.TrimEnd(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -244,7 +260,6 @@ public sealed class UndoCommandTests : IAsyncLifetime
     [InlineData("--overwrite --changed-from=2020-01-04T09:10Z --changed-until=2020-01-04T10:09+01:00", "not be later")]
     [InlineData("--overwrite --changed-from=2020-01-04T09:10Z --changed-until=2999-01-04T09:10Z", "until is in the future")]
     [InlineData("--overwrite --changed-from=2999-01-04T09:10Z", "from is in the future")]
-    [InlineData("--overwrite --deleted-keys-may-return", "only with --changed-from")]
     [InlineData("--prefix=", "--prefix is empty")]
     public async Task An_invalid_selection_is_refused(string options, string expected)
     {

@@ -124,7 +124,7 @@ public sealed class EstablishedRingTests : IAsyncDisposable
         Task.WhenAll(Keys.Select(async key => (await _nodes.SendAsync(2, "GET", $"{key}?sloppy=false")).Status));
 
     private async Task BackUpAsync(int slot) => Assert.Equal(
-        0, (await RunAsync("backup", $"--out={_nodes.Folder($"{slot}.backup")}", $"--url={_nodes.Url(slot)}")).Code);
+        0, (await RunAsync("backup", "--one-member", $"--out={_nodes.Folder($"{slot}.backup")}", $"--url={_nodes.Url(slot)}")).Code);
 
     private Task<(int Code, string Output)> RestoreAsync(int slot, string folder, params string[] options) => RunAsync(
     [

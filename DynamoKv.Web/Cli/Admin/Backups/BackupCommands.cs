@@ -25,6 +25,11 @@ internal static class BackupCommands
             throw new SettingException("--prefix requires --export. A node backup always contains all of the node's keys.");
         }
 
+        if (call.HasOption("one-member") && (isExport || call.HasOption("all")))
+        {
+            throw new SettingException("--one-member cannot be used with --all or --export, which save every key.");
+        }
+
         var target = call.GetOption("out") ?? throw new SettingException(
             $"The 'backup' command requires --out <file>. {SpellingSuggestions.FormatHelpHint("backup")}");
         BackupWriteErrors.SurviveFileSizeLimit();
@@ -67,7 +72,9 @@ internal static class BackupCommands
         using var response = await client.SendStreamingAsync(
             HttpMethod.Get, "/api/v1/backup" + query, null, (BackupConfirmationHeader.Name, "true"));
         var reader = new BackupReader(expectedNode);
-        var rows = await output.SaveAsync(call, client, response, lines => reader.ReadRows(lines).LongCount());
+        var rows = await output.SaveAsync(
+            call, client, response, lines => reader.ReadRows(lines).LongCount(),
+            call.HasOption("all") || call.HasOption("one-member") ? null : RequireEveryKey);
         await call.WarnAsync(RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows));
         await call.WarnAsync(RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, output.Name));
         if (BackupConfirmation.From(client, response) is { } confirmation)
@@ -77,6 +84,16 @@ internal static class BackupCommands
 
         return BackupContents.From(reader, rows);
     }
+
+    // Checks the header before it is saved, because a pipe cannot take it back.
+    private static IEnumerable<string> RequireEveryKey(IEnumerable<string> lines) => lines.Select((line, index) =>
+        index == 0 && BackupFileReader.ReadField(line, BackupLineFormatter.RingField) is { } ring
+        && BackupFileReader.ReadField(line, BackupLineFormatter.ReplicationFactorField) is { } replicas
+        && BackupContents.DescribeShare(ring.GetString(), replicas.GetInt64()) is { } share
+            ? throw new RequestRejectedException(
+                $"{share} Nothing was saved. To save every key, use --all with a folder, or --export. To save only "
+                + "this member, add --one-member.")
+            : line);
 
     public static async Task ConfirmAsync(AdminCommandContext call, List<BackupConfirmation> confirmations)
     {

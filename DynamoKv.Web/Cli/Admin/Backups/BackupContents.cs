@@ -37,6 +37,14 @@ internal readonly record struct BackupContents(long Rows, bool MayLackWrites)
             IsSetAside = reader.IsSetAside,
         };
 
+    /// <summary>Says why one member's file lacks keys, or returns null if every member stores every key.</summary>
+    public static string? DescribeShare(string? ring, long? replicationFactor) =>
+        ring is not null && BackupOrigin.ListMembers(ring).Count() is var members && members > replicationFactor
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"The cluster has {members} members and N is {replicationFactor}, so one member's backup lacks keys.")
+            : null;
+
     /// <summary>Returns true if the file lacks rows that the node had.</summary>
     public static bool HasSkippedRows(BackupReader reader, long rows) =>
         reader.CorruptRows > 0 || reader.MissingRows > rows * MaxMissingShare;

@@ -30,8 +30,7 @@ internal static class BackupVerifier
 
         return await (input.Kind switch
         {
-            BackupKind.Node => BackupCheckReport.PrintAsync(
-                call, [Verify(call, input.Name, input.ReadLines())], input.Name),
+            BackupKind.Node => CheckMemberFileAsync(call, input),
             BackupKind.Export => VerifyExportAsync(call, input),
 
             // The first line of an edited export may be the invalid one.
@@ -46,6 +45,15 @@ internal static class BackupVerifier
 
     private static bool HasExportField(string line) => line.Contains("\"siblings\"", StringComparison.Ordinal)
         || line.Contains("\"expires_at\"", StringComparison.Ordinal);
+
+    private static async Task<int> CheckMemberFileAsync(AdminCommandContext call, BackupInput input)
+    {
+        var file = Verify(call, input.Name, input.ReadLines());
+        await call.WarnAsync(BackupContents.DescribeShare(file.Ring, file.ReplicationFactor) is { } share
+            ? $"{share} To save every key, use 'backup --all'."
+            : null);
+        return await BackupCheckReport.PrintAsync(call, [file], input.Name);
+    }
 
     private static async Task<int> CheckFolderAsync(AdminCommandContext call, string folder)
     {

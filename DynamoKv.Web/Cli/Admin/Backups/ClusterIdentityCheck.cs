@@ -5,38 +5,34 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Keeps a backup from being imported into another cluster by mistake.</summary>
 internal static class ClusterIdentityCheck
 {
-    private const string Option = "--accept-other-cluster";
+    public const string Option = "--accept-other-cluster";
 
-    /// <summary>Refuses to overwrite another cluster's values.</summary>
-    public static Task RefuseOtherClusterAsync(AdminCommandContext call, IImportSource source, ImportSummary server) =>
-        DescribeMismatch(call, source, server) is { } mismatch
-            ? throw new RestoreRefusedException(
-                $"{mismatch} Nothing was imported. Check --file and --url. To overwrite this cluster's values anyway, "
-                + $"add {Option}.")
-            : call.WarnAsync(source.Clusters.All(cluster => cluster is null)
-                ? "The backup does not state its cluster, so it cannot be checked against this one."
-                : null);
+    /// <summary>Returns the source's cluster if it is known not to be the server's; otherwise, null.</summary>
+    public static string? FindOtherCluster(IImportSource source, ImportSummary server) =>
+        source.Clusters.FirstOrDefault(cluster => cluster is not null && cluster != server.Cluster);
 
-    /// <summary>Only warns, because a recovery that was interrupted has already given its new cluster keys.</summary>
-    /// <param name="queryServer">Returns the summary of an empty dry run.</param>
-    public static async Task WarnAboutOtherClusterAsync(
-        AdminCommandContext call, IImportSource source, Func<Task<ImportSummary>> queryServer)
+    /// <summary>Refuses to overwrite another cluster's values, or to merge with them.</summary>
+    /// <param name="server">The summary of an empty dry run.</param>
+    public static Task RefuseOtherClusterAsync(AdminCommandContext call, IImportSource source, ImportSummary server)
     {
-        if (source.Clusters.All(cluster => cluster is null) || await queryServer() is not { } server
-            || server.HasKeys == false || DescribeMismatch(call, source, server) is not { } mismatch)
+        var overwrites = call.HasOption("overwrite");
+        if (call.HasOption("accept-other-cluster") || (!overwrites && server.HasKeys != true))
         {
-            return;
+            return Task.CompletedTask;
         }
 
-        await call.WarnAsync(
-            $"Warning: {mismatch} The backup's keys are merged with those that this cluster has. Check --file and "
-            + $"--url. To skip this warning, as when you repeat a recovery or refresh a copy, add {Option}.");
-        await (call.HasOption("dry-run") ? Task.CompletedTask : call.OfferToCancelAsync("import"));
-    }
+        if (FindOtherCluster(source, server) is { } other)
+        {
+            var target = server.Cluster is null ? "a cluster without an identity" : $"cluster {server.Cluster}";
+            throw new RestoreRefusedException(
+                $"The backup is from cluster {other}, but {call.Client.Url} belongs to {target}"
+                + $"{(overwrites ? "" : ", which already has keys")}. Nothing was imported. Check --file and --url. To "
+                + (overwrites ? "overwrite this cluster's values anyway" : "continue a recovery or merge the data")
+                + $", add {Option}.");
+        }
 
-    private static string? DescribeMismatch(AdminCommandContext call, IImportSource source, ImportSummary server) =>
-        source.Clusters.FirstOrDefault(cluster => cluster is not null && cluster != server.Cluster) is { } other
-            ? $"The backup is from cluster {other}, but {call.Client.Url} belongs to "
-                + $"{(server.Cluster is null ? "a cluster without an identity" : $"cluster {server.Cluster}")}."
-            : null;
+        return call.WarnAsync(overwrites && source.Clusters is [_, ..] && source.Clusters.All(one => one is null)
+            ? "The backup does not state its cluster, so it cannot be checked against this one."
+            : null);
+    }
 }

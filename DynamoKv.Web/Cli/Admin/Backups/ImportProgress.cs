@@ -23,6 +23,9 @@ internal sealed class ImportProgress : IDisposable
 
     public bool HasSentLines { get; set; }
 
+    /// <summary>True if the import fills an empty cluster from another's backup, so a repeat would be refused.</summary>
+    public bool IsRecovery { get; set; }
+
     public void Add(ImportSummary summary) =>
         Confirmed = Confirmed is null ? summary : ImportSummarySum.Add(Confirmed, summary);
 
@@ -37,13 +40,15 @@ internal sealed class ImportProgress : IDisposable
         return string.Create(
             CultureInfo.InvariantCulture,
             $"The server confirmed {CountedNoun.Format(confirmed, "key")}, of which it imported {imported}. Others "
-            + $"may have been written. {DescribeRepeat(_call)}");
+            + $"may have been written. {DescribeRepeat()}");
     }
 
-    public static string DescribeRepeat(AdminCommandContext call) => "It is safe to repeat the command"
-        + (call.HasOption("changed-from") ? " with the same period."
-            : call.HasOption("overwrite") ? ", which also overwrites any writes made meanwhile."
-            : ".");
+    public string DescribeRepeat() => IsRecovery
+        ? $"To continue, run:{Environment.NewLine}  {_call.CommandText} {ClusterIdentityCheck.Option}"
+        : "It is safe to repeat the command"
+            + (_call.HasOption("changed-from") ? " with the same period."
+                : _call.HasOption("overwrite") ? ", which also overwrites any writes made meanwhile."
+                : ".");
 
     public void Dispose() => Array.ForEach(_registrations, registration => registration.Dispose());
 }

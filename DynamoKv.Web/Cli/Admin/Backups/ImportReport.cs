@@ -7,9 +7,12 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>Prints what an import wrote, replaced or skipped, and why.</summary>
 /// <param name="remainder">The changed keys of an undo, or null if they are unknown.</param>
-internal sealed class ImportReport(AdminCommandContext call, IImportSource source, bool isUndo, UndoRemainder? remainder)
+internal sealed class ImportReport(
+    AdminCommandContext call, IImportSource source, ImportProgress progress, bool isUndo, UndoRemainder? remainder)
 {
     private const string OverwriteAdvice = "Use --overwrite to replace the cluster's values.";
+    private const string MissingKeyAdvice =
+        $"{RestoreMessages.OverrideOption} restores every such key, even if it was deleted on purpose.";
 
     private bool IsDryRun => call.HasOption("dry-run");
 
@@ -103,7 +106,7 @@ internal sealed class ImportReport(AdminCommandContext call, IImportSource sourc
         await call.WarnAsync(summary.Failed == 0 ? null
             : IsDryRun ? Format(summary.Failed, "left out because of the errors above.")
             : $"{Format(summary.Failed, "not confirmed because of the errors above.")} A row that timed out or missed "
-                + $"its quorum may have been written. {ImportProgress.DescribeRepeat(call)}");
+                + $"its quorum may have been written. {progress.DescribeRepeat()}");
     }
 
     private string DescribeRepeatedKeys() =>
@@ -132,7 +135,10 @@ internal sealed class ImportReport(AdminCommandContext call, IImportSource sourc
         (summary.Skipped?.Newer,
             "skipped because the cluster has a version that is at least as new, or an imported value of unknown age. "
             + OverwriteAdvice),
-        (summary.Skipped?.Deleted,
+        (summary.Withheld,
+            $"skipped because the key is missing, and may have been deleted after the {source.Noun}. "
+            + MissingKeyAdvice),
+        (summary.Skipped?.Deleted - summary.Withheld.GetValueOrDefault(),
             "skipped because the key was deleted or expired after that value was written. To undo a mistake, use "
             + "--overwrite with --changed-from."),
         (summary.Skipped?.Unknown,
@@ -143,7 +149,7 @@ internal sealed class ImportReport(AdminCommandContext call, IImportSource sourc
         (summary.Unselected?.After, "skipped because the key was written or deleted after the period."),
         (summary.Unselected?.Missing,
             "skipped because the key is missing and has no tombstone, so the time of any deletion is unknown. "
-            + $"{RestoreMessages.OverrideOption} restores every such key, even if it was deleted on purpose."),
+            + MissingKeyAdvice),
     ];
 
     private Task PrintJsonAsync<T>(T line) =>

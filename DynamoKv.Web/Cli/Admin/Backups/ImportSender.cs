@@ -4,7 +4,9 @@ using DynamoKv.Web.Api.ImportExport;
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>Sends the lines of an import in consecutive requests.</summary>
-internal sealed class ImportSender(AdminCommandContext call, ImportReport report, ImportProgress progress)
+/// <param name="needsDryRun">True to apply the <see cref="DeletedKeyFilter"/> to each request.</param>
+internal sealed class ImportSender(
+    AdminCommandContext call, ImportReport report, ImportProgress progress, bool needsDryRun)
 {
     // Leaves room for a request that is much slower than the one before it.
     private const int RequestsPerTimeout = 8;
@@ -42,14 +44,15 @@ internal sealed class ImportSender(AdminCommandContext call, ImportReport report
 
     private async Task SendBatchAsync(QueryString query, List<SourceLine> batch)
     {
+        var lines = needsDryRun ? await DeletedKeyFilter.FilterAsync(call.Client, batch) : batch;
         var isFirst = !progress.HasSentLines;
         progress.HasSentLines = true;
         try
         {
-            var (summary, details) = await ImportRequest.SendAsync(call.Client, query, batch);
-            progress.Add(summary);
-            await report.PrintLinesAsync(details, batch);
-            if (summary.Lines != batch.Count)
+            var (summary, details) = await ImportRequest.SendAsync(call.Client, query, lines);
+            progress.Add(needsDryRun ? DeletedKeyFilter.AddWithheld(summary, batch.Count - lines.Count) : summary);
+            await report.PrintLinesAsync(details, lines);
+            if (summary.Lines != lines.Count)
             {
                 throw new RequestRejectedException("The server stopped the import because of the error above.");
             }

@@ -14,6 +14,7 @@ internal static class ImportSummarySum
         Failed = first.Failed + second.Failed,
         ErrorsLeftOut = first.ErrorsLeftOut + second.ErrorsLeftOut,
         MaybeDeleted = first.MaybeDeleted + second.MaybeDeleted,
+        Withheld = first.Withheld + second.Withheld,
         Siblings = first.Siblings + second.Siblings,
         Shortened = first.Shortened + second.Shortened,
         Replaced = Add(first.Replaced, second.Replaced),

@@ -9,6 +9,9 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// </summary>
 internal static class RestoreCommand
 {
+    public const string ExitCodeNote =
+        "\n  4   The import is incomplete, because it skipped missing keys that may have been deleted.";
+
     private static readonly string[] ImportOptions =
         ["overwrite", "prefix", "dry-run", "changed-from", "changed-until", "partial"];
 
@@ -56,9 +59,7 @@ internal static class RestoreCommand
 
     private static Task<int> ImportBackupAsync(
         AdminCommandContext call, ChangePeriod? period, Func<UndoPeriod?, Task<BackupImportSource>> open) =>
-        ClusterImport.RunAsync(
-            call, period, needsClusterIdentity: call.HasOption("overwrite") && !call.HasOption("accept-other-cluster"),
-            async undo => await open(undo));
+        ClusterImport.RunAsync(call, period, async undo => await open(undo));
 
     private static Task<int> ImportExportAsync(AdminCommandContext call, BackupInput input, ChangePeriod? period)
     {
@@ -70,9 +71,7 @@ internal static class RestoreCommand
 
         return call.HasOption("partial")
             ? throw new SettingException($"--partial applies only to backups, but {input.Name} is a cluster export.")
-            : ClusterImport.RunAsync(
-                call, period, needsClusterIdentity: false,
-                async undo => await ExportImportSource.OpenAsync(call, input, undo));
+            : ClusterImport.RunAsync(call, period, async undo => await ExportImportSource.OpenAsync(call, input, undo));
     }
 
     private static Task<int> RestoreStoppedNodeAsync(AdminCommandContext call, BackupInput input)

@@ -5,7 +5,7 @@ using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
-/// <summary>A key that has a version from the period, and that an undo does not restore.</summary>
+/// <summary>A key that has or may have had a version from the period, and that an undo does not restore.</summary>
 /// <param name="Reason"><see cref="UndoRemainder.NotInBackup"/>, or a reason of <see cref="ImportSkip"/>.</param>
 internal sealed record RemainingKey(KeyChange Change, string Reason);
 
@@ -58,6 +58,11 @@ internal sealed class UndoRemainder
         if (_keys.TryGetValue(key, out var known))
         {
             _keys[key] = (known.Change, reason);
+        }
+        else if (reason == ImportSkip.Missing)
+        {
+            // The key's last version has been reaped, and may have been from the period.
+            _keys[key] = (new KeyChange(key, ImportChange.Missing, null), reason);
         }
     }
 }

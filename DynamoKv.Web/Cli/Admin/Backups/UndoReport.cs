@@ -60,7 +60,7 @@ internal sealed class UndoReport(AdminCommandContext call, IImportSource source)
     {
         var reasons = keys?.CountBy(key => key.Reason)
             .Select(group => string.Create(CultureInfo.InvariantCulture, $"  {group.Value} because {Describe(group.Key)}"));
-        var heading = $"Some keys that changed in the period {(IsDryRun ? "would not be" : "were not")} restored"
+        var heading = $"Some keys that may have changed in the period {(IsDryRun ? "would not be" : "were not")} restored"
             + (IsDryRun ? ":" : " (--dry-run lists them):");
         var total = $"Changed keys that {(IsDryRun ? "would remain" : "remain")}: "
             + (keys?.Count.ToString(CultureInfo.InvariantCulture) ?? "not checked");
@@ -73,7 +73,7 @@ internal sealed class UndoReport(AdminCommandContext call, IImportSource source)
         UndoRemainder.NotInBackup => $"the key has no value in the {source.Noun}",
         ImportSkip.Before => "the key also has a version from before the period",
         ImportSkip.After => "the key also has a version from after the period",
-        ImportSkip.Missing => "a read found no version of the key",
+        ImportSkip.Missing => $"the key is missing and cannot be dated ({RestoreMessages.OverrideOption} restores it)",
         ImportSkip.Expired => $"the value in the {source.Noun} has expired",
         _ => "the key had an error",
     };
