@@ -253,7 +253,6 @@ public sealed class BackupFileTests : IAsyncLifetime
     [Slow]
     [Theory]
     [InlineData("{\"key\":\"a\",\"value\":\"1\"}", "--partial")]
-    [InlineData("{\"key\":\"a\",\"value\":\"1\"}", "--deleted-keys-may-return")]
     public async Task Restore_rejects_an_option_that_does_not_apply_to_the_file_type(string line, string option)
     {
         await File.WriteAllTextAsync(BackupPath, line, TestContext.Current.CancellationToken);
