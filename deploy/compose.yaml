@@ -27,6 +27,8 @@ x-node: &node
 x-settings: &settings
   DynamoKv__Cluster__Name: dynamokv
   DynamoKv__Cluster__Founders: node-1=http://node-1:8080,node-2=http://node-2:8080,node-3=http://node-3:8080
+  # Clients use plain HTTP, because the ports are published only on loopback. Traffic between nodes still uses TLS.
+  DynamoKv__Security__AllowPlaintext: "true"
   DynamoKv__Security__Tokens__0__Name: operator
   DYNAMOKV_SECRETS: /run/secrets
   Logging__Console__FormatterName: json

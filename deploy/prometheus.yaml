@@ -3,7 +3,9 @@ rule_files: [alerts.yaml]
 scrape_configs:
   - job_name: dynamokv
     authorization: { credentials_file: dynamokv.token }
-    # If the nodes use HTTPS, add "scheme: https" and "tls_config: { ca_file: ca.pem }".
+    # ca.pem is the nodes' self-signed certificate, or that of their CA. For plain HTTP, remove these two lines.
+    scheme: https
+    tls_config: { ca_file: ca.pem }
     static_configs:
       - targets: ["10.0.0.1:8081", "10.0.0.2:8081", "10.0.0.3:8081"]
   # In Kubernetes, this job discovers the DynamoKv pods by label.

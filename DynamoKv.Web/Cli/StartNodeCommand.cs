@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Cli;
 internal sealed class StartNodeCommand : ServerCommand
 {
     private readonly SettingOption _listenOption = new("--listen", WebHostDefaults.ServerUrlsKey,
-        "URL to listen on instead of --port, such as http://10.0.0.1:8081. "
+        "URL to listen on instead of --port, such as https://10.0.0.1:8081. "
         + "The node also listens for node-to-node traffic on this host.")
     {
         NamesInOtherDatabases = ["--bind", "--bind-address"],
@@ -38,8 +38,7 @@ internal sealed class StartNodeCommand : ServerCommand
         _scenarioOption,
         CreateNodePortOption("Port for node-to-node traffic. Default: the HTTP port plus 1000."),
         new SettingOption("--seeds", SectionPrefix + "Cluster:Seeds",
-            "Comma-separated URLs of existing members to join through, such as http://127.0.0.1:8081. "
-            + "Default: none (create a new cluster).")
+            "Comma-separated URLs of existing members to join through, such as http://127.0.0.1:8081.")
         {
             NamesInOtherDatabases = ["--seed-node", "--seed-nodes", "--peers", "--join", "--contact-points"],
         },
@@ -78,18 +77,22 @@ internal sealed class StartNodeCommand : ServerCommand
         new SettingOption(RestoreMessages.OverrideOption, SectionPrefix + "Node:DeletedKeysMayReturn",
             "After a disk rollback or a rejoin, skip the check for deleted values, which may then return.", "true"),
         CreateChaosOption(),
-        new SettingOption("--insecure", SectionPrefix + "Security:Insecure",
-            "Allow the node to use non-loopback addresses without authentication (no cluster secret or access tokens).",
+        new SettingOption("--allow-plaintext", SectionPrefix + "Security:AllowPlaintext",
+            "Allow the node to use non-loopback addresses without TLS, behind a TLS proxy or on a private network.",
             "true"),
+        new SettingOption("--insecure", SectionPrefix + "Security:Insecure",
+            "Allow the node to use non-loopback addresses without authentication (no cluster secret or access tokens). "
+            + "Implies --allow-plaintext.", "true"),
     ];
 
     public override string HelpNotes => $"""
-        On first start, the node uses --seeds or --founders to find its cluster. After that, it uses the membership
+        On first start, the node uses --seeds or --founders to find its cluster. With neither option, it creates a
+        cluster of its own on loopback, and refuses to start on any other address. After that, it uses the membership
         stored in its data folder. If the list changes and names none of the stored peers, the node forgets their
         addresses and contacts only the listed ones.
 
-        A node that listens on a non-loopback address requires secrets. Set the DYNAMOKV_SECRETS environment variable
-        to a folder that contains one file per setting. The 'dynamokv secrets' command creates such a folder.
+        A node that uses a non-loopback address requires HTTPS and secrets. Set the DYNAMOKV_SECRETS environment
+        variable to a folder that contains one file per setting. The 'dynamokv secrets' command creates such a folder.
 
           DynamoKv__Security__ClusterSecret       Shared secret that members use to authenticate each other.
           DynamoKv__Security__Tokens__0__Sha256   SHA-256 hash of a client's access token.
@@ -110,7 +113,7 @@ internal sealed class StartNodeCommand : ServerCommand
             if (!url.Contains("://", StringComparison.Ordinal))
             {
                 throw CliOptions.CreateInvalidValueError(
-                    _listenOption.Name, url, "a URL such as http://10.0.0.1:8081. To set only the port, use --port");
+                    _listenOption.Name, url, "a URL such as https://10.0.0.1:8081. To set only the port, use --port");
             }
 
             if (FindLastValue(settings, CommandLine.PortKey) is null)

@@ -76,6 +76,10 @@ spec:
             # Additional host names that clients can use to reach a node.
             - name: DynamoKv__Hosts
               value: dynamokv;*.svc.cluster.local
+            # Clients use plain HTTP on the private pod network, which network-policy.yaml restricts. Traffic between
+            # nodes still uses TLS if the Secret has a certificate. Expose the Service only through a TLS proxy.
+            - name: DynamoKv__Security__AllowPlaintext
+              value: "true"
             - name: DynamoKv__Security__Tokens__0__Name
               value: operator
             - name: DynamoKv__Security__Tokens__0__Scopes

@@ -1,5 +1,8 @@
 // Checks the systemd unit and its example environment file without running systemd.
+using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Hosting;
 using DynamoKv.Web.Hosting.Configuration;
 using Microsoft.Extensions.Configuration;
@@ -11,14 +14,6 @@ public sealed partial class SystemdServiceTests
     private static readonly string[] UnitLines = File.ReadAllLines(Repository.GetPath("deploy/systemd/dynamokv.service"));
     private static readonly string[] ExampleEnvironmentLines = File.ReadAllLines(Repository.GetPath("deploy/systemd/dynamokv.env.example"));
 
-    // In production, the secrets come from the secrets folder.
-    private static readonly string[] Secrets =
-    [
-        "DynamoKv__Security__ClusterSecret=a secret of twenty",
-        $"DynamoKv__Security__Tokens__0__Sha256={new string('0', 64)}",
-        "DynamoKv__Security__Tokens__0__Scopes=read",
-    ];
-
     private static string[] GetUnitValues(string name) =>
         [.. UnitLines.Where(line => line.StartsWith(name + "=", StringComparison.Ordinal))
             .Select(line => line[(name.Length + 1)..])];
@@ -26,9 +21,9 @@ public sealed partial class SystemdServiceTests
     [Fact]
     public void Example_environment_stores_node_data_in_the_state_directory()
     {
-        var options = ReadOptions(ExampleEnvironmentLines.Where(line => SettingRegex().IsMatch(line)).Concat(Secrets));
+        var options = ReadOptions(ExampleEnvironmentLines.Where(line => SettingRegex().IsMatch(line)));
 
-        Assert.Equal(("node-1", "http://10.0.0.1:8081"), (options.Node!.Id.Value, options.Node.Address));
+        Assert.Equal(("node-1", "https://10.0.0.1:8081"), (options.Node!.Id.Value, options.Node.Address));
         Assert.Equal($"/var/lib/{Assert.Single(GetUnitValues("StateDirectory"))}/nodes", options.Node.DataFolder);
         Assert.StartsWith("/var/lib/dynamokv/", options.Simulation.DataFolder, StringComparison.Ordinal);
     }
@@ -36,9 +31,9 @@ public sealed partial class SystemdServiceTests
     [Fact]
     public void Example_environment_does_not_create_a_cluster_of_its_own_on_an_empty_disk()
     {
-        var options = ReadOptions(ExampleEnvironmentLines.Where(line => SettingRegex().IsMatch(line)).Concat(Secrets));
+        var options = ReadOptions(ExampleEnvironmentLines.Where(line => SettingRegex().IsMatch(line)));
 
-        Assert.Equal(["http://10.0.0.2:8081", "http://10.0.0.3:8081"], options.Node!.ContactAddresses);
+        Assert.Equal(["https://10.0.0.2:8081", "https://10.0.0.3:8081"], options.Node!.ContactAddresses);
     }
 
     [Theory]
@@ -52,10 +47,9 @@ public sealed partial class SystemdServiceTests
                     all.Where(
                         line =>
                             !line.Contains("__Cluster__", StringComparison.Ordinal)
-                                || line.Contains(discoverySetting, StringComparison.Ordinal))
-                .Concat(Secrets));
+                                || line.Contains(discoverySetting, StringComparison.Ordinal)));
 
-        Assert.Equal("http://10.0.0.1:8081", options.Node!.Address);
+        Assert.Equal("https://10.0.0.1:8081", options.Node!.Address);
         Assert.Equal(founders, options.Node.HostOptions.Founders.Length);
         Assert.False(options.Tokens.IsAuthenticationDisabled);
     }
@@ -77,10 +71,13 @@ public sealed partial class SystemdServiceTests
         Assert.Contains("StartLimitIntervalSec=0", UnitLines.TakeWhile(line => line != "[Service]"));
     }
 
-    // Builds the server options from the unit's environment, overridden by the environment file.
+    // Builds the server options from the unit's environment, overridden by the environment file and new secrets.
     private static ServerOptions ReadOptions(IEnumerable<string> file)
     {
-        var settings = GetUnitValues("Environment").Select(pair => pair.Replace("%S", "/var/lib", StringComparison.Ordinal)).Concat(file)
+        using var folder = new TemporaryFolder();
+        SecretsCommand.CreateOrUpgrade(folder.Path, ECDsa.Create);
+        var secrets = Directory.GetFiles(folder.Path, "DynamoKv__*").Select(path => $"{Path.GetFileName(path)}={File.ReadAllText(path)}");
+        var settings = GetUnitValues("Environment").Select(pair => pair.Replace("%S", "/var/lib", StringComparison.Ordinal)).Concat(file).Concat(secrets)
             .Select(pair => pair.Split('=', 2))
             .GroupBy(pair => pair[0].Replace("ASPNETCORE_", "", StringComparison.Ordinal).Replace("__", ":", StringComparison.Ordinal))
             .ToDictionary(group => group.Key, string? (group) => group.Last()[1], StringComparer.OrdinalIgnoreCase);

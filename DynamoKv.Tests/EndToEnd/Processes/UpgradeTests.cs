@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Net.Sockets;
+using System.Security.Cryptography;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Client;
 using DynamoKv.Tests.Api;
@@ -94,6 +95,45 @@ public sealed class UpgradeTests : IDisposable
 
         await AssertNoWriteIsLostAsync();
         Assert.All(_nodes, node => Assert.DoesNotContain("old copy", node.RecentOutput, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_cluster_without_TLS_beyond_loopback_is_upgraded_with_the_option_and_rolled_back_without_it()
+    {
+        const string Option = "DynamoKv__Security__AllowPlaintext";
+        Requires.Signals();
+        Requires.OldProgram(_oldProgramPath);
+        CreateNodes(host: Requires.LoopbackAlias());
+        RequireToken();
+        foreach (var node in _nodes)
+        {
+            node.AssemblyPath = _oldProgramPath;
+            await StartAndWaitForJoinAsync(node);
+        }
+
+        foreach (var node in _nodes)
+        {
+            await AssertRefusesAsync(node, RealNode.DefaultAssemblyPath, "set that option on each node as you upgrade it");
+            node.EnvironmentVariables[Option] = "true";
+            await node.StartAsync();
+            await WriteKeysAsync($"new-{node.Id}", "?w=3");
+        }
+
+        foreach (var node in _nodes)
+        {
+            await AssertRefusesAsync(node, _oldProgramPath, "Unknown setting DynamoKv:Security:AllowPlaintext");
+            node.EnvironmentVariables.Remove(Option);
+            await node.StartAsync();
+            await WriteKeysAsync($"old-{node.Id}", "?w=3");
+        }
+
+        await AssertNoWriteIsLostAsync();
+
+        // The first node has no seeds, which matters only once its disk is empty.
+        await _nodes[0].KillAsync();
+        Directory.Delete(Path.Combine(_folder.Path, _nodes[0].Id), recursive: true);
+        _nodes[0].EnvironmentVariables[Option] = "true";
+        await AssertRefusesAsync(_nodes[0], RealNode.DefaultAssemblyPath, "--seeds or --founders is required");
     }
 
     [Fact]
@@ -191,10 +231,34 @@ public sealed class UpgradeTests : IDisposable
         () => Task.FromResult(node.RecentOutput.Contains($"{old.Id} runs a release older than 0.11.0", StringComparison.Ordinal)),
         $"{node.Id} logs the refusal");
 
-    private void CreateNodes(bool areFounders = false)
+    private static async Task AssertRefusesAsync(RealNode node, string program, string reason)
+    {
+        if (node.IsUp)
+        {
+            Assert.Equal(0, await node.TerminateAsync());
+        }
+
+        node.AssemblyPath = program;
+        Assert.Equal(2, await node.RunUntilExitAsync());
+        await Eventually.AssertAsync(
+            () => Task.FromResult(node.RecentOutput.Contains(reason, StringComparison.Ordinal)), $"{node.Id} prints '{reason}'");
+    }
+
+    private void RequireToken()
+    {
+        _http.DefaultRequestHeaders.Authorization = new("Bearer", "token");
+        foreach (var variables in _nodes.Select(node => node.EnvironmentVariables))
+        {
+            variables["DynamoKv__Security__ClusterSecret"] = "a secret of some length";
+            variables["DynamoKv__Security__Tokens__0__Sha256"] = Convert.ToHexStringLower(SHA256.HashData("token"u8));
+            variables["DynamoKv__Security__Tokens__0__Scopes"] = "read,write,admin";
+        }
+    }
+
+    private void CreateNodes(bool areFounders = false, string host = "127.0.0.1")
     {
         var ports = FreePorts.FindConsecutive(6);
-        string[] addresses = [.. ports[..3].Select(port => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"))];
+        string[] addresses = [.. ports[..3].Select(port => string.Create(CultureInfo.InvariantCulture, $"http://{host}:{port}"))];
         for (var index = 0; index < 3; index++)
         {
             string[] seeds = areFounders ? [$"--founders={string.Join(',', addresses.Select((address, at) => $"node-{at + 1}={address}"))}"]
@@ -202,6 +266,7 @@ public sealed class UpgradeTests : IDisposable
                 : [$"--seeds={string.Join(',', addresses[..index])}"];
             _nodes.Add(new RealNode($"node-{index + 1}", ports[index], [
                 $"--node-port={ports[3 + index].ToString(CultureInfo.InvariantCulture)}", $"--data={_folder.Path}", "--Logging:LogLevel:Default=Information", .. seeds]));
+            _nodes[index].ChangeHost(host);
         }
     }
 

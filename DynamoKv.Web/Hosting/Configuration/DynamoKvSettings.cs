@@ -174,8 +174,13 @@ internal sealed class SecuritySection
     /// <summary>Password for starting or taking over a class. Default: none, but --class creates one.</summary>
     [MinLength(16)] public string? TeacherPassword { get; init; }
 
-    /// <summary>Allow a real node to use non-loopback addresses without authentication.</summary>
+    /// <summary>Allow a real node to use non-loopback addresses without authentication or TLS.</summary>
     public bool Insecure { get; init; }
+
+    /// <summary>
+    /// Allow a real node to use non-loopback addresses without TLS, behind a TLS proxy or on a private network.
+    /// </summary>
+    public bool AllowPlaintext { get; init; }
 
     /// <summary>Certificate for TLS between nodes, followed by any intermediates, as PEM text or a file path.</summary>
     public string? NodeCertificate { get; init; }

@@ -26,6 +26,24 @@ internal static class FounderList
         + (member.Rack is null ? "" : $"+rack={Uri.EscapeDataString(member.Rack)}")
         + (member.Tokens == RingMember.DefaultTokens ? "" : $"+tokens={member.Tokens}");
 
+    /// <summary>
+    /// Prevents an empty node from creating a cluster by default beyond loopback. A member that has lost its disk would
+    /// otherwise create a second cluster, and report existing keys as missing.
+    /// </summary>
+    public static void RequireClusterChoice(RingMember own, NodeLocation location, bool canJoin)
+    {
+        if (canJoin && location is { Founders.IsEmpty: true, Seeds.IsEmpty: true }
+            && location.FindRemoteAddress() is { } remote)
+        {
+            var address = NodeAddressRules.IsSpecific(location.Address) ? location.Address : "<URL>";
+            throw new SettingException(
+                $"Node {own.Id} has no stored membership, and {remote} is not a loopback address, so --seeds or "
+                + "--founders is required. If the cluster exists, as after the loss of a disk, list other members in "
+                + "--seeds (DynamoKv:Cluster:Seeds). To create a cluster, list all its members in --founders "
+                + $"(DynamoKv:Cluster:Founders). A single node names itself: --founders {Format(own, address)}");
+        }
+    }
+
     /// <summary>Rejects --rack and --tokens if the list, which the other founders use, says otherwise.</summary>
     public static void RequireDeclared(RingMember own, ImmutableArray<Founder> founders)
     {
@@ -56,7 +74,7 @@ internal static class FounderList
                     member with { Rack = Uri.UnescapeDataString(rack) },
                 ["tokens", var text] when names.Add("tokens") && int.TryParse(text, CultureInfo.InvariantCulture, out var n)
                     && n is >= 1 and <= RingMember.MaxTokens => member with { Tokens = n },
-                _ => throw CreateError(entry, "an entry such as node-1=http://10.0.0.1:8081+rack=east+tokens=32, "
+                _ => throw CreateError(entry, "an entry such as node-1=https://10.0.0.1:8081+rack=east+tokens=32, "
                     + $"with 1 to {RingMember.MaxTokens} tokens"),
             };
         }

@@ -1,30 +1,54 @@
 using System.Net;
-using DynamoKv.Engine.Hosting;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
 /// <summary>
-/// Requires a cluster secret and access tokens when a node uses a non-loopback address, unless --insecure is set.
-/// Without them, anyone on the network could join the cluster and read or write data.
+/// Requires authentication and TLS when a node uses a non-loopback address. Without them, anyone on the network could
+/// join the cluster, read or write data, and capture access tokens.
 /// </summary>
 internal static class NodeSecurityValidator
 {
     /// <summary>Returns an error message if the node must not start with these settings, and null otherwise.</summary>
-    public static string? Validate(NodeSettings settings, bool hasTokens, ImmutableArray<Founder> founders, IConfiguration configuration)
+    public static string? Validate(SecuritySection security, NodeLocation location)
     {
-        if (settings.Security.IsInsecure || (settings.Security.ClusterSecret is not null && hasTokens))
+        if (security.Insecure || location.FindRemoteAddress() is not { } remote)
         {
             return null;
         }
 
-        var remoteAddress = ServerAddress.GetConfiguredAddresses(configuration).Concat(settings.Seeds).Concat(founders.Select(founder => founder.Address)).Append(settings.Address)
-            .FirstOrDefault(address => !IsLoopback(address));
-        return remoteAddress is null ? null
-            : $"{remoteAddress} is not a loopback address, so authentication is required. Set DynamoKv:Security:ClusterSecret "
-                + "and DynamoKv:Security:Tokens, or use --insecure to run without authentication.";
+        if (security.ClusterSecret is null || security.Tokens.Count == 0)
+        {
+            return $"{remote} is not a loopback address, so authentication is required. "
+                + "Set DynamoKv:Security:ClusterSecret and DynamoKv:Security:Tokens, "
+                + "or use --insecure to run without authentication.";
+        }
+
+        var missing = string.Join(' ', DescribeMissingTls(security, location));
+        return security.AllowPlaintext || missing.Length == 0 ? null
+            : $"{remote} is not a loopback address, so TLS is required. {missing} "
+                + "Behind a TLS proxy or on a private network, use --allow-plaintext "
+                + "(DynamoKv__Security__AllowPlaintext=true) instead. To upgrade an existing cluster without TLS, "
+                + "set that option on each node as you upgrade it, and remove it if you roll the node back.";
     }
 
     public static bool IsLoopback(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var uri)
         && (uri.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(uri.Host.Trim('[', ']'), out var ip) && IPAddress.IsLoopback(ip)));
+
+    // The scheme of a seed or another founder does not matter, because its HTTP port only reveals its node port.
+    private static IEnumerable<string> DescribeMissingTls(SecuritySection security, NodeLocation location)
+    {
+        if (location.OwnAddresses.FirstOrDefault(address =>
+            !IsLoopback(address) && !address.StartsWith("https:", StringComparison.OrdinalIgnoreCase)) is { } plain)
+        {
+            yield return $"Clients would send access tokens and values to {plain} unencrypted. "
+                + "Use an https:// address, and set Kestrel:Certificates:Default:Path.";
+        }
+
+        if (security.NodeCertificate is null)
+        {
+            yield return "Traffic between nodes would be unencrypted. Set DynamoKv:Security:NodeCertificate and "
+                + "DynamoKv:Security:NodeKey on every node. The 'secrets' command creates both.";
+        }
+    }
 }

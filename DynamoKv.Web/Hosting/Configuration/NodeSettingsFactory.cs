@@ -13,7 +13,7 @@ internal static partial class NodeSettingsFactory
         var id = ParseId(settings.Node.Id ?? configuration[CommandLine.NodeIdVariable], settings.IsNode);
         var founders = FounderList.Parse(Split(settings.Cluster.Founders), id);
         var address = settings.Node.Address is { } text
-            ? Normalize(text) ?? throw CreateInvalidValueError("Node:Address", text, "a URL such as http://10.0.0.5:8081")
+            ? Normalize(text) ?? throw CreateInvalidValueError("Node:Address", text, "a URL such as https://10.0.0.5:8081")
             : founders.FirstOrDefault(founder => founder.Member.Id == id) is { } listed && settings.IsNode
                 ? NodeAddressRules.ChooseFounderAddress(listed.Address, configuration)
                 : ServerAddress.GetAdvertisedAddress(configuration);
@@ -27,7 +27,7 @@ internal static partial class NodeSettingsFactory
             Gossip = new GossipOptions { Seeds = [.. founders.Select(founder => founder.Member.Id)] },
         });
         var problem = !settings.IsNode ? null : FindPortConflict(result.NodeEndpoint.Port, configuration)
-            ?? NodeSecurityValidator.Validate(result, settings.Security.Tokens.Count > 0, founders, configuration);
+            ?? NodeSecurityValidator.Validate(settings.Security, location);
         return problem is null ? result : throw new SettingException(problem);
     }
 
@@ -58,7 +58,11 @@ internal static partial class NodeSettingsFactory
                 MaxOpenRequests = settings.Limits.MaxOpenRequests,
                 Founders = founders,
                 DeletedKeysMayReturn = node.DeletedKeysMayReturn,
-                ValidateFounders = () => FounderList.RequireDeclared(own, founders),
+                ValidateFounders = () =>
+                {
+                    FounderList.RequireClusterChoice(own, location, cluster.Join);
+                    FounderList.RequireDeclared(own, founders);
+                },
                 Address = NodeAddressRules.IsSpecific(address) ? address : "",
                 Contacts = new([.. allSeeds, .. listed.Select(founder => $"{founder.Member.Id}={founder.Address}")]),
             },

@@ -17,11 +17,16 @@ internal static class MembershipBootstrapper
     public static void InitializeStore(IReplicaStore store, NodeHostOptions options, Quorum quorum)
     {
         var founders = options.Founders;
+        var isEmpty = store.ReadMetadata(MembershipRole.MembershipStorageKey) is null;
+        if (isEmpty)
+        {
+            options.ValidateFounders?.Invoke(); // A refused start must not record its contacts or its address.
+        }
+
         options.Contacts.ApplyTo(store, options.Address);
         PublishedAddress.Record(store, options);
-        if (store.ReadMetadata(MembershipRole.MembershipStorageKey) is null)
+        if (isEmpty)
         {
-            options.ValidateFounders?.Invoke();
             ReplicaRebuild.Mark(store);
             if (!founders.IsDefaultOrEmpty)
             {

@@ -13,6 +13,9 @@ public sealed class NodeSettingsTests
     private static readonly (string Name, string? Value)[] TokenSettings =
         [("DynamoKv:Security:Tokens:0:Sha256", new string('a', 64)), ("DynamoKv:Security:Tokens:0:Scopes", "read")];
 
+    private static readonly (string Name, string? Value)[] Credentials = [("DynamoKv:Security:ClusterSecret", Secret), .. TokenSettings];
+    private static readonly (string Name, string? Value) Plaintext = ("DynamoKv:Security:AllowPlaintext", "true");
+
     [Fact]
     public void Node_without_seeds_creates_a_single_node_cluster()
     {
@@ -162,7 +165,53 @@ public sealed class NodeSettingsTests
         Assert.Throws<SettingException>(() => ReadSettings([(name, value), .. TokenSettings]));
 
         Assert.NotNull(ReadSettings((name, value), ("DynamoKv:Security:Insecure", "true")));
-        Assert.NotNull(ReadSettings([(name, value), ("DynamoKv:Security:ClusterSecret", Secret), .. TokenSettings]));
+        Assert.Throws<SettingException>(() => ReadSettings((name, value), Plaintext));
+        Assert.Matches(
+            "TLS is required.*--allow-plaintext.*existing cluster",
+            Assert.Throws<SettingException>(() => ReadSettings([(name, value), .. Credentials])).Message);
+        Assert.NotNull(ReadSettings([(name, value), Plaintext, .. Credentials]));
+    }
+
+    [Theory]
+    [InlineData("urls", "https://10.0.0.5:8081", null)]
+    [InlineData("urls", "HTTPS://*:8081;http://127.0.0.1:8082", null)]
+    [InlineData("DynamoKv:Node:Address", "https://kv.example:443", null)]
+    [InlineData("DynamoKv:Cluster:Seeds", "http://10.0.0.5:8081", null)]
+    [InlineData("urls", "https://10.0.0.5:8081;http://10.0.0.5:8082", "http://10.0.0.5:8082")]
+    [InlineData("http_ports", "8081", "http://0.0.0.0:8081")]
+    [InlineData("Kestrel:Endpoints:Http:Url", "http://[::]:8081", "http://[::]:8081")]
+    [InlineData("DynamoKv:Node:Address", "http://kv.example:8081", "http://kv.example:8081")]
+    public void Non_loopback_address_requires_TLS_for_clients_and_for_peers(string name, string value, string? plain)
+    {
+        using var files = new TestCertificateAuthority();
+        var (certificate, key) = files.IssueCertificate("node-1");
+        (string, string?)[] settings = [(name, value), .. Credentials];
+        string? FindError(params (string, string?)[] more) => Record.Exception(() => ReadSettings([.. settings, .. more]))?.Message;
+
+        var error = FindError(
+            ("DynamoKv:Security:NodeCertificate", certificate), ("DynamoKv:Security:NodeKey", key),
+            ("DynamoKv:Security:NodeAuthority", files.AuthorityPath));
+
+        Assert.Contains("between nodes would be unencrypted", FindError(), StringComparison.Ordinal);
+        Assert.True(plain is null ? error is null : error?.Contains($"to {plain} unencrypted", StringComparison.Ordinal), error);
+    }
+
+    [Theory]
+    [InlineData("urls", "https://10.0.0.5:8081", "https://10.0.0.5:8081")]
+    [InlineData("urls", "http://*:8081", "<URL>")]
+    [InlineData("DynamoKv:Node:Address", "http://kv.example:8081", "http://kv.example:8081")]
+    public void An_empty_node_beyond_loopback_requires_founders_or_seeds(string name, string value, string address)
+    {
+        void StartEmpty(params (string, string?)[] more) =>
+            ReadSettings([(name, value), ("DynamoKv:Security:Insecure", "true"), .. more]).HostOptions.ValidateFounders!();
+
+        var error = Assert.Throws<SettingException>(() => StartEmpty());
+
+        Assert.EndsWith($"names itself: --founders node-1={address}", error.Message, StringComparison.Ordinal);
+        StartEmpty(("DynamoKv:Cluster:Founders", "node-1=https://10.0.0.5:8081"));
+        StartEmpty(("DynamoKv:Cluster:Seeds", "https://10.0.0.6:8081"));
+        StartEmpty(("DynamoKv:Cluster:Join", "false"));
+        StartEmpty((name, "http://localhost:8081"));
     }
 
     [Fact]
