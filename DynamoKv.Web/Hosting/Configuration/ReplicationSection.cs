@@ -36,7 +36,7 @@ internal sealed record ReplicationSection
 
     /// <summary>
     /// How long this node keeps a client's delete, so that it can be undone.
-    /// Default: 72h if the grace period is 1h, and otherwise the grace period.
+    /// Default: 72h, or the grace period if that is longer than 72h or shorter than 1h.
     /// </summary>
     public TimeSpan? TombstoneRetention { get; init; }
 
@@ -80,8 +80,9 @@ internal sealed record ReplicationSection
                 + $"period ({DurationText.Exact(grace)}). Raise it, or lower --tombstone-grace on all members.");
         }
 
-        // An operator who has chosen another grace period has also chosen how long deletes stay.
-        var retention = grace == reaping.Grace || reaping.Retention is null ? reaping.Retention : grace;
+        // A grace period below the default asks for space to be freed early. A longer one never shortens the undo.
+        var usesGrace = reaping.Retention is { } usual && (grace < reaping.Grace || grace > usual);
+        var retention = usesGrace ? grace : reaping.Retention;
         return reaping with { Grace = grace, Retention = TombstoneRetention ?? retention };
     }
 
