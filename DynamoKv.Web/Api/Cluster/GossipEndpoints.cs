@@ -30,7 +30,7 @@ internal static class GossipEndpoints
                 ("node_id", ApiValueKind.Text), ("address", ApiValueKind.Text), ("tokens", ApiValueKind.Number),
                 ("rack", ApiValueKind.Text))
                 .WithRequiredFields("node_id", "address"));
-        routes.MapApi("POST", "/gossip/leave", LeaveAsync, ApiQueryParameters.PlannerNode)
+        routes.MapApi("POST", "/gossip/leave", LeaveAsync, ApiQueryParameters.PlannerNode, MembershipEndpoints.GiveUp)
             .Describe<MembershipAnswer>(ApiTag.Gossip, "decommissionNode", "Decommission a node immediately",
                 "Decommissions a node in one step. This is equivalent to POST cluster/leave followed by POST "
                 + "cluster/commit. Gossip propagates the change.",
@@ -74,20 +74,19 @@ internal static class GossipEndpoints
     private static int CountWithStatus(List<MemberView> members, PeerStatus status) =>
         members.Count(member => member.Status == status);
 
-    private static async Task<IResult> JoinAsync(ApiRequestContext call) =>
-        await CommitAsync(call, await MembershipEndpoints.StageJoinAsync(call));
+    private static Task<IResult> JoinAsync(ApiRequestContext call) =>
+        StageAndCommitAsync(call, MembershipEndpoints.StageJoinAsync);
 
-    private static async Task<IResult> LeaveAsync(ApiRequestContext call) =>
-        await CommitAsync(call, await MembershipEndpoints.StageLeaveAsync(call));
+    private static Task<IResult> LeaveAsync(ApiRequestContext call) =>
+        StageAndCommitAsync(call, MembershipEndpoints.StageLeaveAsync);
 
-    private static async Task<IResult> CommitAsync(ApiRequestContext call, (Engine.Primitives.NodeId At, string Message) staged)
+    private static async Task<IResult> StageAndCommitAsync(
+        ApiRequestContext call, Func<ApiRequestContext, Task<(NodeId At, string Message)>> stage)
     {
-        if (call.Session.GetNodeStatus(staged.At)?.Membership.Plan is null)
-        {
-            return JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, staged.At, staged.Message));
-        }
-
-        var response = await AdminCommandSender.SendAsync(call, staged.At, new NodeCommand.CommitPlan(default));
-        return JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, staged.At, AdminCommandSender.FormatMessage(response)));
+        var commit = MembershipEndpoints.CreateCommit(call); // A malformed parameter must not leave a plan behind.
+        var (planner, message) = await stage(call);
+        return call.Session.GetNodeStatus(planner)?.Membership.Plan is null
+            ? JsonBodyResult.Create(MembershipEndpoints.BuildResponse(call, planner, message))
+            : await MembershipEndpoints.SendCommitAsync(call, planner, commit);
     }
 }

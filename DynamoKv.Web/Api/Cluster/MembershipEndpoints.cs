@@ -16,10 +16,10 @@ internal static class MembershipEndpoints
         "The ID of the plan that you reviewed. If the plan has changed since then, nothing is committed. By default, "
         + "all planned changes are committed, including those of other operators.");
 
-    private static readonly QueryParameter GiveUp = new("give_up", ApiValueKind.Text,
+    public static readonly QueryParameter GiveUp = new("give_up", ApiValueKind.Text,
         "The leaving members whose hints and unreplicated rows may be given up if they do not respond, separated by "
-        + "commas. Copy them from 'gives_up' in the plan. The change waits for any other member. Default: none with "
-        + "'plan', and otherwise all.");
+        + "commas. Copy them from 'gives_up' in the plan. The change waits for any other member. Default: none, "
+        + "except that a simulation gives up all of them unless 'plan' is set.");
 
     public static void Map(IEndpointRouteBuilder routes)
     {
@@ -178,8 +178,20 @@ internal static class MembershipEndpoints
                 + "in the 'id' field of the plan.");
         }
 
-        var commit = new NodeCommand.CommitPlan(default) { PlanId = planId, Consent = ReadConsent(call) };
-        var planner = SelectPlanner(call);
+        var commit = CreateCommit(call) with { PlanId = planId };
+        return await SendCommitAsync(call, SelectPlanner(call), commit);
+    }
+
+    /// <summary>Returns a commit that gives up the data of only those real members that the request names.</summary>
+    /// <remarks>The consent is explicit even if it is empty, because a node treats its absence as unlimited.</remarks>
+    public static NodeCommand.CommitPlan CreateCommit(ApiRequestContext call) => new(default)
+    {
+        Consent = ReadConsent(call) ?? (call.Session.Mode == SessionMode.Live ? PlanConsent.None : null),
+    };
+
+    public static async Task<IResult> SendCommitAsync(
+        ApiRequestContext call, NodeId planner, NodeCommand.CommitPlan commit)
+    {
         var plan = call.Session.GetNodeStatus(planner)?.Membership.Plan;
         var preview = plan is null ? null : plan with { WithoutConsent = plan.Leaving.RemoveAll(commit.MayGiveUp) };
         var warning = JoinLines(ForecastDisks(call, planner, plan)?.Warning, Review(call, planner, preview).Warning);

@@ -74,11 +74,7 @@ internal static class AdminChangeCommands
                 $"Invalid value '{giveUp}' for --give-up. Use the node names that 'admin plan' prints.");
         }
 
-        if (planId is null)
-        {
-            await WarnBeforeGivingUpAsync(call, giveUp);
-        }
-
+        planId ??= await FindRealPlanIdAsync(call);
         string?[] parameters = [planId is null ? null : $"plan={planId}", giveUp is null ? null : $"give_up={giveUp}"];
         var query = string.Join('&', parameters.OfType<string>());
         var response = await call.Client.PostAsync($"/api/v1/cluster/commit?{query}".TrimEnd('?'), null);
@@ -135,24 +131,13 @@ internal static class AdminChangeCommands
         return ExitCodes.Success;
     }
 
-    // Without a plan ID, the operator may not have read the plan's warning.
-    private static async Task WarnBeforeGivingUpAsync(AdminCommandContext call, string? giveUp)
+    // A server of 0.11.0 gives up every silent member unless the commit has an ID. Only real plans list disks.
+    private static async Task<string?> FindRealPlanIdAsync(AdminCommandContext call)
     {
-        var preview = await call.Client.PostAsync("/api/v1/cluster/plan", null);
-        var members = preview.GetProperty("plan") is { ValueKind: JsonValueKind.Object } plan
-            && plan.TryGetProperty("gives_up", out var names)
-                ? names.EnumerateArray().Select(name => name.GetString())
-                    .Where(name => giveUp?.Split(',').Contains(name) ?? true).ToList()
-                : [];
-        if (members.Count == 0)
-        {
-            return;
-        }
-
-        await call.WarnAsync(preview.GetProperty("message").GetString());
-        await call.WarnAsync(
-            $"Warning: This commit gives up the hints and unreplicated rows of {string.Join(", ", members)}.");
-        await call.OfferToCancelAsync("commit");
+        var plan = (await call.Client.PostAsync("/api/v1/cluster/plan", null)).GetProperty("plan");
+        return plan.ValueKind == JsonValueKind.Object && plan.TryGetProperty("disks", out _)
+            ? plan.GetProperty("id").GetString()
+            : null;
     }
 
     public static Dictionary<string, object> BuildJoinRequest(AdminCommandContext call, string id, string address)

@@ -140,7 +140,7 @@ internal sealed class AdminCommandGroup : Command
             CreateTextOption("--plan", "ID that 'admin plan' printed. If the plan has changed since then, nothing is "
                 + "applied. Default: apply all planned changes, including those of other operators."),
             CreateTextOption("--give-up", "Leaving members whose hints and unreplicated rows may be given up if they "
-                + "do not respond, separated by commas. Default: none with --plan, and otherwise all.")),
+                + "do not respond, separated by commas. Default: none, so the change waits for them.")),
         new("clear", "Discard the planned cluster changes.", AdminChangeCommands.ClearPlanAsync),
         new("repair", "Run anti-entropy between the node and every other member.", AdminChangeCommands.RepairAsync,
             CliOptions.CreateFlag("--dry-run", "Report differences without repairing them."),

@@ -47,8 +47,10 @@ internal sealed class ScenarioNodeClient(HttpMessageHandler handler) : IDisposab
         return ChangeMembershipAsync(member, "/gossip/join", body, cancellationToken);
     }
 
+    /// <summary>Decommissions a member. As in a simulation, its data is given up if it is silent.</summary>
     public Task<string?> LeaveAsync(Uri member, NodeId leaving, CancellationToken cancellationToken) =>
-        ChangeMembershipAsync(member, "/gossip/leave", new { node_id = leaving.Value }, cancellationToken);
+        ChangeMembershipAsync(
+            member, $"/gossip/leave?give_up={leaving}", new { node_id = leaving.Value }, cancellationToken);
 
     public void Dispose() => _http.Dispose();
 

@@ -137,6 +137,27 @@ public sealed class AdminMembershipTests : IAsyncDisposable
             : node.MembershipSnapshot() is { WaitingFor: [{ Value: "node-4" }], Wait.HintsGivenUp: [] });
     }
 
+    [Theory]
+    [InlineData("/api/v1/cluster/commit", false)]
+    [InlineData("/gossip/leave", false)]
+    [InlineData("/gossip/leave?give_up=node-4", true)]
+    public async Task A_route_gives_up_a_silent_member_only_with_consent(string route, bool consents)
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2, 3]);
+        await PlanAsync("plan", "leave", "node-4");
+        await _nodes.StopAsync(3);
+        await _nodes.WaitAsync(0, node => node.Scope.IsPresumedLost(new NodeId("node-4")));
+        using var http = new HttpClient();
+        using var body = new StringContent("""{"node_id": "node-4"}""", Encoding.UTF8, "application/json");
+
+        using var response = await http.PostAsync(_nodes.Url(0) + route, body, TestContext.Current.CancellationToken);
+
+        response.EnsureSuccessStatusCode();
+        await _nodes.WaitAsync(0, node => consents
+            ? node.Scope.Placement is { Next: null, Current.Members.Length: 3 }
+            : node.MembershipSnapshot() is { WaitingFor: [{ Value: "node-4" }], Wait.HintsGivenUp: [] });
+    }
+
     /// <summary>Returns the admin command that the plan suggests.</summary>
     private async Task<string[]> PlanAsync(params string[] command)
     {
