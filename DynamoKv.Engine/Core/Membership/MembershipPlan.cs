@@ -52,7 +52,7 @@ public readonly record struct PlannedShare(NodeId Node, double Before, double Af
     /// <param name="nextCount">The replication factor of the next ring.</param>
     public static ImmutableArray<PlannedShare> Of(HashRing before, int count, HashRing after, int nextCount)
     {
-        var (now, then) = (ComputeReplicatedShares(before, count), ComputeReplicatedShares(after, nextCount));
+        var (now, then) = (before.ReplicaShares(count), after.ReplicaShares(nextCount));
         return [.. Of(before, after).Select(share => share with
         {
             CopiesBefore = now.GetValueOrDefault(share.Node),
@@ -75,20 +75,6 @@ public readonly record struct PlannedShare(NodeId Node, double Before, double Af
         }
 
         return [.. shares.Values];
-    }
-
-    private static Dictionary<NodeId, double> ComputeReplicatedShares(HashRing ring, int count)
-    {
-        var copies = new Dictionary<NodeId, double>();
-        foreach (var range in ring.Partitions())
-        {
-            foreach (var node in ring.PreferenceList(range.End, count))
-            {
-                copies[node] = copies.GetValueOrDefault(node) + ((double)range.Length / RingPosition.Count);
-            }
-        }
-
-        return copies;
     }
 }
 

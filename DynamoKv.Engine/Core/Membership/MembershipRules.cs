@@ -27,7 +27,28 @@ internal static class MembershipRules
             return $"A cluster of {after.Count} members needs at least {after.Count} partitions, but the ring has only {options.Partitions}. Add fewer nodes.";
         }
 
-        return ValidateRacks(before, after, replicas);
+        return FindMisspelledRack(view, staged, after) ?? ValidateRacks(before, after, replicas);
+    }
+
+    // The ring compares racks exactly, so a second spelling would put two replicas of a key in one real rack. A
+    // spelling that is already in use stays valid, so that a cluster that has both can still add and replace members.
+    private static string? FindMisspelledRack(
+        MembershipView view, ImmutableArray<MemberRecord> staged, List<MemberRecord> after)
+    {
+        var inUse = view.Members.Select(member => member.Record).Where(record => record.Phase != MemberPhase.Removed);
+        var problems =
+            from joining in staged
+            where joining is { Phase: MemberPhase.Joining, Rack: not null }
+            where inUse.All(member => member.Rack != joining.Rack)
+            from other in after
+            where other.Rack is not null && other.Rack != joining.Rack
+            where RemoveSpaces(other.Rack).Equals(RemoveSpaces(joining.Rack), StringComparison.OrdinalIgnoreCase)
+            select $"The rack '{joining.Rack}' of node {joining.Id} differs from the rack '{other.Rack}' of node "
+                + $"{other.Id} only in case or spaces, so they would count as two racks. Use the same spelling for "
+                + "one rack, or clearly different names for two.";
+        return problems.FirstOrDefault();
+
+        static string RemoveSpaces(string? rack) => string.Concat((rack ?? "").Where(c => !char.IsWhiteSpace(c)));
     }
 
     // A key's replicas span up to N racks. A membership change must not reduce that number.

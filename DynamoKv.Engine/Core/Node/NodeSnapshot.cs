@@ -93,6 +93,9 @@ public sealed record NodeSnapshot(
     /// <summary>A real node's warning that it would not find its cluster after losing its disk, or null.</summary>
     internal string? SeedWarning { get; init; }
 
+    /// <summary>The warning that a real member's rack setting differs from its rack in the ring, if it does.</summary>
+    internal string? RackWarning { get; init; }
+
     /// <summary>The state of a real node's secrets, or null in a simulation.</summary>
     internal SecretsStatus? Secrets { get; init; }
 }

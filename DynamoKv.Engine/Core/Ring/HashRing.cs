@@ -193,6 +193,21 @@ public sealed class HashRing
         return [.. Members.Select((member, i) => (member.Id, (double)positions[i] / RingPosition.Count))];
     }
 
+    /// <summary>Returns the fraction of the ring for which each node is one of the replicas.</summary>
+    internal Dictionary<NodeId, double> ReplicaShares(int replicas)
+    {
+        var shares = new Dictionary<NodeId, double>();
+        foreach (var range in Partitions())
+        {
+            foreach (var node in PreferenceList(range.End, replicas))
+            {
+                shares[node] = shares.GetValueOrDefault(node) + ((double)range.Length / RingPosition.Count);
+            }
+        }
+
+        return shares;
+    }
+
     private RingRange GetPartitionRange(int partition)
     {
         var previousEnd = _partitionEnds[partition == 0 ? ^1 : partition - 1];

@@ -115,7 +115,11 @@ internal sealed record UndoInfo(double? ReapedUntil, string Message);
 internal sealed record WaitInfo(string What, IReadOnlyList<string> For, double Seconds);
 
 /// <summary>The response to GET /api/v1/ring.</summary>
-internal sealed record RingAnswer(RingInfo Ring, IReadOnlyList<NodeInfo> Nodes);
+internal sealed record RingAnswer(RingInfo Ring, IReadOnlyList<NodeInfo> Nodes, IReadOnlyList<MemberShareInfo> Shares);
+
+/// <summary>A member's rack, and its share of the keys.</summary>
+[Description("The share field is the share of all keys, from 0 to 1, for which the member is a replica.")]
+internal sealed record MemberShareInfo(string NodeId, double Share, string? Rack);
 
 /// <summary>The cluster's ring, nodes, pending membership changes and transfers.</summary>
 internal sealed record ClusterAnswer(ClusterInfo Cluster, string CurrentNode, PendingMembers Pending, IReadOnlyList<TransferInfo> Transfers)

@@ -30,7 +30,8 @@ internal static class ClusterEndpoints
                 "Returns the node's state, storage statistics and replication status.", 400, 404);
         routes.MapApi("GET", "/ring", call => JsonBodyResult.Create(GetRing(call)))
             .Describe<RingAnswer>(ApiTag.Cluster, "getRing", "Get the ring",
-                "Returns the nodes in the cluster and their virtual nodes, which are sorted by ring position.", 400, 404);
+                "Returns the nodes in the cluster, their shares of the keys, and their virtual nodes, which are sorted "
+                + "by ring position.", 400, 404);
         routes.MapApi("GET", "/storage", GetStorageAsync, ApiQueryParameters.QueriedNode)
             .Describe<StorageAnswer>(ApiTag.Cluster, "getStorageStatistics", "Get node storage statistics",
                 "Returns the node's storage statistics and its first 1,000 live keys. On a node with more than "
@@ -118,8 +119,16 @@ internal static class ClusterEndpoints
             : $"{title}: {alive} of {members} nodes are up at {tick.Playback.Now} s.";
     }
 
-    private static RingAnswer GetRing(ApiRequestContext call) =>
-        new(ClusterDtoMapper.BuildRingInfo(call.Session.Ring), ClusterDtoMapper.BuildNodeInfos(call.Session, call.Session.Current));
+    private static RingAnswer GetRing(ApiRequestContext call)
+    {
+        var (session, ring) = (call.Session, call.Session.Ring);
+        var shares = ring.ReplicaShares(session.Options.Quorum.N);
+        var members = ring.Members.Select(
+            member => new MemberShareInfo(member.Id.Value, shares.GetValueOrDefault(member.Id), member.Rack));
+        return new(
+            ClusterDtoMapper.BuildRingInfo(ring), ClusterDtoMapper.BuildNodeInfos(session, session.Current),
+            [.. members]);
+    }
 
     private static async Task<IResult> GetStorageAsync(ApiRequestContext call)
     {
@@ -163,12 +172,13 @@ internal static class ClusterEndpoints
 
     public static ClusterAnswer GetCluster(ApiRequestContext call)
     {
-        var (ring, viewer) = (GetRing(call), call.GetReportingNode());
+        var (ring, viewer) = (ClusterDtoMapper.BuildRingInfo(call.Session.Ring), call.GetReportingNode());
         var snapshots = MembershipDtoMapper.GetNodeSnapshots(call.Session);
         var unresponsive = call.LatestSnapshot.Nodes.Keys.Except(snapshots.Select(snapshot => snapshot.Self))
             .Select(node => node.Value).ToList();
         return new ClusterAnswer(
-            new ClusterInfo(ring.Ring, ring.Nodes), viewer.Value, MembershipDtoMapper.BuildPendingMembers(call.Session.GetNodeStatus(viewer)),
+            new ClusterInfo(ring, ClusterDtoMapper.BuildNodeInfos(call.Session, call.Session.Current)), viewer.Value,
+            MembershipDtoMapper.BuildPendingMembers(call.Session.GetNodeStatus(viewer)),
             MembershipDtoMapper.BuildTransferInfos(snapshots))
         {
             Unresponsive = call.Session.Mode == SessionMode.Live && unresponsive.Count > 0 ? unresponsive : null,

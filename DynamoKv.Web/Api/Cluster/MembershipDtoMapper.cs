@@ -26,19 +26,25 @@ internal static class MembershipDtoMapper
         .. snapshots.SelectMany(snapshot => (snapshot.AntiEntropy?.FilledFrom ?? []).Select(source => BuildRebuildInfo(snapshot, source))),
     ];
 
-    public static PlanInfo? BuildPlanInfo(NodeId planner, MembershipPlan? plan, long keys, PlanConsent givesUp)
+    public static PlanInfo? BuildPlanInfo(
+        IReadOnlyCluster session, NodeId planner, MembershipPlan? plan, PlanConsent givesUp)
     {
         if (plan is null)
         {
             return null;
         }
 
+        var keys = session.KeyCount;
+        var known = session.GetNodeStatus(planner)?.Membership.Members.Select(member => member.Record) ?? [];
+        var records = plan.Staged.Concat(known).ToList();
+        var shares = plan.Shares.Select(share => new ShareInfo(
+            share.Node.Value, share.CopiesBefore, share.CopiesAfter, records.Find(one => one.Id == share.Node)?.Rack));
         var moves = plan.Moves.GroupBy(move => (move.From, move.To))
             .Select(group => (group.Key, Share: group.Sum(move => move.RingShare)))
             .Select(move => new MoveInfo(move.Key.From.Value, move.Key.To.Value, move.Share, (long)Math.Round(move.Share * keys))).ToList();
         return new PlanInfo(
             planner.Value, ApiDtoMapper.ToNodeNames(plan.Joining), ApiDtoMapper.ToNodeNames(plan.Leaving),
-            [.. plan.Shares.Select(share => new ShareInfo(share.Node.Value, share.Before, share.After))], moves,
+            [.. shares], moves,
             (long)Math.Round(plan.Moves.Sum(move => move.RingShare) * keys), plan.Quorum is { } quorum ? QuorumEndpoints.ToDto(quorum) : null,
             plan.Id, ApiDtoMapper.ToNodeNames(givesUp.Members));
     }

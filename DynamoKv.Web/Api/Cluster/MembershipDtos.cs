@@ -20,7 +20,8 @@ internal sealed record PlanAnswer(string Message, PlanInfo? Plan, double Timesta
 /// <summary>A planned membership change and its expected effects.</summary>
 [Description(
     "The 'at' field is the node that stores the plan. The 'quorum' field contains N, R and W after the change, or "
-    + "is null if they do not change. The 'before' and 'after' fields are each node's share of the ring, from 0 to 1. "
+    + "is null if they do not change. The 'before' and 'after' fields are the share of all keys, from 0 to 1, "
+    + "for which each node is a replica. "
     + "keys_to_move is estimated from the share of the ring that moves, and counts each replica of a key separately. "
     + "If is_upper_bound is present, a change is in progress, and fewer keys may move. "
     + "To commit only this plan, pass its 'id' as the 'plan' parameter of POST cluster/commit. "
@@ -61,8 +62,8 @@ internal sealed record QuorumShape(int N, int R, int W, int Pr, int Pw);
     + "number of members, whichever is smaller.")]
 internal sealed record QuorumAnswer(QuorumShape Quorum, QuorumShape? Next, int Copies, int Members, string Message);
 
-/// <summary>A node's share of the ring before and after a planned change.</summary>
-internal sealed record ShareInfo(string NodeId, double Before, double After);
+/// <summary>The share of the keys that a node replicates before and after a planned change.</summary>
+internal sealed record ShareInfo(string NodeId, double Before, double After, string? Rack);
 
 /// <summary>The data that a planned change would move from one node to another.</summary>
 internal sealed record MoveInfo(string From, string To, double RingShare, long Keys);

@@ -42,7 +42,7 @@ internal static class MembershipEndpoints
                 .WithRequiredFields("node_id"));
         routes.MapApi("POST", "/cluster/plan", GetPlanAsync, ApiQueryParameters.PlannerNode)
             .Describe<PlanAnswer>(ApiTag.Membership, "getPlan", "Show the plan",
-                "Returns each node's share of the ring before and after the planned change, and the data that would "
+                "Returns each node's share of the keys before and after the planned change, and the data that would "
                 + "move. On real nodes, it also estimates each member's disk space, and the message warns if a member "
                 + "could fill or its space is unknown.",
                 400, 404, 409, 503, 504);
@@ -135,7 +135,7 @@ internal static class MembershipEndpoints
     private static PlanInfo? BuildPlanInfo(
         ApiRequestContext call, NodeId planner, MembershipPlan? plan, PlanConsent givesUp, DiskForecast? disks)
     {
-        var info = MembershipDtoMapper.BuildPlanInfo(planner, plan, call.Session.KeyCount, givesUp);
+        var info = MembershipDtoMapper.BuildPlanInfo(call.Session, planner, plan, givesUp);
         return info is null ? null : info with
         {
             IsUpperBound = call.Session.GetNodeStatus(planner)?.Placement?.Next is null ? null : true,

@@ -84,7 +84,8 @@ internal sealed class AdminCommandGroup : Command
         AdminWaitCommand.Create(),
         new("members", "List the cluster members known to the node.",
             call => call.GetAndPrintAsync("/gossip/members", AdminTables.WriteMembers)),
-        new("ring", "Show each node's share of the ring.", call => call.GetAndPrintAsync("/api/v1/ring", AdminTables.WriteRing)),
+        new("ring", "Show each node's tokens, its rack, and the share of the keys for which it is a replica.",
+            call => call.GetAndPrintAsync("/api/v1/ring", AdminTables.WriteRing)),
         new("where", "Show which nodes store a key.", call => call.GetAndPrintAsync(
             Key.TryCreate(call.Arguments[0], out var key, out var error)
                 ? $"/api/v1/keys/{Uri.EscapeDataString(key.Text)}/preference-list"

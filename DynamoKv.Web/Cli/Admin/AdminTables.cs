@@ -81,21 +81,18 @@ internal static class AdminTables
     public static void WriteRing(JsonElement response, TextWriter output)
     {
         var tokens = response.GetProperty("ring").GetProperty("ring").EnumerateArray()
-            .Select(token => (Hash: token.GetProperty("hash").GetUInt32(), Node: token.GetProperty("node_id").GetString()!)).ToList();
-        var shares = new SortedDictionary<string, (int Tokens, double Share)>(StringComparer.Ordinal);
-        for (var index = 0; index < tokens.Count; index++)
-        {
-            var before = tokens[(index + tokens.Count - 1) % tokens.Count].Hash;
-            var width = tokens.Count == 1 ? 1 : unchecked(tokens[index].Hash - before) / 4_294_967_296.0;
-            var known = shares.GetValueOrDefault(tokens[index].Node);
-            shares[tokens[index].Node] = (known.Tokens + 1, known.Share + width);
-        }
-
-        var table = new TextTable("NODE", "STATUS", "TOKENS", "SHARE", "ADDRESS");
+            .ToLookup(token => GetText(token, "node_id"));
+        var shares = response.TryGetProperty("shares", out var list) // A server of 0.11.0 reports none.
+            ? list.EnumerateArray().ToDictionary(member => GetText(member, "node_id"))
+            : [];
+        var table = new TextTable("NODE", "STATUS", "TOKENS", "SHARE", "ADDRESS", "RACK");
         foreach (var node in response.GetProperty("nodes").EnumerateArray())
         {
-            var (count, share) = shares.GetValueOrDefault(GetText(node, "id"));
-            table.Add(GetText(node, "id"), GetText(node, "status"), count, FormatPercent(share), GetText(node, "address"));
+            var id = GetText(node, "id");
+            var (share, rack) = shares.TryGetValue(id, out var member)
+                ? (FormatPercent(member, "share"), GetText(member, "rack"))
+                : (tokens.Contains(id) ? BuildInfo.Unknown : "0.00%", "");
+            table.Add(id, GetText(node, "status"), tokens[id].Count(), share, GetText(node, "address"), rack);
         }
 
         table.Write(output);
@@ -183,10 +180,12 @@ internal static class AdminTables
             $"The plan is stored on {GetText(plan, "at")}. Joining: {FormatNames(plan, "joining")}. "
             + $"Leaving: {FormatNames(plan, "leaving")}. "
             + $"{about} {GetText(plan, "keys_to_move")} key replicas will move.");
-        var table = new TextTable("NODE", "BEFORE", "AFTER");
+        var table = new TextTable("NODE", "BEFORE", "AFTER", "RACK");
         foreach (var share in plan.GetProperty("shares").EnumerateArray())
         {
-            table.Add(GetText(share, "node_id"), FormatPercent(share.GetProperty("before").GetDouble()), FormatPercent(share.GetProperty("after").GetDouble()));
+            table.Add(
+                GetText(share, "node_id"), FormatPercent(share, "before"), FormatPercent(share, "after"),
+                GetText(share, "rack"));
         }
 
         table.Write(output);
@@ -264,7 +263,8 @@ internal static class AdminTables
             ? names
             : "none";
 
-    private static string FormatPercent(double share) => share.ToString("0.00%", CultureInfo.InvariantCulture);
+    private static string FormatPercent(JsonElement json, string name) =>
+        json.GetProperty(name).GetDouble().ToString("0.00%", CultureInfo.InvariantCulture);
 
     private static string FormatSeconds(JsonElement json, string name) =>
         json.GetProperty(name).GetDouble().ToString("0 's'", CultureInfo.InvariantCulture);

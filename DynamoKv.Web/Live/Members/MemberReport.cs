@@ -73,13 +73,24 @@ internal sealed record MemberReport(
     {
         Placement = rings.GetPlacement(this),
         Clocks = Clocks,
-        Warnings = Warnings ?? [],
+        Warnings = DescribeOtherRack() is { } warning ? [.. Warnings ?? [], warning] : Warnings ?? [],
+        RackWarning = DescribeOtherRack(),
         DuplicateWarnings = DuplicateWarnings ?? [],
         ResourceWarnings = ResourceWarnings ?? [],
         SeedWarning = SeedWarning,
         Secrets = Secrets,
         HostError = Trouble,
     };
+
+    private string? DescribeOtherRack() =>
+        Rack is not null
+        && Said.Membership.Members.FirstOrDefault(member => member.Record.Id == Said.Self)?.Record is
+        { IsInNextRing: true } record
+        && record.Rack != Rack
+            ? $"{Said.Self} was started with --rack '{Rack}', but has "
+                + $"{(record.Rack is null ? "no rack" : $"rack '{record.Rack}'")} in the ring, which places the "
+                + "replicas. Correct the option, or decommission the node and add it again."
+            : null;
 }
 
 /// <summary>Builds and caches the hash rings described by member reports. Not thread-safe.</summary>

@@ -42,6 +42,7 @@ internal static class ClusterStatusText
             .. node.Warnings.Except(merged),
             ClockWarnings.Describe(own),
             .. statuses.Select(status => status.SeedWarning),
+            .. statuses.Select(status => status.RackWarning),
         ];
 
         // Names and messages from other members must not start a line of their own.

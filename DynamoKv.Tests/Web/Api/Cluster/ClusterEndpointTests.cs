@@ -32,7 +32,8 @@ public sealed class ClusterEndpointTests(SharedServer server)
     {
         var ring = await server.GetAsync("/api/v1/ring");
 
-        Assert.Equal(["ring", "nodes"], ring.PropertyNames);
+        Assert.Equal(["ring", "nodes", "shares"], ring.PropertyNames);
+        Assert.Equal(3, ring["shares"].EnumerateArray().Sum(member => member.GetProperty("share").GetDouble()), 9);
         Assert.Equal(["physical_nodes", "virtual_nodes", "replicas", "ring"], ring["ring"].GetPropertyNames());
         var hashes = ring["ring"].GetProperty("ring").EnumerateArray().Select(token => token.GetProperty("hash").GetUInt32()).ToList();
         Assert.Equal(40, hashes.Count);

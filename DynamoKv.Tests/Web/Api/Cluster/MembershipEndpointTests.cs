@@ -22,7 +22,7 @@ public sealed class MembershipEndpointTests(SharedServer server)
             plan.GetPropertyNames());
         var share = plan.GetProperty("shares").EnumerateArray().Single(one => one.GetProperty("node_id").GetString() == "F");
         Assert.Equal(0, share.GetProperty("before").GetDouble());
-        Assert.InRange(share.GetProperty("after").GetDouble(), 0.05, 0.35);
+        Assert.InRange(share.GetProperty("after").GetDouble(), 0.25, 0.75);
         Assert.Equal(["from", "to", "ring_share", "keys"], plan.GetProperty("moves")[0].GetPropertyNames());
     }
 

@@ -28,6 +28,33 @@ public sealed class AdminMembershipTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_plan_the_ring_and_the_status_follow_the_racks()
+    {
+        string[] racks = ["east", "west", "north"];
+        var founders = "--founders="
+            + string.Join(',', racks.Select((rack, slot) => $"node-{slot + 1}={_nodes.Url(slot)}+rack={rack}"));
+        await Task.WhenAll(racks.Select((_, slot) => _nodes.StartAsync(slot, $"a/node-{slot + 1}", founders)));
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await StartOutsiderAsync(3, "node-4");
+
+        Assert.Matches(@"node-1 +100.00% +100.00% +east\s+node-2 +100.00% +\d\d\.\d\d% +west",
+            await ReadAsync("plan", "join", "node-4", _nodes.Url(3)));
+        Assert.Matches(@"node-3 .* 150 +100.00% +\S+ +north", await ReadAsync("ring"));
+        Assert.DoesNotContain("--rack", await ReadAsync("status"), StringComparison.Ordinal);
+
+        await _nodes.StopAsync(2);
+        await _nodes.StartAsync(2, "a/node-3", founders, "--rack=south");
+
+        await Eventually.AssertAsync(
+            async () => (await ReadAsync("status")).Contains(
+                "node-3 was started with --rack 'south', but has rack 'north'", StringComparison.Ordinal),
+            "another member reports the setting");
+
+        async Task<string> ReadAsync(params string[] command) =>
+            (await AdminCommandFixture.RunAsync(null, ["admin", .. command, "--url", _nodes.Url(0)])).Output;
+    }
+
+    [Fact]
     public async Task A_plan_shows_the_disk_space_of_a_joining_node_once_it_runs()
     {
         await _nodes.StartAsync(0, "a/node-1");

@@ -86,6 +86,9 @@ internal sealed class MembershipModel
         ? NodeStyle.ForNode(view)
         : new NodeStyle(_cluster.Nodes.Count + Newcomers.TakeWhile(other => other != node).Count());
 
+    public string? FindRack(NodeId node) =>
+        Rings.After.Members.Concat(Rings.Before.Members).FirstOrDefault(member => member.Id == node)?.Rack;
+
     /// <summary>Returns true if a real member is considered down. A simulated one can simply be restarted.</summary>
     public bool MayBeLost(NodeId node) =>
         IsLive && Planner is { } planner && ChangeWarnings.FindDownMembers(_session, planner).Contains(node);

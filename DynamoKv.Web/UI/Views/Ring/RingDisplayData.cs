@@ -69,9 +69,7 @@ public sealed class RingDisplayData
 
     /// <summary>Returns the fraction of the ring, from 0 to 1, for which each node is one of the replicas.</summary>
     public ImmutableDictionary<NodeId, double> GetStoredShares(int replicationFactor) => _storedShares.GetOrAdd(
-        replicationFactor,
-        count => PlannedShare.Of(_ring, count, _ring, count)
-            .ToImmutableDictionary(share => share.Node, share => share.CopiesBefore));
+        replicationFactor, count => _ring.ReplicaShares(count).ToImmutableDictionary());
 
     /// <summary>Returns true if a node's share differs from the mean by more than 15%.</summary>
     public bool IsOutOfBalance(NodeId node) => OwnershipShares.TryGetValue(node, out var share) && Math.Abs((share / MeanShare) - 1) > BalanceTolerance;
