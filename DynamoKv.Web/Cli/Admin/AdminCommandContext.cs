@@ -6,8 +6,6 @@ namespace DynamoKv.Web.Cli.Admin;
 internal sealed class AdminCommandContext(
     AdminClient client, IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> options, TextWriter output, TextWriter errors)
 {
-    private static readonly TimeSpan CancellationPeriod = TimeSpan.FromSeconds(10);
-
     public AdminClient Client => client;
 
     public IReadOnlyList<string> Arguments => arguments;
@@ -38,17 +36,6 @@ internal sealed class AdminCommandContext(
     public string? GetOption(string name) => options.GetValueOrDefault(name);
 
     public Task WarnAsync(string? warning) => warning is null ? Task.CompletedTask : errors.WriteLineAsync(warning);
-
-    /// <summary>On a terminal, gives the user time to react to a warning.</summary>
-    public async Task OfferToCancelAsync(string action)
-    {
-        if (Streams.IsTerminal())
-        {
-            var period = Task.Delay(CancellationPeriod, Time);
-            await WarnAsync($"Press Ctrl+C within {CancellationPeriod.Seconds} seconds to cancel the {action}.");
-            await period;
-        }
-    }
 
     public async Task<int> GetAndPrintAsync(string path, Action<JsonElement, TextWriter> writeTable) =>
         await PrintResponseAsync(await client.GetAsync(path), writeTable);
