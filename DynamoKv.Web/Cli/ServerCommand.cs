@@ -82,7 +82,8 @@ internal abstract class ServerCommand : CliCommand
         new("--tombstone-grace", SectionPrefix + "Replication:TombstoneGrace",
             "How long a tombstone is kept before it can be reaped. Default: 1h."),
         new("--tombstone-retention", SectionPrefix + "Replication:TombstoneRetention",
-            "How long this node keeps a delete, so that it can be undone. Default: 72h if the grace period is 1h."),
+            "How long this node keeps a delete, so that it can be undone. Default: 72h, or the grace period if that "
+            + "is longer than 72h or shorter than 1h."),
     ];
 
     protected static SettingOption CreateChaosOption() => new("--enable-chaos", SectionPrefix + "Node:EnableChaos",

@@ -70,7 +70,6 @@ internal sealed class AdminCommand : CliCommand
             return await _handler(new AdminCommandContext(client, arguments, options, context.Output, context.Error)
             {
                 Streams = context.Streams,
-                Time = context.Time,
                 SelectedUrl = url,
                 CommandText = FormatCommand(result),
                 DefaultDataFolder = context.GetEnvironmentVariable("DynamoKv__Storage__Folder") is [_, ..] folder

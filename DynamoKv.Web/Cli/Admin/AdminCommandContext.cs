@@ -17,8 +17,6 @@ internal sealed class AdminCommandContext(
 
     public StandardStreams Streams { get; init; } = StandardStreams.OfProcess;
 
-    public TimeProvider Time { get; init; } = TimeProvider.System;
-
     /// <summary>The servers that the user selected with --url or the environment, or null if neither is set.</summary>
     public string? SelectedUrl { get; init; }
 
