@@ -24,27 +24,28 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 ClientTracing.RecordAttempt(activity, _nodes[node], plan?.Failures ?? 0);
+                var sentAt = _nodes.MarkSent(node);
                 try
                 {
                     var result = await AttemptAsync(call, _nodes[node], cancellationToken)
                         .ConfigureAwait(ISimulationContext.IsActive);
-                    RecordResult(node, call.FindUnknownCause?.Invoke(result), activity);
+                    RecordResult(node, sentAt, call.FindUnknownCause?.Invoke(result), activity);
                     return result;
                 }
                 catch (DynamoKvException error) when (!RetryableErrors.AllowsFailover(error))
                 {
-                    _nodes.MarkHealthy(node);
+                    _nodes.MarkHealthy(node, sentAt);
                     throw;
                 }
                 catch (DynamoKvException error)
                 {
                     if (error.IsIncompleteListing)
                     {
-                        _nodes.MarkHealthy(node);
+                        _nodes.MarkHealthy(node, sentAt);
                     }
                     else
                     {
-                        _nodes.MarkFailed(node, error.RetryAfter);
+                        _nodes.MarkFailed(node, sentAt, error);
                     }
 
                     plan ??= new FailoverPlan(_nodes, Policy, options.TimeProvider);
@@ -88,16 +89,16 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
         }
     }
 
-    private void RecordResult(int node, DynamoKvException? unknownCause, Activity? activity)
+    private void RecordResult(int node, TimeSpan sentAt, DynamoKvException? unknownCause, Activity? activity)
     {
         if (unknownCause is null)
         {
-            _nodes.MarkHealthy(node);
+            _nodes.MarkHealthy(node, sentAt);
             Policy.Budget.RecordSuccess();
         }
         else
         {
-            _nodes.MarkFailed(node, unknownCause.RetryAfter);
+            _nodes.MarkFailed(node, sentAt, unknownCause);
             ClientTracing.RecordUnknownOutcome(activity, unknownCause);
         }
     }

@@ -21,6 +21,8 @@ internal sealed record FakeReply
 
     public bool Hangs { get; init; }
 
+    public TimeSpan Delay { get; init; }
+
     public DynamoKvError? Error { get; init; }
 
     public int? Status { get; init; }

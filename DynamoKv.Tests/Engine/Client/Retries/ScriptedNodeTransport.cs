@@ -79,7 +79,7 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
                     ? response.TrySetResult(respond(reply))
                     : response.TrySetException(failure),
                 null,
-                TimeSpan.Zero,
+                reply.Delay,
                 Timeout.InfiniteTimeSpan);
         }
 
