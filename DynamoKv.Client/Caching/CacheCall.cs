@@ -213,12 +213,8 @@ internal sealed class CacheCall(
 
     private Task<WriteResponse> PutAsync(KeyContext context, CacheEntry entry, string? ifMatch = null)
     {
-        var options = new WriteOptions
-        {
-            SloppyQuorum = false,
-            TimeToLive = entry.GetTimeToLive(Now, maxWriteDelay),
-            IfMatch = ifMatch,
-        };
+        var options = new WriteOptions { SloppyQuorum = false, TimeToLive = entry.GetTimeToLive(Now, maxWriteDelay) };
+        options = ifMatch is null ? options : options with { IfMatch = ifMatch };
         return client.PutAsync(context, CacheEntryFormat.Encode(entry), options, cancellationToken);
     }
 
