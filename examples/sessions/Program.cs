@@ -2,7 +2,6 @@
 using System.Security.Claims;
 using DynamoKv.Client;
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.DataProtection;
 using SessionService;
 
@@ -13,12 +12,7 @@ builder.Services.AddDynamoKvClient(options =>
     builder.Configuration.Bind("DynamoKv", options);
 });
 builder.Services.AddDynamoKvCache(options => options.KeyPrefix = "sessions/");
-builder.Services.AddSingleton<TicketStore>().AddAuthentication("Cookies").AddCookie();
-builder.Services.AddOptions<CookieAuthenticationOptions>("Cookies").Configure<TicketStore>((options, store) =>
-{
-    (options.SessionStore, options.Events) = (store, store);
-    builder.Configuration.Bind("Login", options);
-});
+builder.Services.AddLogins(options => builder.Configuration.Bind("Login", options));
 builder.Services.AddDataProtection().SetApplicationName("sessions")
     .PersistKeysToFileSystem(new DirectoryInfo(builder.Configuration["KeyFolder"] ?? "keys"));
 

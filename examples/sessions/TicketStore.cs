@@ -1,22 +1,33 @@
 using DynamoKv.Client;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Caching.Distributed;
 
 namespace SessionService;
 
-/// <summary>Stores logins in DynamoKv. Use one instance as both the cookie's SessionStore and its Events.</summary>
-public sealed class TicketStore(DynamoKvCache cache) : CookieAuthenticationEvents, ITicketStore
+/// <summary>Stores login tickets in DynamoKv, and records which one a request uses.</summary>
+internal sealed class TicketStore(DynamoKvCache cache) : ITicketStore
 {
-    // A request makes at most two calls, so it fails within 15 seconds if no node responds.
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(7);
-    private static readonly object MissingKeyItem = new(), LoginItem = new();
+    private static readonly object KeyItem = new();
+
+    /// <summary>Returns the key that the request last looked up or created, unless it has since removed one.</summary>
+    public static string? GetKey(HttpContext http) => http.Items[KeyItem] as string;
 
     public async Task<string> StoreAsync(AuthenticationTicket ticket)
     {
         using var timeout = new CancellationTokenSource(Timeout);
         var key = $"ticket/{Guid.NewGuid()}";
         await cache.SetAsync(key, TicketSerializer.Default.Serialize(ticket), GetLifetime(ticket), timeout.Token);
+        return key;
+    }
+
+    public async Task<string> StoreAsync(
+        AuthenticationTicket ticket, HttpContext httpContext, CancellationToken cancellationToken)
+    {
+        var key = await StoreAsync(ticket);
+        httpContext.Items[KeyItem] = key;
         return key;
     }
 
@@ -31,32 +42,18 @@ public sealed class TicketStore(DynamoKvCache cache) : CookieAuthenticationEvent
         }
     }
 
-    public async Task RenewAsync(
-        string key, AuthenticationTicket ticket, HttpContext httpContext, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await RenewAsync(key, ticket);
-        }
-        catch (Exception error)
-            when (error is DynamoKvException or OperationCanceledException && !httpContext.Items.ContainsKey(LoginItem))
-        {
-            // The response is correct without a renewal, unless it confirms a login. The next request tries again.
-        }
-    }
-
     public async Task<AuthenticationTicket?> RetrieveAsync(string key)
     {
         using var timeout = new CancellationTokenSource(Timeout);
-        return await cache.GetAsync(key, timeout.Token) is { } bytes ? TicketSerializer.Default.Deserialize(bytes) : null;
+        var bytes = await cache.GetAsync(key, timeout.Token);
+        return bytes is null ? null : TicketSerializer.Default.Deserialize(bytes);
     }
 
-    public async Task<AuthenticationTicket?> RetrieveAsync(
+    public Task<AuthenticationTicket?> RetrieveAsync(
         string key, HttpContext httpContext, CancellationToken cancellationToken)
     {
-        var ticket = await RetrieveAsync(key);
-        httpContext.Items[MissingKeyItem] = ticket is null ? key : null;
-        return ticket;
+        httpContext.Items[KeyItem] = key;
+        return RetrieveAsync(key);
     }
 
     public async Task RemoveAsync(string key)
@@ -65,15 +62,11 @@ public sealed class TicketStore(DynamoKvCache cache) : CookieAuthenticationEvent
         await cache.RemoveAsync(key, timeout.Token);
     }
 
-    public override Task SigningIn(CookieSigningInContext context)
+    public Task RemoveAsync(string key, HttpContext httpContext, CancellationToken cancellationToken)
     {
-        context.HttpContext.Items[LoginItem] = true;
-        return Task.CompletedTask;
+        httpContext.Items.Remove(KeyItem);
+        return RemoveAsync(key);
     }
-
-    // ASP.NET Core removes only a ticket that it has found, but a failed logout may have reached only some replicas.
-    public override Task SigningOut(CookieSigningOutContext context) =>
-        context.HttpContext.Items[MissingKeyItem] is string key ? RemoveAsync(key) : Task.CompletedTask;
 
     private static DistributedCacheEntryOptions GetLifetime(AuthenticationTicket ticket) =>
         new() { AbsoluteExpiration = ticket.Properties.ExpiresUtc };
