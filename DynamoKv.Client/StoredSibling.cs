@@ -6,10 +6,11 @@ namespace DynamoKv.Client;
 /// <param name="Value">The value. Its <see cref="BinaryData.MediaType"/> is the stored content type.</param>
 public sealed record StoredSibling(BinaryData Value)
 {
-    /// <summary>The time of the write on its coordinator's clock, or null if a batch did not report it.</summary>
+    /// <summary>The time of the write on its coordinator's clock.</summary>
+    /// <remarks>In a batch, a server of 0.11.0 reports both times only if the key has several versions.</remarks>
     public DateTimeOffset? WrittenAt { get; init; }
 
-    /// <summary>The time at which the value expires, or null if it has no TTL or a batch did not report it.</summary>
+    /// <summary>The time at which the value expires, or null if it has no TTL.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
 
     /// <summary>The JSON options of the client that read this version, or null for the default options.</summary>

@@ -135,7 +135,7 @@ internal static class NodeResults
             { Context: { Length: > 0 } token } when status == 200 => new WriteResponse(WriteOutcome.Applied)
             {
                 Context = KeyContext.FromToken(key, token),
-                ETag = etag,
+                ETag = etag ?? fields.NewETag,
                 Dot = fields.Dot,
             },
             { Status: 412 } when status == 412 => new WriteResponse(WriteOutcome.ConditionFailed),

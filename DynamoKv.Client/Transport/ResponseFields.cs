@@ -11,6 +11,9 @@ internal sealed class ResponseFields
 
     public string? ETag { get; set; }
 
+    /// <summary>The tag of the value that a put in a batch stored.</summary>
+    public string? NewETag { get; set; }
+
     public string? Dot { get; set; }
 
     public int? Status { get; set; }
@@ -87,7 +90,11 @@ internal sealed class ResponseFields
         }
         else if (Take(ref reader, "etag"u8))
         {
-            ETag = reader.GetString() is { } tag ? $"\"{tag}\"" : null;
+            ETag = ReadQuotedTag(ref reader);
+        }
+        else if (Take(ref reader, "new_etag"u8))
+        {
+            NewETag = ReadQuotedTag(ref reader);
         }
         else if (Take(ref reader, "error"u8))
         {
@@ -219,6 +226,9 @@ internal sealed class ResponseFields
         var bytes = new byte[value.ValueSpan.Length];
         return bytes.AsMemory(0, value.CopyString(bytes));
     }
+
+    private static string? ReadQuotedTag(ref Utf8JsonReader reader) =>
+        reader.GetString() is { } tag ? $"\"{tag}\"" : null;
 
     // A node with a wrong clock can report any time, which must not make the value unreadable.
     private static DateTimeOffset? ReadTime(ref Utf8JsonReader reader) => reader.TokenType == JsonTokenType.Null

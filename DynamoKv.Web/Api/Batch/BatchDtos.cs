@@ -14,8 +14,9 @@ internal sealed record BatchLineRequest(
 [Description(
     "Results are in request order. The status field is the HTTP status that the operation would return as a single "
     + "request. Fields that do not apply are omitted. A get that finds one value returns value, encoding, "
-    + "content_type, content_encoding and etag. A get that finds several (status 300) returns siblings. A failed "
-    + "operation returns error. A put that stored an empty value with a TTL returns a warning in message.")]
+    + "content_type, content_encoding, timestamp, expires_at and etag. A get that finds several (status 300) returns "
+    + "siblings. A put returns new_etag, unless the key has siblings. A failed operation returns error. A put that "
+    + "stored an empty value with a TTL returns a warning in message.")]
 internal sealed record BatchAnswer(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Op,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Key,
@@ -29,12 +30,20 @@ internal sealed record BatchAnswer(
 
     public string? ContentEncoding { get; init; }
 
+    public double? Timestamp { get; init; }
+
+    public double? ExpiresAt { get; init; }
+
     public string? Context { get; init; }
 
     public IReadOnlyList<SiblingInfo>? Siblings { get; init; }
 
     /// <summary>The ETag returned by a get, for use with if_match.</summary>
     public string? Etag { get; init; }
+
+    /// <summary>The ETag returned by a put, for use with if_match.</summary>
+    /// <remarks>The .NET client of 0.11.0 rejects a successful line that has etag but no value.</remarks>
+    public string? NewEtag { get; init; }
 
     public string? Error { get; init; }
 

@@ -12,6 +12,7 @@ internal static class BatchResponseFactory
         ClientResponse.Stored stored => new BatchAnswer(line.OperationName, line.Key.Text, StatusCodes.Status200OK)
         {
             Context = stored.Context.EncodeFor(line.Key),
+            NewEtag = VersionTags.HasWrittenETag(stored) ? VersionTags.GetUnquotedETag(stored.Versions) : null,
             Message = line.Warning,
         },
         ClientResponse.Read read => FromRead(line, read),
@@ -37,13 +38,16 @@ internal static class BatchResponseFactory
             };
         }
 
-        var (value, encoding) = ApiDtoMapper.EncodeValue(versions.Siblings[0].Value);
+        var only = versions.Siblings[0];
+        var (value, encoding) = ApiDtoMapper.EncodeValue(only.Value);
         return new BatchAnswer(line.OperationName, line.Key.Text, StatusCodes.Status200OK)
         {
             Value = value,
             Encoding = encoding,
-            ContentType = versions.Siblings[0].ContentType,
-            ContentEncoding = RiakMetadata.GetContentEncoding(versions.Siblings[0]),
+            ContentType = only.ContentType,
+            ContentEncoding = RiakMetadata.GetContentEncoding(only),
+            Timestamp = ApiDtoMapper.ToSeconds(only.WrittenAt),
+            ExpiresAt = only.ExpiresAt is { } due ? ApiDtoMapper.ToSeconds(due) : null,
             Etag = VersionTags.GetUnquotedETag(versions),
             Context = read.Context.EncodeFor(line.Key),
         };

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Runtime.ExceptionServices;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Live.Overload;
@@ -59,6 +60,12 @@ internal sealed class BatchResponseWriter(PipeWriter output, ReadSizeEstimator s
         buffer.Advance(Encoding.ASCII.GetBytes(line.Key.Text, buffer.GetSpan(line.Key.Text.Length)));
         buffer.Write("\",\"status\":200,\"context\":\""u8);
         stored.Context.EncodeFor(line.Key, buffer);
+        if (VersionTags.HasWrittenETag(stored))
+        {
+            buffer.Write("\",\"new_etag\":\""u8);
+            VersionTags.WriteUnquotedETag(stored.Versions, buffer);
+        }
+
         buffer.Write("\"}\n"u8);
         return true;
     }

@@ -15,17 +15,19 @@ internal static class SimulatedResponses
         var fields = response switch
         {
             ClientResponse.Read read => FromRead(key, read, isInBatch),
-            ClientResponse.Stored stored =>
-                new() { Status = 200, Context = stored.Context.EncodeFor(key), Dot = stored.Dot.ToString() },
+            ClientResponse.Stored stored => new()
+            {
+                Status = 200,
+                Context = stored.Context.EncodeFor(key),
+                Dot = stored.Dot.ToString(),
+                NewETag = stored is ClientResponse.Written written ? VersionTags.GetWrittenETag(written) : null,
+            },
             ClientResponse.NothingToDelete nothing => NotFound(key, nothing.Context),
             _ => FromFailure(key, response),
         };
         fields.Key = operation.Key;
-        var result = NodeResults.MatchLine(address, fields, operation) ?? throw new InvalidOperationException(
+        return NodeResults.MatchLine(address, fields, operation) ?? throw new InvalidOperationException(
             $"Node {response.Coordinator} answered a {operation.GetType().Name} with {response.GetType().Name}.");
-        return response is ClientResponse.Written written && !isInBatch
-            ? new BatchResult { Write = result.Write! with { ETag = VersionTags.GetWrittenETag(written) } }
-            : result;
     }
 
     public static DynamoKvException Unreachable(Uri address) =>
@@ -45,14 +47,12 @@ internal static class SimulatedResponses
             return NotFound(key, isInBatch && versions.IsEmpty ? null : read.Context);
         }
 
-        // A batch line reports times only for siblings.
-        var hasTimes = !isInBatch || versions.Count > 1;
         return new ResponseFields
         {
             Status = versions.Count > 1 ? 300 : 200,
             Context = read.Context.EncodeFor(key),
             ETag = VersionTags.GetETag(versions),
-            Siblings = [.. versions.Siblings.Where(one => !one.IsTombstone).Select(one => ToSibling(one, hasTimes))],
+            Siblings = [.. versions.Siblings.Where(one => !one.IsTombstone).Select(ToSibling)],
         };
     }
 
@@ -71,11 +71,11 @@ internal static class SimulatedResponses
         };
     }
 
-    private static StoredSibling ToSibling(Sibling sibling, bool hasTimes) =>
+    private static StoredSibling ToSibling(Sibling sibling) =>
         new(new BinaryData(sibling.Value, ValueMediaTypes.FromStored(sibling.ContentType)))
         {
-            WrittenAt = hasTimes ? ToDate(sibling.WrittenAt) : null,
-            ExpiresAt = hasTimes && sibling.ExpiresAt is { } expiresAt ? ToDate(expiresAt) : null,
+            WrittenAt = ToDate(sibling.WrittenAt),
+            ExpiresAt = sibling.ExpiresAt is { } expiresAt ? ToDate(expiresAt) : null,
         };
 
     private static DateTimeOffset ToDate(Instant instant) =>

@@ -23,7 +23,11 @@ public sealed class BatchEndpointTests(SharedServer server)
 
         Assert.Equal([200, 200, 404, 200, 404, 404], lines.Select(GetStatus));
         Assert.Equal(["put", "get", "get", "delete", "get", "delete"], lines.Select(line => line.GetProperty("op").GetString()));
-        Assert.Equal(["op", "key", "status", "value", "encoding", "content_type", "context", "etag"], lines[1].GetPropertyNames());
+        Assert.Equal(
+            ["op", "key", "status", "value", "encoding", "content_type", "timestamp", "context", "etag"],
+            lines[1].GetPropertyNames());
+        Assert.Equal(["op", "key", "status", "context", "new_etag"], lines[0].GetPropertyNames());
+        Assert.Equal(["op", "key", "status", "context"], lines[3].GetPropertyNames());
         Assert.Equal("1", lines[1].GetProperty("value").GetString());
         Assert.Equal("Key not found", lines[2].GetProperty("error").GetString());
         Assert.True(lines[4].TryGetProperty("context", out _));
