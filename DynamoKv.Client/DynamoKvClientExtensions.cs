@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using DynamoKv.Client.Json;
 using DynamoKv.Client.Mergeable;
+using DynamoKv.Client.Retries;
 
 namespace DynamoKv.Client;
 
@@ -80,6 +81,7 @@ public static class DynamoKvClientExtensions
     /// A stored value is not a <typeparamref name="T"/>, the update cannot place an unknown property, or it cannot
     /// tell which of several stored values that read the same to keep. Nothing was written.
     /// </exception>
+    /// <exception cref="InvalidOperationException">A function returned null. Nothing was written.</exception>
     public static Task<WriteResponse> UpdateAsync<T>(
         this IDynamoKvClient client,
         string key,
@@ -165,10 +167,22 @@ public static class DynamoKvClientExtensions
         ArgumentNullException.ThrowIfNull(merge);
         return client.UpdateAsync(
             key,
-            current => Update(current is null ? [] : [current], values => change(values is [var only] ? only : default)),
-            siblings => Update(siblings, merge),
+            current => Update(current is null ? [] : [current], Change),
+            siblings => Update(siblings, Merge),
             options,
             cancellationToken);
+
+        T Change(IReadOnlyList<T> values) =>
+            change(values is [var only] ? only : default) ?? throw KeyUpdater.CreateNullChangeError();
+
+        // A put can store null, and a merge may choose that sibling.
+        T Merge(IReadOnlyList<T> values)
+        {
+            var merged = merge(values);
+            return merged is null && values.All(value => value is not null)
+                ? throw KeyUpdater.CreateNullMergeError()
+                : merged;
+        }
 
         BinaryData Update(IReadOnlyList<BinaryData> stored, Func<IReadOnlyList<T>, T> update)
         {

@@ -7,7 +7,7 @@ namespace DynamoKv.Client;
 /// <param name="Siblings">The live versions. Deleted and expired versions are omitted.</param>
 public sealed record GetResult(KeyContext Context, IReadOnlyList<StoredSibling> Siblings)
 {
-    /// <summary>The tag for <see cref="WriteOptions.IfMatch"/>, or null if the server did not report one.</summary>
+    /// <summary>The tag for <see cref="WriteOptions.IfMatch"/>, or null if the key does not exist.</summary>
     public string? ETag { get; init; }
 
     /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>

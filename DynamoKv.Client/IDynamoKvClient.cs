@@ -30,6 +30,7 @@ public interface IDynamoKvClient
         KeyContext context, WriteOptions? options = null, CancellationToken cancellationToken = default);
 
     /// <summary>Reads a key, merges its siblings, changes the value, and writes it with the read's context.</summary>
+    /// <remarks>The key keeps its expiration time, unless the options set or remove the TTL.</remarks>
     /// <param name="key">The key to update.</param>
     /// <param name="change">Returns the new value. Its argument is null if the key does not exist.</param>
     /// <param name="merge">Combines two or more siblings into one value.</param>

@@ -3,6 +3,8 @@ namespace DynamoKv.Client;
 /// <summary>Options for <see cref="IDynamoKvClient.UpdateAsync"/>.</summary>
 public sealed record UpdateOptions
 {
+    private readonly bool? _keepTimeToLive;
+
     /// <summary>Options for the read.</summary>
     public GetOptions? Read { get; init; }
 
@@ -17,9 +19,10 @@ public sealed record UpdateOptions
 
     /// <summary>
     /// Keeps the expiration time of an existing value, or the latest one of its siblings. The
-    /// <see cref="WriteOptions.TimeToLive"/> then applies only to a key that does not exist. Default: false.
+    /// <see cref="WriteOptions.TimeToLive"/> then applies only to a key that does not exist. Set it to false to
+    /// remove the TTL. Default: true, unless <see cref="Write"/> sets a TTL.
     /// </summary>
-    public bool KeepTimeToLive { get; init; }
+    public bool KeepTimeToLive { get => _keepTimeToLive ?? Write?.TimeToLive is null; init => _keepTimeToLive = value; }
 
     /// <summary>
     /// Makes a JSON update drop the stored properties that its type lacks, instead of keeping those of objects that

@@ -20,14 +20,32 @@ public sealed record WriteOptions
     /// </summary>
     public bool? SloppyQuorum { get; init; }
 
-    /// <summary>How long a put's value lives, rounded up to whole seconds. Default: forever.</summary>
+    /// <summary>
+    /// How long the value lives, rounded up to whole seconds. By default, a put's value never expires, and an update
+    /// keeps the key's expiration time.
+    /// </summary>
     public TimeSpan? TimeToLive { get; init; }
 
     /// <summary>Writes only if the key still has this <see cref="GetResult.ETag"/>. This is not a lock.</summary>
-    public string? IfMatch { get; init; }
+    /// <remarks>
+    /// A write that sets this to null is refused, unless it also sets <see cref="IfAbsent"/>. For a write without a
+    /// condition, leave it unset.
+    /// </remarks>
+    public string? IfMatch
+    {
+        get;
+        init
+        {
+            field = value;
+            IsETagMissing = value is null;
+        }
+    }
 
     /// <summary>Writes only if the key has no live value.</summary>
     public bool IfAbsent { get; init; }
+
+    /// <summary>True if <see cref="IfMatch"/> was set to null, as it is from a result without a tag.</summary>
+    internal bool IsETagMissing { get; private init; }
 
     /// <summary>The expiration time on the cluster's clock, which replaces <see cref="TimeToLive"/>.</summary>
     internal DateTimeOffset? ExpiresAt { get; init; }

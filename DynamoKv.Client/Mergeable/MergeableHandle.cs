@@ -28,8 +28,10 @@ internal sealed class MergeableHandle<TState>
     public TimeSpan? TimeToLive
     {
         get;
-        set => field = value is not { Ticks: <= 0 } ? value : throw new ArgumentOutOfRangeException(
-            nameof(value), value, "TimeToLive must be positive. Omit it for a value that never expires.");
+        set => field = value is not { Ticks: <= 0 } || value == Timeout.InfiniteTimeSpan
+            ? value
+            : throw new ArgumentOutOfRangeException(
+                nameof(value), value, "TimeToLive must be positive, or Timeout.InfiniteTimeSpan to remove the TTL.");
     }
 
     public async Task<TState> GetAsync(CancellationToken cancellationToken)

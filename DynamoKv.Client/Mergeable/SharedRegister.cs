@@ -36,7 +36,10 @@ public sealed class SharedRegister<T>
         _timeProvider = timeProvider ?? ISimulationContext.Current?.Time ?? TimeProvider.System;
     }
 
-    /// <summary>How long the key lives after each change through this handle. Default: forever.</summary>
+    /// <summary>
+    /// How long the key lives after each change through this handle, or <see cref="Timeout.InfiniteTimeSpan"/> to
+    /// remove its TTL. By default, a change keeps the key's expiration time.
+    /// </summary>
     public TimeSpan? TimeToLive { get => _handle.TimeToLive; init => _handle.TimeToLive = value; }
 
     /// <summary>Writes a value that supersedes every value that the client has observed.</summary>

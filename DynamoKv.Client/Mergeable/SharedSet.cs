@@ -17,7 +17,10 @@ public sealed class SharedSet
     public SharedSet(IDynamoKvClient client, string key, string? actor = null) =>
         _handle = new(client, key, actor, new(ObservedRemoveSet.Empty, ObservedRemoveSet.FromJson));
 
-    /// <summary>How long the key lives after each change through this handle. Default: forever.</summary>
+    /// <summary>
+    /// How long the key lives after each change through this handle, or <see cref="Timeout.InfiniteTimeSpan"/> to
+    /// remove its TTL. By default, a change keeps the key's expiration time.
+    /// </summary>
     public TimeSpan? TimeToLive { get => _handle.TimeToLive; init => _handle.TimeToLive = value; }
 
     /// <summary>Adds an element, which can be any valid Unicode string.</summary>

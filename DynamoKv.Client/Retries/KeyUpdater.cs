@@ -11,6 +11,12 @@ internal sealed class KeyUpdater(
     Func<IReadOnlyList<BinaryData>, BinaryData> merge,
     UpdateOptions? options)
 {
+    public static InvalidOperationException CreateNullChangeError() =>
+        new("The change function returned null. To delete, use DeleteAsync.");
+
+    public static InvalidOperationException CreateNullMergeError() =>
+        new("The merge function returned null. It must return a value.");
+
     public async Task<WriteResponse> RunAsync(CancellationToken cancellationToken)
     {
         using var activity = ClientTracing.Start("update");
@@ -85,8 +91,8 @@ internal sealed class KeyUpdater(
         }
     }
 
-    private WriteOptions? GetWriteOptions(GetResult read) => options is { KeepTimeToLive: true } && read.Exists
-        ? (options.Write ?? new()) with
+    private WriteOptions? GetWriteOptions(GetResult read) => options is null or { KeepTimeToLive: true } && read.Exists
+        ? (options?.Write ?? new()) with
         {
             TimeToLive = null,
             ExpiresAt = read.Siblings.MaxBy(sibling => sibling.ExpiresAt ?? DateTimeOffset.MaxValue)!.ExpiresAt,
@@ -98,10 +104,8 @@ internal sealed class KeyUpdater(
         var read = await client.GetAsync(key, options?.Read, cancellationToken)
             .ConfigureAwait(ISimulationContext.IsActive);
         options?.OnRead?.Invoke(read);
-        var current = read.Resolve(siblings => merge(siblings)
-            ?? throw new InvalidOperationException("The merge function returned null. It must return a value."));
-        var changed = change(current)
-            ?? throw new InvalidOperationException("The change function returned null. To delete, use DeleteAsync.");
+        var current = read.Resolve(siblings => merge(siblings) ?? throw CreateNullMergeError());
+        var changed = change(current) ?? throw CreateNullChangeError();
         return await client.WriteAsync(read.Context, changed, GetWriteOptions(read), cancellationToken)
             .ConfigureAwait(ISimulationContext.IsActive);
     }

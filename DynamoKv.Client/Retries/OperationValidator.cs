@@ -7,6 +7,10 @@ internal static class OperationValidator
 {
     private const string TimeoutProblem = "QuorumTimeout must be positive. Omit it to use the cluster's setting.";
 
+    private const string MissingETagProblem =
+        "IfMatch is null, so the write would have no condition. A missing key has no ETag, so set IfAbsent instead. "
+        + "If a write returned no ETag, read the key to get one. For a write without a condition, omit IfMatch.";
+
     public static void ValidateRead(string key, GetOptions? options)
     {
         ArgumentException.ThrowIfNullOrEmpty(key);
@@ -39,8 +43,11 @@ internal static class OperationValidator
             { PrimaryWriteQuorum: < 0 } => "PrimaryWriteQuorum must not be negative.",
             { QuorumTimeout.Ticks: <= 0 } => TimeoutProblem,
             { TimeToLive: not null } when isDelete => "A delete cannot have a TimeToLive. Remove the option.",
-            { TimeToLive.Ticks: <= 0 } => "TimeToLive must be positive. Omit it for a value that never expires.",
-            { IfMatch.Length: 0 } => "IfMatch is empty. Set it to the ETag of a read, or to null for no condition.",
+            { TimeToLive.Ticks: <= 0 } =>
+                "TimeToLive must be positive. For a value that never expires, omit it, and in an update also set "
+                + "KeepTimeToLive to false.",
+            { IsETagMissing: true, IfAbsent: false } => MissingETagProblem,
+            { IfMatch.Length: 0 } => "IfMatch is empty. Set it to the ETag of a read, or omit it for no condition.",
             { IfMatch: not null, IfAbsent: true } => "IfMatch and IfAbsent can never both hold. Set only one.",
             _ => null,
         };

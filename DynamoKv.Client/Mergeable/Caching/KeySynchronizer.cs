@@ -89,12 +89,15 @@ internal sealed class KeySynchronizer<TState>(
     private async Task<(WriteResponse?, Exception?)> TryWriteAsync(
         List<HandleCall<TState>> changes, CancellationToken cancellationToken)
     {
-        var timeToLive = changes is [.., var last] ? last.TimeToLive : _unconfirmedTimeToLive;
+        // A change without a TTL keeps that of the changes before it, even if they are not stored yet.
+        var timeToLive = changes.FindLast(change => change.TimeToLive is not null)?.TimeToLive
+            ?? (memory.IsUnconfirmed ? _unconfirmedTimeToLive : null);
         var write = new Write(changes, changes.LastOrDefault()?.Number ?? _lastWritten, timeToLive);
         var options = new UpdateOptions
         {
             IsIdempotent = true,
-            Write = timeToLive is null ? null : new WriteOptions { TimeToLive = timeToLive },
+            Write = timeToLive > TimeSpan.Zero ? new WriteOptions { TimeToLive = timeToLive } : null,
+            KeepTimeToLive = timeToLive is null,
             OnRead = read => write.Read = read,
         };
         try

@@ -44,7 +44,6 @@ internal static class MigrationExample
             {
                 Read = strict,
                 Write = new WriteOptions { IfMatch = read.ETag, SloppyQuorum = false },
-                KeepTimeToLive = true,
             });
             if (response.Outcome != WriteOutcome.Applied)
             {

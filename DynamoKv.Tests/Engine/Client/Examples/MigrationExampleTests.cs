@@ -107,7 +107,7 @@ public sealed class MigrationExampleTests
             var read = await client.GetAsync(Key, null, None);
             await RewriteAsync(client, Dearest);
 
-            var options = new WriteOptions { IfMatch = isConditional ? read.ETag : null };
+            var options = isConditional ? new WriteOptions { IfMatch = read.ETag } : null;
             var response = await client.DeleteAsync(read.Context, options, None);
 
             Assert.Equal(outcome, response.Outcome);

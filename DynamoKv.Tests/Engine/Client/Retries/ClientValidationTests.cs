@@ -66,7 +66,7 @@ public sealed class ClientValidationTests
         WriteOptions[] cases =
         [
             new() { WriteQuorum = 0 }, new() { TimeToLive = TimeSpan.Zero },
-            new() { IfMatch = "" }, new() { IfMatch = "tag", IfAbsent = true },
+            new() { IfMatch = "" }, new() { IfMatch = null }, new() { IfMatch = "tag", IfAbsent = true },
         ];
 
         Assert.All(cases, options => Assert.Throws<ArgumentException>(

@@ -40,6 +40,32 @@ public sealed class KeyUpdaterTests : IDisposable
         Assert.Empty(Writes);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_json_change_that_returns_null_is_refused(int siblings)
+    {
+        _harness.Transport.Siblings = [.. Enumerable.Repeat("1", siblings)];
+
+        Assert.Throws<InvalidOperationException>(() => _harness.Run(
+            token => _harness.Client.UpdateAsync<int?>("cart", _ => null, all => all[0], null, token)));
+        Assert.Empty(Writes);
+    }
+
+    [Fact]
+    public void A_json_merge_returns_null_only_by_choosing_a_stored_null()
+    {
+        _harness.Transport.Siblings = ["1", "2"];
+        Assert.Throws<InvalidOperationException>(Update);
+
+        _harness.Transport.Siblings = ["1", "null"];
+        Update();
+        Assert.Equal("7", Assert.Single(Writes).Value!.ToString());
+
+        void Update() =>
+            _harness.Run(token => _harness.Client.UpdateAsync<int?>("cart", _ => 7, _ => null, null, token));
+    }
+
     [Fact]
     public void Text_and_json_are_written_with_their_content_types()
     {

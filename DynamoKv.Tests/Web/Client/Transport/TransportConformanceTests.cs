@@ -152,6 +152,40 @@ public sealed class TransportConformanceTests(ExampleServer server) : IClassFixt
                 new BatchOperation.Get(other.Key));
         });
 
+    [Theory]
+    [InlineData("tagged")]
+    [InlineData("tagged \"é\"")]
+    public Task A_batch_reports_the_tag_and_times_that_a_read_does(string key) => RunOnBothAsync(async client =>
+    {
+        var (empty, value) = (KeyContext.FromToken(key, "AQAA"), BinaryData.FromString("1"));
+        var put = new BatchOperation.Put(empty, value, new WriteOptions { TimeToLive = TimeSpan.FromDays(900) });
+
+        var results = await client.BatchAsync([put, new BatchOperation.Get(key)], CancellationToken.None);
+
+        var read = await client.GetAsync(key, null, CancellationToken.None);
+        var (expected, actual) = (read.Siblings[0], results[1].Read!.Siblings[0]);
+        Assert.Equal(read.ETag, results[0].Write!.ETag);
+        Assert.Equal((expected.WrittenAt, expected.ExpiresAt), (actual.WrittenAt, actual.ExpiresAt));
+        Assert.NotNull(actual.ExpiresAt);
+        Assert.Null((await client.BatchAsync([put], CancellationToken.None))[0].Write!.ETag); // It left siblings.
+    });
+
+    [Fact]
+    public Task A_null_tag_is_refused_unless_the_key_must_be_absent() => RunOnBothAsync(async client =>
+    {
+        var (token, value) = (CancellationToken.None, BinaryData.FromString("1"));
+        var read = await client.GetAsync("untagged", null, token);
+        var options = new WriteOptions { IfMatch = read.ETag };
+
+        await Assert.ThrowsAsync<ArgumentException>(() => client.PutAsync(read.Context, value, options, token));
+        await Assert.ThrowsAsync<ArgumentException>(() => client.DeleteAsync(read.Context, options, token));
+        await Assert.ThrowsAsync<ArgumentException>(
+            () => client.BatchAsync([new BatchOperation.Put(read.Context, value, options)], token));
+        var created = await client.PutAsync(read.Context, value, options with { IfAbsent = true }, token);
+        var replaced = await client.PutAsync(read.Context, value, options with { IfMatch = created.ETag }, token);
+        Assert.Equal((WriteOutcome.Applied, WriteOutcome.Applied), (created.Outcome, replaced.Outcome));
+    });
+
     [Fact]
     public Task Key_listing_conforms() => CompareAsync(
         "Applied Applied Applied Applied Applied Keys:3 Keys:0",
@@ -169,6 +203,13 @@ public sealed class TransportConformanceTests(ExampleServer server) : IClassFixt
         });
 
     private static WriteOptions IfMatch(string? tags) => new() { WriteQuorum = 3, IfMatch = tags };
+
+    private async Task RunOnBothAsync(Func<IDynamoKvClient, Task> test)
+    {
+        using var client = server.Connect();
+        await test(client);
+        await Simulate.RunAsync(world => test(world.Client("ann")));
+    }
 
     private async Task CompareAsync(string outcomes, Func<ClientTranscript, Task> script)
     {
