@@ -73,9 +73,16 @@ public sealed class WorldFaults
     /// Loses the next response to one of the client's gets, puts or deletes. The node has processed the request, but
     /// the client sees a broken connection. Each call loses one response.
     /// </summary>
-    /// <remarks>An update reads first. To lose the response to its write, call this in its change function.</remarks>
+    /// <remarks>An update reads first. To affect its write, use <see cref="LoseNextWriteResponse"/>.</remarks>
     public void LoseNextResponse(string client) =>
         Inject(() => _run.ClientFaults.LoseNextResponse(_names.GetClient(client)));
+
+    /// <summary>
+    /// Loses the next response to one of the client's puts or deletes, and lets its reads pass. The node has processed
+    /// the write, but the client sees a broken connection. Each call loses one response.
+    /// </summary>
+    public void LoseNextWriteResponse(string client) =>
+        Inject(() => _run.ClientFaults.LoseNextWriteResponse(_names.GetClient(client)));
 
     /// <summary>Breaks a client's connections to nodes, and refuses new ones until <see cref="Heal"/>.</summary>
     /// <param name="client">The name of the client.</param>

@@ -34,10 +34,10 @@ internal sealed class TestClusterChannel
     public bool HasRequestInProgress() =>
         _unanswered.Values.Any(index => _run.Now.SinceStart < _journal[index].SentAt + GetLifetime(_journal[index]));
 
-    public void LoseNextWriteResponse() => _faults.LoseNextResponse(ClientName);
+    public void LoseNextWriteResponse() => _faults.LoseNextWriteResponse(ClientName);
 
     /// <summary>Uses up one requested loss, or returns false if there is none.</summary>
-    public bool TakeWriteResponseLoss() => _faults.TakeInjectedLoss(ClientName);
+    public bool TakeWriteResponseLoss() => _faults.TakeInjectedWriteLoss(ClientName);
 
     /// <summary>Returns the response, or null if the client must see a closed connection.</summary>
     /// <param name="via">The node to contact, or null for the next one that is not down.</param>
@@ -74,7 +74,7 @@ internal sealed class TestClusterChannel
         }
 
         var isLost = fault?.Kind == ClientFaultKind.LoseResponse
-            || (fault is null && _journal[index].Operation != OperationKind.Get && TakeWriteResponseLoss());
+            || (fault is null && _faults.TakeInjectedLoss(_journal[index]));
         if (isLost)
         {
             Disconnect(onResponse: true);

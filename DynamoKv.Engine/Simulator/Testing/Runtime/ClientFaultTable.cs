@@ -5,6 +5,7 @@ internal sealed class ClientFaultTable
 {
     private readonly List<ClientFault> _planned = [];
     private readonly List<string> _responseLosses = [];
+    private readonly List<string> _writeResponseLosses = [];
     private readonly HashSet<(string Client, NodeId Node)> _disconnected = [];
 
     public void StartPlan(ImmutableArray<ClientFault> planned) => _planned.AddRange(planned);
@@ -14,12 +15,20 @@ internal sealed class ClientFaultTable
 
     public void LoseNextResponse(string client) => _responseLosses.Add(client);
 
-    /// <summary>Uses up one hand-injected loss, or returns false if the client has none.</summary>
-    public bool TakeInjectedLoss(string client) => _responseLosses.Remove(client);
+    public void LoseNextWriteResponse(string client) => _writeResponseLosses.Add(client);
+
+    /// <summary>Uses up one hand-injected loss that applies to a write, or returns false if there is none.</summary>
+    public bool TakeInjectedWriteLoss(string client) =>
+        _responseLosses.Remove(client) || _writeResponseLosses.Remove(client);
+
+    /// <summary>Uses up one hand-injected loss that applies to an attempt, or returns false if there is none.</summary>
+    public bool TakeInjectedLoss(ClientAttempt attempt) => attempt.Operation == OperationKind.Get
+        ? _responseLosses.Remove(attempt.Client)
+        : TakeInjectedWriteLoss(attempt.Client);
 
     /// <summary>Returns true if the response to this attempt is lost, and uses up one hand-injected loss.</summary>
     public bool TakeResponseLoss(ClientAttempt attempt) =>
-        TakeInjectedLoss(attempt.Client) || FindPlanned(attempt) is { Kind: ClientFaultKind.LoseResponse };
+        TakeInjectedLoss(attempt) || FindPlanned(attempt) is { Kind: ClientFaultKind.LoseResponse };
 
     public void Disconnect(string client, NodeId node) => _disconnected.Add((client, node));
 
@@ -37,6 +46,7 @@ internal sealed class ClientFaultTable
     {
         _planned.Clear();
         _responseLosses.Clear();
+        _writeResponseLosses.Clear();
         _disconnected.Clear();
     }
 }

@@ -40,7 +40,7 @@ internal sealed class WorldChannel(
 
     public bool TakeResponseLoss(string client, Key key)
     {
-        var isLost = faults.TakeInjectedLoss(client);
+        var isLost = faults.TakeInjectedWriteLoss(client);
         if (isLost)
         {
             journal.AddNote(

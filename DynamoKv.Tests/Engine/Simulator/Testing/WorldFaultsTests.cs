@@ -80,11 +80,44 @@ public sealed class WorldFaultsTests
         Assert.Single(result.Attempts, attempt => attempt.Loss is not null || attempt.Delay is not null);
     }
 
+    [Theory]
+    [InlineData(OperationKind.Put)]
+    [InlineData(OperationKind.Delete)]
+    public void A_write_loss_skips_reads_and_other_clients(OperationKind kind) => Pass(async world =>
+    {
+        var ann = world.Client("ann");
+        world.Faults.LoseNextWriteResponse("ann");
+
+        await world.Client("bob").PutAsync(KeyContext.Blind("k"), "eggs", cancellationToken: NoToken);
+        var context = (await ann.GetAsync("k", cancellationToken: NoToken)).Context;
+        await (kind == OperationKind.Put
+            ? ann.PutAsync(context, "milk", cancellationToken: NoToken)
+            : ann.DeleteAsync(context, cancellationToken: NoToken));
+        await ann.WriteAsync("tea");
+
+        var lost = Assert.Single(world.Attempts, attempt => attempt.Outcome != AttemptOutcome.Succeeded);
+        Assert.Equal(("ann", 2, kind), (lost.Client, lost.Number, lost.Operation));
+    });
+
     [Fact]
-    public void The_rejection_of_a_conditional_write_can_be_lost() => Pass(async world =>
+    public void Settling_discards_an_unused_write_loss() => Pass(async world =>
+    {
+        var ann = world.Client("ann");
+        world.Faults.LoseNextWriteResponse("ann");
+
+        await world.SettleAsync();
+
+        Assert.Equal(WriteOutcome.Applied, await ann.WriteAsync("milk"));
+    });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_rejection_of_a_conditional_write_can_be_lost(bool onlyWrites) => Pass(async world =>
     {
         var (ann, ifPresent) = (world.Pin("ann", "A"), new WriteOptions { IfMatch = "*" });
-        world.Faults.LoseNextResponse("ann");
+        Action<string> lose = onlyWrites ? world.Faults.LoseNextWriteResponse : world.Faults.LoseNextResponse;
+        lose("ann");
 
         var first = await ann.PutAsync(KeyContext.Blind("k"), "milk", ifPresent, NoToken);
         var second = await ann.PutAsync(KeyContext.Blind("k"), "milk", ifPresent, NoToken);
