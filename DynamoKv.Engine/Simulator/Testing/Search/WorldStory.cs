@@ -11,14 +11,15 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
     private const int MaxNoteLength = 200;
     private const int MaxSiblings = 3;
 
-    /// <summary>Returns the lines in order. A long story keeps its start, its end and its unusual lines.</summary>
+    /// <summary>Returns the lines in order. A long story keeps its start, end, unusual lines and writes.</summary>
     /// <param name="maxLines">The most lines to keep, not counting those that mark an omission.</param>
     /// <param name="namesHolders">True to name the nodes that store a write whose response never arrives.</param>
     public static ImmutableArray<StoryLine> Tell(WorldRunResult result, int maxLines, bool namesHolders = false)
     {
         // At the same instant, node faults come first, and a note precedes the requests that were sent after it.
-        var faults = FailureStory.DescribeFaults(result.Log).Select(line => (Line: line, Order: -1, IsUnusual: true));
-        var notes = result.Notes.Select(note => (
+        var faults = FailureStory.DescribeFaults(result.Log)
+            .Select(line => new Candidate(line, Order: -1, IsUnusual: true));
+        var notes = result.Notes.Select(note => new Candidate(
             Line: new StoryLine(note.At, note.Kind == WorldNoteKind.Test ? $"Note: {Clean(note.Text, MaxNoteLength)}"
                 : Clean(note.Text, MaxNoteLength)),
             Order: 2 * note.AttemptsBefore,
@@ -27,20 +28,15 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
             .ToLookup(entry => FindStoredOperation(entry)!.Value, entry => entry.Node.GetValueOrDefault());
         var puts = result.Attempts.Select(attempt => attempt.Request).OfType<ClientRequest.Put>();
         var teller = new WorldStory(new(puts.Select(put => put.Content.Value)), holders, namesHolders);
-        var requests = result.Attempts.Select((attempt, index) => (
+        var requests = result.Attempts.Select((attempt, index) => new Candidate(
             Line: new StoryLine(attempt.SentAt, teller.Describe(attempt)),
             Order: (2 * index) + 1,
-            IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null));
+            IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null,
+            IsWrite: attempt.Operation != OperationKind.Get));
         var all = faults.Concat(notes).Concat(requests).OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
 
-        var kept = Enumerable.Range(0, all.Length)
-            .OrderBy(index => index < maxLines / 6 || index >= all.Length - (maxLines / 3) ? 0
-                : all[index].IsUnusual ? 1
-                : 2)
-            .Take(maxLines)
-            .Order();
         var (story, next) = (ImmutableArray.CreateBuilder<StoryLine>(), 0);
-        foreach (var index in kept)
+        foreach (var index in ChooseLines(all, maxLines))
         {
             if (index > next)
             {
@@ -53,6 +49,18 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
         }
 
         return story.ToImmutable();
+    }
+
+    // Unusual lines and writes take turns, so that neither crowds out the other. The latest writes are preferred,
+    // because the earliest usually only prepare data.
+    private static IOrderedEnumerable<int> ChooseLines(Candidate[] all, int maxLines)
+    {
+        int[] indexes = [.. Enumerable.Range(0, all.Length)];
+        var ends = indexes.Take(maxLines / 6).Concat(indexes.TakeLast(maxLines / 3));
+        var unusual = indexes.Where(index => all[index].IsUnusual);
+        var writes = indexes.Where(index => all[index].IsWrite).Reverse();
+        var inTurns = unusual.Index().Concat(writes.Index()).OrderBy(one => one.Index).Select(one => one.Item);
+        return ends.Concat(inTurns).Concat(indexes).Distinct().Take(maxLines).Order();
     }
 
     private static OperationId? FindStoredOperation(LogEntry entry) => entry.What switch
@@ -143,4 +151,6 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
         var shown = start.Take(maxLength).Select(rune => Rune.IsControl(rune) ? $"\\u{rune.Value:x4}" : $"{rune}");
         return string.Concat(shown) + (start.Length > maxLength ? "..." : "");
     }
+
+    private sealed record Candidate(StoryLine Line, int Order, bool IsUnusual, bool IsWrite = false);
 }

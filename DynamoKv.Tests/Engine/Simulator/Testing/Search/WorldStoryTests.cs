@@ -69,6 +69,40 @@ public sealed class WorldStoryTests
     }
 
     [Theory]
+    [InlineData(0, false)]
+    [InlineData(30, false)]
+    [InlineData(30, true)]
+    public void A_shortened_story_keeps_the_latest_write(int earlierWrites, bool readsFail)
+    {
+        var result = Pass(async world =>
+        {
+            var (ann, bob) = (world.Client("ann"), world.Pin("bob", "A"));
+            for (var row = 0; row < earlierWrites; row++)
+            {
+                await ann.PutAsync(KeyContext.Blind($"row/{row}"), "old", cancellationToken: NoToken);
+            }
+
+            world.Faults.Disconnect("bob", readsFail ? "A" : "B");
+            await ReadRowsAsync();
+            await ann.PutAsync(KeyContext.Blind("k"), "milk", cancellationToken: NoToken);
+            await ReadRowsAsync();
+
+            async Task ReadRowsAsync()
+            {
+                for (var row = 0; row < 25; row++)
+                {
+                    await Record.ExceptionAsync(() => bob.GetAsync($"row/{row}", cancellationToken: NoToken));
+                }
+            }
+        });
+
+        var story = WorldStory.Tell(result, 24);
+
+        Assert.Contains(story, line => line.Text.StartsWith("ann writes milk", StringComparison.Ordinal));
+        Assert.Contains(story, line => line.Text.StartsWith("bob is disconnected", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(true, "times out before any node stores the write.")]
     [InlineData(false, "times out. The write may take effect.")]
     public void A_write_that_times_out_may_take_effect_only_if_a_node_stored_it(bool ifAbsent, string ending)
