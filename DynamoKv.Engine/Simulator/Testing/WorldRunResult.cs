@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Testing;
 
 /// <summary>The record of one run of a test.</summary>
 /// <param name="Exception">What the test or one of its callbacks threw, or null if nothing was thrown.</param>
-/// <param name="Problem">Why the run could not finish, or null. It takes precedence over the exception.</param>
+/// <param name="Problem">Why the run could not finish, or null. It decides the kind of failure.</param>
 /// <param name="Elapsed">The simulated time at which the run ended.</param>
 /// <param name="Attempts">The requests of all clients, in the order in which they were sent.</param>
 /// <param name="Notes">The test's notes, and the client faults that no attempt records, in order.</param>

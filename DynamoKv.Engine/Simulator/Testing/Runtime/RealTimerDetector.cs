@@ -17,6 +17,9 @@ internal sealed class RealTimerDetector : EventListener
     // DynamoKv.Bunit stops this timer of bUnit before it can fire.
     private const string JavaScriptTimerOwner = "JSRuntimeInvocationHandlerBase.";
 
+    // This timer of MudBlazor only limits the wait for a dialog's first render, which takes no real time.
+    private const string DialogTimerOwner = "DialogService.ShowAsync";
+
     private readonly int _threadId = Environment.CurrentManagedThreadId;
 
     public bool HasSeenTimer { get; private set; }
@@ -38,11 +41,15 @@ internal sealed class RealTimerDetector : EventListener
             && eventData is { EventName: "ThreadTransferSend", Payload: [_, TimerTransferKind, ..] })
         {
             var owner = EscapeLocation.FindTimerOwner();
-            if (owner?.Methods.StartsWith(JavaScriptTimerOwner, StringComparison.Ordinal) != true)
+            if (owner is null || !IsHarmless(owner))
             {
                 HasSeenTimer = true;
                 Location ??= owner;
             }
         }
     }
+
+    private static bool IsHarmless(EscapeLocation owner) =>
+        owner.Methods.StartsWith(JavaScriptTimerOwner, StringComparison.Ordinal)
+        || (owner.Library == "MudBlazor" && owner.Methods.StartsWith(DialogTimerOwner, StringComparison.Ordinal));
 }

@@ -37,7 +37,7 @@ internal static class FailureReport
             $"To reproduce this run, pass the same test to:\n  {statement}",
             pageLine,
         ];
-        var inner = result.Problem is { } limit ? new TimeoutException(limit.Message) : result.Exception!;
+        var inner = result.Exception ?? new TimeoutException(result.Problem!.Message);
         return new SimulationFailedException(string.Join("\n\n", paragraphs.OfType<string>()), inner)
         {
             Run = failure.Run,
@@ -59,13 +59,17 @@ internal static class FailureReport
             result.Run.Nodes,
             result.Log);
 
-    public static string DescribeCause(WorldRunResult result) =>
-        result.Problem?.Message ?? $"{result.Exception!.GetType().Name}: {result.Exception.Message.TrimEnd()}";
+    /// <summary>Returns the test's own failure, followed by the reason that the run could not finish.</summary>
+    public static string DescribeCause(WorldRunResult result)
+    {
+        var thrown = result.Exception is { } error ? $"{error.GetType().Name}: {error.Message.TrimEnd()}" : null;
+        return string.Join("\n\n", new[] { thrown, result.Problem?.Message }.OfType<string>());
+    }
 
-    public static string DescribeMisuse(WorldProblem problem, WorldCase worldCase, WorldRunResult result, int run)
+    public static string DescribeMisuse(WorldCase worldCase, WorldRunResult result, int run)
     {
         var story = FailureStory.Format(WorldStory.Tell(result, MaxMessageLines)).TrimEnd();
-        return problem.Message
+        return DescribeCause(result)
             + (story.Length == 0 ? "" : $"\n\nWhat happened in run {run} until then:\n{story}")
             + $"\n\nTo debug this run, pass the same test to:\n  {WorldCaseText.FormatStatement(worldCase)}";
     }

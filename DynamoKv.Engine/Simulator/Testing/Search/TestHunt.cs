@@ -46,17 +46,19 @@ internal sealed class TestHunt
 
     private static SimulationMisuseException DoesNotReplay(FailedRun failure, string observation) => new(
         $"""
+        {FailureReport.DescribeCause(failure.Result)}
+
         {failure.Headline}, but {observation}. This is not reported as a finding, because it does not replay.
 
         The test depends on something outside the simulator. The likely causes are:
           - State that outlives a run, such as a static field or a captured variable. Create it inside the test.
           - DateTime.Now, Stopwatch or TimeProvider.System. Use world.Time.
           - Guid.NewGuid() or a Random that the test creates. Use world.Random.
-
-        The failure was:
-        {FailureReport.DescribeCause(failure.Result)}
         """,
         failure.Result.Exception);
+
+    private static SimulationMisuseException Misuse(WorldCase worldCase, WorldRunResult result, int run) =>
+        new(FailureReport.DescribeMisuse(worldCase, result, run), result.Exception);
 
     private HuntReport Hunt()
     {
@@ -69,23 +71,22 @@ internal sealed class TestHunt
     private WorldRunResult Execute(WorldCase worldCase, int run)
     {
         _cancellationToken.ThrowIfCancellationRequested();
-        return ExecuteAgain(worldCase, run);
+        return ExecuteAgain(worldCase, run, found: null);
     }
 
     // Ignores cancellation, because a failure that was already found is still reported.
-    private WorldRunResult ExecuteAgain(WorldCase worldCase, int run)
+    private WorldRunResult ExecuteAgain(WorldCase worldCase, int run, FailedRun? found)
     {
         var result = _watchdog.Execute(worldCase);
-        return result.Problem is { Kind: not WorldProblemKind.Limit } problem
-            ? throw new SimulationMisuseException(
-                FailureReport.DescribeMisuse(problem, worldCase, result, run), result.Exception)
+        return result.Problem is { Kind: not WorldProblemKind.Limit }
+            ? throw Misuse(worldCase, result with { Exception = result.Exception ?? found?.Result.Exception }, run)
             : result;
     }
 
     private FailedRun Shrink(FailedRun failure)
     {
         // State that accumulates makes every later run fail, which would look like a failure without faults.
-        if (failure.Run > 1 && !ExecuteAgain(_search.Plain, run: 1).HasPassed)
+        if (failure.Run > 1 && !ExecuteAgain(_search.Plain, run: 1, failure).HasPassed)
         {
             throw DoesNotReplay(failure, "run 1, which had passed, failed when it was repeated");
         }
@@ -119,7 +120,7 @@ internal sealed class TestHunt
         for (; count > 0; count--)
         {
             // The JIT can change a stack trace by inlining, so the same message also counts as the same failure.
-            replay = ExecuteAgain(printed, failure.Run);
+            replay = ExecuteAgain(printed, failure.Run, failure);
             if (replay.HasPassed
                 || (FailureSignature.Of(replay, _test) != signature && FailureReport.DescribeCause(replay) != cause))
             {
@@ -134,13 +135,12 @@ internal sealed class TestHunt
     private void RejectRealTimers(FailedRun failure)
     {
         using var detector = new RealTimerDetector();
-        var replay = ExecuteAgain(failure.Case, failure.Run);
+        var replay = ExecuteAgain(failure.Case, failure.Run, failure);
         if (detector.HasSeenTimer && !replay.HasPassed)
         {
             var problem = WorldProblems.Escape("it started a real timer, such as Task.Delay without a TimeProvider")
                 .In(detector.Location);
-            throw new SimulationMisuseException(
-                FailureReport.DescribeMisuse(problem, failure.Case, replay, failure.Run), replay.Exception);
+            throw Misuse(failure.Case, replay with { Problem = problem }, failure.Run);
         }
     }
 

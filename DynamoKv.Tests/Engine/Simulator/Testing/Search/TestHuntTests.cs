@@ -125,6 +125,7 @@ public sealed class TestHuntTests : IDisposable
             await realTimer.WaitForNextTickAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(1), world.Time);
         }));
 
+        Assert.StartsWith("TimeoutException: ", misuse.Message, StringComparison.Ordinal);
         Assert.Contains("it started a real timer", misuse.Message, StringComparison.Ordinal);
     }
 
@@ -151,6 +152,7 @@ public sealed class TestHuntTests : IDisposable
         var misuse = await Assert.ThrowsAsync<SimulationMisuseException>(() => HuntAsync(
             _ => ++runs == failingRun ? throw new InvalidOperationException("Only once.") : Task.CompletedTask));
 
+        Assert.StartsWith("InvalidOperationException: Only once.", misuse.Message, StringComparison.Ordinal);
         Assert.Contains("it passed when the run was repeated", misuse.Message, StringComparison.Ordinal);
         Assert.Equal("Only once.", misuse.InnerException!.Message);
     }
@@ -172,7 +174,8 @@ public sealed class TestHuntTests : IDisposable
             throw new InvalidOperationException("Always.");
         }).RunOnceAsync());
 
-        Assert.StartsWith("The test escaped", misuse.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "InvalidOperationException: Always.\n\nThe test escaped", misuse.Message, StringComparison.Ordinal);
     }
 
     [Slow]
