@@ -46,7 +46,7 @@ public static class SimulatedWorldExtensions
     /// <param name="world">The world of the run.</param>
     /// <param name="assertion">Throws any exception until the expected state is reached.</param>
     /// <param name="timeout">The limit in simulated time. Default: five minutes.</param>
-    /// <exception cref="TimeoutException">The assertion still failed at the limit. The message includes its own.</exception>
+    /// <exception cref="TimeoutException">The limit was reached. The message lists the distinct failures.</exception>
     public static Task WaitForAssertionAsync(this SimulatedWorld world, Action assertion, TimeSpan? timeout = null)
     {
         ArgumentNullException.ThrowIfNull(assertion);
@@ -67,16 +67,14 @@ public static class SimulatedWorldExtensions
         ArgumentNullException.ThrowIfNull(assertion);
         var limit = timeout ?? DefaultTimeout;
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, TimeSpan.Zero, nameof(timeout));
-        var start = world.Elapsed;
+        var (start, failures) = (world.Elapsed, new WaitFailures());
         while (await TryAsync(assertion) is { } failure)
         {
+            failures.Add(failure, world.Elapsed - start);
             var remaining = limit - (world.Elapsed - start);
             if (remaining < TimeSpan.FromMicroseconds(1))
             {
-                throw new TimeoutException(
-                    FormattableString.Invariant($"The assertion still failed after {limit.TotalSeconds:0.###} s of ")
-                    + $"simulated time. {failure.Message}",
-                    failure);
+                throw failures.ToTimeout(failure, limit);
             }
 
             await PageActivity.Of(world).WaitAsync(world.Time, remaining < PollInterval ? remaining : PollInterval);

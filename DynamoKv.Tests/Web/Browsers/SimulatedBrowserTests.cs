@@ -9,6 +9,8 @@ using Microsoft.AspNetCore.Components.Rendering;
 using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.JSInterop;
+using MudBlazor;
+using MudBlazor.Services;
 
 namespace DynamoKv.Tests.Browsers;
 
@@ -56,7 +58,7 @@ public sealed class SimulatedBrowserTests : IDisposable
     });
 
     [Fact]
-    public Task A_wait_fails_at_its_limit_with_the_last_message() => Simulate.RunAsync(async world =>
+    public Task A_wait_reports_its_last_failure_and_a_limited_number_of_others() => Simulate.RunAsync(async world =>
     {
         var error = await Assert.ThrowsAsync<TimeoutException>(() => world.WaitForAssertionAsync(
             async () =>
@@ -64,10 +66,50 @@ public sealed class SimulatedBrowserTests : IDisposable
                 await Task.Yield();
                 Assert.Fail($"It is {world.Elapsed.TotalMilliseconds} ms.");
             },
-            TimeSpan.FromMilliseconds(250)));
+            TimeSpan.FromMilliseconds(1250)));
 
-        Assert.EndsWith("It is 250 ms.", error.Message, StringComparison.Ordinal);
+        var lines = error.Message.Split('\n');
+        Assert.EndsWith("It is 1250 ms.", lines[0], StringComparison.Ordinal);
+        Assert.Equal(["After 0.9 s, it failed with: It is 900 ms.", "Other failures omitted: 3."], lines[10..]);
     });
+
+    [Fact]
+    public Task A_wait_reports_a_state_that_came_and_went_once() => Simulate.RunAsync(async world =>
+    {
+        var page = Render(world.Browser("ann"), onInitialized: async probe =>
+        {
+            await world.DelayAsync(TimeSpan.FromSeconds(1));
+            probe.Show("Booked");
+            await world.DelayAsync(TimeSpan.FromSeconds(5));
+            probe.Show("");
+        });
+
+        var error = await Assert.ThrowsAsync<TimeoutException>(
+            () => world.WaitForAssertionAsync(() => Assert.Fail($"It shows '{page.Instance.Text}'.")));
+
+        Assert.Equal(["After 1 s, it failed with: It shows 'Booked'."], error.Message.Split('\n')[1..]);
+    });
+
+    [Fact]
+    public async Task A_hunt_reports_and_shrinks_a_failure_after_a_dialog()
+    {
+        var hunt = Simulate.HuntAsync(Options, async world =>
+        {
+            var browser = world.Browser("ann");
+            browser.Services.AddMudServices();
+            browser.JSInterop.Mode = JSRuntimeMode.Loose;
+            var dialogs = browser.Render<MudDialogProvider>();
+            await dialogs.InvokeAsync(() => browser.Services.GetRequiredService<IDialogService>().ShowAsync<Probe>());
+
+            var client = browser.Services.GetRequiredService<IDynamoKvClient>();
+            await Record.ExceptionAsync(() => client.PutAsync(KeyContext.Blind("k"), "milk"));
+            Assert.False(world.Attempts[0].Outcome == AttemptOutcome.ConnectionLost, "Planted.");
+        });
+
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(() => hunt);
+        Assert.Contains("Planted.", failure.Message, StringComparison.Ordinal);
+        Assert.Equal(1, failure.FaultCount);
+    }
 
     [Theory]
     [InlineData("initialization")]
