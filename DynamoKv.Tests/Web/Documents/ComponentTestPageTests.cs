@@ -20,13 +20,15 @@ public sealed class ComponentTestPageTests
     [InlineData("docs/build/component-tests.md")]
     [InlineData("README.md")]
     [InlineData("DynamoKv.Bunit/README.md")]
-    public void The_test_of_an_application_is_from_the_shopping_list(string page)
+    public void The_tests_of_an_application_are_from_the_shopping_list(string page)
     {
-        var tests = Read("examples/shopping-list/Tests/ShoppingListTests.cs").Replace("\n    ", "\n", StringComparison.Ordinal);
+        var tests = string.Concat(Directory.GetFiles(Repository.GetPath("examples/shopping-list/Tests"), "*.cs")
+            .Select(File.ReadAllText)).Replace("\n    ", "\n", StringComparison.Ordinal);
 
-        var block = Assert.Single(GetBlocks(Read(page).Split(PagesHeading)[0]));
+        var blocks = GetBlocks(Read(page).Split(PagesHeading)[0]);
 
-        Assert.Contains(block, tests, StringComparison.Ordinal);
+        Assert.NotEmpty(blocks);
+        Assert.All(blocks, block => Assert.Contains(block, tests, StringComparison.Ordinal));
     }
 
     private static string Read(string path) => File.ReadAllText(Repository.GetPath(path));

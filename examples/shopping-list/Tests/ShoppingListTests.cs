@@ -2,6 +2,7 @@ using Bunit;
 using DynamoKv.Bunit;
 using DynamoKv.Client;
 using DynamoKv.Engine.Testing;
+using MudBlazor;
 using MudBlazor.Services;
 using Shopping.Components;
 using Xunit;
@@ -19,6 +20,7 @@ public sealed class ShoppingListTests(ITestOutputHelper output)
         var browser = world.Browser("ann");
         browser.Services.AddMudServices();
         browser.JSInterop.Mode = JSRuntimeMode.Loose;
+        browser.Render<MudPopoverProvider>();
         var page = browser.Render<ShoppingList>();
         await world.WaitForAssertionAsync(() => page.Find("form"));
 

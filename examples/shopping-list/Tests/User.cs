@@ -2,7 +2,9 @@ using Bunit;
 using DynamoKv.Bunit;
 using DynamoKv.Client;
 using DynamoKv.Engine.Testing;
+using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
+using MudBlazor;
 using MudBlazor.Services;
 using Shopping.Components;
 using Xunit;
@@ -10,9 +12,16 @@ using Xunit;
 namespace Shopping.Tests;
 
 /// <summary>Uses the list in a browser. Each action returns when the spinner has gone.</summary>
-internal sealed class User(SimulatedWorld world, IRenderedComponent<ShoppingList> page)
+internal sealed class User(
+    SimulatedWorld world,
+    IRenderedComponent<ShoppingList> page,
+    IRenderedComponent<MudPopoverProvider> popovers,
+    IRenderedComponent<MudDialogProvider> dialogs,
+    IRenderedComponent<MudSnackbarProvider> snackbars)
 {
     public IRenderedComponent<ShoppingList> Page => page;
+
+    public IRenderedComponent<MudSnackbarProvider> Snackbars => snackbars;
 
     public string[] Items => [.. page.FindAll("li").Select(item => item.TextContent.Trim())];
 
@@ -27,7 +36,10 @@ internal sealed class User(SimulatedWorld world, IRenderedComponent<ShoppingList
         browser.Services.AddMudServices();
         browser.JSInterop.Mode = JSRuntimeMode.Loose;
         var store = createStore?.Invoke(browser.Services.GetRequiredService<IDynamoKvClient>());
-        var user = new User(world, browser.Render<ShoppingList>(parameters => parameters.Add(list => list.Store, store)));
+        var popovers = browser.Render<MudPopoverProvider>();
+        var page = browser.Render<ShoppingList>(parameters => parameters.Add(list => list.Store, store));
+        var user = new User(
+            world, page, popovers, browser.Render<MudDialogProvider>(), browser.Render<MudSnackbarProvider>());
         await user.WaitAsync();
         return user;
     }
@@ -46,20 +58,20 @@ internal sealed class User(SimulatedWorld world, IRenderedComponent<ShoppingList
     public async Task SelectListAsync(string list)
     {
         page.Find(".mud-select .mud-input-control").MouseDown();
-        await ChooseAsync(".mud-list-item", list);
+        await ChooseAsync(popovers, ".mud-list-item", list);
     }
 
     public async Task ClearAsync(string answer)
     {
         page.Find("#clear").Click();
-        await ChooseAsync(".mud-dialog button", answer);
-        await world.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".mud-dialog")));
+        await ChooseAsync(dialogs, ".mud-dialog button", answer);
+        await world.WaitForAssertionAsync(() => Assert.Empty(dialogs.FindAll(".mud-dialog")));
     }
 
-    private async Task ChooseAsync(string selector, string text)
+    private async Task ChooseAsync(IRenderedComponent<IComponent> provider, string selector, string text)
     {
-        await world.WaitForAssertionAsync(() => page.Find(selector));
-        page.FindAll(selector).Single(option => option.TextContent.Trim() == text).Click();
+        await world.WaitForAssertionAsync(() => provider.Find(selector));
+        provider.FindAll(selector).Single(option => option.TextContent.Trim() == text).Click();
         await world.DelayAsync(TimeSpan.FromMilliseconds(1)); // The choice reaches the page asynchronously.
         await WaitAsync();
     }
