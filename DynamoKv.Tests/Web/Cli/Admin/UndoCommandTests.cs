@@ -138,7 +138,8 @@ public sealed class UndoCommandTests : IAsyncLifetime
 
         var undo = await RestoreAsync("--overwrite", "--changed-from", "2020-09-20 12:26:40 UTC");
 
-        Assert.Equal((0, "tea"), (undo.Code, await ReadAsync("cart")));
+        // The cluster lacks the future-dated key, which therefore remains.
+        Assert.Equal((4, "tea"), (undo.Code, await ReadAsync("cart")));
         Assert.Contains("7 days older than the period", undo.Errors, StringComparison.Ordinal);
     }
 
