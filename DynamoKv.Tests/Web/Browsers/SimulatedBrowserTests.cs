@@ -102,7 +102,8 @@ public sealed class SimulatedBrowserTests : IDisposable
             await dialogs.InvokeAsync(() => browser.Services.GetRequiredService<IDialogService>().ShowAsync<Probe>());
 
             var client = browser.Services.GetRequiredService<IDynamoKvClient>();
-            await Record.ExceptionAsync(() => client.PutAsync(KeyContext.Blind("k"), "milk"));
+            await Record.ExceptionAsync(
+                () => client.PutAsync(KeyContext.Blind("k"), "milk", cancellationToken: CancellationToken.None));
             Assert.False(world.Attempts[0].Outcome == AttemptOutcome.ConnectionLost, "Planted.");
         });
 
