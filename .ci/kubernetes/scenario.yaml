@@ -1,5 +1,5 @@
 # A sweep that is small enough for an emulated CPU.
-dynamokv: 1
+dynamokv: 2
 name: small-sweep
 until: 4s
 settle: 1s

@@ -17,9 +17,10 @@ internal static class HuntBenchmark
 
     // Five nodes and about 100 operations. The default faults keep every disk, so they cannot lose a write.
     private const string Scenario = """
-        dynamokv: 1
+        dynamokv: 2
         name: hunt-benchmark
         until: 5s
+        cluster: { profile: plain, slow_nodes_queue: true }
         workload: { clients: 4, rate: { open: 20/s }, keys: { count: 5 } }
         assert: [ { id: a1, kind: no_lost_acked_writes } ]
         """;

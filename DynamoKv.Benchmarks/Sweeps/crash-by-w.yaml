@@ -1,9 +1,10 @@
 # The sweep that the "sweep" benchmark times.
-dynamokv: 1
+dynamokv: 2
 name: crash-by-w
 until: 30s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 5
   quorum: { n: 3, r: 1, w: 2, sloppy: false }
 network: { latency: { dist: exponential, mean: 5ms } }

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Scenarios.Shapes;
-using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Web.Cli;
@@ -11,14 +9,12 @@ internal static class ProfileOption
 {
     public const string Plain = "plain", Production = "production";
 
-    public const string Advice = "To simulate the protocol of real nodes, add '--profile production'.";
-
     private static readonly string[] ProfilePaths = ["cluster", "cluster.profile"];
 
     public static Option<string> Create() => CliOptions.CreateChoice(
         "--profile", [Plain, Production],
         "Protocol to simulate: as in the paper (plain), or as real nodes (production). "
-        + "Default: the value in the scenario file, or plain.");
+        + "Default: the value in the scenario file, or production.");
 
     /// <summary>Sets a scenario's profile, also in its bytes, so that a saved copy reproduces the results.</summary>
     /// <param name="value">The option's value, or null if it was not specified.</param>
@@ -44,17 +40,8 @@ internal static class ProfileOption
         }
 
         var file = source.File with { Cluster = source.File.Cluster with { Profile = profile } };
-        return source with { File = file, Bytes = Encoding.UTF8.GetBytes(ScenarioWriter.Write(file)) };
+        return ScenarioSource.Parse(source.Path, Encoding.UTF8.GetBytes(ScenarioWriter.Write(file)));
     }
-
-    /// <summary>Returns true if a scenario uses the paper's protocol only because its text names none.</summary>
-    public static bool IsOmitted(ScenarioSource source) =>
-        FindSweptPath(source.File) is null && !YamlFileReader.Read(source.Bytes, HasProfileField, _ => false);
-
-    private static bool HasProfileField(TextNode root) =>
-        root is TextNode.Mapping file
-        && file.Find("cluster") is TextNode.Mapping cluster
-        && cluster.Find("profile") is not null;
 
     private static string? FindSweptPath(ScenarioFile file) => file.Sweep.Select(axis => axis.Path)
         .FirstOrDefault(path => ProfilePaths.Contains(path, StringComparer.OrdinalIgnoreCase));

@@ -9,6 +9,10 @@ internal sealed record ScenarioSource(string Path, byte[] Bytes, ScenarioFile Fi
 {
     public string FileName => $"{File.Name}.yaml"; // JSON is also valid YAML.
 
+    /// <summary>A line that says what the current format would change, or null if the file is in that format.</summary>
+    public string? FormatNotice =>
+        ScenarioMigration.DescribeChanges(File, Bytes) is { } changes ? $"{File.Name}: {changes}" : null;
+
     public static bool HasScenarioExtension(string path) =>
         System.IO.Path.GetExtension(path) is ".yaml" or ".yml" or ".json";
 

@@ -16,7 +16,7 @@ metadata:
     app.kubernetes.io/name: dynamokv
 data:
   sweep.yaml: |
-    dynamokv: 1
+    dynamokv: 2
     name: stale-reads-by-quorum
     summary: "Measures how often a read misses an acknowledged write while one node is paused."
     until: 20s

@@ -1,4 +1,4 @@
-dynamokv: 1
+dynamokv: 2
 name: stale-reads-by-quorum
 summary: "Measures how often a read misses an acknowledged write while one node is paused."
 until: 20s

@@ -22,6 +22,8 @@ internal static class CheckSteps
 
         var scenario = $$"""
             cluster:
+              profile: plain
+              slow_nodes_queue: true
               nodes: { count: {{nodes}} }
               ring: { tokens: 8 }
               quorum: { n: {{Replicas}}, r: {{quorum}}, w: {{quorum}} }

@@ -1,10 +1,9 @@
 # The one replica that writes to disk is cut off, and the two that buffer the write crash.
-dynamokv: 1
+dynamokv: 2
 name: buffered-writes-durable-replica-cut-off
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 3 }
   ring: { tokens: 8 }
   timeout: 300ms

@@ -1,10 +1,9 @@
 # A coordinator with a fast clock stamps a write in the future, so all later writes lose.
-dynamokv: 1
+dynamokv: 2
 name: future-write-outlives-later-writes
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 5 }
   ring: { tokens: 8 }
   timeout: 300ms
@@ -12,7 +11,7 @@ cluster:
   quorum: { sloppy: false }
   versions: { mode: last_write_wins }
 network: { latency: { dist: uniform, low: 1ms, high: 3ms }, client: 1ms }
-workload: { keys: { names: [cart] }, clients: 1, rate: { closed: true, think: 60ms }, mix: { put: 1 }, put: { context: none }, coordination: client_driven, retry: { max: 2, timeout: 400ms } }
+workload: { keys: { names: [cart] }, clients: 1, rate: { closed: true, think: 60ms }, mix: { put: 1 }, put: { context: none }, coordination: client_driven, retry: { max: 2, timeout: 400ms, policy: timeouts } }
 hunt: { faults: [clock, crash], max_faults: 2 }
 assert:
   - { id: goal, kind: no_lost_acked_writes }

@@ -1,10 +1,9 @@
 # The second copy of a write is a hint, which expires. The first copy is then erased.
-dynamokv: 1
+dynamokv: 2
 name: hint-expires-then-disk-loss
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 5 }
   ring: { tokens: 8 }
   timeout: 300ms

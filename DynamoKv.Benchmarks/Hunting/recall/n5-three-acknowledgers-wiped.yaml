@@ -1,10 +1,9 @@
 # Three of five replicas acknowledge writes in a partition, and all three lose their disks.
-dynamokv: 1
+dynamokv: 2
 name: n5-three-acknowledgers-wiped
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 5 }
   ring: { tokens: 8 }
   timeout: 300ms

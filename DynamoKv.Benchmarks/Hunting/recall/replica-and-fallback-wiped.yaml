@@ -1,10 +1,9 @@
 # One replica and one fallback acknowledge writes in a partition, and both lose their disks.
-dynamokv: 1
+dynamokv: 2
 name: replica-and-fallback-wiped
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 5 }
   ring: { tokens: 8 }
   timeout: 300ms

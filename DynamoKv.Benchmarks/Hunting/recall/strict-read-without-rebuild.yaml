@@ -1,10 +1,9 @@
 # Without a rebuild, an erased replica and one that missed a write form a read quorum.
-dynamokv: 1
+dynamokv: 2
 name: strict-read-without-rebuild
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 3 }
   ring: { tokens: 8 }
   timeout: 300ms

@@ -1,10 +1,9 @@
 # Synchronous read repair does not keep reads monotonic if each side of a partition has a quorum.
-dynamokv: 1
+dynamokv: 2
 name: sync-repair-with-sloppy-quorum
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 5 }
   ring: { tokens: 8 }
   timeout: 300ms

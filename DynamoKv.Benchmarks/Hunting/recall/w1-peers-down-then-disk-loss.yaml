@@ -1,10 +1,9 @@
 # With W = 1, the only running replica acknowledges writes and then loses its disk.
-dynamokv: 1
+dynamokv: 2
 name: w1-peers-down-then-disk-loss
 until: 3s
 settle: 1s
 cluster:
-  profile: production
   nodes: { count: 3 }
   ring: { tokens: 8 }
   timeout: 300ms

@@ -12,7 +12,7 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
     public static ImmutableArray<ProtocolFeatures> AllFeatures { get; } =
         [.. Enum.GetValues<ProtocolFeatures>().Where(feature => feature != ProtocolFeatures.None)];
 
-    /// <summary>The protocol that is closest to the Dynamo paper. Lessons and scenarios use it by default.</summary>
+    /// <summary>The protocol that is closest to the Dynamo paper. Lessons use it.</summary>
     public static ProtocolProfile Plain { get; } = new(ProtocolFeatures.None);
 
     /// <summary>The protocol of real nodes.</summary>

@@ -30,6 +30,8 @@ internal static class DemoFile
                 Tokens = demo.Members[0].Tokens,
                 Node = demo.Node with { Quorum = quorum },
                 Disk = demo.Disk,
+                Profile = demo.Profile,
+                SlowNodesQueue = demo.SlowNodesQueue,
             },
             Network = new NetworkPart { Options = demo.Network },
             Background = demo.Workload,

@@ -9,10 +9,11 @@ namespace DynamoKv.Engine.Scenarios;
 public sealed record ScenarioFile
 {
     /// <summary>The current version of the scenario language.</summary>
-    public const int Language = 1;
+    public const int Language = 2;
 
     public const int MaxRepeat = 1_000_000;
 
+    /// <summary>The format that the file declared. <see cref="ScenarioWriter"/> writes the current one.</summary>
     public int Version { get; init; } = Language;
 
     /// <summary>The scenario's name, which consists of lowercase letters, digits and hyphens.</summary>
@@ -60,8 +61,11 @@ public sealed record ScenarioFile
     /// <summary>The parameters to vary. Every combination runs with the same seeds.</summary>
     public ImmutableArray<SweepAxis> Sweep { get; init; } = [];
 
-    /// <summary>True if each cell of the sweep also changes its <see cref="DependentFields"/>.</summary>
-    internal bool AdaptsToSweep { get => field && !Sweep.IsEmpty; init; }
+    /// <summary>False if the sweep has <see cref="DependentFields"/>, but its cells leave them unchanged.</summary>
+    internal bool AdaptsToSweep { get => field || !Sweep.Any(axis => DependentFields.Exist(axis.Path)); init; } = true;
+
+    /// <summary>The axes of <see cref="Sweep"/> in the current format.</summary>
+    internal ImmutableArray<SweepAxis> CompletedSweep => ScenarioMigration.CompleteAxes(this, Sweep);
 
     /// <summary>The metrics that the experiment shows, most important first. Empty for the default metrics.</summary>
     internal ImmutableArray<string> Charts { get; init; } = [];
@@ -80,6 +84,10 @@ public sealed record ScenarioFile
     /// <summary>The actions of "faults", followed by those of "by_hand".</summary>
     internal IEnumerable<PlannedAction> ListActions() => Faults.Select(fault => fault.What).Concat(ManualActions.Select(
         line => line.Action is PlanFaultAction plan ? plan.Fault.What : new PlannedAction.Do(line.Action)));
+
+    /// <summary>True if a fault or a manual action slows a node.</summary>
+    internal bool SlowsNode =>
+        ListActions().Any(action => action is PlannedAction.SlowNode or PlannedAction.Do { Action: SlowNodeAction });
 
     /// <summary>Returns a copy whose clients follow the membership, if it has a workload and a node joins.</summary>
     internal ScenarioFile WithClientsFollowingJoins() =>
@@ -110,6 +118,7 @@ public sealed record ScenarioFile
         Network = Network.ToOptions(Cluster),
         Disk = Cluster.Disk,
         Service = Cluster.Service,
+        SlowNodesQueue = Cluster.SlowNodesQueue,
         Clients = Workload?.ToOptions(Instant.After(Until)),
         Workload = Background,
         Faults = Faults,
@@ -151,7 +160,7 @@ public sealed record ClusterPart
 
     public NodeOptions Node { get; init; } = NodeOptions.AllFeatures;
 
-    internal ProtocolProfile Profile { get; init; } = ProtocolProfile.Plain;
+    internal ProtocolProfile Profile { get; init; } = ProtocolProfile.Production;
 
     internal FeatureOverrides Features { get; init; }
 
@@ -163,6 +172,9 @@ public sealed record ClusterPart
 
     /// <summary>The nodes' request processing capacity, or null for unlimited capacity.</summary>
     public ServiceOptions? Service { get; init; }
+
+    /// <inheritdoc cref="Scenario.SlowNodesQueue"/>
+    internal bool SlowNodesQueue { get; init; }
 
     public ImmutableArray<RingMember> Members => [.. Nodes.Select(node => new RingMember(node, GetTokenCount(node), FindRack(node)))];
 

@@ -38,6 +38,7 @@ public static class ScenarioReader
 
     internal static ScenarioReading Read(TextNode root)
     {
+        root = ScenarioMigration.Apply(root);
         var scope = new ScenarioParseContext();
         CollectRackNames(root, scope);
         var file = ScenarioGrammar.File.Parse(root, scope);

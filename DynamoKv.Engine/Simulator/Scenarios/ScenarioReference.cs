@@ -18,6 +18,18 @@ internal static class ScenarioReference
         Field names are case-insensitive, and unknown fields are errors. Files must be UTF-8, or UTF-16 with a byte \
         order mark.
 
+        ## Format 1
+
+        A file with `dynamokv: 1` keeps the defaults of that format, and `run` says what format 2 would change. To \
+        convert a file and keep its results, set `dynamokv: 2`, and state these values:
+
+        | Field | Format 1 | Format 2 |
+        |---|---|---|
+        | `cluster.profile` | `plain` | `production` |
+        | `cluster.slow_nodes_queue` | `true` | `false` |
+        | `workload.retry.policy`, where `retry` exists | `timeouts` | `dotnet_client` |
+        | `adapt_to_sweep` | `false` | `true` |
+
         ## Look up a field
 
         [Scenario fields](scenario-fields.md) lists every field, with its type and default. So does the \
@@ -38,7 +50,7 @@ internal static class ScenarioReference
         more before it checks the assertions.
 
         ```yaml
-        dynamokv: 1
+        dynamokv: 2
         name: example
         seed: 42
         until: 20s
@@ -79,15 +91,14 @@ internal static class ScenarioReference
         ## cluster
 
         The `cluster` section defines the nodes and their settings, and `network` defines how messages travel when \
-        no fault is active. The default profile, `plain`, is based on the Dynamo paper, but it uses \
+        no fault is active. The default profile, `production`, is the protocol of real nodes, and turns on \
+        everything in `features`. `plain` is based on the Dynamo paper, but it uses \
         [dotted version vectors](../adr/0003-dotted-version-vectors.md), which the paper does not. For the paper's \
-        clocks, set `versions.mode` to `vector_clock`. `production` is the protocol \
-        of real nodes, and turns on everything in `features`.
+        clocks, set `versions.mode` to `vector_clock`.
 
         ```yaml
         cluster:
           nodes: [A, B, C, D, E]
-          profile: production
           quorum: { n: 3, r: 2, w: 2, sloppy: false }
           read_repair: off
         network:
@@ -160,8 +171,7 @@ internal static class ScenarioReference
         sweep: { cluster.quorum.w: [1, 2], faults.wipe.crash.lose: [memory, disk] }
         ```
 
-        A sweep changes only the fields that it names. For example, nodes that `cluster.nodes` adds are on neither side of a partition, and the results warn about them. \
-        With `adapt_to_sweep: true`, which the experiment form sets, each row also makes these changes:
+        Unless `adapt_to_sweep` is `false`, each row also makes these changes:
 
         | Swept field | Changes with it |
         |---|---|

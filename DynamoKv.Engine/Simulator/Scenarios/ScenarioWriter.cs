@@ -3,7 +3,7 @@ using DynamoKv.Engine.Scenarios.Grammar;
 
 namespace DynamoKv.Engine.Scenarios;
 
-/// <summary>Writes a scenario as YAML that omits default values and parses back to the same scenario.</summary>
+/// <summary>Writes a scenario as YAML in the current format, without default values.</summary>
 public static class ScenarioWriter
 {
     /// <summary>Returns the YAML text, which ends with a newline.</summary>

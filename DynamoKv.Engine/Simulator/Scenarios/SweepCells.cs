@@ -84,10 +84,10 @@ internal static class SweepCells
         string? lastReportedError = null; // An error in the path would otherwise be repeated for every value.
         foreach (var value in axis.Values)
         {
-            var (changed, pathError) = SweepPath.Set(root, axis.Path, value);
+            var (changed, pathError) = SweepPath.SetAll(root, ListChanges(file, [axis with { Values = [value] }]).Single());
             if (pathError is not null)
             {
-                scope.ReportError(value, $"sweep: Invalid path '{axis.Path}': {pathError}");
+                scope.ReportError(value, $"sweep: {pathError}");
                 return;
             }
 
@@ -136,41 +136,40 @@ internal static class SweepCells
     private static IEnumerable<ConversionResult<SweepCell>> TryBuildCells(ScenarioFile file)
     {
         var root = ToTree(file);
-        return EnumerateCombinations(file.Sweep).Select(swept =>
+        return EnumerateCombinations(file.Sweep).Zip(ListChanges(file, file.Sweep), (named, swept) =>
         {
-            var (start, changes) = file.AdaptsToSweep ? Adapt(file, swept) : (root, swept);
-            return TryBuildCell(start, changes, [.. swept.Select(one => (one.Path, YamlFlowFormatter.Format(one.Value)))]);
+            var (start, changes) = file.AdaptsToSweep ? Adapt(file, root, swept) : (root, swept);
+            return TryBuildCell(start, changes, [.. named.Select(one => (one.Path, YamlFlowFormatter.Format(one.Value)))]);
         });
     }
+
+    private static IEnumerable<Changes> ListChanges(ScenarioFile file, ImmutableArray<SweepAxis> axes) =>
+        EnumerateCombinations(ScenarioMigration.CompleteAxes(file, axes));
 
     private static TextNode.Mapping ToTree(ScenarioFile file) =>
         (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(file with { Sweep = [] }));
 
     // The dependent fields come first, so that a field that is also swept keeps its swept value.
-    private static (TextNode.Mapping Root, Changes Changes) Adapt(ScenarioFile file, Changes swept)
+    private static (TextNode.Mapping Root, Changes Changes) Adapt(
+        ScenarioFile file, TextNode.Mapping root, Changes swept)
     {
         var count = swept.Max(one => DependentFields.ReadNodeCount(one.Path, one.Value));
         var others = swept.RemoveAll(one => DependentFields.ReadNodeCount(one.Path, one.Value) is not null);
         var dependents = others.SelectMany(one => DependentFields.List(file, one.Path, YamlFlowFormatter.Format(one.Value)))
             .Select(one => (one.Path, YamlText.ParseValue(one.Value)));
-        return (ToTree(count is null ? file : ClusterResizer.Resize(file, count.Value)), [.. dependents, .. others]);
+        return (count is null ? root : ToTree(ClusterResizer.Resize(file, count.Value)), [.. dependents, .. others]);
     }
 
     private static ConversionResult<SweepCell> TryBuildCell(
         TextNode.Mapping root, Changes changes, ImmutableArray<(string Path, string Value)> values)
     {
-        foreach (var (path, value) in changes)
+        var (changed, pathError) = SweepPath.SetAll(root, changes);
+        if (changed is null)
         {
-            var (changed, pathError) = SweepPath.Set(root, path, value);
-            if (pathError is not null)
-            {
-                return ConversionResult<SweepCell>.Failure($"Invalid path '{path}': {pathError}");
-            }
-
-            root = changed!;
+            return ConversionResult<SweepCell>.Failure(pathError!);
         }
 
-        var (file, problems) = ScenarioReader.Read(root);
+        var (file, problems) = ScenarioReader.Read(changed);
         return file is not null ? new SweepCell(values, file)
             : ConversionResult<SweepCell>.Failure($"with {string.Join(", ", values.Select(one => $"{one.Path} = {one.Value}"))}: {string.Join(' ', problems.Select(problem => problem.Reason))}");
     }

@@ -23,6 +23,24 @@ internal static class SweepPath
         return new ConversionResult<TextNode.Mapping>((TextNode.Mapping?)changed, problem);
     }
 
+    /// <summary>Applies the changes in order. An error names the invalid path.</summary>
+    public static ConversionResult<TextNode.Mapping> SetAll(
+        TextNode.Mapping root, IEnumerable<(string Path, TextNode Value)> changes)
+    {
+        foreach (var (path, value) in changes)
+        {
+            var (changed, problem) = Set(root, path, value);
+            if (changed is null)
+            {
+                return ConversionResult<TextNode.Mapping>.Failure($"Invalid path '{path}': {problem}");
+            }
+
+            root = changed;
+        }
+
+        return root;
+    }
+
     private static ConversionResult<TextNode> Set(TextNode? node, string parentPath, string path, TextNode value) => node switch
     {
         null or TextNode.Scalar { Value: "on" or "" } => SetIn(new TextNode.Mapping(value.At, []), parentPath, path, value),

@@ -33,6 +33,9 @@ public sealed record Scenario
     /// <summary>The request processing speed of the nodes, or null for instant processing.</summary>
     public ServiceOptions? Service { get; init; }
 
+    /// <summary>True if a slow node serves one request at a time, even if its capacity is otherwise unlimited.</summary>
+    internal bool SlowNodesQueue { get; init; } = true;
+
     /// <summary>The background workload of anonymous clients, or null for none.</summary>
     public WorkloadOptions? Workload { get; init; }
 

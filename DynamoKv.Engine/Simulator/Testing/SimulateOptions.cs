@@ -18,8 +18,8 @@ public sealed record SimulateOptions
     /// The <c>cluster</c>, <c>network</c> and <c>hunt</c> sections of a scenario file, such as
     /// <c>"cluster: { quorum: { n: 3, r: 1, w: 1 } }"</c>. Default: five nodes with N = 3, R = 2 and W = 2. A hunt
     /// varies the latencies unless the <c>network</c> section sets them. The <c>hunt</c> section limits the faults of
-    /// nodes and their links, but not those of client requests. Nodes run the paper's protocol, unless the cluster has
-    /// <c>profile: production</c>, which is the protocol of real nodes.
+    /// nodes and their links, but not those of client requests. Nodes run the protocol of real nodes, unless the cluster
+    /// has <c>profile: plain</c>, which is the paper's protocol.
     /// </summary>
     public string? Scenario { get; init; }
 

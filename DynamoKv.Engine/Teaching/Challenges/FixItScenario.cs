@@ -17,7 +17,7 @@ internal static class FixItScenario
             return Failure($"This challenge has no setting '{unknown}'. Its settings are: {string.Join(", ", known)}.");
         }
 
-        var root = (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(scenario));
+        var chosen = ImmutableArray.CreateBuilder<SweepAxis>();
         foreach (var setting in rules.Settings)
         {
             var choice = choices.GetValueOrDefault(setting.Id, setting.Start);
@@ -27,10 +27,16 @@ internal static class FixItScenario
                 return Failure($"'{choice}' is not a choice for '{setting.Id}'. Choose from: {offered}.");
             }
 
-            var (changed, problem) = SweepPath.Set(root, setting.Path, setting.Values[index]);
+            chosen.Add(new SweepAxis(setting.Path, [setting.Values[index]]));
+        }
+
+        var root = (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(scenario));
+        foreach (var (index, axis) in ScenarioMigration.CompleteAxes(scenario, chosen.ToImmutable()).Index())
+        {
+            var (changed, problem) = SweepPath.Set(root, axis.Path, axis.Values[0]);
             if (changed is null)
             {
-                return Failure($"The setting '{setting.Id}' cannot be applied. {problem}");
+                return Failure($"The setting '{known.ElementAtOrDefault(index)}' cannot be applied. {problem}");
             }
 
             root = changed;

@@ -40,7 +40,10 @@ internal static class SubmittedScenario
         (string Field, bool Differs)[] fields =
         [
             ("seed", unchecked(submitted.Seed - assignment.Seed) >= (ulong)assignment.Repeat),
-            ("cluster", Differs(file => new() { Cluster = file.Cluster })),
+            ("cluster", Differs(file => new()
+            {
+                Cluster = submitted.SlowsNode ? file.Cluster : file.Cluster with { SlowNodesQueue = false },
+            })),
             ("network", Differs(file => new() { Network = file.Network })),
             ("workload", Differs(file => new()
             {
@@ -64,7 +67,7 @@ internal static class SubmittedScenario
         scope.Racks.UnionWith(assignment.Cluster.Racks.Select(rack => rack.Name));
 
         // Students may put their own name in this field, so it need not be a valid scenario name.
-        var fields = root as TextNode.Mapping;
+        var fields = ScenarioMigration.Apply(root) as TextNode.Mapping;
         var name = (fields?.Find("name") as TextNode.Scalar)?.Value ?? assignment.Name;
         var file = ScenarioGrammar.File.Parse(fields?.With("name", new TextNode.Scalar(root.At, "x")) ?? root, scope);
         return scope.ErrorCount == 0

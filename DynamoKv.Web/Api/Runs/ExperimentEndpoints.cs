@@ -50,8 +50,8 @@ internal static class ExperimentEndpoints
         routes.MapApi("GET", "/experiments/{number}/export/{kind}", ExportResults)
             .Describe<ReportDocument>(ApiTag.Experiments, "exportExperimentResults", "Export experiment results",
                 "The csv format has one row per metric, and the json format is the same as the response from GET "
-                + "/api/v1/experiments/{number}/result. For a sweep, the csv file contains two tables. Sweep tables "
-                + "are also available separately: runs (one row per run), means (one row per cell), verdicts (the "
+                + "/api/v1/experiments/{number}/result. A sweep has these tables instead of csv: "
+                + "runs (one row per run), means (one row per cell), verdicts (the "
                 + "assertion results), timeline (one row per cell and time interval) and periods (before, during and "
                 + "after the faults).",
                 400, 404, 409)
@@ -137,7 +137,8 @@ internal static class ExperimentEndpoints
         var kind = (string)call.Http.Request.RouteValues["kind"]!;
         return kind switch
         {
-            "csv" => new TextDownloadResult($"{document.Name}.csv", "text/csv", ReportText.ToCsv(report)),
+            "csv" when report.Cells.IsEmpty =>
+                new TextDownloadResult($"{document.Name}.csv", "text/csv", ReportText.VerdictsToCsv(report)),
             "json" => new TextDownloadResult($"{document.Name}.json", "application/json", ReportText.ToJson(experiment, report)),
             "runs" when !report.Cells.IsEmpty => CreateCsvFile(SweepTables.Runs(document.Name, report.Cells)),
             "means" when !report.Cells.IsEmpty => CreateCsvFile(SweepTables.Means([(document.Name, report.Cells)])),
@@ -149,7 +150,7 @@ internal static class ExperimentEndpoints
             _ => throw new ApiException(
                 StatusCodes.Status404NotFound,
                 $"Unknown export format '{InputExcerpt.Truncate(kind)}'. Use "
-                + (report.Cells.IsEmpty ? "csv or json." : "csv, json, runs, means, verdicts, timeline or periods.")),
+                + (report.Cells.IsEmpty ? "csv or json." : "json, runs, means, verdicts, timeline or periods.")),
         };
 
         TextDownloadResult CreateCsvFile(string text) => new($"{document.Name}-{kind}.csv", "text/csv", text);

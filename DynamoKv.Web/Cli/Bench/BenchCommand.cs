@@ -13,19 +13,20 @@ namespace DynamoKv.Web.Cli.Bench;
 internal sealed class BenchCommand : OfflineCommand
 {
     private const string ThroughputScenarioYaml = """
-        dynamokv: 1
+        dynamokv: 2
         name: bench-writes
         until: 60s
-        cluster: { hints: off, anti_entropy: off, gossip: off, reaping: off }
+        cluster: { profile: plain, hints: off, anti_entropy: off, gossip: off, reaping: off }
         workload: { clients: 16, rate: { open: 10000/s },
           keys: { count: 1000 }, mix: { put: 1 }, put: { context: none } }
         """;
 
     private const string OneMinuteScenarioYaml = """
-        dynamokv: 1
+        dynamokv: 2
         name: bench-minute
         until: 60s
         settle: 1s
+        cluster: { profile: plain }
         workload: { clients: 4, rate: { open: 200/s },
           keys: { count: 100, pick: { dist: zipf, s: 1.1 } }, put: { value_bytes: 64 } }
         assert: [ { id: a1, kind: no_lost_acked_writes }, { id: a2, kind: stale_reads, max: 100% } ]

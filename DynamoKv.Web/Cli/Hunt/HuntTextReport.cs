@@ -51,8 +51,8 @@ internal sealed class HuntTextReport(
         + (cell is null ? "" : $" {CellOption.Format(cell)}")
         + (profile is null ? "" : $" --profile {profile}");
 
-    private ImmutableArray<string> DescribeAssumptions() => profile is null && ProfileOption.IsOmitted(input)
-        ? result.Assumptions.Add(ProfileOption.Advice)
+    private ImmutableArray<string> DescribeAssumptions() => profile is null && input.FormatNotice is { } notice
+        ? result.Assumptions.Add(notice)
         : result.Assumptions;
 
     private IEnumerable<string> DescribeIncompleteWork() => result switch

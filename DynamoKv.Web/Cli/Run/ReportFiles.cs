@@ -37,8 +37,6 @@ internal static class ReportFiles
     public static void Write(string folder, IExperiment experiment, ExperimentReport report)
     {
         var name = experiment.Name;
-        var isReserved = name is "results" or "means" or "timeline" or "periods" or "impact" or "nodes";
-        WriteFile(isReserved ? "-report.csv" : ".csv", ReportText.ToCsv(report));
 
         // A scenario can be a JSON file, and the user's own file may be in this folder.
         var jsonPath = Path.Combine(folder, $"{name}.json");
@@ -47,7 +45,12 @@ internal static class ReportFiles
             isTaken ? Path.Combine(folder, $"{name}-report.json") : jsonPath,
             stream => ReportText.WriteJson(stream, experiment, report));
         WriteFile(".md", ReportText.ToMarkdown(experiment, report));
-        if (!report.Cells.IsEmpty)
+        if (report.Cells.IsEmpty)
+        {
+            var isReserved = name is "results" or "means" or "timeline" or "periods" or "impact" or "nodes";
+            WriteFile(isReserved ? "-report.csv" : ".csv", ReportText.VerdictsToCsv(report));
+        }
+        else
         {
             WriteFile("-runs.csv", SweepTables.Runs(name, report.Cells));
             WriteFile("-means.csv", SweepTables.Means([(name, report.Cells)]));

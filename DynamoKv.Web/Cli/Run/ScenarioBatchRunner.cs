@@ -12,6 +12,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
 {
     private readonly RealRunPreparation _preparation = new(arguments, context.Error);
     private readonly ResultsPrinter _printer = new(context, arguments.PrintsDetails);
+    private readonly List<string> _formatNotices = [];
 
     /// <summary>Executes one run on real processes.</summary>
     public RealRunExecutor RunReal { get; init; } = RealScenarioRunner.RunAsync;
@@ -94,17 +95,17 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             manifest!.Complete();
         }
 
-        var exitCode = await ReportAsync(new RunSweeps(scenarios, records, baselines), sources);
+        var exitCode = await ReportAsync(new RunSweeps(scenarios, records, baselines));
         return exitCode == ExitCodes.Success && !isComplete ? ExitCodes.Inconclusive : exitCode;
     }
 
-    private async Task<int> ReportAsync(RunSweeps sweeps, IReadOnlyList<ScenarioSource> sources)
+    private async Task<int> ReportAsync(RunSweeps sweeps)
     {
         var records = sweeps.Records;
         await _printer.PrintResultsAsync(sweeps);
-        if (arguments is { Profile: null, IsReal: false } && sources.Any(ProfileOption.IsOmitted))
+        if (_formatNotices.Count > 0)
         {
-            await _printer.PrintLineAsync($"\n{ProfileOption.Advice}");
+            await _printer.PrintLineAsync($"\n{string.Join('\n', _formatNotices)}");
         }
 
         if (records.Any(record => SweepRunUpgrade.NeedsNotice(record.ToSweepRun())))
@@ -172,7 +173,13 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             var bytes = InputFile.Read(path);
             try
             {
-                var source = ProfileOption.Apply(ScenarioSource.Parse(path, bytes), arguments.Profile);
+                var source = ScenarioSource.Parse(path, bytes);
+                if (source.FormatNotice is { } notice)
+                {
+                    _formatNotices.Add(notice);
+                }
+
+                source = ProfileOption.Apply(source, arguments.Profile);
                 var file = source.File;
                 var (seed, repeat) = (arguments.FirstSeed ?? file.Seed, arguments.SeedCount ?? file.Repeat);
                 scenarios.Add(source with { File = file with { Seed = seed, Repeat = repeat } });

@@ -12,7 +12,7 @@ namespace Shopping.Tests;
 /// <summary>Tests what the list's users see while the cluster has faults.</summary>
 public sealed class ShoppingListTests(ITestOutputHelper output)
 {
-    private static readonly SimulateOptions Hunt = new() { Runs = 200, Scenario = "cluster: { profile: production }" };
+    private static readonly SimulateOptions Hunt = new() { Runs = 200 };
 
     [Fact]
     public Task A_failed_save_shows_an_error() => Simulate.RunAsync(async world =>

@@ -86,7 +86,7 @@ internal static class SetupWarnings
 
         var isUnlimited = files.TrueForAll(file =>
             file.Cluster is { Service: null, Disk.CommitLatency.IsZero: true } && file.Workload is not null
-            && !file.Faults.Any(fault => fault.What is PlannedAction.SlowNode));
+            && !(file.Cluster.SlowNodesQueue && file.SlowsNode));
         if (isUnlimited && Differ(file => (file.Workload!.Pace as ClientPace.Open)?.PerSecond))
         {
             yield return "The rows differ in the request rate, but with unlimited capacity a node handles a request "

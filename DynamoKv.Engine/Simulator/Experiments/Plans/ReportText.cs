@@ -24,29 +24,6 @@ internal static class ReportText
         _ => throw new ArgumentOutOfRangeException(nameof(agreement), agreement, "Unknown agreement value."),
     };
 
-    /// <summary>
-    /// Formats the metrics as RFC 4180 CSV with LF line endings. For a sweep, a separate table of cells comes first.
-    /// For a single table, use <see cref="VerdictsToCsv"/> or <see cref="Sweeps.SweepTables"/>.
-    /// </summary>
-    public static string ToCsv(ExperimentReport report)
-    {
-        ArgumentNullException.ThrowIfNull(report);
-        var text = new StringBuilder(report.Cells.IsEmpty ? "" : "cell,runs,as_expected,figure,value,seed\n");
-        foreach (var cell in report.Cells)
-        {
-            foreach (var metric in cell.Figures)
-            {
-                text.Append(FormatCsvRow(cell.Title, FormatNumber(cell.Runs), FormatNumber(cell.AsExpected), metric.Name, FormatNumber(metric.Value), ""));
-                foreach (var (seed, value) in metric.PerSeed)
-                {
-                    text.Append(FormatCsvRow(cell.Title, "", "", metric.Name, FormatNumber(value), seed.ToString(CultureInfo.InvariantCulture)));
-                }
-            }
-        }
-
-        return text.Append(VerdictsToCsv(report)).ToString();
-    }
-
     /// <summary>Formats one CSV row per metric, or per sweep cell, including its agreement.</summary>
     public static string VerdictsToCsv(ExperimentReport report)
     {
@@ -93,9 +70,6 @@ internal static class ReportText
         row is { Agrees: Agreement.Yes, ExceedsTolerance: false } ? "yes" : $"{Word(row.Agrees)}: {row.Reason}";
 
     private static string FormatCsvRow(params ReadOnlySpan<string> fields) => Csv.Row("\n", fields);
-
-    private static string FormatNumber(double? value) =>
-        value is { } number && double.IsFinite(number) ? number.ToString("0.######", CultureInfo.InvariantCulture) : "";
 
     private static string FormatNumber(long value) => value.ToString(CultureInfo.InvariantCulture);
 }

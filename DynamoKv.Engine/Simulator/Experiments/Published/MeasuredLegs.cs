@@ -23,8 +23,8 @@ internal static class MeasuredLegs
     internal static ScenarioFile ToScenario(
         string name, LatencySamples samples, int n, IReadOnlyList<int> reads, IReadOnlyList<int> writes)
     {
-        var text = new StringBuilder().Append(CultureInfo.InvariantCulture, $"dynamokv: 1\nname: {name}\nsummary: \"A scenario built from measured message latencies.\"\n")
-            .Append(CultureInfo.InvariantCulture, $"cluster: {{ quorum: {{ n: {n}, r: {reads[0]}, w: {writes[0]}, sloppy: false }} }}\nnetwork:\n  legs:\n");
+        var text = new StringBuilder().Append(CultureInfo.InvariantCulture, $"dynamokv: 2\nname: {name}\nsummary: \"A scenario built from measured message latencies.\"\n")
+            .Append(CultureInfo.InvariantCulture, $"cluster: {{ profile: plain, quorum: {{ n: {n}, r: {reads[0]}, w: {writes[0]}, sloppy: false }} }}\nnetwork:\n  legs:\n");
         foreach (var (leg, values) in samples.Legs)
         {
             var sample = string.Join(

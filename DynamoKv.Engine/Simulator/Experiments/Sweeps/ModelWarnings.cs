@@ -73,8 +73,9 @@ internal static class ModelWarnings
             + "filled a key with siblings. Set 'workload.clients' to a number, or 'workload.put: { modify: replace }'.",
         FreeHotKey => $"Unlimited capacity{where} hides the cost of a hot key. "
             + "Set 'cluster.service.time' to the time per request.",
-        SlowNodeQueue => $"A slow node{where} could not keep up, because 'slow.by' makes it serve one request at a "
-            + "time, so its queue grew. To add only a delay, use a 'link' fault with 'delay'.",
+        SlowNodeQueue => $"A slow node{where} could not keep up, because it serves one request at a time, so its "
+            + "queue grew. 'slow.by' adds only a delay without 'cluster.service' and with "
+            + "'cluster.slow_nodes_queue: false'.",
         UnretriedRefusals => $"Clients{where} retried only timeouts, and not the requests that a node refused. "
             + "Set 'workload.retry.policy: dotnet_client' to retry as the .NET client does.",
         _ => $"The confidence intervals{where} hold for only one placement of the keys. "

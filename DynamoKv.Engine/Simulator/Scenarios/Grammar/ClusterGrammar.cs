@@ -84,7 +84,11 @@ internal static class ClusterGrammar
             part => part.Storage, (part, storage) => part with { Storage = storage }),
         ClusterFields.Define("disk", "Disk behavior when no fault is active.", CreateDiskCodec(), part => part.Disk, (part, disk) => part with { Disk = disk }),
         ClusterFields.Define<ServiceOptions>("service", "Limits capacity by making each node process one request at a time. If omitted, capacity is unlimited.",
-            CreateServiceCodec(), part => part.Service!, (part, service) => part with { Service = service }))
+            CreateServiceCodec(), part => part.Service!, (part, service) => part with { Service = service }),
+        ClusterFields.Define("slow_nodes_queue",
+            "Whether `slow.by` makes a node serve one request at a time even without `service`. "
+                + "Otherwise, it only delays each request.",
+            ScalarCodecs.Boolean, part => part.SlowNodesQueue, (part, queues) => part with { SlowNodesQueue = queues }))
     {
         IsBlock = true,
         Validator = Validate,

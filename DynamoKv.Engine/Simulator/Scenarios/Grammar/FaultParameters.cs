@@ -66,8 +66,8 @@ internal sealed class FaultParameterGrammar<TDraft>(MappingFieldFactory<TDraft> 
     public MappingField<TDraft>[] SlowFields =>
     [
         fields.Define<Latency>("by",
-            "Extra processing time for each request. The node then serves one request at a time, even without "
-                + "`cluster.service`. To add only a delay, use a `link` fault.",
+            "Extra time for each request. With `cluster.service` or `cluster.slow_nodes_queue`, "
+                + "other requests wait during this time.",
             LatencyGrammar.Latency, draft => draft.ExtraLatency!, (draft, by) => draft with { ExtraLatency = by }),
         fields.DefineOptional("times",
             "Factor from 1 to 1,000 that multiplies `service.time` and `service.background`, but not `by`. "

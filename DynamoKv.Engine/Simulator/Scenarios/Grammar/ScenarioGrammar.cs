@@ -22,8 +22,9 @@ internal static class ScenarioGrammar
 
     public static MappingCodec<ScenarioFile> File { get; } = new(
         "scenario", "Top-level fields of the file.", ScenarioFields.Defaults,
-        ScenarioFields.Define("dynamokv", "Version of the scenario language.", ScalarCodecs.Integer(ScenarioFile.Language, ScenarioFile.Language),
-            file => file.Version, (file, version) => file with { Version = version }, isRequired: true),
+        ScenarioFields.Define("dynamokv", "Format of the file, which selects the defaults. Use 2.",
+            ScalarCodecs.Integer(ScenarioMigration.OldestFormat, ScenarioFile.Language),
+            _ => ScenarioFile.Language, (file, version) => file with { Version = version }, isRequired: true),
         ScenarioFields.Define("name", "Name of the scenario.", NameCodec, file => file.Name, (file, name) => file with { Name = name }, isRequired: true),
         ScenarioFields.Define("title", "Heading under which the scenarios page lists this scenario. If omitted, the name is used.",
             ScalarCodecs.Text, file => file.Title, (file, title) => file with { Title = title }),
@@ -56,7 +57,7 @@ internal static class ScenarioGrammar
         ScenarioFields.Define("repeat", "Number of times to run the scenario, using consecutive seeds.",
             ScalarCodecs.Integer(1, ScenarioFile.MaxRepeat), file => file.Repeat, (file, repeat) => file with { Repeat = repeat }),
         ScenarioFields.Define("sweep", "Fields to vary, such as `faults.ahead.clock.offset: [1s, 5s]`. Refer to list items by ID or position. Every combination of values runs with the same seeds.",
-            new SweepCodec(), file => file.Sweep, (file, sweep) => file with { Sweep = sweep }),
+            new SweepCodec(), file => file.CompletedSweep, (file, sweep) => file with { Sweep = sweep }),
         ScenarioFields.Define("adapt_to_sweep",
             "Whether partitions, racks and other fields follow a swept number of nodes, N or service time, "
                 + "as they do in the experiment form.",

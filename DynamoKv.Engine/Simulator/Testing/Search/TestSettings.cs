@@ -52,8 +52,7 @@ internal sealed record TestSettings(ScenarioFile File, int Runs, string OutputFo
 
     /// <summary>Parses part of a scenario file, which has no version and no name.</summary>
     /// <exception cref="FormatException">The text is invalid, or has a field that is not allowed.</exception>
-    public static ScenarioFile ParseSections(
-        string? text, string[] allowed, Func<TextNode.Mapping, TextNode.Mapping>? addDefaults = null)
+    public static ScenarioFile ParseSections(string? text, string[] allowed, int format = ScenarioFile.Language)
     {
         TextNode root;
         try
@@ -76,8 +75,8 @@ internal sealed record TestSettings(ScenarioFile File, int Runs, string OutputFo
             throw new FormatException($"{name.At}: '{name.Value}' cannot be used in a test. {advice}");
         }
 
-        var (file, problems) = ScenarioReader.Read((addDefaults?.Invoke(sections) ?? sections)
-            .With("dynamokv", new TextNode.Scalar(root.At, $"{ScenarioFile.Language}"))
+        var (file, problems) = ScenarioReader.Read(sections
+            .With("dynamokv", new TextNode.Scalar(root.At, format.ToString(CultureInfo.InvariantCulture)))
             .With("name", new TextNode.Scalar(root.At, "test")));
         return file ?? throw new FormatException(string.Join('\n', problems));
     }

@@ -7,16 +7,19 @@ namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>Converts a case to and from the text that users paste into their tests.</summary>
 /// <remarks>
-/// Version 1 is "v1." and then, in base64url, a CRC-32 and the deflated body. The body has the client faults and the
-/// scenario's YAML. Version 2 appends two flags, and is used only if one is set.
+/// A case is a prefix and then, in base64url, a CRC-32 and the deflated body. The body has the client faults, the
+/// scenario's YAML and two flags. The prefix says which format the YAML has, and whether the flags are present.
 /// Users keep these strings as regression tests, so a new format needs a new version.
 /// </remarks>
 internal static class WorldCaseText
 {
     public const int MaxBodyBytes = 1 << 20;
 
-    private const string Prefix = "v1.", FlagsPrefix = "v2.";
+    private const string Prefix = "v3.";
     private const int ChecksumBytes = 4;
+
+    private static readonly Layout[] Layouts =
+        [new("v1.", 1, HasFlags: false), new("v2.", 1, HasFlags: true), new(Prefix, 2, HasFlags: true)];
 
     private static readonly string[] Sections = ["seed", "until", "cluster", "network", "faults"];
 
@@ -25,7 +28,6 @@ internal static class WorldCaseText
 
     public static string Format(WorldCase worldCase)
     {
-        var hasFlags = worldCase.HasSetup || worldCase.IsPartitionEstablished;
         using var body = new MemoryStream();
         using (var writer = new BinaryWriter(new DeflateStream(body, CompressionLevel.SmallestSize, leaveOpen: true)))
         {
@@ -40,33 +42,26 @@ internal static class WorldCaseText
 
             // The first two lines are the version and the name, which are the same in every case.
             writer.Write(ScenarioWriter.Write(worldCase.File with { Hunt = null }).Split('\n', 3)[2]);
-            if (hasFlags)
-            {
-                writer.Write(worldCase.HasSetup);
-                writer.Write(worldCase.IsPartitionEstablished);
-            }
+            writer.Write(worldCase.HasSetup);
+            writer.Write(worldCase.IsPartitionEstablished);
         }
 
         var bytes = body.ToArray();
-        return (hasFlags ? FlagsPrefix : Prefix) + Base64Url.EncodeToString([.. Crc32.Hash(bytes), .. bytes]);
+        return Prefix + Base64Url.EncodeToString([.. Crc32.Hash(bytes), .. bytes]);
     }
 
     /// <exception cref="FormatException">The text is not a complete case of a known version.</exception>
     public static WorldCase Parse(string text)
     {
         text = text.Trim();
-        var hasFlags = text.StartsWith(FlagsPrefix, StringComparison.Ordinal);
-        if (!hasFlags && !text.StartsWith(Prefix, StringComparison.Ordinal))
-        {
-            throw new FormatException($"The case must start with '{Prefix}' or '{FlagsPrefix}'. Copy it from the failure message. "
-                + "If a newer version of DynamoKv.Engine reported it, upgrade the package.");
-        }
-
+        var layout = Array.Find(Layouts, one => text.StartsWith(one.Prefix, StringComparison.Ordinal))
+            ?? throw new FormatException($"The case must start with a version, such as '{Prefix}'. Copy it from the "
+                + "failure message. If a newer version of DynamoKv.Engine reported it, upgrade the package.");
         try
         {
-            var bytes = Base64Url.DecodeFromChars(text.AsSpan(Prefix.Length));
+            var bytes = Base64Url.DecodeFromChars(text.AsSpan(layout.Prefix.Length));
             return bytes.Length > ChecksumBytes && bytes.AsSpan().StartsWith(Crc32.Hash(bytes.AsSpan(ChecksumBytes)))
-                ? ReadBody(Inflate(bytes), hasFlags)
+                ? ReadBody(Inflate(bytes), layout)
                 : throw new FormatException("The checksum does not match.");
         }
         catch (Exception exception) when (exception is FormatException or IOException or InvalidDataException)
@@ -87,7 +82,7 @@ internal static class WorldCaseText
             : throw new FormatException("The body exceeds 1 MiB.");
     }
 
-    private static WorldCase ReadBody(MemoryStream body, bool hasFlags)
+    private static WorldCase ReadBody(MemoryStream body, Layout layout)
     {
         using var reader = new BinaryReader(body);
         var faults = ImmutableArray.CreateBuilder<ClientFault>();
@@ -103,10 +98,13 @@ internal static class WorldCaseText
                 : throw new FormatException("A client fault is invalid."));
         }
 
-        return new WorldCase(TestSettings.ParseSections(reader.ReadString(), Sections), faults.ToImmutable())
+        var file = TestSettings.ParseSections(reader.ReadString(), Sections, layout.ScenarioFormat);
+        return new WorldCase(file, faults.ToImmutable())
         {
-            HasSetup = hasFlags && reader.ReadBoolean(),
-            IsPartitionEstablished = hasFlags && reader.ReadBoolean(),
+            HasSetup = layout.HasFlags && reader.ReadBoolean(),
+            IsPartitionEstablished = layout.HasFlags && reader.ReadBoolean(),
         };
     }
+
+    private sealed record Layout(string Prefix, int ScenarioFormat, bool HasFlags);
 }

@@ -17,11 +17,11 @@ internal static class LessonSnippets
         title: "Where does the bread go?"
         summary: "Learn how many nodes store each value."
         scenario:
-          dynamokv: 1
+          dynamokv: 2
           name: my-lesson
           until: 1h
           settle: 0
-          cluster: { ring: { tokens: 4 } }
+          cluster: { profile: plain, ring: { tokens: 4 } }
           network: { latency: 100ms }
         steps:
           - kind: hook

@@ -7,13 +7,13 @@ internal static class SampleScenarios
 {
     /// <summary>A scenario with only the required fields.</summary>
     public const string MinimalScenario = """
-        dynamokv: 1
+        dynamokv: 2
         name: smallest
         """;
 
     /// <summary>A scenario that uses nearly every keyword of the scenario language.</summary>
     public const string ComprehensiveScenario = """
-        dynamokv: 1
+        dynamokv: 2
         name: rich
         summary: "Nearly every word of the language."
         seed: 7
@@ -94,7 +94,7 @@ internal static class SampleScenarios
 
     /// <summary>The full example from the design document for the scenario language.</summary>
     public const string DesignExample = """
-        dynamokv: 1
+        dynamokv: 2
         name: stale-read-under-partition
         summary: "R=1 can read nothing after an acknowledged write"
         seed: 42

@@ -121,7 +121,7 @@ public sealed class ScenarioReaderTests
     [Theory]
     [InlineData("dynamokv: 1\nname: x\nclustr: {}", "line 3, column 1:", "'clustr'", "Did you mean 'cluster'?")]
     [InlineData("dynamokv: 1", "line 1, column 1:", "'name' is missing", "lowercase letters, digits and hyphens")]
-    [InlineData("dynamokv: 2\nname: x", "line 1, column 11: dynamokv:", "number 1", "'2'")]
+    [InlineData("dynamokv: 3\nname: x", "line 1, column 11: dynamokv:", "1 to 2", "'3'")]
     [InlineData("dynamokv: 1\nname: x\nseed: -1", "line 3, column 7: seed:", "at least 0", "'-1'")]
     [InlineData("dynamokv: 1\nname: x\nuntil: 5", "line 3, column 8: until:", "duration", "250us", "'5'")]
     [InlineData("dynamokv: 1\nname: x\nname: y", "line 3, column 1:", "'name'", "more than once")]

@@ -57,7 +57,7 @@ public sealed class ExperimentCommandTests
         Assert.Equal(
             [
                 "impact.csv", "means.csv", "nodes.csv", "periods.csv", "results.csv", "small-means.csv",
-                "small-runs.csv", "small-verdicts.csv", "small.csv", "timeline.csv",
+                "small-runs.csv", "small-verdicts.csv", "timeline.csv",
             ],
             Directory.GetFiles(folder.Path, "*.csv").Select(Path.GetFileName).Order(StringComparer.Ordinal));
         Assert.Equal(3, File.ReadAllLines(Path.Combine(folder.Path, "small-verdicts.csv")).Length);

@@ -53,18 +53,18 @@ public sealed class HuntCommandTests : IDisposable
         Assert.Contains("survived", output, StringComparison.Ordinal);
         Assert.Equal(hasAdvice, output.Contains("On real nodes: admin quorum", StringComparison.Ordinal));
         Assert.Matches($"dynamokv hunt .* --profile {profile} ", output);
-        Assert.DoesNotContain(ProfileOption.Advice, output, StringComparison.Ordinal);
+        Assert.DoesNotContain("format 1", output, StringComparison.Ordinal);
         Assert.All(
             [output, repeated.Output, _workspace.ReadAllFiles("out")["replay.html"]],
             text => Assert.Contains(line, text, StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task The_profile_option_is_offered_if_the_file_names_no_protocol()
+    public async Task A_file_in_format_1_gets_a_line_about_format_2()
     {
         var (_, output, _) = await HuntAsync("--assert", "gone", "--runs", "2");
 
-        Assert.Contains($"\nProtocol: as in the paper.\n{ProfileOption.Advice}\n", output, StringComparison.Ordinal);
+        Assert.Matches("\nProtocol: as in the paper.\n.*'dynamokv: 2' would change cluster.profile", output);
     }
 
     [Fact]

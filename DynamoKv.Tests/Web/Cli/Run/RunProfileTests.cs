@@ -13,21 +13,33 @@ public sealed class RunProfileTests : IDisposable
     public void Dispose() => _workspace.Dispose();
 
     [Theory]
-    [InlineData("", "Protocol: as in the paper.", true)]
-    [InlineData("", "Protocol: as in the paper.", false, "--profile", "plain")]
-    [InlineData("", "Protocol: as real nodes.", false, "--profile", "production")]
-    [InlineData("cluster: { profile: plain }", "Protocol: as in the paper.", false)]
-    [InlineData("cluster: { profile: production }", "Protocol: as real nodes.", false)]
-    [InlineData("cluster: { features: { safe_hints: true } }", "Protocol: as in the paper (1 feature changed).", true)]
-    [InlineData(BothProfiles, "Protocols compared: as in the paper, as real nodes.", false)]
-    [InlineData(BothProfiles, "Protocol: as real nodes.", false, "--cell", "profile = production")]
-    public async Task The_protocol_is_named_and_the_option_is_offered_if_nothing_chose_it(
-        string fields, string line, bool isOffered, params string[] options)
+    [InlineData("", "Protocol: as real nodes.")]
+    [InlineData("", "Protocol: as in the paper.", "--profile", "plain")]
+    [InlineData("", "Protocol: as real nodes.", "--profile", "production")]
+    [InlineData("cluster: { profile: plain }", "Protocol: as in the paper.")]
+    [InlineData("cluster: { features: { safe_hints: false } }", "Protocol: as real nodes (1 feature changed).")]
+    [InlineData(BothProfiles, "Protocols compared: as in the paper, as real nodes.")]
+    [InlineData(BothProfiles, "Protocol: as real nodes.", "--cell", "profile = production")]
+    public async Task The_protocol_is_named(string fields, string line, params string[] options)
     {
         var (_, output, _) = await RunCommandWorkspace.RunAsync([Write(fields), .. options]);
 
         Assert.Contains(line, output.Split('\n'));
-        Assert.Equal(isOffered, output.Contains(ProfileOption.Advice, StringComparison.Ordinal));
+        Assert.DoesNotContain("format 1", output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData]
+    [InlineData("--profile", "production")]
+    public async Task A_file_in_format_1_gets_one_line_about_format_2(params string[] options)
+    {
+        var path = _workspace.WriteScenario("old.yaml", "dynamokv: 1\nname: old\nuntil: 1s\nworkload: { clients: 1 }");
+
+        var (_, output, _) = await RunCommandWorkspace.RunAsync([path, .. options]);
+
+        Assert.Single(
+            output.Split('\n'),
+            "old: The file is in format 1. 'dynamokv: 2' would change cluster.profile from plain to production.");
     }
 
     [Theory]
@@ -48,9 +60,9 @@ public sealed class RunProfileTests : IDisposable
     public async Task A_folder_resumes_only_with_the_same_profile()
     {
         var path = Write("");
-        var first = await ReadResultsAsync("out", path, "--profile", "production");
+        var first = await ReadResultsAsync("out", path, "--profile", "plain");
 
-        Assert.Equal(first, await ReadResultsAsync("out", path, "--profile", "production", "--resume"));
+        Assert.Equal(first, await ReadResultsAsync("out", path, "--profile", "plain", "--resume"));
         await Assert.ThrowsAsync<SettingException>(() => ReadResultsAsync("out", path, "--resume"));
     }
 
@@ -79,7 +91,7 @@ public sealed class RunProfileTests : IDisposable
     public async Task Scenarios_with_different_protocols_each_name_their_own()
     {
         var (_, output, _) =
-            await RunCommandWorkspace.RunAsync(Write("", "a"), Write("cluster: { profile: production }", "b"));
+            await RunCommandWorkspace.RunAsync(Write("cluster: { profile: plain }", "a"), Write("", "b"));
 
         Assert.Contains(
             "\na: Protocol: as in the paper.\nb: Protocol: as real nodes.\n", output, StringComparison.Ordinal);
@@ -100,7 +112,7 @@ public sealed class RunProfileTests : IDisposable
     }
 
     private string Write(string fields, string name = "small") => _workspace.WriteScenario(
-        $"{name}.yaml", $"dynamokv: 1\nname: {name}\nuntil: 1s\nsettle: 1s\nworkload: {{ clients: 2 }}\n{fields}\n");
+        $"{name}.yaml", $"dynamokv: 2\nname: {name}\nuntil: 1s\nsettle: 1s\nworkload: {{ clients: 2 }}\n{fields}\n");
 
     // The table includes each run's log hash.
     private async Task<string> ReadResultsAsync(string folder, params string[] arguments)

@@ -74,7 +74,8 @@ public sealed class ScenarioDraft
 
         var changed = change(FormModel!);
         var written = ScenarioWriter.Write(changed);
-        var merged = YamlSectionMerger.Merge(Text, ScenarioWriter.Write(FormModel!), written);
+        var merged = YamlSectionMerger.Merge(
+            Text, ScenarioWriter.Write(FormModel!), written, ScenarioMigration.ListOutdatedSections(FormModel!));
         // If merging changed the meaning, as happens with JSON, use the regenerated text.
         SetAndParseText(merged);
         if (ParseResult.File is not { } read || ScenarioWriter.Write(read) != written)

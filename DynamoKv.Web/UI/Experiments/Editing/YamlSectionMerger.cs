@@ -10,7 +10,8 @@ internal static class YamlSectionMerger
     /// <param name="text">The user's original YAML.</param>
     /// <param name="before">The writer's output for the original scenario.</param>
     /// <param name="after">The writer's output for the edited scenario.</param>
-    public static string Merge(string text, string before, string after)
+    /// <param name="outdated">The sections to rewrite even if the edit did not change them.</param>
+    public static string Merge(string text, string before, string after, params string[] outdated)
     {
         var (oldSections, newSections) = (SplitSections(before), SplitSections(after));
         var sections = SplitSections(text);
@@ -22,7 +23,8 @@ internal static class YamlSectionMerger
         foreach (var (index, (name, lines)) in newSections.Index())
         {
             var position = sections.FindIndex(section => section.Name == name);
-            if (position >= 0 && oldSections.Find(section => section.Name == name).Text == lines)
+            if (position >= 0 && !outdated.Contains(name)
+                && oldSections.Find(section => section.Name == name).Text == lines)
             {
                 continue;
             }

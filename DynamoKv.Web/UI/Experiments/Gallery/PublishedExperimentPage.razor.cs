@@ -48,7 +48,7 @@ public sealed partial class PublishedExperimentPage
     // The files are small enough to embed as data URLs, so the server does not store them.
     private void PrepareDownloads() => _downloads =
     [
-        ($"{_experiment!.Name}.csv", ToDataUrl("text/csv", Csv.ByteOrderMark + ReportText.ToCsv(_report!))),
+        ($"{_experiment!.Name}.csv", ToDataUrl("text/csv", Csv.ByteOrderMark + ReportText.VerdictsToCsv(_report!))),
         ($"{_experiment.Name}.json", ToDataUrl("application/json", ReportText.ToJson(_experiment, _report!))),
         .. _report!.Plots.Select((plot, index) => ($"{_experiment.Name}-{_report.NameOfPlot(index)}.svg", ToDataUrl("image/svg+xml", plot.ToSvg()))),
     ];

@@ -6,13 +6,12 @@ internal static class NewExperiment
     public const string Name = "my-experiment", Title = "New experiment";
 
     public const string Text = $$"""
-        dynamokv: 1
+        dynamokv: 2
         name: {{Name}}
         title: {{Title}}
         until: 30s
         settle: 30s
         cluster:
-          profile: production
           quorum: { n: 3, r: 1, w: 2, sloppy: false }
         network:
           latency: { dist: exponential, mean: 5ms }

@@ -5,13 +5,12 @@ public static class NewScenarioTemplate
 {
     public const string Text = """
         # A scenario defines a cluster, a workload, faults and assertions.
-        dynamokv: 1
+        dynamokv: 2
         name: my-scenario
         summary: "A node crashes while four clients read and write."
         seed: 42
         until: 20s
         cluster:
-          profile: production
           nodes: [A, B, C, D, E]
           quorum: { n: 3, r: 2, w: 2 }
         workload:

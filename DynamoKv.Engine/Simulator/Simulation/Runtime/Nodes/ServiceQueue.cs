@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
 /// <summary>
 /// A node's request queue. Requests are served one at a time, even if their clients have given up. A batch of
 /// background rows takes one place in the queue, and is served without interruption. Service times come from dedicated
-/// random streams.
+/// random streams. If capacity is unlimited, a slow node delays each request separately, unless slow nodes queue.
 /// </summary>
 internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process) : IScheduledTask
 {
@@ -36,6 +36,12 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
     public void Enqueue(in QueuedNodeInput request)
     {
+        if (world.Scenario is { Service: null, SlowNodesQueue: false })
+        {
+            Schedule(SampleServiceTime(), new DelayedRequest(this, request));
+            return;
+        }
+
         AddElapsedTime();
         _queue.Enqueue(request);
         if (_queue.Count > MaxDelayedLength && !process.IsPaused && _delays.Exists(delay => !delay.IsZero))
@@ -142,8 +148,18 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
         }
 
         _currentRequest = request;
-        world.Queue.Enqueue(new ScheduledEvent(
-            (world.Now + serviceTime).Microseconds, EventClass.ClientDelivery, Number: _incarnation, Payload: this));
+        Schedule(serviceTime, this);
+    }
+
+    private void Schedule(TimeSpan delay, IScheduledTask task) => world.Queue.Enqueue(new ScheduledEvent(
+        (world.Now + delay).Microseconds, EventClass.ClientDelivery, Number: _incarnation, Payload: task));
+
+    private void Deliver(in QueuedNodeInput request, long incarnation)
+    {
+        if (incarnation == _incarnation)
+        {
+            process.Dispatch(request);
+        }
     }
 
     private int CountChargedRows(object? input) =>
@@ -180,5 +196,10 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
         }
 
         return time;
+    }
+
+    private sealed class DelayedRequest(ServiceQueue queue, QueuedNodeInput request) : IScheduledTask
+    {
+        public void Run(in ScheduledEvent due) => queue.Deliver(request, due.Number);
     }
 }

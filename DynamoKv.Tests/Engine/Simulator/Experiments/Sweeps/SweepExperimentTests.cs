@@ -104,18 +104,11 @@ public sealed class SweepExperimentTests
     }
 
     [Fact]
-    public void Exports_the_report_as_csv_json_and_markdown()
+    public void Exports_the_report_as_json_and_markdown()
     {
         var report = Experiment.Conclude(PartResults.Value);
-        var csv = ReportText.ToCsv(report).Split('\n');
         using var json = System.Text.Json.JsonDocument.Parse(ReportText.ToJson(Experiment, report));
 
-        Assert.Contains(
-            "r = 1,,,stale reads,",
-            csv.First(
-                line =>
-                    line.EndsWith(",5", StringComparison.Ordinal) && line.Contains("stale", StringComparison.Ordinal)),
-            StringComparison.Ordinal);
         Assert.Equal(2, json.RootElement.GetProperty("cells").GetArrayLength());
         Assert.Equal("yes", json.RootElement.GetProperty("agrees").GetString());
         Assert.Contains("| r = 1 |", ReportText.ToMarkdown(Experiment, report), StringComparison.Ordinal);

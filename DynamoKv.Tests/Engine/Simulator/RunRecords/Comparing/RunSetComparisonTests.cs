@@ -66,7 +66,7 @@ public sealed class RunSetComparisonTests
     [Fact]
     public void Warnings_name_a_wrong_profile_another_scenario_and_other_seeds()
     {
-        var plain = new ScenarioFile { Name = "s" };
+        var plain = new ScenarioFile { Name = "s", Cluster = new() { Profile = ProtocolProfile.Plain } };
         var production = ExecutedScenario.From(plain);
         var slowDisk = new DiskOptions { CommitLatency = Latency.Constant(TimeSpan.FromMilliseconds(3)) };
 

@@ -20,7 +20,7 @@ internal sealed class RandomScenarioGenerator
 
     private string BuildYaml()
     {
-        AppendLine("dynamokv: 1");
+        AppendLine("dynamokv: 2");
         AppendLine($"name: drawn-{NextInt(1000)}");
         MaybeAppendLine(() => $"summary: \"{PickRandom(SpecialStrings)}\"");
         MaybeAppendLine(() => $"seed: {NextInt(1_000_000)}");

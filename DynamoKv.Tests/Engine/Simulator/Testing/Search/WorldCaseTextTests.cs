@@ -9,7 +9,7 @@ public sealed class WorldCaseTextTests
     private const string Version1 =
         "v1.ktRsq2NkTszLY2JqeL_TRL04NTXFSsGcKzmntLgktciKS0EhLz8ltdhKoVohOb80r8RKwVihlgsA";
 
-    private static readonly WorldCase Plain = new(TestSettings.ParseSections(null, []), []);
+    private static readonly WorldCase Default = new(TestSettings.ParseSections(null, []), []);
 
     [Fact]
     public void Generated_cases_run_the_same_after_a_round_trip()
@@ -32,7 +32,12 @@ public sealed class WorldCaseTextTests
 
         Assert.Equal([new ClientFault("ann", 2, ClientFaultKind.DelayRequest, TimeSpan.FromSeconds(11))], faults);
         Assert.Equal((7UL, 3), (file.Seed, file.Cluster.Nodes.Length));
+        Assert.Equal((ProtocolProfile.Plain, true), (file.Cluster.Profile, file.Cluster.SlowNodesQueue));
     }
+
+    [Fact]
+    public void A_new_case_keeps_the_production_profile() => Assert.Equal(
+        ProtocolProfile.Production, WorldCaseText.Parse(WorldCaseText.Format(Default)).File.Cluster.Profile);
 
     [Fact]
     public void Rejects_every_truncated_case() => Assert.All(
@@ -43,11 +48,11 @@ public sealed class WorldCaseTextTests
     public void Rejects_a_changed_character() => AssertRejected($"{Version1[..12]}_{Version1[13..]}", "damaged");
 
     [Fact]
-    public void Rejects_an_unknown_version() => AssertRejected($"v3{Version1[2..]}", "newer version");
+    public void Rejects_an_unknown_version() => AssertRejected($"v4{Version1[2..]}", "newer version");
 
     [Fact]
     public void Rejects_an_invalid_fault() => AssertRejected(
-        WorldCaseText.Format(Plain with { ClientFaults = [new("ann", 0, ClientFaultKind.DropRequest)] }), "damaged");
+        WorldCaseText.Format(Default with { ClientFaults = [new("ann", 0, ClientFaultKind.DropRequest)] }), "damaged");
 
     [Fact]
     [Limit("Size of a case to replay")]
@@ -55,7 +60,7 @@ public sealed class WorldCaseTextTests
     {
         var fault = new ClientFault(new string('a', WorldCaseText.MaxBodyBytes), 1, ClientFaultKind.DropRequest);
 
-        AssertRejected(WorldCaseText.Format(Plain with { ClientFaults = [fault] }), "damaged");
+        AssertRejected(WorldCaseText.Format(Default with { ClientFaults = [fault] }), "damaged");
     }
 
     private static WorldRunResult Execute(WorldCase worldCase) =>

@@ -14,7 +14,8 @@ internal sealed class FigureRun : IDisposable
     public FigureRun(string sections)
     {
         var file = ScenarioReader.Require(
-            "dynamokv: 1\nname: figure\nuntil: 1m\n" + sections.Replace("KEY", $"'{Key}'", StringComparison.Ordinal));
+            "dynamokv: 2\nname: figure\nuntil: 1m\n" + sections.Replace("KEY", $"'{Key}'", StringComparison.Ordinal));
+        file = file with { Cluster = file.Cluster with { Profile = ProtocolProfile.Plain } };
         _runner = new ScenarioRunner(file, file.Seed, new MemoryStoreFactory());
     }
 

@@ -266,10 +266,7 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         : Apply(WithSweep(File, File.Sweep.SetItem(index, File.Sweep[index] with { Values = values })));
 
     private static ScenarioFile WithSweep(ScenarioFile file, ImmutableArray<SweepAxis> sweep) =>
-        AddedRetries.ReplaceSweep(file, sweep) with
-        {
-            AdaptsToSweep = sweep.Any(axis => DependentFields.Exist(axis.Path)),
-        };
+        AddedRetries.ReplaceSweep(file, sweep) with { AdaptsToSweep = true };
 
     // A comparison does not start with a value of N that would lower R or W.
     private static string? CheckValue(ScenarioFile file, ExperimentSetting setting, string value) =>

@@ -30,7 +30,7 @@ internal static class ExperimentSettings
         "network.links", SetupText.SiteLatency, "30ms", "2ms", "30ms", "70ms");
 
     public static ExperimentSetting Profile { get; } = new(
-        "cluster.profile", SetupText.Protocol, "plain", "production", "plain")
+        "cluster.profile", SetupText.Protocol, "production", "production", "plain")
     {
         AcceptsOther = false,
         Note = SetupText.ProtocolNote,
