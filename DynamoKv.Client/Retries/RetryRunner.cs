@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.ExceptionServices;
 
 namespace DynamoKv.Client.Retries;
@@ -18,40 +17,30 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
         using var activity = ClientTracing.Start(call.Name, call.BatchSize);
         try
         {
-            FailoverPlan? plan = null;
-            var node = _nodes.Choose();
+            var attempts = new RequestAttempts(_nodes, Policy, options.TimeProvider, _nodes.Choose());
             while (true)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                ClientTracing.RecordAttempt(activity, _nodes[node], plan?.Failures ?? 0);
-                var sentAt = _nodes.MarkSent(node);
+                ClientTracing.RecordAttempt(activity, _nodes[attempts.Node], attempts.Failures);
+                attempts.MarkSent();
                 try
                 {
-                    var result = await AttemptAsync(call, _nodes[node], cancellationToken)
+                    var result = await AttemptAsync(call, _nodes[attempts.Node], cancellationToken)
                         .ConfigureAwait(ISimulationContext.IsActive);
-                    RecordResult(node, sentAt, call.FindUnknownCause?.Invoke(result), activity);
+                    var unknownCause = call.FindUnknownCause?.Invoke(result);
+                    attempts.RecordResult(unknownCause);
+                    if (unknownCause is not null)
+                    {
+                        ClientTracing.RecordUnknownOutcome(activity, unknownCause);
+                    }
+
                     return result;
-                }
-                catch (DynamoKvException error) when (!RetryableErrors.AllowsFailover(error))
-                {
-                    _nodes.MarkHealthy(node, sentAt);
-                    throw;
                 }
                 catch (DynamoKvException error)
                 {
-                    if (error.IsIncompleteListing)
+                    if (!attempts.TryContinue(error, out var delay))
                     {
-                        _nodes.MarkHealthy(node, sentAt);
-                    }
-                    else
-                    {
-                        _nodes.MarkFailed(node, sentAt, error);
-                    }
-
-                    plan ??= new FailoverPlan(_nodes, Policy, options.TimeProvider);
-                    if (!plan.TryContinue(node, error, out node, out var delay))
-                    {
-                        ExceptionDispatchInfo.Throw(plan.SummarizeErrors());
+                        ExceptionDispatchInfo.Throw(attempts.Explain(error));
                     }
 
                     await Policy.WaitAsync(delay, cancellationToken).ConfigureAwait(ISimulationContext.IsActive);
@@ -86,20 +75,6 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
                 : "A write may have been applied, so read the key before you write it again.";
             var error = new DynamoKvException(DynamoKvError.Timeout, $"{reason} {advice}", canceled) { Node = node };
             return call.OnTimeout is { } toUnknownOutcome ? toUnknownOutcome(error) : throw error;
-        }
-    }
-
-    private void RecordResult(int node, TimeSpan sentAt, DynamoKvException? unknownCause, Activity? activity)
-    {
-        if (unknownCause is null)
-        {
-            _nodes.MarkHealthy(node, sentAt);
-            Policy.Budget.RecordSuccess();
-        }
-        else
-        {
-            _nodes.MarkFailed(node, sentAt, unknownCause);
-            ClientTracing.RecordUnknownOutcome(activity, unknownCause);
         }
     }
 }

@@ -1,0 +1,65 @@
+namespace DynamoKv.Client.Retries;
+
+/// <summary>
+/// Decides where each attempt of one request goes, and whether there is another. It never waits or sends, so the
+/// simulator's clients make their decisions with it too.
+/// </summary>
+/// <remarks>
+/// For each attempt, call <see cref="MarkSent"/>, and then <see cref="RecordResult"/> or <see cref="TryContinue"/>.
+/// </remarks>
+internal sealed class RequestAttempts(NodeRotation nodes, BackoffPolicy policy, TimeProvider time, int firstNode)
+{
+    private FailoverPlan? _plan;
+    private TimeSpan _sentAt;
+
+    /// <summary>The node of the current attempt.</summary>
+    public int Node { get; private set; } = firstNode;
+
+    public int Failures => _plan?.Failures ?? 0;
+
+    public void MarkSent() => _sentAt = nodes.MarkSent(Node);
+
+    /// <summary>Ends the request with a result. A write with an unknown outcome is never sent again.</summary>
+    /// <param name="unknownCause">The error that made the outcome unknown, or null if the outcome is known.</param>
+    public void RecordResult(DynamoKvException? unknownCause)
+    {
+        if (unknownCause is null)
+        {
+            nodes.MarkHealthy(Node, _sentAt);
+            policy.Budget.RecordSuccess();
+        }
+        else
+        {
+            nodes.MarkFailed(Node, _sentAt, unknownCause);
+        }
+    }
+
+    /// <summary>Records an attempt that changed nothing. Returns false if the request must give up.</summary>
+    public bool TryContinue(DynamoKvException error, out TimeSpan delay)
+    {
+        delay = TimeSpan.Zero;
+        if (!RetryableErrors.AllowsFailover(error))
+        {
+            nodes.MarkHealthy(Node, _sentAt);
+            return false;
+        }
+
+        if (error.IsIncompleteListing)
+        {
+            nodes.MarkHealthy(Node, _sentAt);
+        }
+        else
+        {
+            nodes.MarkFailed(Node, _sentAt, error);
+        }
+
+        _plan ??= new FailoverPlan(nodes, policy, time);
+        var continues = _plan.TryContinue(Node, error, out var next, out delay);
+        Node = continues ? next : Node;
+        return continues;
+    }
+
+    /// <summary>Returns the error that best explains why the request gave up after the given one.</summary>
+    public DynamoKvException Explain(DynamoKvException last) =>
+        RetryableErrors.AllowsFailover(last) ? _plan!.SummarizeErrors() : last;
+}
