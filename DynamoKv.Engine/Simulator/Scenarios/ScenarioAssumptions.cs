@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation;
+using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Scenarios;
@@ -36,6 +37,19 @@ internal static class ScenarioAssumptions
         return names is [var only] ? $"Protocol: {only}." : $"Protocols compared: {string.Join(", ", names)}.";
     }
 
+    /// <summary>Returns a sentence such as "Clients: one attempt per request.", or null if no cell has any.</summary>
+    public static string? DescribeClients(params IEnumerable<ScenarioFile> cells)
+    {
+        var names = cells.Where(cell => cell.Workload is not null).Select(cell => NameClients(cell.Workload!.Retry))
+            .Distinct().ToList();
+        return names switch
+        {
+            [] => null,
+            [var only] => $"Clients: {only}.",
+            _ => $"Clients compared: {string.Join("; ", names)}.",
+        };
+    }
+
     /// <summary>Returns a sentence about the default retry timeout, or null if no cell has that timeout.</summary>
     public static string? DescribeRetryTimeout(params IEnumerable<ScenarioFile> cells)
     {
@@ -53,10 +67,20 @@ internal static class ScenarioAssumptions
 
     /// <summary>Returns true if <see cref="FreeFailover"/> affects any of the cells.</summary>
     public static bool AssumesFreeFailover(IEnumerable<ScenarioFile> cells) => cells.Any(cell =>
-        cell is { Workload.Clients: > 0 } or { Background: not null }
+        cell is { Workload: { Clients: > 0, Retry: null or { FollowsDotNetClient: false } } }
+            or { Background: not null }
         && cell.ListActions().Any(action => action is PlannedAction.Crash or PlannedAction.Do { Action: CrashAction }));
 
-    /// <summary>Returns the sentence about the protocol, and the one about the retry timeout if it applies.</summary>
+    /// <summary>Returns the sentences about the clients, their timeout and the protocol, where they apply.</summary>
     public static ImmutableArray<string> Describe(params IReadOnlyCollection<ScenarioFile> cells) =>
-        DescribeRetryTimeout(cells) is { } timeout ? [DescribeProtocol(cells), timeout] : [DescribeProtocol(cells)];
+        [.. new[] { DescribeClients(cells), DescribeRetryTimeout(cells), DescribeProtocol(cells) }.OfType<string>()];
+
+    private static string NameClients(ClientRetry? retry) => retry switch
+    {
+        { FollowsDotNetClient: true, Instances: 1 } => "one shared instance of the .NET client",
+        { FollowsDotNetClient: true } =>
+            string.Create(CultureInfo.InvariantCulture, $"{retry.Instances:N0} instances of the .NET client"),
+        { Max: > 0 } => "retries after every timeout, even of writes",
+        _ => "one attempt per request",
+    };
 }

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Web.Cli.Run;
 
-/// <summary>Names the protocol and the default retry timeout of the runs that 'run' and 'merge' print.</summary>
+/// <summary>Names the clients, their default timeout and the protocol of the runs that 'run' and 'merge' print.</summary>
 internal static class AssumptionsText
 {
     /// <summary>Returns a paragraph. A sentence names its scenario unless it applies to every scenario.</summary>

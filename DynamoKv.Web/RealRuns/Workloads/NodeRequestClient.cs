@@ -2,13 +2,14 @@ using System.Diagnostics.CodeAnalysis;
 using DynamoKv.Client;
 using DynamoKv.Client.Retries;
 using DynamoKv.Client.Transport;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 using DynamoKv.Web.Api.Data;
 
 namespace DynamoKv.Web.RealRuns.Workloads;
 
 /// <summary>
 /// Makes single attempts through <see cref="DynamoKvClient"/>. The library's timeouts, retries and failover are off,
-/// because the scenario's retry policy replaces them.
+/// because the scenario's clients time each attempt, and pass its error to the library's rules themselves.
 /// </summary>
 internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposable
 {
@@ -26,26 +27,31 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
             if (request is ClientRequest.Get)
             {
                 var read = await client.GetAsync(request.Key.Text, ToGetOptions(request.Options), cancellationToken);
-                return ToResult(read.Details, read.Siblings, error: null);
+                return ToResult(read.Details, read.Siblings, failure: null);
             }
 
             var write = await WriteAsync(client, request, cancellationToken);
-            return write.Cause is { Details: null }
-                ? SendResult.ConnectionBroken
-                : ToResult(write.Details ?? write.Cause?.Details, [], write.Cause);
+            return write.Cause switch
+            {
+                null => ToResult(write.Details, [], failure: null),
+                { Details: null } => SendResult.ConnectionBroken,
+                var cause => ToResult(cause.Details, [], new AttemptFailure(cause, IsUnknown: true)),
+            };
         }
         catch (DynamoKvException error)
         {
             // A write throws only if it was certainly not applied.
-            var isRetryable = RetryableErrors.AllowsFailover(error);
+            var failure = new AttemptFailure(error);
+            var notAccepted = SendResult.NotAccepted with { Failure = failure };
             return error switch
             {
-                { Details: not null } => ToResult(error.Details, [], error, isRetryable),
-                { Error: DynamoKvError.InvalidRequest } => new SendResult(
-                    new ObservedResponse(ClientOutcome.NotDone) { IsRejection = true, Error = error.Message },
-                    MayHaveArrived: false),
-                { Error: DynamoKvError.Unreachable or DynamoKvError.Unavailable } => SendResult.NotAccepted,
-                _ when isRetryable && request is not ClientRequest.Get => SendResult.NotAccepted,
+                { Details: not null } => ToResult(error.Details, [], failure),
+                { Error: DynamoKvError.InvalidRequest } => notAccepted with
+                {
+                    Response = new(ClientOutcome.NotDone) { IsRejection = true, Error = error.Message },
+                },
+                { Error: DynamoKvError.Unreachable or DynamoKvError.Unavailable } => notAccepted,
+                _ when RetryableErrors.AllowsFailover(error) && request is not ClientRequest.Get => notAccepted,
                 _ => SendResult.ConnectionBroken,
             };
         }
@@ -121,8 +127,7 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
             : client.DeleteAsync(context, options, cancellationToken);
     }
 
-    private static SendResult ToResult(
-        string? header, IReadOnlyList<StoredSibling> values, DynamoKvException? error, bool isRetryable = false)
+    private static SendResult ToResult(string? header, IReadOnlyList<StoredSibling> values, AttemptFailure? failure)
     {
         var details = OperationDetails.Parse(header ?? throw Malformed("no details"));
         var outcome = details.Result switch
@@ -137,7 +142,7 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
                 values, (dot, sibling) => new ObservedVersion(ParseDot(dot), sibling.Value.ToMemory(), false)),
             .. (details.Tombstones ?? []).Select(dot => new ObservedVersion(ParseDot(dot), default, true)),
         ];
-        return new SendResult(new ObservedResponse(outcome)
+        var response = new ObservedResponse(outcome)
         {
             Operation = ParseOperation(details.Operation),
             Coordinator = new NodeId(details.Coordinator),
@@ -146,9 +151,9 @@ internal sealed class NodeRequestClient(Func<NodeId, Uri> addressOf) : IDisposab
             Versions = [.. versions.OrderBy(version => version.Dot)],
             IsNothingToDelete = details.Result == OperationDetails.NothingToDelete,
             IsRejection = details.Result == OperationDetails.Rejected,
-            IsRetryable = isRetryable,
-            Error = error?.Message,
-        });
+            Error = failure?.Error.Message,
+        };
+        return new SendResult(response) { Failure = failure };
     }
 
     private static OperationId ParseOperation(string text) => text.Split('#') is [var node, var number]

@@ -23,9 +23,6 @@ internal sealed record ObservedResponse(ClientOutcome Outcome)
     /// <summary>True if the node refused the request or was overloaded.</summary>
     public bool IsRejection { get; init; }
 
-    /// <summary>True if the client library would send the request to another node.</summary>
-    public bool IsRetryable { get; init; }
-
     /// <summary>The client library's description of a failure, or null.</summary>
     public string? Error { get; init; }
 }

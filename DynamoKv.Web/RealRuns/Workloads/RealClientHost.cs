@@ -145,11 +145,12 @@ internal sealed class RealClientHost : IClientHost
     {
         if (result.Response is { } response)
         {
-            CrossLink(operation, isResponse: true, () => Clients.HandleReply(ToReply(operation, response)));
+            var reply = ToReply(operation, response) with { Failure = result.Failure };
+            CrossLink(operation, isResponse: true, () => Clients.HandleReply(reply));
         }
         else if (!result.MayHaveArrived && _log.IsAwaited(operation))
         {
-            Clients.OnRequestRejected(operation, SampleClientLatency(operation.Entry));
+            Clients.OnRequestRejected(operation, SampleClientLatency(operation.Entry), result.Failure);
         }
         else
         {
@@ -210,7 +211,6 @@ internal sealed class RealClientHost : IClientHost
             Siblings = isRead ? [.. response.Versions.Select(ToSibling)] : default(ImmutableArray<Sibling>),
             Written = response.Written,
             IsRejection = response.IsRejection,
-            IsRetryable = response.IsRetryable,
         };
     }
 

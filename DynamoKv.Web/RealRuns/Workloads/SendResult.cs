@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
+
 namespace DynamoKv.Web.RealRuns.Workloads;
 
 /// <summary>How an HTTP request to a node ended.</summary>
@@ -8,4 +10,7 @@ internal sealed record SendResult(ObservedResponse? Response, bool MayHaveArrive
     public static SendResult NotAccepted { get; } = new(null, MayHaveArrived: false);
 
     public static SendResult ConnectionBroken { get; } = new(Response: null);
+
+    /// <summary>The client library's error for a response or for a request that was not accepted, or null.</summary>
+    public AttemptFailure? Failure { get; init; }
 }

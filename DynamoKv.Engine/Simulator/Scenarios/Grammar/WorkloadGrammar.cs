@@ -41,11 +41,11 @@ internal static class WorkloadGrammar
         WorkloadFields.Define("put", "Settings for the clients' writes.", CreatePutCodec(), part => new PutSettings(part.Puts, part.ValueBytes, part.Values),
             (part, put) => part with { Puts = put.Mode, ValueBytes = put.ValueBytes, Values = put.Values }),
         WorkloadFields.Define<ClientRetry>("retry",
-            "Makes clients retry a failed request on the next node. The outcome of a timed-out attempt stays unknown.",
+            "Gives clients a timeout, and makes them retry on another node. Without it, they make one attempt.",
             CreateRetryCodec(), part => part.Retry!,
             (part, retry) => part with { Retry = retry }),
         WorkloadFields.Define("request", "Options for every request.", ScriptGrammar.RequestOptionsCodec, part => part.Request, (part, request) => part with { Request = request }),
-        WorkloadFields.Define("coordination", "Where clients send requests: to any node (`server_driven`) or to the key's first primary replica (`client_driven`). See the Dynamo paper, section 6.4.",
+        WorkloadFields.Define("coordination", "Where clients send requests: to any node (`server_driven`) or to a primary replica of the key (`client_driven`). See the Dynamo paper, section 6.4.",
             ScalarCodecs.Choice(("server_driven", Coordination.ServerDriven), ("client_driven", Coordination.ClientDriven)), part => part.Coordination,
             (part, coordination) => part with { Coordination = coordination }),
         WorkloadFields.Define("follow_membership",
@@ -118,24 +118,35 @@ internal static class WorkloadGrammar
         PutFields.Define("value_bytes", "Minimum value size in bytes.", ScalarCodecs.Integer(0, 1_000_000), part => part.ValueBytes, (part, bytes) => part with { ValueBytes = bytes }));
 
     private static MappingCodec<ClientRetry> CreateRetryCodec() => new(
-        "workload.retry", "Makes clients retry a failed request on the next node.", RetryFields.Defaults,
+        "workload.retry", "Makes clients retry a failed request on another node.", RetryFields.Defaults,
         RetryFields.Define("max", "Maximum number of retries.", ScalarCodecs.Integer(0, 1_000), retry => retry.Max, (retry, max) => retry with { Max = max }),
         RetryFields.Define("timeout", "Timeout for each attempt.", ScalarCodecs.Duration, retry => retry.Timeout, (retry, timeout) => retry with { Timeout = timeout }),
-        RetryFields.Define("backoff", "Delay before the first retry. The delay doubles with each further retry.", ScalarCodecs.Duration, retry => retry.Backoff,
-            (retry, backoff) => retry with { Backoff = backoff }),
+        RetryFields.Define("backoff",
+            "Delay before the first retry. The delay doubles with each further retry. With `dotnet_client`, it is "
+            + "`Retry.InitialDelay`, which applies only after every node has failed.",
+            ScalarCodecs.Duration, retry => retry.Backoff, (retry, backoff) => retry with { Backoff = backoff }),
         RetryFields.Define("longest_backoff", "Maximum delay between retries.", ScalarCodecs.Duration, retry => retry.LongestBackoff, (retry, longest) => retry with { LongestBackoff = longest }),
-        RetryFields.Define("jitter", "Percentage of the backoff that is randomized.", ScalarCodecs.Fraction, retry => retry.Jitter,
-            (retry, share) => retry with { Jitter = share }),
+        RetryFields.Define("jitter",
+            "Percentage of the backoff that is randomized. With `dotnet_client`, all of it always is.",
+            ScalarCodecs.Fraction, retry => retry.Jitter, (retry, share) => retry with { Jitter = share }),
         RetryFields.Define("budget",
-            "Fraction of a retry that each operation adds to the clients' shared retry budget. The budget starts at its maximum of 10. Clients stop retrying when it is empty.",
+            "Size of the retry budget. With `dotnet_client`, it is a percentage of the default `Retry.Budget` of 50. "
+            + "With `timeouts`, it is the fraction of a retry that each operation adds to a shared budget of at most "
+            + "10. Clients stop retrying when the budget is empty.",
             ScalarCodecs.Fraction, retry => retry.Budget, (retry, share) => retry with { Budget = share }),
         RetryFields.DefineOptional("policy",
-            "Which failures clients retry. With `dotnet_client`, they retry what the .NET client retries: reads, and "
-            + "writes that were certainly not applied. With `timeouts`, they retry every request that got no "
+            "How clients choose nodes and retry. With `dotnet_client`, the .NET client's own code decides: it avoids "
+            + "a node that failed, and never repeats a write whose outcome is unknown. "
+            + "With `timeouts`, they retry every request that got no "
             + "response, but none that a node refused. Defaults to `timeouts`, with a warning if a node refuses one.",
             ScalarCodecs.Choice(
                 ("timeouts", RetryPolicyKind.Timeouts), ("dotnet_client", RetryPolicyKind.DotNetClient)),
-            retry => retry.Policy, (retry, policy) => retry with { Policy = policy }));
+            retry => retry.Policy, (retry, policy) => retry with { Policy = policy }),
+        RetryFields.Define("instances",
+            "Number of .NET clients, such as one per process, that take turns at the operations. Each finds failed "
+            + "nodes by itself and has its own budget. Only `dotnet_client` uses it.",
+            ScalarCodecs.Integer(1, ClientRetry.MaxInstances), retry => retry.Instances,
+            (retry, instances) => retry with { Instances = instances }));
 
     private static bool IsReadModifyWrite(PutSettings part) => part.Mode is PutMode.AddToSet or PutMode.Replace;
 

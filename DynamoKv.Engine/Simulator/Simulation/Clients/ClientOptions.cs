@@ -33,6 +33,8 @@ public sealed record ClientOptions
 /// <param name="Max">The number of retries after the first attempt.</param>
 public sealed record ClientRetry(int Max, TimeSpan Timeout)
 {
+    internal const int MaxInstances = 1_000;
+
     /// <summary>The delay before the first retry, doubled for each further retry. Zero disables backoff.</summary>
     public TimeSpan Backoff { get; init; }
 
@@ -50,15 +52,20 @@ public sealed record ClientRetry(int Max, TimeSpan Timeout)
     /// <summary>The failures to retry. Null retries timeouts, and warns if a node refuses a request.</summary>
     internal RetryPolicyKind? Policy { get; init; }
 
+    /// <summary>The number of .NET clients, each with its own budget and its own view of the nodes' health.</summary>
+    internal int Instances { get; init; } = 1;
+
     internal bool FollowsDotNetClient => Policy == RetryPolicyKind.DotNetClient;
 
     /// <summary>Formats the policy, for example "retry: { max: 1, timeout: 250ms }".</summary>
     public string ToScenarioLine() =>
         $"retry: {{ max: {FormatNumber(Max)}, timeout: {FormatDuration(Timeout)}"
-        + $"{BackoffFields}{BudgetField}{PolicyField} }}";
+        + $"{BackoffFields}{BudgetField}{PolicyField}{InstancesField} }}";
 
     private string PolicyField =>
         Policy is null ? "" : $", policy: {(FollowsDotNetClient ? "dotnet_client" : "timeouts")}";
+
+    private string InstancesField => Instances == 1 ? "" : $", instances: {FormatNumber(Instances)}";
 
     private string BackoffFields => Backoff == TimeSpan.Zero ? ""
         : $", backoff: {FormatDuration(Backoff)}, longest_backoff: {FormatDuration(LongestBackoff)}, jitter: {FormatNumber(Jitter)}";

@@ -6,6 +6,6 @@ internal enum RetryPolicyKind
     /// <summary>Every attempt that got no response, even a write that may have been applied.</summary>
     Timeouts,
 
-    /// <summary>What the .NET client retries: reads, and writes that were certainly not applied.</summary>
+    /// <summary>The .NET client's own code chooses the nodes and decides what to retry.</summary>
     DotNetClient,
 }

@@ -1,6 +1,7 @@
 using DynamoKv.Client;
 using DynamoKv.Client.Transport;
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
 namespace DynamoKv.Engine.Testing.Transport;
 

@@ -8,6 +8,12 @@ internal sealed class ClientMembership(IClientHost host, bool followsChanges)
     private int[] _members = [.. Enumerable.Range(0, host.Nodes.Count)];
     private Placement? _placement; // Null until the clients learn of a change.
 
+    public int[] GetMembers()
+    {
+        Refresh();
+        return _members;
+    }
+
     /// <summary>Picks a member, consuming one random value.</summary>
     public int Pick(DeterministicRandom random)
     {
@@ -21,15 +27,15 @@ internal sealed class ClientMembership(IClientHost host, bool followsChanges)
         return _placement?.Current.PreferenceListOf(key, _placement.Quorum.N) ?? host.GetPrimaries(key);
     }
 
-    /// <summary>Returns the first candidate at or after an index, wrapping around, or null if there is none.</summary>
+    /// <summary>Returns the first running node at or after an index, wrapping around, or null if none is.</summary>
     /// <remarks>Clients that do not follow changes fail over to any started node, as saved runs replay it.</remarks>
-    public int? FindNext(int first, bool mustBeUp)
+    public int? FindNextRunning(int first)
     {
         Refresh();
         for (var tried = 0; tried < host.Nodes.Count; tried++)
         {
             var node = (first + tried) % host.Nodes.Count;
-            if ((!followsChanges || _members.Contains(node)) && (!mustBeUp || host.IsUp(node)))
+            if ((!followsChanges || _members.Contains(node)) && host.IsUp(node))
             {
                 return node;
             }

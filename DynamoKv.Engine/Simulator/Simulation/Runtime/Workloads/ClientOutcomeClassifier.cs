@@ -1,5 +1,3 @@
-using DynamoKv.Engine.DataApi;
-
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 /// <summary>Classifies a response as succeeded, failed or unknown from the client's point of view.</summary>
@@ -12,10 +10,6 @@ internal static class ClientOutcomeClassifier
         ClientResponse.TimedOut { Kind: not OperationKind.Get } => ClientOutcome.Unknown,
         _ => ClientOutcome.NotDone,
     };
-
-    /// <summary>Returns true if the .NET client would send the request again after this response.</summary>
-    public static bool IsRetryable(ClientResponse response, bool isRead) => FailedResponses.IsUnapplied(response)
-        || (isRead && response is ClientResponse.QuorumMissed or ClientResponse.Refused { IsTransient: true });
 
     /// <summary>Classifies an attempt for which the client stopped waiting.</summary>
     public static ClientOutcome ClassifyLoss(OperationKind kind, ClientLoss reason) =>

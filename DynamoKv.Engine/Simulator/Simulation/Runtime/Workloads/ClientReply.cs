@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
+
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 /// <summary>The parts of a response that a named client uses. A real node's HTTP response has all of them.</summary>
@@ -14,8 +16,8 @@ internal readonly record struct ClientReply(OperationId Operation, NodeId Coordi
     /// <summary>True if the node refused the request or was overloaded.</summary>
     public bool IsRejection { get; init; }
 
-    /// <summary>True if the .NET client would send the request again.</summary>
-    public bool IsRetryable { get; init; }
+    /// <summary>The .NET client's error, or null if it has none or the clients do not use its rules.</summary>
+    public AttemptFailure? Failure { get; init; }
 
     public bool IsRead => !Siblings.IsDefault;
 

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 using DynamoKv.Engine.Simulation.Runtime.Network;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
@@ -117,7 +118,8 @@ internal sealed class ClientRouter
         }
         else
         {
-            _namedClients?.OnRequestRejected(request.Operation, SampleClientLatency(node));
+            _namedClients?.OnRequestRejected(
+                request.Operation, SampleClientLatency(node), process.IsUp ? AttemptFailure.QueueFull : null);
         }
     }
 

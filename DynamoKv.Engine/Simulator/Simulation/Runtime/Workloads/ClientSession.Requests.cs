@@ -17,7 +17,9 @@ internal sealed partial class ClientSession
     {
         _readBeforeWrite = null;
         (_attemptNumber, _attemptId) = (attempt, _attemptId + 1);
-        if (clients.SelectEntryNode(_currentOperation!, attempt, firstNode) is not { } entry)
+        _dotNetRequest = attempt == 1 ? clients.StartDotNetRequest(_currentOperation!) : _dotNetRequest;
+        var chosen = _dotNetRequest?.StartAttempt() ?? clients.SelectEntryNode(_currentOperation!, attempt, firstNode);
+        if (chosen is not { } entry)
         {
             FailWithNoNodeAvailable(request);
             return;

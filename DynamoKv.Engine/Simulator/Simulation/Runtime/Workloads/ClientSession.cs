@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Events;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 
@@ -22,6 +23,8 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
     private ClientRequest? _pendingRetry; // The request to resend after the backoff, or null.
     // The read result of a read-modify-write that has not sent its write yet.
     private ClientReply? _readBeforeWrite;
+    private DotNetRequest? _dotNetRequest; // Null unless the clients use the .NET client's rules.
+    private AttemptFailure? _rejection; // Why the node did not accept the request. Null for a refused connection.
     private int _attemptNumber;
     private int _recordIndex;
     private long _attemptId; // Identifies the current attempt so that stale events are ignored.
@@ -39,7 +42,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
 
     public ScriptStep? CurrentStep => _currentOperation?.Step;
 
-    public bool IsReading => _inFlightRequest is ClientRequest.Get;
+    public ClientRequest? InFlightRequest => _inFlightRequest;
 
     /// <summary>Returns the context from the last read of the key, or null if the key was never read.</summary>
     public CausalContext? GetLastReadContext(Key key) => _lastReadContexts.GetValueOrDefault(key);
@@ -80,7 +83,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
             RecordRead(reply);
         }
 
-        if (clients.RetryPolicy?.GetDelayAfterReply(_attemptNumber, reply) is { } pause)
+        if (_dotNetRequest?.EndAttempt(reply.Failure) is { } pause)
         {
             ScheduleRetry(request, pause);
         }
@@ -102,7 +105,11 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
         }
     }
 
-    public void ScheduleRejection(TimeSpan delay) => ScheduleEvent(RejectedEvent, delay);
+    public void ScheduleRejection(TimeSpan delay, AttemptFailure? failure)
+    {
+        _rejection = failure;
+        ScheduleEvent(RejectedEvent, delay);
+    }
 
     /// <inheritdoc/>
     public void Run(in ScheduledEvent due)
@@ -150,7 +157,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
         _currentOperation!.HasUnknownWrite |= outcome == ClientOutcome.Unknown;
         clients.AttemptRecorder.RecordAbandonment(_recordIndex, outcome, outcome == ClientOutcome.NotDone ? host.Now : null);
         LogAbandoned(_currentOperation, request.Operation, GetLossReason(eventKind));
-        if (clients.RetryPolicy?.GetDelayAfterLoss(_attemptNumber, outcome) is not { } pause)
+        if (GetDelayAfterLoss(request, GetLossReason(eventKind)) is not { } pause)
         {
             // A rejection can be instantaneous, so pause to keep a closed-loop client from flooding the log.
             _attemptNumber = eventKind == RejectedEvent ? 0 : _attemptNumber;
@@ -165,6 +172,12 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
             ScheduleRetry(request, pause);
         }
     }
+
+    private TimeSpan? GetDelayAfterLoss(ClientRequest request, ClientLoss reason) => _dotNetRequest is null
+        ? clients.RetryPolicy?.GetDelayAfterLoss(_attemptNumber)
+        : _dotNetRequest.EndAttempt(reason == ClientLoss.NotTaken
+            ? _rejection ?? AttemptFailure.ConnectionRefused
+            : AttemptFailure.FromLoss(request, reason));
 
     private void ScheduleRetry(ClientRequest request, TimeSpan delay)
     {

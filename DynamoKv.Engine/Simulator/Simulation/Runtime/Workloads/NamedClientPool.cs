@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 
@@ -11,6 +12,7 @@ internal sealed class NamedClientPool
     private readonly LatencyRecorder _getLatencies = new();
     private readonly LatencyRecorder _putLatencies = new();
     private readonly ClientScriptRunner _scriptRunner;
+    private readonly DotNetClientInstance[] _instances = [];
     private WorkloadReport _report;
 
     public NamedClientPool(IClientHost host, ClientOptions options, int maxRecords)
@@ -18,7 +20,20 @@ internal sealed class NamedClientPool
         (_host, Options) = (host, options);
         Membership = new ClientMembership(host, options.FollowsMembership);
         AttemptRecorder = new ClientAttemptRecorder(maxRecords);
-        RetryPolicy = options.Retry is { } retry ? new RetryPolicy(retry, host.RootRandom.Stream("retries")) : null;
+        if (options.Retry is { } retry)
+        {
+            var random = host.RootRandom.Stream("retries");
+            if (retry.FollowsDotNetClient)
+            {
+                _instances = [.. Enumerable.Range(0, retry.Instances)
+                    .Select(_ => new DotNetClientInstance(retry, () => host.Now, random))];
+            }
+            else
+            {
+                RetryPolicy = new RetryPolicy(retry, random);
+            }
+        }
+
         AutoClients = options.Load is { HasAutoClients: true } auto ? new(this, auto.Clients) : null;
         for (var number = 1; AutoClients is null && number <= (options.Load?.Clients ?? 0); number++)
         {
@@ -39,7 +54,7 @@ internal sealed class NamedClientPool
 
     public ClientAttemptRecorder AttemptRecorder { get; }
 
-    /// <summary>The retry policy, or null if clients never retry.</summary>
+    /// <summary>The "timeouts" policy, or null if clients never retry or use the .NET client's rules.</summary>
     public RetryPolicy? RetryPolicy { get; }
 
     /// <summary>The clients that are created on demand, or null if the number of clients is fixed.</summary>
@@ -92,8 +107,13 @@ internal sealed class NamedClientPool
         }
 
         var reply = ClientReply.From(response, needsWriteContext: session.CurrentStep is not null);
-        var isRetryable = ClientOutcomeClassifier.IsRetryable(response, session.IsReading);
-        session.HandleReply(reply with { IsRetryable = isRetryable });
+        if (_instances.Length > 0 && reply.Outcome != ClientOutcome.Done
+            && session.InFlightRequest is { } request && request.Operation == response.Operation)
+        {
+            reply = reply with { Failure = AttemptFailure.From(request, response) };
+        }
+
+        session.HandleReply(reply);
         return true;
     }
 
@@ -106,11 +126,12 @@ internal sealed class NamedClientPool
         }
     }
 
-    public void OnRequestRejected(OperationId operation, TimeSpan delay)
+    /// <summary>Reports a request that its node did not accept. A null failure is a refused connection.</summary>
+    public void OnRequestRejected(OperationId operation, TimeSpan delay, AttemptFailure? failure = null)
     {
         if (_sessionsByOperation.Remove(operation, out var session))
         {
-            session.ScheduleRejection(delay);
+            session.ScheduleRejection(delay, failure);
         }
     }
 
@@ -156,6 +177,23 @@ internal sealed class NamedClientPool
     /// <summary>Returns the context from a script step's response, or null if the step returned none.</summary>
     public CausalContext? GetStepContext(string step) => _scriptRunner.GetContext(step);
 
+    /// <summary>Starts a request under the .NET client's rules. Returns null if the clients do not use them.</summary>
+    public DotNetRequest? StartDotNetRequest(LogicalOperation operation)
+    {
+        if (_instances.Length == 0)
+        {
+            return null;
+        }
+
+        // Operations take turns, because "clients: auto" may create fewer clients than there are instances.
+        var instance = _instances[operation.Number % _instances.Length];
+        var members = Membership.GetMembers();
+        int[] preferred = operation.Step?.Via is not null ? [operation.FirstNodeIndex]
+            : Options.Coordination == Coordination.ClientDriven ? FindPrimaries(members, operation.Definition.Key)
+            : [];
+        return instance.Start(members, preferred);
+    }
+
     /// <summary>Returns the index of the node to send an attempt to, or null if the client gives up.</summary>
     public int? SelectEntryNode(LogicalOperation logicalOperation, int attempt, int first)
     {
@@ -176,9 +214,7 @@ internal sealed class NamedClientPool
             }
         }
 
-        // The .NET client also retries while every node is down, so each attempt must be refused separately.
-        return Membership.FindNext(first, mustBeUp: true)
-            ?? (Options.Retry is { FollowsDotNetClient: true } ? Membership.FindNext(first, mustBeUp: false) : null);
+        return Membership.FindNextRunning(first);
     }
 
     public ClientSession AddSession(string name)
@@ -186,5 +222,11 @@ internal sealed class NamedClientPool
         var session = new ClientSession(_host, this, _sessions.Count, name);
         _sessions.Add(session);
         return session;
+    }
+
+    private int[] FindPrimaries(int[] members, Key key)
+    {
+        var primaries = Membership.GetPrimaries(key);
+        return Array.FindAll(members, node => primaries.Contains(_host.Nodes[node]));
     }
 }

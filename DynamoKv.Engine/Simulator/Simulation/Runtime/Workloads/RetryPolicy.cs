@@ -4,8 +4,8 @@ using DynamoKv.Engine.Simulation.Latencies;
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 /// <summary>
-/// Decides whether and when a client retries. Uses its own random stream, so retry settings do not affect the workload
-/// or the network.
+/// Decides whether and when a client with the "timeouts" policy retries. Uses its own random stream, so retry settings
+/// do not affect the workload or the network.
 /// </summary>
 internal sealed class RetryPolicy(ClientRetry retry, DeterministicRandom random)
 {
@@ -16,17 +16,9 @@ internal sealed class RetryPolicy(ClientRetry retry, DeterministicRandom random)
     /// <summary>Adds retry tokens to the bucket. Called once for each new operation.</summary>
     public void AddTokens() => _tokens = Math.Min(MaxTokens, _tokens + retry.Budget);
 
-    /// <summary>Returns the delay before a request is retried after a response, or null if it is not.</summary>
-    /// <param name="attempt">The one-based number of the attempt that ended.</param>
-    public TimeSpan? GetDelayAfterReply(int attempt, in ClientReply reply) =>
-        retry.FollowsDotNetClient && reply.IsRetryable ? GetRetryDelay(attempt) : null;
-
     /// <summary>Returns the delay before a request that got no response is retried, or null if it is not.</summary>
     /// <param name="attempt">The one-based number of the attempt that failed.</param>
-    public TimeSpan? GetDelayAfterLoss(int attempt, ClientOutcome outcome) =>
-        retry.FollowsDotNetClient && outcome == ClientOutcome.Unknown ? null : GetRetryDelay(attempt);
-
-    private TimeSpan? GetRetryDelay(int attempt)
+    public TimeSpan? GetDelayAfterLoss(int attempt)
     {
         if (attempt > retry.Max || (retry.Budget < 1 && _tokens < 1))
         {

@@ -13,8 +13,8 @@ public sealed class ClientFailoverPolicyTests
     [InlineData(Isolation, "", "E:NotDone")]
     [InlineData(Isolation, ", policy: dotnet_client", "E:NotDone A:Done")]
     [InlineData("for: 20s, pause: { node: E }", ", policy: dotnet_client", "E:Unknown")]
-    [InlineData("for: 20s, crash: { node: all }", ", policy: dotnet_client", "E:NotDone A:NotDone B:NotDone")]
-    public void A_write_moves_to_the_next_node_only_if_it_was_not_applied(string fault, string policy, string attempts)
+    [InlineData("for: 20s, crash: { node: all }", ", policy: dotnet_client", "E:NotDone C:NotDone D:NotDone")]
+    public void A_write_moves_to_another_node_only_if_it_was_not_applied(string fault, string policy, string attempts)
     {
         using var run = Run(fault, policy);
 

@@ -2,7 +2,7 @@ using DynamoKv.Client;
 using DynamoKv.Client.Transport;
 using DynamoKv.Engine.DataApi;
 
-namespace DynamoKv.Engine.Testing.Transport;
+namespace DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
 /// <summary>
 /// Converts engine responses to the fields of the server's response, which the client's own rules then classify.

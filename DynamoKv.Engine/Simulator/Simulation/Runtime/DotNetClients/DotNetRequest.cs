@@ -1,0 +1,28 @@
+using DynamoKv.Client.Retries;
+
+namespace DynamoKv.Engine.Simulation.Runtime.DotNetClients;
+
+/// <summary>Asks the .NET client's own rules what to do with one request of a scenario's client.</summary>
+/// <param name="nodes">The index in the node table of each of the client's addresses.</param>
+internal sealed class DotNetRequest(RequestAttempts attempts, int[] nodes)
+{
+    /// <summary>Starts an attempt, and returns the index of its node in the node table.</summary>
+    public int StartAttempt()
+    {
+        attempts.MarkSent();
+        return nodes[attempts.Node];
+    }
+
+    /// <summary>Ends an attempt, and returns the delay before the next one, or null if there is none.</summary>
+    /// <param name="failure">Null if the attempt has a known result.</param>
+    public TimeSpan? EndAttempt(AttemptFailure? failure)
+    {
+        if (failure is { IsUnknown: false })
+        {
+            return attempts.TryContinue(failure.Error, out var delay) ? delay : null;
+        }
+
+        attempts.RecordResult(failure?.Error);
+        return null;
+    }
+}

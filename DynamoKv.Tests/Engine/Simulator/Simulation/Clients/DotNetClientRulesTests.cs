@@ -1,0 +1,97 @@
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation.Clients;
+using static DynamoKv.Tests.Simulation.Clients.ClientTestHelpers;
+
+namespace DynamoKv.Tests.Simulation.Clients;
+
+/// <summary>Tests workloads whose clients decide with the .NET client's own code.</summary>
+public sealed class DotNetClientRulesTests
+{
+    private const string Frozen = "pause: { node: C }";
+
+    private static readonly NodeId C = new("C");
+
+    // Each instance sends a frozen node the requests of one timeout, and then one request every five seconds.
+    [Theory]
+    [InlineData(1, 2, 4)]
+    [InlineData(10, 20, 20)]
+    public void Each_instance_avoids_a_frozen_node_by_itself(int instances, int least, int most)
+    {
+        var records = Run($"max: 3, instances: {instances}", Frozen);
+
+        var failed = records.Where(record => record.Outcome != ClientOutcome.Done).ToList();
+        Assert.InRange(failed.Count, least, most);
+        Assert.All(failed, record => Assert.Equal(C, record.Operation!.Value.Entry));
+    }
+
+    [Fact]
+    public void Only_reads_are_repeated_after_a_timeout()
+    {
+        var records = Run("max: 3, instances: 10", Frozen);
+
+        Assert.Contains(records, record => record is { Kind: OperationKind.Put, Outcome: ClientOutcome.Unknown });
+        Assert.Equal([OperationKind.Get], records.Where(one => one.Attempt > 1).Select(one => one.Kind).Distinct());
+    }
+
+    [Theory]
+    [InlineData(Frozen, false)]
+    [InlineData("crash: { node: C }", true)]
+    public void An_empty_budget_allows_a_retry_only_after_a_refused_connection(string fault, bool isRetried) =>
+        Assert.Equal(isRetried, Run("max: 3, instances: 10, budget: 0", fault).Any(record => record.Attempt > 1));
+
+    [Fact]
+    public void A_client_learns_of_a_crash_from_a_refused_connection()
+    {
+        var refused = Run("max: 0", "crash: { node: C }").Where(record => record.Outcome == ClientOutcome.NotDone);
+
+        Assert.InRange(refused.Count(), 1, 2);
+    }
+
+    [Fact]
+    public void The_backoff_starts_after_every_node_has_failed()
+    {
+        var records = Run("max: 3, backoff: 40ms", "crash: { node: all }");
+
+        var attempts = records.GroupBy(record => record.Intent).First(one => one.Count() == 4).ToList();
+        Assert.Equal(attempts[0].Invoked, attempts[2].Invoked);
+        Assert.InRange((attempts[3].Invoked - attempts[2].Invoked).TotalMilliseconds, 0.001, 40);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_node_that_joins_gets_requests_only_if_the_clients_follow_the_membership(bool follows)
+    {
+        var records = Run("max: 3", "join: { node: D }", $", follow_membership: {(follows ? "true" : "false")}");
+
+        Assert.Equal(follows, records.Any(record => record.Operation!.Value.Entry == new NodeId("D")));
+    }
+
+    [Theory]
+    [InlineData("", "Clients: one attempt per request.")]
+    [InlineData(", retry: { policy: timeouts }", "Clients: retries after every timeout, even of writes.")]
+    [InlineData(", retry: { policy: dotnet_client }", "Clients: one shared instance of the .NET client.")]
+    [InlineData(", retry: { policy: dotnet_client, instances: 20 }", "Clients: 20 instances of the .NET client.")]
+    public void The_assumptions_name_the_clients(string retry, string sentence)
+    {
+        var file = ScenarioReader.Require($"dynamokv: 1\nname: clients\nworkload: {{ clients: 2{retry} }}\n");
+
+        Assert.Contains(sentence, ScenarioAssumptions.Describe(file).ToArray());
+    }
+
+    private static List<ClientRecord> Run(string retry, string fault, string workload = "")
+    {
+        var file = ScenarioReader.Require($$"""
+            dynamokv: 1
+            name: rules
+            until: 9s
+            cluster: { profile: production, nodes: 3 }
+            network: { latency: 1ms }
+            workload: { clients: auto, rate: { open: 50/s, arrivals: uniform }, put: { context: none }{{workload}},
+              keys: { count: 1000 }, retry: { policy: dotnet_client, timeout: 50ms, {{retry}} } }
+            faults: [ { id: out, at: 1s, {{fault}} } ]
+            """);
+        using var run = RunClientScenario(file.ToScenario(), 10_000);
+        return [.. run.ClientRecords];
+    }
+}
