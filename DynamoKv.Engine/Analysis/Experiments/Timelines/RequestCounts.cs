@@ -12,6 +12,10 @@ internal readonly record struct RequestCounts(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int SiblingLimit,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int Other)
 {
+    /// <summary>The part of <see cref="Failed"/> whose outcome is unknown, whatever the cause.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Unknown { get; init; }
+
     /// <summary>The operations that failed or have an unknown outcome.</summary>
     [JsonIgnore]
     public int Failed => TooFewReplicas + Timeout + Overload + SiblingLimit + Other;
@@ -38,5 +42,8 @@ internal readonly record struct RequestCounts(
 
     public static RequestCounts operator +(RequestCounts left, RequestCounts right) => new(
         left.Total + right.Total, left.TooFewReplicas + right.TooFewReplicas, left.Timeout + right.Timeout,
-        left.Overload + right.Overload, left.SiblingLimit + right.SiblingLimit, left.Other + right.Other);
+        left.Overload + right.Overload, left.SiblingLimit + right.SiblingLimit, left.Other + right.Other)
+    {
+        Unknown = left.Unknown + right.Unknown,
+    };
 }

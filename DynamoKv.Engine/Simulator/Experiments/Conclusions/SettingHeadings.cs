@@ -38,6 +38,8 @@ internal static class SettingHeadings
         ["target.success"] = "target success rate",
         ["target.p99"] = "target p99",
         ["workload.retry.budget"] = "retry budget",
+        ["workload.retry.policy"] = "retry policy",
+        ["workload.retry.instances"] = "client instances",
         ["workload.coordination"] = "coordination",
         ["faults.for"] = "fault duration",
         ["faults.in_turn"] = "time between nodes",

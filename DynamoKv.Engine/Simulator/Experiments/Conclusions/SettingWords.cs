@@ -45,8 +45,10 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
         ["workload.retry.timeout"] = Choice("a client timeout of {0}", ("", "none")),
         ["target.success"] = new("a target of {0}", value => value.Length == 0 ? "any" : ValueWords.FormatPercent(value)),
         ["target.p99"] = Choice("a target of {0}", ("", "any")),
-        ["workload.retry.budget"] =
-            new("{0} for retries", value => value is "1" or "100%" ? "no limit" : $"{ValueWords.FormatPercent(value)} budget"),
+        ["workload.retry.budget"] = new("{0} for retries", value => $"{ValueWords.FormatPercent(value)} budget"),
+        ["workload.retry.policy"] =
+            Choice("retries {0}", ("dotnet_client", "as the .NET client"), ("timeouts", "on every timeout")),
+        ["workload.retry.instances"] = Named("{0} client instances"),
         ["workload.coordination"] =
             Choice("{0} coordination", ("server_driven", "server-driven"), ("client_driven", "client-driven")),
         ["faults.for"] = Amount("a duration of {0}"),
@@ -110,10 +112,9 @@ internal sealed record SettingWords(string Phrase, Func<string, string> Format, 
     {
         ("the protocol {0}", "as in the paper") => "the paper's protocol",
         ("the protocol {0}", "as real nodes") => "the real nodes' protocol",
-        ("{0} for retries", _) => text.Replace("no limit", "no budget", StringComparison.Ordinal)
-            .Replace("budget", "retry budget", StringComparison.Ordinal),
+        ("{0} for retries", _) => text.Replace("budget", "retry budget", StringComparison.Ordinal),
         ("{0} retries", "1") => "1 retry",
-        ("{0} keys" or "{0} tokens" or "{0} nodes", "1") => $"1{template[3..^1]}",
+        ("{0} keys" or "{0} tokens" or "{0} nodes" or "{0} client instances", "1") => $"1{template[3..^1]}",
         _ => template.Replace("{0}", text, StringComparison.Ordinal),
     };
 

@@ -13,6 +13,9 @@ internal sealed record CellImpact
     /// <summary>The lost writes per run, over the runs whose verdict is known.</summary>
     public RatioSums LostWrites { get; init; }
 
+    /// <summary>The writes whose outcome is unknown, out of all writes that did not succeed.</summary>
+    public Proportion UnknownWrites { get; init; }
+
     /// <summary>The losses of all runs by kind, or null if any run counted only lost puts.</summary>
     public LossKinds? LossKinds { get; init; } = default(LossKinds);
 

@@ -20,6 +20,7 @@ internal sealed class CellPool
     private TimelineFault[]? _faults;
     private CellTimeline? _timeline;
     private bool _lacksTimeline;
+    private Proportion _unknownWrites;
 
     public static CellPool Create(IEnumerable<SweepRun> runs)
     {
@@ -44,7 +45,8 @@ internal sealed class CellPool
     };
 
     /// <inheritdoc cref="ImpactPool.Estimate"/>
-    public CellImpact? EstimateImpact() => _impact.Estimate();
+    public CellImpact? EstimateImpact() =>
+        _impact.Estimate() is { } impact ? impact with { UnknownWrites = _unknownWrites } : null;
 
     /// <summary>Returns the latencies of "get", "put" or a latency assertion.</summary>
     public PooledLatencies GetLatencies(string name) =>
@@ -83,6 +85,7 @@ internal sealed class CellPool
         foreach (var slice in timeline.Periods)
         {
             (_periods[(int)slice.Period!] ??= new SlicePool()).Add(slice);
+            _unknownWrites += new Proportion(slice.WriteRequests.Unknown, slice.WriteRequests.Failed);
         }
 
         if (timeline.SumPeriods() is { } total)

@@ -50,6 +50,33 @@ public sealed class AddedRetriesTests
         Assert.True(draft.File.Workload!.Retry is { Max: 1, Policy: RetryPolicyKind.DotNetClient });
     }
 
+    [Fact]
+    public void The_policy_and_the_number_of_instances_can_be_compared()
+    {
+        var draft = Open("");
+
+        Assert.Null(draft.Compare(0, ExperimentSettings.RetryPolicy));
+        Assert.Null(draft.Compare(1, ExperimentSettings.ClientInstances));
+
+        var retries = SweepCells.Of(ScenarioReader.Require(draft.Source.Text)).Select(cell => cell.File.Workload!.Retry!);
+        Assert.Equal(
+            [(true, 1), (true, 5), (true, 20), (false, 1), (false, 5), (false, 20)],
+            retries.Select(retry => (retry.FollowsDotNetClient, retry.Instances)));
+    }
+
+    [Theory]
+    [InlineData("dotnet_client", "timeouts")]
+    [InlineData("timeouts", "dotnet_client")]
+    public void The_policy_can_be_changed(string before, string after)
+    {
+        var draft = Open($", retry: {{ policy: {before} }}");
+        Assert.Equal(before, draft.Get(ExperimentSettings.RetryPolicy));
+
+        Assert.Null(draft.Set(ExperimentSettings.RetryPolicy, after));
+
+        Assert.Equal(after, draft.Get(ExperimentSettings.RetryPolicy));
+    }
+
     private static ExperimentDraft Open(string retry) =>
         new(new ScenarioDraft($"dynamokv: 1\nname: retries\nworkload: {{ clients: 2{retry} }}\n"), () => { });
 }

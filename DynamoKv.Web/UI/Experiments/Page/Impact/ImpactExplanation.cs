@@ -51,7 +51,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     /// <summary>The time of the value, the faults that were active then, and the kinds of harm.</summary>
     public string Findings => Join(
     [
-        new ImpactTime(row, _value).Describe(), DescribeLossKinds(), DescribeCauses(),
+        new ImpactTime(row, _value).Describe(), DescribeLossKinds(), DescribeCauses(), DescribeUnretriedWrites(),
         OmitsMostRequests ? TextTemplate.Format(ImpactText.OmitsFailures, row[harm.GetFailures()].Amount) : null,
     ]);
 
@@ -87,6 +87,15 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     private string? DescribeCauses() => ImpactLabels.JoinClauses(_value.Causes.Select(DescribeCause)) is { } causes
         ? TextTemplate.Format(ImpactText.Causes, causes)
         : null;
+
+    private string? DescribeUnretriedWrites() =>
+        _value is { Harm: Harm.FailedWrites, Causes: [_, ..] }
+        && row.Cell.File.Workload?.Retry is { FollowsDotNetClient: true, Max: > 0 }
+        && row.Impact!.UnknownWrites is { Hits: > 0 } unknown
+            ? TextTemplate.Format(
+                ImpactText.UnretriedWrites,
+                unknown.Hits == unknown.Trials ? ImpactText.All : _value.Format(unknown.Share))
+            : null;
 
     private string DescribeCause((FailureCause Cause, long Count) failures)
     {

@@ -8,6 +8,8 @@ internal static class AddedRetries
 {
     private const string Section = "workload.retry";
     private const string Budget = $"{Section}.budget";
+    private const string Policy = $"{Section}.policy";
+    private const string Instances = $"{Section}.instances";
 
     // Holds the policy while the number of retries is compared.
     private static readonly ClientRetry Placeholder =
@@ -27,9 +29,9 @@ internal static class AddedRetries
             ? file with { Sweep = sweep, Workload = workload with { Retry = null } }
             : file with { Sweep = sweep };
 
-    // A budget needs a retry to limit.
+    // Without a retry, these fields would have little or no effect.
     private static ClientRetry AddPolicy(ClientRetry? retry, string path) => retry is null
-        ? Placeholder with { Max = path == Budget ? 1 : 0 }
+        ? Placeholder with { Max = path is Budget or Policy or Instances ? 1 : 0 }
         : retry with { Policy = Placeholder.Policy };
 
     private static bool ComparesRetries(ImmutableArray<SweepAxis> sweep) => sweep.Any(axis => IsRetryField(axis.Path));

@@ -101,6 +101,19 @@ internal static class ExperimentSettings
         Compared = ["50ms", "250ms", "1s"],
     };
 
+    public static ExperimentSetting RetryPolicy { get; } = new(
+        "workload.retry.policy", SetupText.RetryPolicy, "dotnet_client", "dotnet_client", "timeouts")
+    {
+        AcceptsOther = false,
+        Note = SetupText.RetryPolicyNote,
+    };
+
+    public static ExperimentSetting ClientInstances { get; } = new(
+        "workload.retry.instances", SetupText.ClientInstances, "1", "1", "5", "20", "100")
+    {
+        Note = SetupText.ClientInstancesNote,
+    };
+
     public static ExperimentSetting Duration { get; } = new("until", SetupText.Duration, "60s", "10s", "30s", "60s", "120s");
 
     /// <summary>The settings under "More settings", each with a short label.</summary>
@@ -122,6 +135,8 @@ internal static class ExperimentSettings
         (SetupText.ClientTimeout, ClientTimeout),
         (SetupText.Retries, new("workload.retry.max", SetupText.ClientRetries, "0", "0", "1", "3", "10")),
         (SetupText.RetryBudget, new("workload.retry.budget", SetupText.RetryBudget, "1", "0.1", "0.5", "1")),
+        (SetupText.RetryPolicy, RetryPolicy),
+        (SetupText.ClientInstances, ClientInstances),
         (SetupText.Transfers, new("cluster.transfers.keys_per_second", SetupText.TransferRate, "", "15", "30", "100", "1000")),
         (SetupText.Tokens, new("cluster.ring.tokens", SetupText.TokensPerNode, "150", "1", "8", "150")),
         (SetupText.Strategy, new("cluster.ring.strategy", SetupText.PartitioningStrategy, "1", "1", "2", "3")
