@@ -31,8 +31,14 @@ internal sealed class PairedImpactPool
             return;
         }
 
-        // A real run takes its restarts from the simulation's plan.
-        _real.Add(CreateRun(impact with { RestartedNodes = simulation.Impact.RestartedNodes }, timeline));
+        // A real run takes its restarts and draws from the simulation's plan. Its nodes have no modeled capacity.
+        var real = impact with
+        {
+            RestartedNodes = simulation.Impact.RestartedNodes,
+            DrawnNodes = simulation.Impact.DrawnNodes,
+            Overloads = simulation.Impact.Overloads is null ? null : [],
+        };
+        _real.Add(CreateRun(real, timeline));
         _simulated.Add(CreateRun(simulation.Impact, simulation.Timeline));
         if (impact.AreStaleReadsUnknown)
         {

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Web.Cli.Admin;
+using DynamoKv.Web.UI.Experiments.Page.Impact;
 using DynamoKv.Web.UI.Experiments.Page.Report;
 
 namespace DynamoKv.Web.Cli.Run;
@@ -16,6 +17,11 @@ internal static class ImpactReport
         using var text = new StringWriter(CultureInfo.InvariantCulture) { NewLine = "\n" };
         text.WriteLine();
         WriteWrapped(text, $"Impact in {scenario}{ImpactWording.DescribePeriod(rows)}:", maxWidth);
+        if (ImpactLabels.GetTargetScope(conclusion.Table) is [_, ..] target)
+        {
+            WriteWrapped(text, $"Target for reads and for writes: {target}", maxWidth);
+        }
+
         CreateTable(conclusion.Table).Write(text, maxWidth);
         WriteDetails(text, conclusion.Table, maxWidth);
         foreach (var (index, note) in ImpactWording.ListNotes(rows).Index())

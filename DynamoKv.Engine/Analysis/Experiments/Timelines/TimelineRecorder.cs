@@ -29,7 +29,8 @@ internal static class TimelineRecorder
     /// <param name="countAt">Returns the time whose window counts an operation.</param>
     public static IEnumerable<(TKey Key, RunSlice Slice)> RecordPooled<TKey>(
         History history, IReadOnlyList<(long From, long Until, TKey Key)> windows,
-        IReadOnlyList<ClusterSample> samples, Func<HistoryIntent, Instant> countAt, Instant runEnd)
+        IReadOnlyList<ClusterSample> samples, Func<HistoryIntent, Instant> countAt,
+        Func<HistoryIntent, MeasuredOperation> measure)
         where TKey : notnull
     {
         var groups = windows.GroupBy(window => window.Key).ToList();
@@ -39,7 +40,7 @@ internal static class TimelineRecorder
             windows.Select(window => new Window(window.From, window.Until, null) { Pool = pools[window.Key] }));
         foreach (var operation in history.Operations)
         {
-            sequence.AddOperation(MeasuredOperation.FromHistory(operation, runEnd), countAt(operation));
+            sequence.AddOperation(measure(operation), countAt(operation));
         }
 
         CountReads(history, sequence);

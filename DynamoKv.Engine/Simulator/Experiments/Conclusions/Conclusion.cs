@@ -13,6 +13,9 @@ internal sealed class Conclusion
     public const string BlindWrites =
         "Writes without a context replace values that no client has read. This is not counted as a loss.";
 
+    public const string HeldRequestsFail =
+        "Requests that were answered only because the end of the run lifted a fault count as timed out.";
+
     /// <param name="cells">The cells of one scenario. Must not be empty.</param>
     /// <param name="isComplete">True if every seed has finished.</param>
     public Conclusion(ImmutableArray<SweepCellReport> cells, bool isComplete)
@@ -32,11 +35,12 @@ internal sealed class Conclusion
         (HarmHeadline, Subhead) = new HeadlineWriter(Table, Names).Write(Claims);
         string?[] notes =
         [
-            DescribeRestarts(), Table.Rows.Any(HasBlindWrites) ? BlindWrites : null, UnmeasuredHarm.Describe(Table),
+            DescribeRestarts(), Table.Rows.Any(row => row.Impact!.HasHeldRequests) ? HeldRequestsFail : null,
+            Table.Rows.Any(HasBlindWrites) ? BlindWrites : null, UnmeasuredHarm.Describe(Table),
             DescribeMissingPrecondition(), DescribeSimilarRows(),
         ];
         Notes = [.. notes.OfType<string>()];
-        Warnings = [.. SkippedActionWarnings.Describe(Table)];
+        Warnings = [.. SkippedActionWarnings.Describe(Table), .. TargetWording.WarnOfOverload(Table, Names)];
         Warnings = [.. Warnings, .. SetupWarnings.Describe([.. Table.Rows.Select(row => row.Cell)], Names)];
     }
 

@@ -6,6 +6,7 @@ namespace DynamoKv.Engine.Experiments.Conclusions;
 internal static class TargetWording
 {
     private const int MaxNamedRows = 4;
+    private const string OtherChoices = "but other seeds would give the faults other nodes or times.";
 
     /// <summary>Returns null if the scenario has no target.</summary>
     public static string? Describe(ImpactTable table, CellNames names)
@@ -20,21 +21,50 @@ internal static class TargetWording
         var seeds = open.Max(row => table.Rows[row].Target!.SeedsNeeded) is { } count
             ? $" It would take {TargetVerdict.FormatSeeds(count)}."
             : "";
-        if (table.Rows.Length == 1)
+        if (table.Rows is [{ Target: { } only }])
         {
-            return open.Count > 0 ? $"There are not enough requests to tell whether the target is met.{seeds}"
-                : met.Count > 0 ? "The target is met."
-                : "The target is missed.";
+            return only.Outcome switch
+            {
+                TargetOutcome.Met => "The target is met.",
+                TargetOutcome.Missed => "The target is missed.",
+                TargetOutcome.NoMissYet => $"The target has {only.Text}, {OtherChoices}",
+                TargetOutcome.SometimesOverloaded => "The target is not met, because some runs overload a node.",
+                TargetOutcome.NotMeasured => "These stored runs cannot show that the target is met.",
+                _ => $"There are not enough requests to tell whether the target is met.{seeds}",
+            };
         }
 
         var verdict = met.Count == table.Rows.Length ? "Every row meets the target."
             : met.Count > 0 ? $"The target is met with {ListRows(met, names)}."
-            : open.Count > 0 ? "No row is shown to meet the target."
+            : rows[TargetOutcome.Missed].Count() < table.Rows.Length ? "No row is shown to meet the target."
             : "No row meets the target.";
+        if (rows[TargetOutcome.NoMissYet].ToList() is [_, ..] unmissed)
+        {
+            var fewest = unmissed.Select(row => table.Rows[row].Target!).MinBy(one => one.Runs)!;
+            verdict += $" With {ListRows(unmissed, names)}, there is {fewest.Text}, {OtherChoices}";
+        }
+
         return open.Count == 0
             ? verdict
             : $"{verdict} {CountedNoun.Format(open.Count, "row")} {(open.Count == 1 ? "has" : "have")} too few requests to tell.{seeds}";
     }
+
+    /// <summary>Returns a sentence on the node that cannot keep up, or null if there is none.</summary>
+    public static string? DescribeOverload(ImpactRow row) =>
+        row is { Target: not null, Impact: { WorstOverload: { } worst, OverloadedRuns: { } runs } impact }
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"A queue keeps growing in the last period of {runs} of {CountedNoun.Format(impact.Runs, "run")}: "
+                + $"node {worst.Node} receives up to {Math.Ceiling(worst.Load * 100)}% of the work that it can serve.")
+            : null;
+
+    /// <summary>Returns a warning for the row with the highest overload, if any row has one.</summary>
+    public static IEnumerable<string> WarnOfOverload(ImpactTable table, CellNames names) => (
+        from row in table.Rows.Index()
+        let text = DescribeOverload(row.Item)
+        where text is not null
+        orderby row.Item.Impact!.WorstOverload!.Load descending
+        select table.Rows.Length == 1 ? text : $"With {names.GetPhrase(row.Index)}: {text}").Take(1);
 
     private static string ListRows(List<int> rows, CellNames names)
     {

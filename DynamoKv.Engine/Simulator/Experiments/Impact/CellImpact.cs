@@ -58,11 +58,23 @@ internal sealed record CellImpact
     /// <summary>The times in which a target is checked. They do not depend on the target.</summary>
     public ImmutableArray<TargetPeriod> TargetPeriods { get; init; } = [];
 
+    /// <summary>The number of runs with an overloaded node, or null if any run did not measure it.</summary>
+    public int? OverloadedRuns { get; init; } = 0;
+
+    /// <summary>The highest load of an overloaded node in any run, or null if there is none.</summary>
+    public NodeOverload? WorstOverload { get; init; }
+
+    /// <summary>The different <see cref="RunImpact.DrawnNodes"/> of all runs.</summary>
+    public ImmutableHashSet<string> DrawnNodes { get; init; } = [];
+
+    /// <summary>True if any run has <see cref="RunImpact.HeldRequests"/>.</summary>
+    public bool HasHeldRequests { get; init; }
+
     public PeriodImpact? Before => Periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before);
 
     /// <summary>The number of periods with a fault. Its pieces count once, also if some runs have it whole.</summary>
     public int FaultPeriodCount => Periods.Select(period => period.Id).Where(id => id.HasFault)
-        .DistinctBy(id => id with { Piece = 0, Origin = null }).Count();
+        .DistinctBy(id => id.GetWhole()).Count();
 
     /// <summary>Returns a period, or a piece together with the following ones up to a given piece.</summary>
     public PeriodImpact? Find(PeriodId id, int lastPiece = 0) =>

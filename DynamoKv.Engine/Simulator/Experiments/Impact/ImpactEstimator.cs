@@ -11,6 +11,9 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool i
     // The upper end of the 95% interval of a Poisson count of zero.
     private const double UnseenEvents = 3.689;
 
+    // The worst of many periods is tested, so the intervals have 99% confidence.
+    private const double MedianZ = 2.58;
+
     // In a period in which fewer requests are due, chance could halve the rate.
     private const int MinExpectedRequests = 30;
 
@@ -33,6 +36,26 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool i
         Harm.Throughput => EstimateThroughput(),
         _ => EstimateInPeriod(harm, period),
     };
+
+    /// <summary>
+    /// Returns true if a median may exceed an earlier one by chance. If about half of the requests are slow, a few
+    /// more of them make the median jump, so the shares of slow requests are compared.
+    /// </summary>
+    public static bool MayRiseByChance(Harm harm, PeriodImpact period, PeriodImpact? earlier)
+    {
+        if (!harm.IsMedian() || earlier is null || (period[harm]?.Value + earlier[harm]?.Value) / 2 is not { } middle)
+        {
+            return false;
+        }
+
+        return EstimateSlowShare(period).Low <= EstimateSlowShare(earlier).High;
+
+        Interval EstimateSlowShare(PeriodImpact one)
+        {
+            var latencies = one.GetLatencies(harm.GetMetric().IsForWrites);
+            return new Proportion(latencies.CountAbove(middle), latencies.Total).Wilson(MedianZ);
+        }
+    }
 
     // A median above every known p99 comes from a period with too few requests for a p99. The worst p99 is in that
     // period, so it is unknown.
@@ -65,6 +88,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool i
             Before = cell.Before?[harm]?.Value,
             P99 = FindP99(harm, period),
             P99Before = FindP99(harm, cell.Before),
+            MayRiseByChance = MayRiseByChance(harm, period, cell.Before),
             Guarantee = isUnseen ? Restrict(HarmGuarantee.ForStaleReads(file)) : null,
             Causes =
             [

@@ -25,7 +25,8 @@ internal static class ImpactRecorder
         Instant? transfersEndedAt)
     {
         var (history, seed) = (evidence.ClientHistory, evidence.Scenario.Seed);
-        var periods = new PeriodRecorder(evidence.File, timeline, seed).Record(history, samples, evidence.EndTime);
+        var held = HeldRequests.Find(evidence);
+        var periods = new PeriodRecorder(evidence.File, timeline, seed).Record(history, samples, evidence.EndTime, held);
         var before = periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before)?.Slice;
         var warmUp = new Instant((before ?? timeline.Intervals.FirstOrDefault())?.Until ?? 0);
         var lost = canCountLosses ? LossCounter.Count(evidence) : null;
@@ -33,6 +34,7 @@ internal static class ImpactRecorder
         return new RunImpact(seed)
         {
             PlannedPeriods = periods,
+            HeldRequests = held.Count,
             LostWrites = (int?)(lost?.Kinds.Puts + lost?.Kinds.Deletes + lost?.Kinds.SetAdditions),
             LossKinds = lost?.Kinds ?? default(LossKinds),
             MayHideLosses = LossCounter.MayHideLosses(history),

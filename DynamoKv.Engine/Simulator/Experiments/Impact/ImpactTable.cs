@@ -56,7 +56,7 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
     /// <summary>Whether the row meets its scenario's target, or null if the scenario has none.</summary>
     public TargetVerdict? Target => cell.File.Target == ServiceTarget.None
         ? null
-        : field ??= TargetVerdict.Decide(cell.File.Target, impact, this[Harm.LostWrites].IsMarked);
+        : field ??= TargetVerdict.Decide(cell.File, impact, this[Harm.LostWrites].IsMarked);
 
     public ImpactValue this[Harm harm] => Values[(int)harm];
 
@@ -85,9 +85,14 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
             return value with { WithoutFaults = estimator.Estimate(harm) };
         }
 
-        return Baseline.FindSameTime(impact!.Find(value.Period, value.LastPiece)!) is { } same
-            ? value with { WithoutFaults = estimator.Estimate(harm, same) }
-            : value;
+        var period = impact!.Find(value.Period, value.LastPiece)!;
+        return Baseline.FindSameTime(period) is not { } same ? value : value with
+        {
+            WithoutFaults = estimator.Estimate(harm, same),
+            MayRiseByChance = value.Before is null
+                ? ImpactEstimator.MayRiseByChance(harm, period, same)
+                : value.MayRiseByChance,
+        };
     }
 }
 

@@ -55,6 +55,9 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>For a median, the p99 before the first fault, if it is known.</summary>
     public double? P99Before { get; init; }
 
+    /// <inheritdoc cref="ImpactEstimator.MayRiseByChance"/>
+    public bool MayRiseByChance { get; init; }
+
     /// <summary>
     /// The seconds for which a run waited in vain for its replicas to get in sync, or null if none did.
     /// </summary>
@@ -93,7 +96,7 @@ internal sealed record ImpactValue(Harm Harm)
     {
         _ when LongestWait is { } wait => wait.IsBeyondChance,
         Harm.Throughput => Value < Before / 2,
-        _ when Harm.IsMedian() => HasDoubled && IsNoticeableRise,
+        _ when Harm.IsMedian() => HasDoubled && IsNoticeableRise && !MayRiseByChance,
         _ when Harm.IsLatency() => HasDoubled,
         Harm.Siblings => false,
         Harm.Recovery => AtLeast is not null,

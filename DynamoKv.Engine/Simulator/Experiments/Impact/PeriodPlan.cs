@@ -34,6 +34,9 @@ internal sealed record PeriodId(RunPeriod Kind, string? Fault = null, int Stage 
     /// <summary>True while a fault is active. A change of the rate alone also has the kind "during".</summary>
     [JsonIgnore]
     public bool HasFault => Kind == RunPeriod.During && (Fault is not null || Rate is null);
+
+    /// <summary>Returns the period of which this is a piece, or else this period.</summary>
+    public PeriodId GetWhole() => this with { Piece = 0, Origin = null };
 }
 
 /// <summary>One uninterrupted time in which a fault is active, in microseconds.</summary>

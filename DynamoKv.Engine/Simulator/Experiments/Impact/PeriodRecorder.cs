@@ -43,11 +43,25 @@ internal sealed class PeriodRecorder
             Repeats = span.Repeats is not null,
         };
 
-    public ImmutableArray<PeriodSlice> Record(History history, IReadOnlyList<ClusterSample> samples, Instant runEnd) =>
-    [
-        .. TimelineRecorder.RecordPooled(history, _windows, samples, GetCountedTime, runEnd)
-            .Select(period => new PeriodSlice(period.Key, period.Slice)),
-    ];
+    /// <param name="held">The successful requests that count as timeouts.</param>
+    public ImmutableArray<PeriodSlice> Record(
+        History history, IReadOnlyList<ClusterSample> samples, Instant runEnd, HashSet<HistoryIntent> held)
+    {
+        return
+        [
+            .. TimelineRecorder.RecordPooled(history, _windows, samples, GetCountedTime, Measure)
+                .Select(period => new PeriodSlice(period.Key, period.Slice)),
+        ];
+
+        MeasuredOperation Measure(HistoryIntent operation) => !held.Contains(operation)
+            ? MeasuredOperation.FromHistory(operation, runEnd)
+            : MeasuredOperation.FromHistory(operation) with
+            {
+                SucceededAt = null,
+                FailureCause = FailureCause.Timeout,
+                FailedAfter = Instant.After(operation.Wait!.Value).Microseconds,
+            };
+    }
 
     // The log does not name every fault, and a fault's target can vary with the seed, so the faults are numbered.
     private static IEnumerable<ActiveTime> ListObservedTimes(RunTimeline timeline, long length) =>

@@ -51,6 +51,18 @@ internal sealed record RunImpact(ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ChangeSpan>? Changes { get; init; }
 
+    /// <summary>The nodes that received more than they could serve in the last period. Null if not measured.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<NodeOverload>? Overloads { get; init; }
+
+    /// <summary>The sets of nodes that a random fault drew. Null as for <see cref="SkippedActions"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? DrawnNodes { get; init; }
+
+    /// <summary>The requests that count as failed, because only the end of the run let them succeed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int HeldRequests { get; init; }
+
     /// <summary>True if a real run's traces do not show which versions each write superseded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AreStaleReadsUnknown { get; init; }

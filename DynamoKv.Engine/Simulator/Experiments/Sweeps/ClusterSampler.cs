@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Experiments.Timelines.ByNode;
 using DynamoKv.Engine.Scenarios.Running;
@@ -29,6 +30,12 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
 
     /// <summary>Receives the events and the samples of the intervals. Null to record no values by node.</summary>
     public NodeRecorder? NodeRecorder { get; init; }
+
+    /// <summary>Reads the draws of a random fault from the events. Null to record none.</summary>
+    public FaultChoices? Choices { get; init; }
+
+    /// <inheritdoc cref="RunImpact.DrawnNodes"/>
+    public SortedSet<string> DrawnNodes { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The time to which the caller must advance the run before it calls <see cref="Sample"/>.</summary>
     public Instant NextSampleTime => new(Math.Min(
@@ -132,6 +139,9 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
             case TraceEvent.RequestEntered: _requests++; return;
             case TraceEvent.HintKept: _hintsKept++; return;
             case TraceEvent.HintDelivered: LastHintDeliveryTime = entry.At; return;
+            case WorldEvent.SelectorResolved or WorldEvent.FaultInjected when Choices?.ReadDraw(entry) is { } nodes:
+                DrawnNodes.Add(nodes);
+                return;
             case WorldEvent.NodeCrashed: _comparedPlacement = null; return;
             case TraceEvent.PlanEmptied { IsCommitted: true }: _instantFaults.Add(("Membership change", entry.At)); return;
             case WorldEvent.BitFlipped flipped:

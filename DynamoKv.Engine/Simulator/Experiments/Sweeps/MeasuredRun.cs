@@ -14,9 +14,11 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
         new(new ObservedSimulation(runner.Run), ScenarioTimeline.CreateGrid(runner.File), runner.Run.Traffic)
         {
             NodeRecorder = runner.Run.CreateNodeRecorder(),
+            Choices = new FaultChoices(runner.File),
         };
 
     private readonly RunLogReader _reader = new(runner.File);
+    private readonly OverloadRecorder _overloads = new(runner.File);
     private RunEvaluation? _evaluation;
 
     /// <summary>The result, which is available after <see cref="Step"/> has returned false.</summary>
@@ -40,6 +42,11 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
         var (figures, metrics) = SweepCellRunner.Measure(outcome, _sampler);
         var evidence = _evaluation.CollectEvidence();
         var impact = ImpactRecorder.Record(runner.Run, evidence, metrics.Timeline!, _sampler.IntervalSamples);
+        impact = impact with
+        {
+            Overloads = _overloads.Find(runner.Run, impact.PlannedPeriods!),
+            DrawnNodes = _sampler.DrawnNodes.Count > 0 ? [.. _sampler.DrawnNodes] : null,
+        };
         metrics = metrics with { Impact = impact };
         var warnings = ModelWarnings.Detect(runner.File, outcome.History, metrics, _sampler.MaxBackgroundRows);
         if (runner.Run.MaxDelayedQueueLength >= ModelWarnings.MinGrowingQueueLength)
@@ -66,6 +73,7 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
         if (run.Now == target || runner.IsFinished)
         {
             _sampler.Sample(runner.IsFinished);
+            _overloads.Sample(run);
             _evaluation = runner.IsFinished ? runner.BeginEvaluation(_reader) : null;
         }
     }

@@ -8,7 +8,7 @@ internal static class TargetGrammar
     private static readonly MappingFieldFactory<ServiceTarget> Fields = new(ServiceTarget.None);
 
     public static MappingCodec<ServiceTarget> Target { get; } = new(
-        "target", "What reads and writes together must achieve. It changes no run and no exit code.", Fields.Defaults,
+        "target", "What reads and writes must each achieve. It changes no run and no exit code.", Fields.Defaults,
         Fields.DefineOptional(
             "success", "Lowest share of requests that must succeed.", ScalarCodecs.Fraction,
             target => target.Success, (target, share) => target with { Success = share }),

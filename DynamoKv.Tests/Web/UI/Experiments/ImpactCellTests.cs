@@ -107,6 +107,21 @@ public sealed class ImpactCellTests : ExperimentTestBase
     }
 
     [Fact]
+    public void The_page_and_the_terminal_explain_a_verdict()
+    {
+        const string Fields = "faults: [{ id: out, at: 1s, for: 2s, pause: { node: C } }]\ntarget: { p99: 100ms }\n";
+        var page = RenderExperiment(Healthy + Fields);
+
+        page.Find("button.impact-target").Click();
+
+        Assert.All([page.Find(".impact-details").TextContent, ImpactReport.Format("cells", Run(Fields).Conclude())], text =>
+        {
+            Assert.Matches(@"Target \(p99 100 ?ms\): missed", text);
+            Assert.Matches(@"From 1 to 3 s, C was paused\. [\d.]+% of reads took longer than 100 ms", text);
+        });
+    }
+
+    [Fact]
     public void A_repeating_fault_is_not_active_in_its_gaps()
     {
         var row = Run("faults: [{ id: x, every: 1s, between: [0s, 2500ms], for: 500ms, crash: { node: C } }]")

@@ -27,6 +27,11 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
     /// <summary>The longest that the queue has been while a fault added time to each request.</summary>
     public int MaxDelayedLength { get; private set; }
 
+    public int Length => _queue.Count;
+
+    /// <summary>The number of requests that have entered the queue.</summary>
+    public long Arrivals { get; private set; }
+
     private DeterministicRandom RowRandom => field ??= world.RootRandom.Stream($"background/{process.Id}");
 
     public bool RequiresService(object? input) =>
@@ -44,6 +49,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
         AddElapsedTime();
         _queue.Enqueue(request);
+        Arrivals++;
         if (_queue.Count > MaxDelayedLength && !process.IsPaused && _delays.Exists(delay => !delay.IsZero))
         {
             MaxDelayedLength = _queue.Count;

@@ -1,4 +1,6 @@
+using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
@@ -26,7 +28,7 @@ public sealed class TargetTests
         const string Target = "target: { success: 99.9% }";
         var seeds = Run(Target).Reports[0].Impact!.Target!.SeedsNeeded;
 
-        Assert.InRange(seeds!.Value, 20, 30);
+        Assert.InRange(seeds!.Value, 40, 60);
         Assert.Equal(TargetOutcome.Met, Run(Target, $"repeat: {seeds}").Reports[0].Impact!.Target!.Outcome);
     }
 
@@ -36,11 +38,112 @@ public sealed class TargetTests
         Run(Crash, "target: { success: 95% }", "sweep: { cluster.quorum.w: [1, 2, 3] }").Conclude()!.Headline,
         StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData("all")]
+    [InlineData("[A, B, C, D]")]
+    public void An_outage_misses_a_latency_target_however_soon_its_requests_fail(string nodes) => Assert.Equal(
+        ["p99"], Decide($"faults: [ {{ id: f, at: 1s, for: 1s, crash: {{ node: {nodes} }} }} ]", "target: { p99: 1s }").Reasons);
+
+    [Theory]
+    [InlineData("r: 1, w: 3", "get: 97%, put: 3%", true)]
+    [InlineData("r: 3, w: 1", "get: 3%, put: 97%", false)]
+    public void Many_requests_of_one_kind_do_not_hide_the_failures_of_the_other(string quorum, string mix, bool isPut)
+    {
+        var verdict = Decide(
+            Cluster($"n: 3, {quorum}", "nodes: 3"), Workload(keys: 100, $"rate: {{ open: 100/s }}, mix: {{ {mix} }}"), Crash,
+            "target: { success: 90% }");
+
+        Assert.Equal(TargetOutcome.Missed, verdict.Outcome);
+        Assert.Equal(isPut, Assert.Single(verdict.Findings).Period.Key.IsPut);
+    }
+
     [Fact]
-    public void Requests_that_fail_at_once_do_not_meet_a_latency_target() => Assert.NotEqual(
-        TargetOutcome.Met,
-        Run("faults: [ { id: f, at: 1s, for: 1s, crash: { node: all } } ]", "target: { p99: 1s }", "repeat: 10")
-            .Reports[0].Impact!.Target!.Outcome);
+    public void A_row_is_not_met_while_one_piece_is_beyond_the_target()
+    {
+        var results = Run(
+            "until: 35s", "repeat: 3", "network: { latency: 300ms }", "cluster: { profile: production }",
+            Workload(keys: 100, "rate: { open: 100/s }, mix: { get: 1 }"),
+            "faults: [ { id: f, at: 5s, crash: { node: C } } ]");
+        var row = results.Reports[0].Impact!;
+        var worst = row.Impact!.Periods.Max(period => period[Harm.FailedReads]!.Value);
+
+        Assert.Equal(TargetOutcome.Undecided, DecideFor(1 - (0.999 * worst)));
+        Assert.Equal(TargetOutcome.Met, DecideFor(1 - (1.001 * worst)));
+
+        TargetOutcome DecideFor(double success) =>
+            TargetVerdict.Decide(row.Cell.File with { Target = new(success) }, row.Impact, losesWrites: false).Outcome;
+    }
+
+    [Theory]
+    [InlineData("open: 115/s", "Missed")]
+    [InlineData("open: 70/s", "Met")]
+    [InlineData("open: 150/s, changes: [ { at: 1s, to: 60/s } ]", "Met")]
+    [InlineData("closed: true", "Met")]
+    public void A_node_that_is_overloaded_in_the_last_period_misses_the_target(string rate, string outcome)
+    {
+        var clients = rate.StartsWith("closed", StringComparison.Ordinal) ? "30" : "auto";
+        var conclusion = Run(
+            "until: 8s", "settle: 5s", "repeat: 3", "target: { success: 95% }",
+            "cluster: { nodes: 1, quorum: { n: 1, r: 1, w: 1 }, service: { time: 10ms } }",
+            $"workload: {{ clients: {clients}, rate: {{ {rate} }}, mix: {{ get: 1 }} }}").Conclude();
+
+        Assert.Equal(outcome, conclusion.Table.Rows[0].Target!.Outcome.ToString());
+        Assert.Equal(outcome == "Missed", conclusion.Warnings.Any(text => text.Contains("keeps growing", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("at: 1s, crash: { node: C }", 2, "met")]
+    [InlineData("at: 1s, crash: { node: random(1) }", 2, "no miss in 2 seeds")]
+    [InlineData("at: 1s, crash: { node: random(1) }", 15, "met")]
+    [InlineData("at: 1s, partition: { shape: isolate }", 2, "no miss in 2 seeds")]
+    [InlineData("at: 1s, partition: { shape: isolate }", 15, "met")]
+    [InlineData("every: { dist: exponential, mean: 300ms }, between: [0s, 1s], clock: { node: C, offset: 1ms }", 59, "no miss in 59 seeds")]
+    [InlineData("every: { dist: exponential, mean: 300ms }, between: [0s, 1s], clock: { node: C, offset: 1ms }", 60, "met")]
+    public void A_random_fault_needs_every_choice_or_60_seeds(string fault, int seeds, string verdict) => Assert.Equal(
+        verdict,
+        Decide(
+            Cluster("n: 3, r: 1, w: 1", "nodes: 3"), "until: 2s", "settle: 0s", $"repeat: {seeds}", "target: { success: 50% }",
+            Workload(keys: 10, "rate: { open: 20/s }, mix: { get: 1 }"), $"faults: [ {{ id: f, for: 500ms, {fault} }} ]").Text);
+
+    [Theory]
+    [InlineData("pause: { node: C }", true)]
+    [InlineData("for: 1h, pause: { node: C }", true)]
+    [InlineData("for: 2s, pause: { node: C }", false)]
+    [InlineData("link: { delay: 50ms }", false)]
+    [InlineData("link: { to: C, loss: 0.000001 }", false)]
+    public void A_request_that_only_the_end_of_the_run_answers_fails_in_the_table_alone(string fault, bool fails)
+    {
+        var results = Run(
+            "network: { latency: 20ms }", Workload(keys: 100, "rate: { open: 60/s }, mix: { get: 1 }"),
+            $"faults: [ {{ id: f, at: 1s, {fault} }} ]");
+
+        Assert.InRange(results.Reports[0].Impact![Harm.FailedReads].Value!.Value, fails ? 0.15 : 0, fails ? 0.25 : 0);
+        Assert.Equal(fails, results.Conclude().Notes.Contains(Conclusion.HeldRequestsFail));
+        Assert.All(results.Cells[0].Runs, one => Assert.Equal(0, one.Run.Timeline!.SumPeriods()!.ReadRequests.Failed));
+    }
+
+    [Fact]
+    public void Runs_that_were_stored_without_their_overloads_do_not_meet_a_target()
+    {
+        var cell = Run("target: { success: 90% }").Cells[0];
+        var stored = cell.Runs.Select(one =>
+            (one.Seed, SweepRun.FromLine((one.Run with { Impact = one.Run.Impact! with { Overloads = null } }).ToLine())));
+
+        Assert.Equal(TargetOutcome.Met, cell.Report.Impact!.Target!.Outcome);
+        Assert.Equal(TargetOutcome.NotMeasured, new CellResults(cell.Cell, [.. stored]).Report.Impact!.Target!.Outcome);
+    }
+
+    [Fact]
+    public void A_harmless_fault_is_not_blamed_for_a_median_that_jumps_by_chance()
+    {
+        var medians = Enumerable.Range(0, 12).Select(trial => Run(
+            $"seed: {trial * 10}", "repeat: 2", "settle: 0s", "network: { latency: 20ms }", Cluster("n: 2, r: 1, w: 1", "nodes: 4"),
+            "faults: [ { id: f, at: 1s, for: 2s, link: { to: C, loss: 0% } } ]").Reports[0].Impact!)
+            .SelectMany(row => new[] { row[Harm.ReadMedian], row[Harm.WriteMedian] }).ToList();
+
+        Assert.Contains(medians, median => median.Value > median.Before + 20);
+        Assert.DoesNotContain(medians, median => median.IsMarked);
+    }
 
     [Fact]
     public void A_lost_write_misses_any_target() => Assert.Equal(
@@ -69,4 +172,6 @@ public sealed class TargetTests
         Assert.InRange(rows.Average(row => row[Harm.FailedReads].Value!.Value) / failureRate, 0.8, 1.2);
         Assert.InRange(rows.Count(row => row.Target!.Outcome.ToString() == expected), 9, 10);
     }
+
+    private static TargetVerdict Decide(params string[] fields) => Run(fields).Reports[0].Impact!.Target!;
 }

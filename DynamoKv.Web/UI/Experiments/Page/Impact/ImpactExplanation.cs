@@ -8,9 +8,6 @@ namespace DynamoKv.Web.UI.Experiments.Page.Impact;
 /// <summary>Explains one value of the impact table: its interval, causes, period and baseline.</summary>
 internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
 {
-    // A latency of so few requests would make the row look faster than one that serves them all.
-    private const double MostlyFailedShare = 0.75;
-
     private readonly ImpactValue _value = row[harm];
 
     public string Heading => _value switch
@@ -46,7 +43,7 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
 
     /// <summary>True for a latency that says little, because most requests of its kind failed in some period.</summary>
     public bool OmitsMostRequests =>
-        harm.IsLatency() && _value is { Value: not null, LongestWait: null } && row[harm.GetFailures()].Value > MostlyFailedShare;
+        harm.IsLatency() && _value is { Value: not null, LongestWait: null } && row[harm.GetFailures()].Value > TargetCheck.OutageShare;
 
     /// <summary>The time of the value, the faults that were active then, and the kinds of harm.</summary>
     public string Findings => Join(

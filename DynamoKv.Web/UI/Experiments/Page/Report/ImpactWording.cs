@@ -21,12 +21,16 @@ internal static class ImpactWording
     public static string AddSource(string name, ImpactRow row, ImpactTable table) =>
         table.IsPaired ? $"{name} ({row.Source})" : name;
 
-    /// <summary>Explains each marked value of a row, and each latency that omits most requests.</summary>
-    public static IEnumerable<string> ListDetails(ImpactRow row) =>
-        from value in row.Values
-        let explanation = new ImpactExplanation(row, value.Harm)
-        where value.IsMarked || (explanation.OmitsMostRequests && value.Harm.IsMedian())
-        select explanation.Summary;
+    /// <summary>Explains a row's verdict, each marked value, and each latency that omits most requests.</summary>
+    public static IEnumerable<string> ListDetails(ImpactRow row)
+    {
+        var values =
+            from value in row.Values
+            let explanation = new ImpactExplanation(row, value.Harm)
+            where value.IsMarked || (explanation.OmitsMostRequests && value.Harm.IsMedian())
+            select explanation.Summary;
+        return row.Target is { } verdict ? values.Prepend(new TargetExplanation(row, verdict).Summary) : values;
+    }
 
     public static IEnumerable<string> ListNotes(ImmutableArray<ImpactRow> rows)
     {

@@ -106,8 +106,8 @@ internal static class ReportImpactTable
             where details.Count > 0
             let name = ImpactWording.AddSource(names[row.Index], row.Item, table)
             select $"<dt>{Encode(name)}</dt>\n{string.Concat(details)}");
-        const string Summary = "<summary>Details of the marked cells</summary>";
-        return rows.Length == 0 ? "" : $"<details class=\"cell-details\">{Summary}<dl>\n{rows}</dl></details>\n";
+        var summary = $"<summary>Details of the {(table.HasTarget ? "verdicts and " : "")}marked cells</summary>";
+        return rows.Length == 0 ? "" : $"<details class=\"cell-details\">{summary}<dl>\n{rows}</dl></details>\n";
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
