@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # At 100 requests per second, the nodes are idle most of the time. Every five seconds, the rate jumps to 1,200 per second for half a second, far more than the nodes can serve.
-dynamokv: 1
+dynamokv: 2
 name: a-burst-waits-in-line
 title: A burst of requests builds a queue
 summary: "A half-second burst of requests overloads the nodes, so requests queue up. Latency stays high until the queues drain, then returns to normal between bursts."
@@ -8,6 +8,7 @@ theme: load
 until: 14s
 settle: 3s
 cluster:
+  profile: plain
   service: { time: 2ms }
 network:
   latency: 500us

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # A starting point for users of Cassandra and ScyllaDB: replication factor 3, with reads and writes at QUORUM.
 # "For users of Cassandra and ScyllaDB" in the manual explains these settings, and lists what they cannot model.
-dynamokv: 1
+dynamokv: 2
 name: a-cassandra-like-cluster
 title: A Cassandra-like cluster survives a crash
 summary: "With three replicas, timestamps, and reads and writes at QUORUM, no request fails and no read is stale while a replica is down. Hints then bring it up to date."

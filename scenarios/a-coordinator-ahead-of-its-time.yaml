@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Ann writes through B, whose clock is five seconds ahead. One second later, Bob reads her value and writes through A, but his write gets an earlier timestamp.
-dynamokv: 1
+dynamokv: 2
 name: a-coordinator-ahead-of-its-time
 title: A fast clock loses writes under last-write-wins
 summary: "Under last-write-wins, clock skew causes data loss. A write timestamped by a coordinator with a fast clock wins over an acknowledged write made one second later."
 theme: versions
 until: 12s
 cluster:
+  profile: plain
   versions: { mode: last_write_wins }
   coordinator: any_replica
 network:

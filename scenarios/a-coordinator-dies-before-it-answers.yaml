@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The trigger waits until B has counted the first response to the write, then crashes B before it can respond to the client.
-dynamokv: 1
+dynamokv: 2
 name: a-coordinator-dies-before-it-answers
 title: A coordinator crashes before it responds
 summary: "A coordinator crashes after sending a write to the replicas but before responding. The client cannot tell whether the write succeeded, yet a later read returns the value."
 theme: nodes
 until: 6s
 cluster:
+  profile: plain
   coordinator: any_replica
   anti_entropy: { every: 500ms }
 network:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The bit flips after the write has reached every replica. No client reads the key again, so only the background scrubber can detect the corruption.
-dynamokv: 1
+dynamokv: 2
 name: a-damaged-row-is-repaired
 title: Anti-entropy repairs a corrupted row
 summary: "A bit flip corrupts a row on one replica. The checksum mismatch makes the replica treat the row as missing, and anti-entropy restores it from the other replicas."
 theme: disks
 until: 6s
 cluster:
+  profile: plain
   read_repair: off
   hints: off
   anti_entropy: { every: 500ms, scrub_every: 1s }

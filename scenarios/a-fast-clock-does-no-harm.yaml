@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. The writes and the fast clock are the same as in a-coordinator-ahead-of-its-time, but versions are ordered by causality instead of by timestamp.
-dynamokv: 1
+dynamokv: 2
 name: a-fast-clock-does-no-harm
 title: Dotted versions tolerate a fast clock
 summary: "Dotted versions are unaffected by clock skew. A write supersedes the version that the client read, even if that version came from a coordinator with a fast clock."
 theme: versions
 until: 12s
 cluster:
+  profile: plain
   versions: { mode: dotted }
   coordinator: any_replica
 network:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: a-full-disk
 summary: "A node with a full disk rejects the writes that it coordinates but still serves reads. The other nodes still reach their quorums, and no acknowledged write is lost."
 theme: disks
 until: 9s
 cluster:
+  profile: plain
   hints: { replay_every: 1s }
   anti_entropy: { every: 1s }
 network:
@@ -13,7 +14,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { max: 2, timeout: 800ms }
+  retry: { policy: timeouts, max: 2, timeout: 800ms }
 faults:
   - { id: full, at: 2s, for: 4s, disk: { node: B, full: true } }
 assert:

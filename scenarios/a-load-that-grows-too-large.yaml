@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # A node needs 5 ms per request, and each get or put takes about 3.4 requests, so five nodes can serve about 290 operations per second. Between 5 s and 15 s, the load rises from 50 to 450 operations per second.
-dynamokv: 1
+dynamokv: 2
 name: a-load-that-grows-too-large
 title: Rising load saturates the cluster
 summary: "As the load rises steadily, latency stays low until the nodes are saturated. Beyond that point, requests queue up and latency climbs sharply."
@@ -8,6 +8,7 @@ theme: load
 until: 25s
 settle: 5s
 cluster:
+  profile: plain
   service: { time: 5ms, queue: 5000 }
   timeout: 10s
   hints: { fallback_after: 10s }

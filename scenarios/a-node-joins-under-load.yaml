@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: a-node-joins-under-load
 summary: "A node joins the cluster and takes over its ranges while clients read and write. No acknowledged write is lost, and no read is stale."
 theme: membership
 until: 12s
 cluster:
+  profile: plain
   ring: { tokens: 16 }
   transfers: { batch_keys: 10, keys_per_second: 200 }
 network:
@@ -13,7 +14,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 50 }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 3s, join: { node: F, tokens: 16 } }
 assert:

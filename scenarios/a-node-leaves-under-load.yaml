@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: a-node-leaves-under-load
 summary: "A node is decommissioned while clients read and write. It transfers its ranges to other nodes before it leaves, so no acknowledged write is lost."
 theme: membership
 until: 12s
 cluster:
+  profile: plain
   ring: { tokens: 16 }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -12,7 +13,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 50 }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: leave, at: 3s, leave: { node: E } }
 assert:

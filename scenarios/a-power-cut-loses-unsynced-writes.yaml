@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The rollback starts at the last log sync and ends at the power cut. Every node loses the same two seconds, and restarts at once.
-dynamokv: 1
+dynamokv: 2
 name: a-power-cut-loses-unsynced-writes
 title: A power cut loses unsynced writes
 summary: "A rollback of all nodes approximates a power cut with periodic log sync. A write after the last sync is lost, although all three replicas acknowledged it."
 theme: disks
 until: 6s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 3, sloppy: false }
   versions: { mode: last_write_wins }
   anti_entropy: { every: 500ms }

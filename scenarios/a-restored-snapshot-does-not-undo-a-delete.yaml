@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # C's snapshot still holds the value. Its peers remember a later state of its disk, so C asks them about the value and sets it aside. With the plain profile, the value returns.
-dynamokv: 1
+dynamokv: 2
 name: a-restored-snapshot-does-not-undo-a-delete
 title: A restored snapshot cannot undo a delete
 summary: "A node restarts from an old snapshot of its disk after a tombstone was reaped. The node detects the rollback, and the deleted value does not return."

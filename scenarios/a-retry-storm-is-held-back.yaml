@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The slowdown is the same as in a-retry-storm, but clients retry at most one operation in ten and back off before each retry.
-dynamokv: 1
+dynamokv: 2
 name: a-retry-storm-is-held-back
 title: A retry budget prevents a retry storm
 summary: "A retry budget and backoff prevent a retry storm. After a brief slowdown overloads the nodes, the cluster recovers within seconds."
@@ -8,6 +8,7 @@ theme: load
 until: 22s
 settle: 3s
 cluster:
+  profile: plain
   service: { time: 4ms }
   timeout: 500ms
 network:
@@ -17,7 +18,7 @@ workload:
   rate: { open: 130/s }
   keys: { count: 200 }
   mix: { get: 0.8, put: 0.2 }
-  retry: { max: 5, timeout: 300ms, backoff: 200ms, jitter: 100%, budget: 10% }
+  retry: { policy: timeouts, max: 5, timeout: 300ms, backoff: 200ms, jitter: 100%, budget: 10% }
 faults:
   - { id: slow, at: 5s, for: 3s, slow: { node: all, by: 12ms } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The nodes can serve nearly three times the normal load. For three seconds, each request takes four times as long. The nodes then return to normal speed, but the retries continue.
-dynamokv: 1
+dynamokv: 2
 name: a-retry-storm
 summary: "A brief slowdown triggers a retry storm. Client retries keep the cluster overloaded long after the nodes return to normal speed, which is known as a metastable failure."
 theme: famous
 until: 22s
 settle: 3s
 cluster:
+  profile: plain
   service: { time: 4ms }
   timeout: 500ms
 network:
@@ -16,7 +17,7 @@ workload:
   rate: { open: 130/s }
   keys: { count: 200 }
   mix: { get: 0.8, put: 0.2 }
-  retry: { max: 5, timeout: 300ms }
+  retry: { policy: timeouts, max: 5, timeout: 300ms }
 faults:
   - { id: slow, at: 5s, for: 3s, slow: { node: all, by: 12ms } }
 assert:

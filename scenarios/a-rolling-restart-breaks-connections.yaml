@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Each node is down for two seconds, then up for two seconds before the next node restarts.
-dynamokv: 1
+dynamokv: 2
 name: a-rolling-restart-breaks-connections
 summary: "During a rolling restart without client retries, requests in flight at a node fail when that node goes down. No acknowledged write is lost."
 theme: nodes
 until: 22s
 settle: 5s
 cluster:
+  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
   disk: { latency: 2ms }
 network:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Each node is down for two seconds, then up for two seconds before the next node restarts. When a connection breaks, the client retries on the next node.
-dynamokv: 1
+dynamokv: 2
 name: a-rolling-restart
 summary: "Retries keep a rolling restart from causing client errors. When a connection breaks, the client retries on the next node, so every operation succeeds."
 theme: nodes
 until: 22s
 settle: 5s
 cluster:
+  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
   disk: { latency: 2ms }
 network:
@@ -16,7 +17,7 @@ workload:
   rate: { open: 100/s }
   keys: { count: 50 }
   mix: { get: 0.6, put: 0.4 }
-  retry: { max: 3, timeout: 500ms }
+  retry: { policy: timeouts, max: 3, timeout: 500ms }
 faults:
   - { id: roll, at: 2s, for: 2s, in_turn: 2s, crash: { node: all } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # B coordinates these keys, and C is a replica of each one.
-dynamokv: 1
+dynamokv: 2
 name: a-slow-disk-hides-behind-the-quorum
 title: A quorum masks a slow disk
 summary: "One slow disk does not slow down quorum writes. With N = 3 and W = 2, the two fast replicas acknowledge each write, so clients do not wait for the slow replica."
 theme: disks
 until: 6s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2 }
   hints: off
   disk: { latency: 500us }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # B is as slow as in a-slow-node. Here, the node that receives a request coordinates it, two of the three replicas form a quorum, and a client retries on the next node after 10 ms.
-dynamokv: 1
+dynamokv: 2
 name: a-slow-node-is-gone-around
 title: Short timeouts route around a slow node
 summary: "Short timeouts let clients avoid waiting for a slow node. Clients retry on the next node after 10 ms, which keeps 95th percentile latency low."
@@ -8,6 +8,8 @@ theme: nodes
 until: 20s
 settle: 3s
 cluster:
+  profile: plain
+  slow_nodes_queue: true
   coordinator: entry_node
 network:
   latency: 500us
@@ -16,7 +18,7 @@ workload:
   rate: { open: 40/s }
   keys: { count: 200 }
   mix: { get: 0.8, put: 0.2 }
-  retry: { max: 3, timeout: 10ms }
+  retry: { policy: timeouts, max: 3, timeout: 10ms }
 faults:
   - { id: gray, at: 5s, for: 10s, slow: { node: B, by: 20ms } }
 assert:

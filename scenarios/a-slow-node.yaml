@@ -1,11 +1,14 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # This is a gray failure: B responds to gossip normally but is slow to serve client requests. No node suspects B, so requests are not routed around it.
-dynamokv: 1
+dynamokv: 2
 name: a-slow-node
 summary: "One node takes an extra 20 ms per request. The failure detector still considers the node healthy (a gray failure), so requests that depend on the node are slow."
 theme: nodes
 until: 20s
 settle: 3s
+cluster:
+  profile: plain
+  slow_nodes_queue: true
 network:
   latency: 500us
 workload:

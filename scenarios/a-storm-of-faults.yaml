@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: a-storm-of-faults
 title: Many random faults at once
 summary: "Random pauses, crashes, link failures, message loss and clock jumps hit the cluster. When the faults end, the replicas converge and no acknowledged write is lost."
@@ -7,6 +7,7 @@ theme: nodes
 until: 14s
 settle: 12s
 cluster:
+  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
   anti_entropy: { every: 1s }
   timeout: 500ms
@@ -17,7 +18,7 @@ workload:
   rate: { open: 60/s }
   keys: { count: 20 }
   mix: { get: 0.5, put: 0.4, delete: 0.1 }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: pauses, every: { dist: exponential, mean: 2s }, between: [1s, 12s], for: 500ms, pause: { node: "random(1)" } }
   - { id: crashes, every: { dist: exponential, mean: 4s }, between: [1s, 12s], for: 1s, crash: { node: "random(1)", lose: unsynced } }

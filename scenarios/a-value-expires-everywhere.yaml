@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # C is down when the value expires. Every replica already has the expiration time, because it is stored with the original write.
-dynamokv: 1
+dynamokv: 2
 name: a-value-expires-everywhere
 title: A TTL expires on every replica
 summary: "A value with a time to live (TTL) expires on every replica, including a replica that is down when the TTL runs out."
 theme: repair
 until: 8s
 cluster:
+  profile: plain
   anti_entropy: { every: 1s }
 network:
   latency: 2ms

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # In riak_kv issue 679, a coordinator that has lost its counter reuses old dots for new writes. Replicas that have already seen those dots silently discard the new writes.
-dynamokv: 1
+dynamokv: 2
 name: a-wiped-disk-does-not-count-on
 title: A wiped disk starts a new incarnation
 summary: "A coordinator that loses its disk starts a new incarnation, so its new writes are never mistaken for old ones. This avoids a known Riak data loss bug (riak_kv issue 679)."
 theme: famous
 until: 8s
 cluster:
+  profile: plain
   coordinator: any_replica
   hints: off
   read_repair: off

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: all-nodes-lose-power
 summary: "All nodes lose power at the same time. Every acknowledged write was already committed to disk on W replicas, so it is still there after the nodes restart."
 theme: disks
 until: 8s
 cluster:
+  profile: plain
   anti_entropy: { every: 1s }
   disk: { latency: { dist: exponential, mean: 2ms } }
 network:
@@ -13,7 +14,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 20 }
-  retry: { max: 3, timeout: 600ms }
+  retry: { policy: timeouts, max: 3, timeout: 600ms }
 faults:
   - { id: power, at: 3s, for: 1s, crash: { node: all, lose: unsynced } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Hinted handoff and read repair are off, and no client reads. C receives the missed writes only by comparing Merkle trees with the other replicas.
-dynamokv: 1
+dynamokv: 2
 name: anti-entropy-alone
 title: Repair with anti-entropy only
 summary: "Anti-entropy repairs a replica without hinted handoff or read repair. The replica finds the writes that it missed by comparing Merkle trees with the other replicas."
 theme: repair
 until: 6s
 cluster:
+  profile: plain
   hints: off
   read_repair: off
   anti_entropy: { every: 1s }

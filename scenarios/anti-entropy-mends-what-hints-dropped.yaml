@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: anti-entropy-mends-what-hints-dropped
 title: Anti-entropy recovers dropped hints
 summary: "While a replica is down, hint storage fills up and some hints are dropped. Anti-entropy finds the missing writes by comparing Merkle trees, so the replicas still converge."
 theme: repair
 until: 8s
 cluster:
+  profile: plain
   hints: { fallback_after: 50ms, replay_every: 500ms, max: 5 }
   read_repair: off
   anti_entropy: { every: 500ms }
@@ -18,7 +19,7 @@ workload:
   keys: { count: 60 }
   mix: { put: 1 }
   put: { context: none }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 1s, for: 4s, crash: { node: C } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. D and E act as fallback nodes and store hints for the unreachable replicas.
-dynamokv: 1
+dynamokv: 2
 name: both-sides-of-a-partition-accept
 title: Both sides of a partition accept writes
 summary: "With sloppy quorums, both sides of a network partition accept writes to the same key, even though R + W > N. After the partition heals, both writes survive as siblings."
 theme: quorums
 until: 10s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: true }
   coordinator: any_replica
   hints: { fallback_after: 100ms, replay_every: 1s }

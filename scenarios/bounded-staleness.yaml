@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # These settings match the assumptions of the PBS model: the coordinator is not a replica, there are no faults, and read repair, hinted handoff and anti-entropy are off.
-dynamokv: 1
+dynamokv: 2
 name: bounded-staleness
 summary: "With R = W = 1, the measured fraction of fresh reads matches the fraction that the probabilistically bounded staleness (PBS) model predicts from the message delays."
 theme: quorums
 until: 25s
 settle: 1s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 1, w: 1, sloppy: false }
   coordinator: entry_node
   hints: off

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. C is chosen to write to disk immediately, but a network partition keeps the write from reaching it. A and B acknowledge the write from memory and then crash.
-dynamokv: 1
+dynamokv: 2
 name: buffered-writes-lose-the-unflushed
 title: A crash loses buffered writes
 summary: "Buffered writes (Dynamo paper, section 6.1) trade durability for latency. An acknowledged write held only in memory on two replicas is lost when both lose power."
 theme: disks
 until: 8s
 cluster:
+  profile: plain
   buffered_writes: { flush_every: 1s }
   coordinator: any_replica
   hints: off

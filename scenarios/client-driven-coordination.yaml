@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: client-driven-coordination
 title: Client-driven coordination
 summary: "With client-driven coordination (Dynamo paper, section 6.4), clients send each request directly to the key's first primary replica. This saves a network hop and lowers latency."
 theme: membership
 until: 5s
+cluster:
+  profile: plain
 network:
   latency: 5ms
   client: 5ms

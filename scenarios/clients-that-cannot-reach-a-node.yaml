@@ -1,18 +1,20 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # A firewall blocks traffic from the clients to A. The other nodes can still reach A, so nothing changes inside the cluster.
-dynamokv: 1
+dynamokv: 2
 name: clients-that-cannot-reach-a-node
 summary: "Clients cannot reach one node for five seconds, although the other nodes still can. The failure detector reports no problem, but clients retry on the next node and every operation succeeds."
 theme: networks
 until: 12s
 settle: 3s
+cluster:
+  profile: plain
 network:
   latency: 1ms
 workload:
   clients: 60
   rate: { open: 60/s }
   keys: { count: 50 }
-  retry: { max: 2, timeout: 100ms }
+  retry: { policy: timeouts, max: 2, timeout: 100ms }
 faults:
   - { id: firewall, at: 3s, for: 5s, cut: { from: clients, to: A } }
 assert:

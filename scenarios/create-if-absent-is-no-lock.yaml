@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Each coordinator reads from a quorum, finds no value, and performs its write.
-dynamokv: 1
+dynamokv: 2
 name: create-if-absent-is-no-lock
 title: Create-if-absent is not a lock
 summary: "Two clients send concurrent create-if-absent requests for the same key, and both succeed. Dynamo-style quorums do not provide consensus, so they cannot implement a lock."
 theme: famous
 until: 5s
 cluster:
+  profile: plain
   coordinator: any_replica
 network:
   latency: 5ms

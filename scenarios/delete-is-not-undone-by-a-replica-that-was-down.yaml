@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # C is down during the delete and restarts with the old value. The grace period is only one second, but the tombstone is not reaped until C has received it.
-dynamokv: 1
+dynamokv: 2
 name: delete-is-not-undone-by-a-replica-that-was-down
 title: A stale replica cannot undo a delete
 summary: "A tombstone is not reaped until every replica has it. A replica that was down during the delete therefore cannot bring the deleted value back."
 theme: famous
 until: 12s
 cluster:
+  profile: plain
   hints: off
   read_repair: off
   anti_entropy: { every: 500ms }

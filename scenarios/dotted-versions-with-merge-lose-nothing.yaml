@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Five clients add elements to one set. Each client reads the set, merges any siblings, adds an element and writes the set back.
-dynamokv: 1
+dynamokv: 2
 name: dotted-versions-with-merge-lose-nothing
 title: Merging siblings loses no writes
 summary: "Five clients concurrently add elements to one set. With dotted versions and client-side merging of siblings, no acknowledged addition is lost."
 theme: versions
 until: 1500ms
 cluster:
+  profile: plain
   versions: { mode: dotted }
 network:
   legs:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # A, B and C correspond to Sx, Sy and Sz in figure 3 of the Dynamo paper. D1 and D2 are written through A. D3 (through B) and D4 (through C) both use the context of D2. D5 is written through A and supersedes both.
-dynamokv: 1
+dynamokv: 2
 name: figure-three
 title: Figure 3 of the Dynamo paper
 summary: "This scenario reproduces figure 3 of the Dynamo paper. Two writes with the same context become siblings, a read returns both, and a final write reconciles them into one version."
 theme: versions
 until: 5s
 cluster:
+  profile: plain
   coordinator: any_replica
 network:
   latency: 2ms

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Read repair and anti-entropy are off, so C can receive the writes that it missed only through hinted handoff.
-dynamokv: 1
+dynamokv: 2
 name: hinted-handoff
 summary: "While a replica is down, fallback nodes store its writes as hints. When the replica comes back, hinted handoff delivers all the writes that it missed."
 theme: repair
 until: 8s
 cluster:
+  profile: plain
   hints: { fallback_after: 50ms, replay_every: 500ms }
   read_repair: off
   anti_entropy: off
@@ -16,7 +17,7 @@ workload:
   stop: 3800ms
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 2s, for: 2s, crash: { node: C } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The limit is five hints, and older hints are dropped beyond that. With anti-entropy off, nothing repairs the missing writes.
-dynamokv: 1
+dynamokv: 2
 name: hints-that-overflow
 title: Hint storage overflows
 summary: "Hint storage is limited. When it overflows, the oldest hints are dropped without failing any client write. Without anti-entropy, the replica that missed those writes stays out of date."
 theme: repair
 until: 8s
 cluster:
+  profile: plain
   hints: { fallback_after: 50ms, replay_every: 500ms, max: 5 }
   read_repair: off
   anti_entropy: off
@@ -19,7 +20,7 @@ workload:
   keys: { count: 60 }
   mix: { put: 1 }
   put: { context: none }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 1s, for: 4s, crash: { node: C } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Ann's second write comes one second after her first, but it goes through A, whose clock is five seconds behind.
-dynamokv: 1
+dynamokv: 2
 name: last-write-wins-and-a-clock-that-lags
 title: A slow clock loses writes under last-write-wins
 summary: "Under last-write-wins, a slow clock can cause data loss even with a single client. The client's second write is acknowledged but discarded because its timestamp is earlier than the first's."
 theme: famous
 until: 6s
 cluster:
+  profile: plain
   versions: { mode: last_write_wins }
   coordinator: any_replica
 network:

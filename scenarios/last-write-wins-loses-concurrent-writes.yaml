@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Five clients add elements to one set. Each client reads the set, merges any siblings, adds an element and writes the set back.
-dynamokv: 1
+dynamokv: 2
 name: last-write-wins-loses-concurrent-writes
 title: Last-write-wins loses concurrent writes
 summary: "Five clients concurrently add elements to one set. Last-write-wins loses most of the acknowledged additions, even without faults. In a published test, Riak lost 71% of them."
 theme: famous
 until: 1500ms
 cluster:
+  profile: plain
   versions: { mode: last_write_wins }
 network:
   legs:

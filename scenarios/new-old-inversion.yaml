@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Messages from B to the other replicas are delayed. A read through B returns the new value, but a later read served by A and C returns the old value.
-dynamokv: 1
+dynamokv: 2
 name: new-old-inversion
 title: New/old inversion
 summary: "Quorums with R + W > N do not guarantee linearizability. While a write is in progress, one read returns the new value and a later read returns the old value."
 theme: quorums
 until: 6s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Ann and Bob take turns writing through A. Each client reads right after writing and uses that context for the next write, so the context includes every write except the other client's latest one.
-dynamokv: 1
+dynamokv: 2
 name: no-sibling-explosion
 title: Dotted versions prevent sibling explosion
 summary: "Dotted versions keep siblings from piling up (sibling explosion). When two clients take turns writing to one key, the number of siblings never exceeds the number of writers."
 theme: versions
 until: 4s
 cluster:
+  profile: plain
   versions: { mode: dotted }
   coordinator: any_replica
 network:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The write needs two acknowledgements but reaches only its coordinator, B, so the client does not get a success response. After the partition heals, the write spreads to every replica.
-dynamokv: 1
+dynamokv: 2
 name: partial-write-appears-later
 title: A timed-out write appears later
 summary: "A write that times out has an unknown outcome and may still take effect. Here, the write reaches only one replica but becomes visible to readers after the network partition heals."
 theme: quorums
 until: 8s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Nodes pause briefly and often. They gossip once per second, so a timeout shorter than one second would cause every node to be suspected.
-dynamokv: 1
+dynamokv: 2
 name: phi-against-timeout
 title: Phi accrual versus a fixed timeout
 summary: "This sweep compares the phi accrual failure detector with a fixed timeout while nodes pause at random. With either detector, the replicas converge and no acknowledged write is lost."
 theme: nodes
 until: 10s
 cluster:
+  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -14,7 +15,7 @@ workload:
   clients: 4
   rate: { open: 50/s }
   keys: { count: 20 }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: hiccup, every: { dist: exponential, mean: 1s }, between: [1s, 8s], for: 300ms, pause: { node: "random(1)" } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. With B and C down, fallback nodes could store the write, but pw: 2 requires two primary replicas.
-dynamokv: 1
+dynamokv: 2
 name: primaries-only
 title: Requiring primary replicas
 summary: "Setting pw = 2 requires acknowledgements from two primary replicas. With two of the three primary replicas down, the write fails even though a sloppy quorum would accept it."
 theme: quorums
 until: 8s
 cluster:
+  profile: plain
   hints: { fallback_after: 100ms }
   timeout: 1s
 network:

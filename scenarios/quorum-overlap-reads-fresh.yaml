@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # With strict quorums and R + W > N, every read contacts at least one replica that has the latest acknowledged write.
-dynamokv: 1
+dynamokv: 2
 name: quorum-overlap-reads-fresh
 title: Overlapping quorums prevent stale reads
 summary: "With strict quorums and R + W > N, every read quorum overlaps every write quorum. No read misses an acknowledged write, even during a network partition."
@@ -8,6 +8,7 @@ theme: quorums
 seed: 7
 until: 20s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   hints: off
 network:
@@ -16,7 +17,7 @@ workload:
   clients: 6
   rate: { open: 100/s }
   keys: { count: 20 }
-  retry: { max: 1, timeout: 600ms }
+  retry: { policy: timeouts, max: 1, timeout: 600ms }
 faults:
   - { id: p1, at: 4s, for: 4s, partition: { shape: halves } }
   - { id: p2, at: 10s, for: 4s, partition: { shape: isolate } }

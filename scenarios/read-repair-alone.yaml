@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # cart:alice is stored on B, A and C. Hinted handoff and anti-entropy are off, so C receives the missed write only when a client reads the key.
-dynamokv: 1
+dynamokv: 2
 name: read-repair-alone
 title: Repair with read repair only
 summary: "Read repair works without hinted handoff or anti-entropy. A replica that missed a write is updated the next time a client reads the key."
 theme: repair
 until: 6s
 cluster:
+  profile: plain
   hints: off
   read_repair: async
   anti_entropy: off

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: read-your-writes-broken
 title: Violating read-your-writes
 summary: "With R = W = 1, read-your-writes and monotonic reads are both violated. A client can miss its own acknowledged write, and a read can return an older value than an earlier read did."
 theme: quorums
 until: 6s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 1, w: 1 }
   coordinator: any_replica
   read_repair: off

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Monotonic writes need more than overlapping quorums. If a client writes twice with the context from one read, the second write does not descend from the first, so the two become siblings.
-dynamokv: 1
+dynamokv: 2
 name: session-guarantees-kept
 title: Session guarantees with strict quorums
 summary: "Strict quorums with R + W > N and synchronous read repair guarantee read-your-writes and monotonic reads, but not monotonic writes, because two writes based on one read become siblings."
 theme: quorums
 until: 6s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Ann and Bob take turns writing through A. Each client reads right after writing and uses that context for the next write, so the context includes every write except the other client's latest one.
-dynamokv: 1
+dynamokv: 2
 name: sibling-explosion
 summary: "Plain vector clocks cannot tell exactly which siblings a client has already seen. When two clients take turns writing to one key, every write adds a sibling, causing a sibling explosion."
 theme: famous
 until: 4s
 cluster:
+  profile: plain
   versions: { mode: vector_clock }
   coordinator: any_replica
 network:

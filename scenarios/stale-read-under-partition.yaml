@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # With R = 1, a read can be served entirely by the replica that missed the write because of the network partition.
-dynamokv: 1
+dynamokv: 2
 name: stale-read-under-partition
 summary: "With N = 3, R = 1 and W = 2, read and write quorums need not overlap. During a network partition, a read misses a write that was acknowledged before the read began."
 theme: quorums
 seed: 42
 until: 12s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 1, w: 2, sloppy: false }
   hints: off
   read_repair: off

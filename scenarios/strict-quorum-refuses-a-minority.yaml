@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: strict-quorum-refuses-a-minority
 title: A strict quorum rejects requests on the minority side
 summary: "Strict quorums favor consistency over availability. During a network partition, the side with only one replica of a key rejects requests for that key, so no read is stale."
 theme: quorums
 until: 10s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   hints: off
 network:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # This is new-old-inversion with one setting changed (read_repair: sync). The read through B writes the value that it found back to W replicas before responding.
-dynamokv: 1
+dynamokv: 2
 name: sync-repair-removes-inversion
 title: Synchronous read repair prevents inversion
 summary: "Synchronous read repair prevents new/old inversion. Once a read has returned a new value, no later read returns the old value."
 theme: quorums
 until: 6s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

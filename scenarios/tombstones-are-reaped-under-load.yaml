@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-dynamokv: 1
+dynamokv: 2
 name: tombstones-are-reaped-under-load
 summary: "Tombstones are reaped once every replica has them and the grace period has passed. No deleted value reappears, even with ongoing writes, deletes and a node crash."
 theme: repair
 until: 10s
 cluster:
+  profile: plain
   hints: { replay_every: 1s }
   anti_entropy: { every: 1s }
   reaping: { grace: 500ms, every: 300ms, settle: 100ms }
@@ -15,7 +16,7 @@ workload:
   rate: { open: 80/s }
   keys: { count: 10 }
   mix: { get: 0.3, put: 0.35, delete: 0.35 }
-  retry: { max: 1, timeout: 600ms }
+  retry: { policy: timeouts, max: 1, timeout: 600ms }
 faults:
   - { id: down, at: 3s, for: 2s, crash: { node: B } }
 assert:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # A restarts between writes, and each incarnation of A gets its own vector clock entry. Once the clock has ten entries, the oldest entry is dropped to make room.
-dynamokv: 1
+dynamokv: 2
 name: truncated-clocks-make-false-siblings
 title: Truncated vector clocks create false siblings
 summary: "Truncating a vector clock to ten entries (Dynamo paper, section 4.4) discards causal history. A write then appears concurrent with the version it should supersede, creating a false sibling."
@@ -8,6 +8,7 @@ theme: versions
 until: 7s
 settle: 2s
 cluster:
+  profile: plain
   versions: { mode: vector_clock }
   coordinator: any_replica
   hints: off

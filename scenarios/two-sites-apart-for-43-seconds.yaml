@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # Clients read a cart, add an item and write the cart back. Both sites stay available, because a sloppy quorum does not need any node from the other site. When the partition heals, the cart with the later timestamp wins.
-dynamokv: 1
+dynamokv: 2
 name: two-sites-apart-for-43-seconds
 title: A 43-second partition with last-write-wins
 summary: "A network partition separates two sites for 43 seconds, and both keep accepting writes. When the partition heals, last-write-wins discards the items that one site added to each cart."
@@ -8,6 +8,7 @@ theme: famous
 until: 60s
 settle: 10s
 cluster:
+  profile: plain
   nodes: [A, B, C, D, E, F]
   racks: { east: [A, B, C], west: [D, E, F] }
   versions: { mode: last_write_wins }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # This is two-sites-apart-for-43-seconds with dotted versions, which track causality. Writes from both sites remain as siblings until a client merges them.
-dynamokv: 1
+dynamokv: 2
 name: two-sites-apart-keep-both
 title: A 43-second partition with dotted versions
 summary: "A network partition separates two sites for 43 seconds, and both keep adding items to carts. Dotted versions keep both sites' writes as siblings, so no item is lost."
@@ -8,6 +8,7 @@ theme: networks
 until: 60s
 settle: 10s
 cluster:
+  profile: plain
   nodes: [A, B, C, D, E, F]
   racks: { east: [A, B, C], west: [D, E, F] }
   versions: { mode: dotted }

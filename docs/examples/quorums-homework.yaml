@@ -26,11 +26,12 @@ items:
       hints:
         - "A coordinator stores a write before it hears from the other replicas, and it never rolls the write back."
       scenario:
-        dynamokv: 1
+        dynamokv: 2
         name: unacknowledged-write
         until: 1h
         settle: 0
         cluster:
+          profile: plain
           nodes: [A, B, C]
           ring: { tokens: 8 }
           quorum: { n: 3, r: 2, w: 2, sloppy: false }

@@ -17,12 +17,13 @@ hints:
 explanation: |
   Quorums that each side can reach keep the cart writable, and version vectors keep the concurrent carts as siblings until a client merges them. This is the design of Dynamo's shopping cart.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: always-writable-cart
   seed: 1
   until: 8s
   settle: 2s
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     anti_entropy: off
     gossip: { every: 500ms, fanout: 4 }

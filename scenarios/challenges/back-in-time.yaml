@@ -18,11 +18,12 @@ hints:
 explanation: |
   This *new/old inversion* violates monotonic reads and linearizability. R + W > N protects only acknowledged writes, and asynchronous read repair can be lost after the client has seen the value. To prevent the inversion, a read must write its result back to a quorum before it responds, as in the ABD algorithm.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: back-in-time
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { sloppy: false }
     coordinator: any_replica

@@ -16,12 +16,13 @@ hints:
 explanation: |
   Read repair needs a read, and hinted handoff needs a write that missed its replica. Neither notices data that disappears later. Only anti-entropy compares all keys, so its interval determines how long cold data stays under-replicated.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: cold-data
   seed: 1
   until: 4s
   settle: 6s
   cluster:
+    profile: plain
     nodes: { count: 4 }
     ring: { tokens: 2 }
     gossip: off

@@ -18,11 +18,12 @@ hints:
 explanation: |
   Only fallback nodes acknowledged the delete, so the tombstone existed only as hints. When the hints expired, the cluster lost all record of the delete. Requiring a primary replica (PW = 1) prevents this, at the cost of availability.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: deleted-item-returns
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     gossip: { every: 1s, fanout: 4 }
     failure_detector: { kind: timeout, after: 2500ms }

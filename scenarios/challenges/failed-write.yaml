@@ -17,11 +17,12 @@ hints:
 explanation: |
   A write that misses its quorum is not rolled back. One replica kept the value, so a read could find it, and read repair can spread it to the others. After such an error, the outcome is *indeterminate*: the client must assume that the write may still take effect.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: failed-write
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { sloppy: false }
     hints: off

@@ -17,11 +17,12 @@ hints:
 explanation: |
   Siblings do not require a failure. Writes with outdated contexts are enough. A client that keeps writing without reading can add a sibling with every put, so applications should read, merge and then write.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: five-siblings
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
   network: { latency: 50ms }
 break_it:

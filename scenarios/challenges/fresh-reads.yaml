@@ -17,12 +17,13 @@ hints:
 explanation: |
   With strict quorums and R + W > N, every read reaches a replica that has the latest acknowledged write. The budget decides how to split the cost between reads and writes.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: fresh-reads
   seed: 1
   until: 6s
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     anti_entropy: off
     gossip: off

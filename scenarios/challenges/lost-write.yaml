@@ -18,11 +18,12 @@ hints:
 explanation: |
   W counts acknowledgements, not disks. Both acknowledgements came from memory, so two crashes erased the only copies. No repair can restore a version that no node holds.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: lost-write
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { sloppy: false }
     hints: off

@@ -16,12 +16,13 @@ hints:
 explanation: |
   With synchronous read repair, a read writes its result back to W replicas before it responds. Because R + W > N, every later read finds that version or a newer one. This is the write-back phase of the ABD algorithm, and the reason for Cassandra's blocking read repair. The price is that some reads take as long as a write.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: monotonic-reads
   seed: 1
   until: 2s
   settle: 0
   cluster:
+    profile: plain
     nodes: { count: 3 }
     ring: { tokens: 8 }
     quorum: { n: 3, sloppy: false }

@@ -18,11 +18,12 @@ hints:
 explanation: |
   Read repair reaches only the replicas that respond to the coordinator, but a repaired replica passes on what it has learned. Merging versions is commutative, associative and idempotent, so replicas converge whichever path the versions take. The two ends never had to communicate directly.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: repair-relay
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { n: 5, r: 2, w: 1, sloppy: false }
     coordinator: entry_node

@@ -16,12 +16,13 @@ hints:
 explanation: |
   This is a *metastable failure*. Long queues cause timeouts, timeouts cause retries, and retries keep the queues long after the spike has ended. A bounded queue breaks the loop by *load shedding*: the node rejects excess requests immediately, and finishes the rest while their clients are still waiting. A retry budget is the corresponding defense in the client.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: retry-storm
   seed: 1
   until: 6s
   settle: 12s
   cluster:
+    profile: plain
     nodes: { count: 3 }
     ring: { tokens: 8 }
     quorum: { sloppy: false }
@@ -44,7 +45,7 @@ scenario:
         - { at: 4s, to: 30/s }
         - { at: 5s, to: 6/s }
     mix: { get: 1 }
-    retry: { max: 3, timeout: 1s }
+    retry: { policy: timeouts, max: 3, timeout: 1s }
   hunt: { faults: [pause], max_faults: 1 }
   assert:
     - { id: recovers, kind: availability, min: 90%, window: [12s, 15s] }

@@ -16,12 +16,13 @@ hints:
 explanation: |
   A timeout is a failure detector, and it can be wrong in both directions. It must exceed the slowest healthy response, or the client abandons requests that would have succeeded. It must also leave time for a retry before the deadline. If no value does both, *hedged requests* help: the client sends a second request without abandoning the first.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: right-timeout
   seed: 1
   until: 4s
   settle: 2s
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { sloppy: false }
     coordinator: entry_node
@@ -33,7 +34,7 @@ scenario:
     clients: 3
     rate: { closed: true, think: 150ms }
     mix: { get: 1 }
-    retry: { max: 0, timeout: 1s }
+    retry: { policy: timeouts, max: 0, timeout: 1s }
   faults:
     - { id: congestion, at: 1s, for: 2s, link: { delay: 60ms } }
   hunt: { faults: [pause], max_faults: 1, max_concurrent: 1 }

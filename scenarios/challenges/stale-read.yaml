@@ -18,11 +18,12 @@ hints:
 explanation: |
   A sloppy quorum counts fallback nodes. The write and the read each reached a quorum, but the quorums had no node in common. R + W > N guarantees an overlap only with strict quorums.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: stale-read
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     gossip: { every: 1s, fanout: 4 }
     failure_detector: { kind: timeout, after: 2500ms }

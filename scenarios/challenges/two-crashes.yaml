@@ -17,11 +17,12 @@ hints:
 explanation: |
   A strict quorum counts the replicas of one key, not the nodes of the cluster. Writes to a key tolerate only N − W failed replicas, however large the cluster is. Keys with other preference lists stay writable, so the outage is partial.
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: two-crashes
   until: 1h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { sloppy: false }
     hints: off

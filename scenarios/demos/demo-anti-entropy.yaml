@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. Every key is stored on all three nodes. Its captions are timed in DemoCatalog.cs.
-dynamokv: 1
+dynamokv: 2
 name: demo-anti-entropy
 title: "Anti-entropy repairs a key"
 summary: "Two replicas compare their Merkle trees from the root down, and copy only the key that differs."
 theme: repair
 until: 10m
 cluster:
+  profile: plain
   nodes: 3
   ring: { strategy: 3, partitions: 3 }
   hints: off

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. cart:home is stored on D, A and B. Its captions are timed in DemoCatalog.cs.
-dynamokv: 1
+dynamokv: 2
 name: demo-hinted-handoff
 title: "Hinted handoff"
 summary: "A fallback node keeps a write for a crashed replica, and delivers it when the replica returns."
 theme: repair
 until: 10m
 cluster:
+  profile: plain
   ring: { tokens: 8 }
   hints: { replay_every: 500ms }
   suspicion: 500ms

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. Transfers are slowed down so that they can be watched. Its captions are timed in DemoCatalog.cs.
-dynamokv: 1
+dynamokv: 2
 name: demo-join
 title: "Keys move to a new node"
 summary: "A new node takes over some ranges of the ring, and only the keys in those ranges move."
 theme: membership
 until: 10m
 cluster:
+  profile: plain
   ring: { tokens: 8 }
   anti_entropy: off
   gossip: { every: 200ms }

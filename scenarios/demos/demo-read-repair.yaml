@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. cart:home is stored on D, A and B. Its captions are timed in DemoCatalog.cs.
-dynamokv: 1
+dynamokv: 2
 name: demo-read-repair
 title: "Read repair"
 summary: "A replica misses a write, and the coordinator of the next read sends it the current value."
 theme: repair
 until: 10m
 cluster:
+  profile: plain
   ring: { tokens: 8 }
   hints: off
   anti_entropy: off

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. cart:home is stored on D, A and B. Its captions are timed in DemoCatalog.cs.
-dynamokv: 1
+dynamokv: 2
 name: demo-siblings
 title: "Siblings and their merge"
 summary: "Two writes with the same context become siblings, and a third write that has seen both replaces them."
 theme: versions
 until: 10m
 cluster:
+  profile: plain
   ring: { tokens: 8 }
   anti_entropy: off
 network:

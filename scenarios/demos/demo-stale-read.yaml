@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A demo of the Lab. cart:home is stored on D, A and B. Its captions are timed in DemoCatalog.cs.
-dynamokv: 1
+dynamokv: 2
 name: demo-stale-read
 title: "A stale read although R + W > N"
 summary: "With a sloppy quorum, a write and a later read can succeed on different sides of a partition."
 theme: quorums
 until: 10m
 cluster:
+  profile: plain
   ring: { tokens: 8 }
   anti_entropy: off
 network:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # One of the five nodes is down for half of the run.
-dynamokv: 1
+dynamokv: 2
 name: availability-by-quorum
 title: Availability by quorum
 summary: "Measures availability while one node is down, for each value of W with sloppy and strict quorums. Only the strict quorum with W = N rejects writes."
 explanation: "A strict quorum with W = 3 needs every replica, so a write fails if C is one of them. A sloppy quorum writes to a fallback node instead, and a smaller W does not need C."
 until: 20s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 1, w: 1, sloppy: true }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -14,7 +15,7 @@ workload:
   clients: 6
   rate: { open: 60/s }
   keys: { count: 60 }
-  retry: { max: 2, timeout: 600ms }
+  retry: { policy: timeouts, max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 5s, for: 10s, crash: { node: C } }
 assert:

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Read repair and anti-entropy are off, so the node can receive the writes that it missed only through hinted handoff. Clients stop writing before the node comes back.
-dynamokv: 1
+dynamokv: 2
 name: handoff-drain
 title: Time to deliver hints
 summary: "Measures how many hints accumulate for a down node and how quickly they are delivered after it recovers, for different key counts and network latencies."
 explanation: "A fallback node keeps one hint for each key, so more keys leave more hints for C. Only a limited number are in flight at once, so a large backlog takes longer to deliver on a slower network."
 until: 16s
 cluster:
+  profile: plain
   hints: { fallback_after: 50ms, replay_every: 500ms }
   read_repair: off
   anti_entropy: off
@@ -18,7 +19,7 @@ workload:
   rate: { open: 200/s }
   keys: { count: 80 }
   mix: { get: 0.3, put: 0.7 }
-  retry: { max: 2, timeout: 900ms }
+  retry: { policy: timeouts, max: 2, timeout: 900ms }
 faults:
   - { id: down, at: 2s, for: 6s, crash: { node: C } }
 assert:

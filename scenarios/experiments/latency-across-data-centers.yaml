@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Every key has one replica in each data center. A message between east and west takes 15 ms more than a local message,
 # and a message to or from north takes 40 ms more.
-dynamokv: 1
+dynamokv: 2
 name: latency-across-data-centers
 title: Latency across data centers
 summary: "Keeps one replica in each of three data centers. W = 2 waits for the nearest other data center, and W = 3 waits for the farthest."
@@ -9,6 +9,7 @@ explanation: "Each data center has one replica of every key. W = 1 needs no othe
 until: 20s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 6
   racks: { east: [A, B], west: [C, D], north: [E, F] }
   quorum: { n: 3, r: 1, w: 1, sloppy: false }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Read and write requests have long-tailed delays, like those of a disk. The coordinator waits for the fastest R or W of the three replicas.
-dynamokv: 1
+dynamokv: 2
 name: latency-by-quorum
 title: Latency by quorum
 summary: "Measures client latency for every combination of R and W with N = 3. A larger quorum must wait for slower replicas, which increases tail latency."
@@ -8,6 +8,7 @@ explanation: "A coordinator waits for the fastest R or W replicas. A larger quor
 until: 20s
 settle: 1s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 1, w: 1 }
   read_repair: off
   anti_entropy: off

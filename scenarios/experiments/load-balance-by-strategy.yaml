@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # As in the Dynamo paper (section 6.2), load balance is the mean node load divided by the load of the busiest node. The workload uses many keys, all equally popular.
-dynamokv: 1
+dynamokv: 2
 name: load-balance-by-strategy
 title: Load balance by partitioning strategy
 summary: "Measures how evenly the three partitioning strategies in the Dynamo paper (section 6.2) spread load across ten nodes. Giving each node the same number of equal-sized partitions works best."
@@ -8,6 +8,7 @@ explanation: "Under strategies 1 and 2, random tokens give the nodes unequal sha
 until: 10s
 settle: 1s
 cluster:
+  profile: plain
   nodes: { count: 10 }
   ring: { tokens: 8, partitions: 80 }
   read_repair: off

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Hinted handoff and read repair are off, and no client reads. Replicas find missed writes only by comparing Merkle trees.
-dynamokv: 1
+dynamokv: 2
 name: merkle-cost
 title: Cost of Merkle tree comparisons
 summary: "Measures how many messages Merkle tree comparisons require and how long replicas stay divergent, for different anti-entropy intervals and partitioning strategies."
 explanation: "Replicas find the writes that they missed only by comparing Merkle trees. Comparing more often costs more messages, but ends the divergence sooner."
 until: 16s
 cluster:
+  profile: plain
   hints: off
   read_repair: off
   anti_entropy: { every: 1s }

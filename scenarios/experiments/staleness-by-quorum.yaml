@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # These settings match the assumptions of the probabilistically bounded staleness model: the coordinator is not a replica, there are no faults, and read repair, hinted handoff and anti-entropy are off.
-dynamokv: 1
+dynamokv: 2
 name: staleness-by-quorum
 title: Staleness by quorum
 summary: "Measures the stale read rate for every combination of R and W with N = 3. Reads are never stale when R + W > N. Otherwise, the rate matches the probabilistically bounded staleness model."
@@ -8,6 +8,7 @@ explanation: "If R + W > N, every read reaches a replica that has the latest ack
 until: 20s
 settle: 1s
 cluster:
+  profile: plain
   quorum: { n: 3, r: 1, w: 1, sloppy: false }
   coordinator: entry_node
   hints: off

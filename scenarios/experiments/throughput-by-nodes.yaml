@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A node needs 20 ms per request, so it can serve 50 requests per second. Each client sends a new request as soon as it gets a response, which keeps the cluster saturated.
-dynamokv: 1
+dynamokv: 2
 name: throughput-by-nodes
 title: Throughput by cluster size
 summary: "Measures cluster throughput when each node can serve 50 requests per second. Throughput grows with the number of nodes but is limited by the busiest node."
@@ -8,6 +8,7 @@ explanation: "Each request uses only its key's replicas, so more nodes serve mor
 until: 24s
 settle: 20s # lets queued requests finish so that their messages are counted
 cluster:
+  profile: plain
   service: { time: 20ms, queue: 100000 }
   timeout: 60s
   hints: { fallback_after: 60s }
@@ -22,6 +23,7 @@ workload:
 assert:
   - { id: a1, kind: no_lost_acked_writes }
 repeat: 3
+adapt_to_sweep: false
 sweep:
   cluster.nodes: [ { count: 3 }, { count: 6 }, { count: 12 }, { count: 25 }, { count: 50 } ]
 charts: [operations_a_second, messages_an_operation, load_balance]

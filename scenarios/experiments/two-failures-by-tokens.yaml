@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A range loses its strict quorum if both crashed nodes are among its three replicas. With one token per node, that
 # happens only to nodes that are close together on the ring, as A and B are in some seeds.
-dynamokv: 1
+dynamokv: 2
 name: two-failures-by-tokens
 title: Two failures by tokens
 summary: "Crashes two of ten nodes under strict quorums. With many tokens per node, almost any two nodes share some range, and its keys become unavailable."
@@ -9,6 +9,7 @@ explanation: "A key loses its strict quorum if A and B are both among its replic
 until: 30s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 10
   ring: { tokens: 1 }
   quorum: { n: 3, r: 2, w: 2, sloppy: false }

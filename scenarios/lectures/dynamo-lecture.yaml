@@ -11,13 +11,14 @@ title: "Dynamo"
 summary: "One shopping cart survives slow links, crashes and a partition, and each remedy has a cost."
 speed: 0.2
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: dynamo-lecture
   summary: "Five nodes store the cart that Ann and Bob share. The link from A to C is slow."
   seed: 1
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 2 }
     coordinator: any_replica
     hints: { fallback_after: 600ms, replay_every: 2s }

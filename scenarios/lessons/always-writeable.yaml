@@ -11,13 +11,14 @@ fast_track: true
 speed: 1
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: always-writeable
   summary: "Five nodes with hinted handoff and no other repair."
   seed: 8
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     hints: { fallback_after: 600ms, replay_every: 2s }
     gossip: { every: 500ms }

@@ -10,13 +10,14 @@ paper: ["6.1"]
 speed: 1
 views: [plots]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: buffered-writes
   summary: "Five nodes with slow disks and write buffers."
   seed: 1
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 7 }
     quorum: { n: 3, r: 2, w: 3 }
     buffered_writes: { flush_every: 15s, max_rows: 100000 }
@@ -35,7 +36,7 @@ scenario:
     keys: { count: 50 }
     mix: { put: 1 }
     put: { context: none }
-    retry: { max: 2, timeout: 3s }
+    retry: { policy: timeouts, max: 2, timeout: 3s }
   assert:
     - { id: kept, kind: no_lost_acked_writes, expect: any }
 steps:

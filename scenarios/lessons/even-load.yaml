@@ -9,13 +9,14 @@ paper: ["4.2", "6.2"]
 speed: 2
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: even-load
   summary: "Five nodes with one token each, and 60 keys."
   seed: 3
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 1, strategy: 1, partitions: 60 }
     anti_entropy: off
     gossip: { every: 500ms, seeds: [D] }

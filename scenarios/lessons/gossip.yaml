@@ -9,13 +9,14 @@ paper: ["4.8"]
 speed: 1
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: gossip
   summary: "Seven nodes that gossip twice per second."
   seed: 10
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     nodes: [A, B, C, D, E, F, G]
     ring: { tokens: 5 }
     gossip: { every: 500ms, seeds: [A, B] }

@@ -12,13 +12,14 @@ paper: ["4.5", "5", "PBS"]
 speed: 1
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: how-stale
   summary: "Five nodes with R = W = 1, read repair and slow writes."
   seed: 18
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { n: 3, r: 1, w: 1, sloppy: false }
     coordinator: entry_node
@@ -43,7 +44,7 @@ scenario:
     keys: { count: 24 }
     mix: { get: 0.85, put: 0.15 }
     put: { context: none }
-    retry: { max: 0, timeout: 12s }
+    retry: { policy: timeouts, max: 0, timeout: 12s }
   assert:
     - { id: seen, kind: stale_reads, key: "cart:you", max: 0, expect: any }
     - { id: model, kind: pbs_matches, tolerance: 5%, expect: any }

@@ -10,13 +10,14 @@ paper: ["4.4", "6"]
 speed: 0.2
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: last-write-wins
   summary: "Five nodes that keep only the version with the latest timestamp."
   seed: 5
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     versions: { mode: last_write_wins }
     coordinator: any_replica

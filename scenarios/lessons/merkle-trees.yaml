@@ -10,13 +10,14 @@ paper: ["4.7"]
 speed: 1
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: merkle-trees
   summary: "Five nodes with many carts. Hints and read repair are off, so only anti-entropy repairs a replica."
   seed: 9
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 4 }
     hints: off
     read_repair: off

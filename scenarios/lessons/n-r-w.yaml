@@ -12,13 +12,14 @@ fast_track: true
 speed: 0.15
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: n-r-w
   summary: "A price list with strict quorums, on a network with a few slow links."
   seed: 6
   until: 4h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     quorum: { n: 3, r: 1, w: 1, sloppy: false }
     coordinator: entry_node

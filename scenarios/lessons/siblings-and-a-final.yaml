@@ -10,13 +10,14 @@ paper: ["4.4", "6.3"]
 speed: 1
 views: [versions]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: siblings-and-a-final
   summary: "Five nodes with sloppy quorums, hinted handoff, read repair, anti-entropy and gossip."
   seed: 12
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     gossip: { every: 500ms, seeds: [A, C] }
     failure_detector: { kind: timeout, after: 2500ms }

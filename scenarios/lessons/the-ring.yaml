@@ -10,13 +10,14 @@ paper: ["4.2", "4.3", "4.9"]
 speed: 0.2
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: the-ring
   summary: "Five nodes with one token each, and eight carts."
   seed: 2
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 1 }
     quorum: { sloppy: false }
     hints: off

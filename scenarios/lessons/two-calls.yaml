@@ -11,13 +11,14 @@ fast_track: true
 speed: 0.15
 views: [ring]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: two-calls
   summary: "Five nodes on a network that is slow enough to watch."
   seed: 42
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     coordinator: any_replica
     hints: { fallback_after: 600ms }

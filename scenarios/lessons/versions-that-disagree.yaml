@@ -11,13 +11,14 @@ fast_track: true
 speed: 0.25
 views: [versions]
 scenario:
-  dynamokv: 1
+  dynamokv: 2
   name: versions-that-disagree
   summary: "Five nodes. Any replica that receives a put coordinates it."
   seed: 4
   until: 2h
   settle: 0
   cluster:
+    profile: plain
     ring: { tokens: 8 }
     coordinator: any_replica
     gossip: off

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.5. The background work is the handoff to C after its outage. The controller has the paper's example settings, 50 ms and 60 s.
-dynamokv: 1
+dynamokv: 2
 name: admission-control
 title: Admission control
 summary: Section 6.5
@@ -9,6 +9,7 @@ theme: experiments
 until: 30s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 5
   hints: { replay_every: 500ms }
   anti_entropy: off

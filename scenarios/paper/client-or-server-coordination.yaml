@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.4. With ten nodes, a random node usually has to forward the request to a replica.
-dynamokv: 1
+dynamokv: 2
 name: client-or-server-coordination
 title: Client or server coordination
 summary: Table 2
@@ -9,6 +9,7 @@ theme: experiments
 until: 30s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 10
 network:
   latency: { dist: lognormal, median: 1ms, sigma: 0.5 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.2. As in the paper, the lowest request rate is one eighth of the highest.
-dynamokv: 1
+dynamokv: 2
 name: nodes-out-of-balance
 title: Nodes out of balance
 summary: Figure 6
@@ -9,6 +9,7 @@ theme: experiments
 until: 30s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 10
 network: { latency: 1ms }
 workload:

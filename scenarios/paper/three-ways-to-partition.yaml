@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.2. Strategy 1 has 300 tokens, strategy 3 has 300 partitions, and strategy 2 has both.
-dynamokv: 1
+dynamokv: 2
 name: three-ways-to-partition
 title: Three ways to partition the ring
 summary: Figure 8
@@ -9,6 +9,7 @@ theme: experiments
 until: 10s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 30
   ring: { tokens: 10, partitions: 300 }
   anti_entropy: off

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.3. Every write is a read-modify-write. With fewer keys, more writes to a key overlap.
-dynamokv: 1
+dynamokv: 2
 name: versions-per-read
 title: Versions per read
 summary: Section 6.3
@@ -9,6 +9,7 @@ theme: experiments
 until: 30s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 5
   versions: { mode: vector_clock }
 network: { latency: { dist: exponential, mean: 5ms } }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Dynamo paper, section 6.1. The request rate rises and falls once, as it would over a day.
-dynamokv: 1
+dynamokv: 2
 name: write-buffering
 title: Buffered writes
 summary: Figure 5
@@ -9,6 +9,7 @@ theme: experiments
 until: 30s
 settle: 1s
 cluster:
+  profile: plain
   nodes: 5
   disk: { latency: { dist: lognormal, median: 2ms, sigma: 1 } }
 network: { latency: { dist: lognormal, median: 1ms, sigma: 0.5 } }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Every write reads its key first, and replaces the versions that it read.
 # Real nodes have no option for timestamps or plain vector clocks, so this question uses the paper's protocol.
-dynamokv: 1
+dynamokv: 2
 name: a-clock-is-wrong
 title: A clock is wrong
 summary: Compare timestamps and vector clocks

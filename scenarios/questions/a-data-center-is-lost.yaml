@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A and B share a data center.
-dynamokv: 1
+dynamokv: 2
 name: a-data-center-is-lost
 title: A data center is lost
 summary: Compare placement with and without racks

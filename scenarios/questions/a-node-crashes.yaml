@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # The quorums are strict, so no fallback node replaces C while it is down.
-dynamokv: 1
+dynamokv: 2
 name: a-node-crashes
 title: A node crashes
 summary: Compare W = 1, 2 and 3

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Anti-entropy is off, so only the transfer brings older keys to F.
-dynamokv: 1
+dynamokv: 2
 name: a-node-joins
 title: A node joins under load
 summary: Compare transfer rates

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Anti-entropy is off, so only hints bring C up to date.
 # Real nodes have no option for the handoff window, so this question uses the paper's protocol.
-dynamokv: 1
+dynamokv: 2
 name: a-node-returns
 title: A node returns after an outage
 summary: Compare handoff with and without a limit

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A delay of 0ms asks all three replicas at once. The other rows ask two, so they queue less, but they wait for a silent replica. Only the link between A and C fails, so that every node can still serve its clients.
 # Real nodes have no option for hedged reads, so this question uses the paper's protocol.
-dynamokv: 1
+dynamokv: 2
 name: ask-every-replica
 title: Should reads ask every replica?
 summary: Compare all N, hedging and only R

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A budget of 100% sets no limit.
-dynamokv: 1
+dynamokv: 2
 name: clients-retry
 title: Clients retry
 summary: Compare retries with and without a budget
@@ -19,7 +19,7 @@ workload:
   rate: { open: 130/s }
   keys: { count: 200, placement: per_seed }
   mix: { get: 0.8, put: 0.2 }
-  retry: { max: 3, timeout: 300ms }
+  retry: { policy: timeouts, max: 3, timeout: 300ms }
 faults:
   - { id: slow, at: 10s, for: 3s, slow: { node: all, times: 3 } }
 repeat: 10

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # The workload is mostly reads, because their tail latency needs many samples.
-dynamokv: 1
+dynamokv: 2
 name: one-node-is-slow
 title: One node is slow
 summary: Compare R = 1, 2 and 3

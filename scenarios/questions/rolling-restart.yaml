@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Each node is down for two seconds, then up for two seconds before the next node restarts. The quorums are strict.
-dynamokv: 1
+dynamokv: 2
 name: rolling-restart
 title: A rolling restart
 summary: Compare W = 1, 2 and 3

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Clients can reach both sides.
-dynamokv: 1
+dynamokv: 2
 name: the-network-splits
 title: The network splits
 summary: Compare strict and sloppy quorums

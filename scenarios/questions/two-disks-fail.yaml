@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # C and D return with empty disks.
-dynamokv: 1
+dynamokv: 2
 name: two-disks-fail
 title: Two disks fail
 summary: Compare N = 2, 3 and 5
@@ -20,5 +20,6 @@ workload:
 faults:
   - { id: disks, at: 10s, for: 10s, crash: { node: [C, D], lose: disk } }
 repeat: 10
+adapt_to_sweep: false
 sweep: { cluster.quorum.n: [2, 3, 5] }
 charts: [operations_done, stale_reads]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # The quorums are strict, so no fallback node replaces C while it is down.
-dynamokv: 1
+dynamokv: 2
 name: which-quorums
 title: Which quorums should I use?
 summary: Compare every R and W during a crash
