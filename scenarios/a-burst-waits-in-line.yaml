@@ -8,7 +8,6 @@ theme: load
 until: 14s
 settle: 3s
 cluster:
-  profile: plain
   service: { time: 2ms }
 network:
   latency: 500us

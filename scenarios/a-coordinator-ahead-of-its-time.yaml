@@ -7,7 +7,6 @@ summary: "Under last-write-wins, clock skew causes data loss. A write timestampe
 theme: versions
 until: 12s
 cluster:
-  profile: plain
   versions: { mode: last_write_wins }
   coordinator: any_replica
 network:

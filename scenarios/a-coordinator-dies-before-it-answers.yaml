@@ -7,7 +7,6 @@ summary: "A coordinator crashes after sending a write to the replicas but before
 theme: nodes
 until: 6s
 cluster:
-  profile: plain
   coordinator: any_replica
   anti_entropy: { every: 500ms }
 network:

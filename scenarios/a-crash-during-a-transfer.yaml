@@ -6,7 +6,6 @@ summary: "A joining node crashes while ranges are being transferred to it. The t
 theme: membership
 until: 14s
 cluster:
-  profile: plain
   ring: { tokens: 16 }
   transfers: { batch_keys: 5, keys_per_second: 50 }
 network:
@@ -15,7 +14,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 60 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 3s, join: { node: F, tokens: 16 } }
   - { id: crash, on: { event: transfer.batch, node: F, nth: 2 }, delay: 10ms, for: 2s, crash: { node: "event.node" } }

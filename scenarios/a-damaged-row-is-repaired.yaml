@@ -7,7 +7,6 @@ summary: "A bit flip corrupts a row on one replica. The checksum mismatch makes 
 theme: disks
 until: 6s
 cluster:
-  profile: plain
   read_repair: off
   hints: off
   anti_entropy: { every: 500ms, scrub_every: 1s }

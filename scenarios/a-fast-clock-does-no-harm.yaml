@@ -7,7 +7,6 @@ summary: "Dotted versions are unaffected by clock skew. A write supersedes the v
 theme: versions
 until: 12s
 cluster:
-  profile: plain
   versions: { mode: dotted }
   coordinator: any_replica
 network:

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 2
 name: a-full-disk
-summary: "A node with a full disk rejects the writes that it coordinates but still serves reads. The other nodes still reach their quorums, and no acknowledged write is lost."
+summary: "A node with a full disk passes writes on to the other replicas, and still serves reads. Requests keep succeeding, and no acknowledged write is lost."
 theme: disks
 until: 9s
 cluster:
-  profile: plain
   hints: { replay_every: 1s }
   anti_entropy: { every: 1s }
 network:
@@ -14,12 +13,12 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: timeouts, max: 2, timeout: 800ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 800ms }
 faults:
   - { id: full, at: 2s, for: 4s, disk: { node: B, full: true } }
 assert:
   - { id: a1, kind: no_lost_acked_writes }
-  - { id: a2, kind: availability, op: put, min: 99%, window: [2s, 6s], expect: fail }
+  - { id: a2, kind: availability, op: put, min: 99%, window: [2s, 6s] }
   - { id: a5, kind: availability, op: get, min: 99.9% }
   - { id: a3, kind: converged, within: 8s }
   - { id: a4, kind: durable }

@@ -4,8 +4,6 @@ name: a-hot-key
 summary: "In a Zipf-distributed workload, one hot key receives about a third of all operations. Concurrent writes to that key create siblings, but no acknowledged write is lost."
 theme: versions
 until: 6s
-cluster:
-  profile: plain
 network:
   latency: { dist: exponential, mean: 3ms }
 workload:

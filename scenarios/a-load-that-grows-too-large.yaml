@@ -8,7 +8,6 @@ theme: load
 until: 25s
 settle: 5s
 cluster:
-  profile: plain
   service: { time: 5ms, queue: 5000 }
   timeout: 10s
   hints: { fallback_after: 10s }

@@ -5,7 +5,6 @@ summary: "A node joins the cluster and takes over its ranges while clients read 
 theme: membership
 until: 12s
 cluster:
-  profile: plain
   ring: { tokens: 16 }
   transfers: { batch_keys: 10, keys_per_second: 200 }
 network:
@@ -14,7 +13,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 50 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 3s, join: { node: F, tokens: 16 } }
 assert:

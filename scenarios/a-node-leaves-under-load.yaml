@@ -5,7 +5,6 @@ summary: "A node is decommissioned while clients read and write. It transfers it
 theme: membership
 until: 12s
 cluster:
-  profile: plain
   ring: { tokens: 16 }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -13,7 +12,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 50 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: leave, at: 3s, leave: { node: E } }
 assert:

@@ -6,7 +6,6 @@ summary: "A node pauses for two seconds and then works through its backlog of me
 theme: nodes
 until: 9s
 cluster:
-  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -15,7 +14,7 @@ workload:
   rate: { open: 60/s }
   keys: { count: 20 }
   mix: { get: 0.5, put: 0.4, delete: 0.1 }
-  retry: { policy: timeouts, max: 3, timeout: 300ms }
+  retry: { policy: dotnet_client, max: 3, timeout: 300ms }
 faults:
   - { id: pause, at: 2s, for: 2s, pause: { node: "primary(key-0001)" } }
 assert:

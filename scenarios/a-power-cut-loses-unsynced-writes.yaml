@@ -7,7 +7,6 @@ summary: "A rollback of all nodes approximates a power cut with periodic log syn
 theme: disks
 until: 6s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 3, sloppy: false }
   versions: { mode: last_write_wins }
   anti_entropy: { every: 500ms }

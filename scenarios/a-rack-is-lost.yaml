@@ -7,7 +7,6 @@ summary: "Rack-aware placement puts each replica of a key in a different rack. W
 theme: nodes
 until: 8s
 cluster:
-  profile: plain
   nodes: { count: 6 }
   racks: { east: [A, B], west: [C, D], north: [E, F] }
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
@@ -19,7 +18,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 40 }
-  retry: { policy: timeouts, max: 3, timeout: 300ms }
+  retry: { policy: dotnet_client, max: 3, timeout: 300ms }
 faults:
   - { id: power, at: 2s, for: 3s, crash: { node: [A, B], lose: unsynced } }
 assert:

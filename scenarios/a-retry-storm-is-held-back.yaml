@@ -8,7 +8,6 @@ theme: load
 until: 22s
 settle: 3s
 cluster:
-  profile: plain
   service: { time: 4ms }
   timeout: 500ms
 network:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The nodes can serve nearly three times the normal load. For three seconds, each request takes four times as long. The nodes then return to normal speed, but the retries continue.
+# These clients retry every timeout. The .NET client has a retry budget, and does not repeat a write that timed out.
 dynamokv: 2
 name: a-retry-storm
 summary: "A brief slowdown triggers a retry storm. Client retries keep the cluster overloaded long after the nodes return to normal speed, which is known as a metastable failure."
@@ -7,7 +8,6 @@ theme: famous
 until: 22s
 settle: 3s
 cluster:
-  profile: plain
   service: { time: 4ms }
   timeout: 500ms
 network:

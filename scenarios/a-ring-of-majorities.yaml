@@ -6,7 +6,6 @@ summary: "In this network partition, each node can reach a different majority of
 theme: networks
 until: 10s
 cluster:
-  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
   anti_entropy: { every: 1s }
   timeout: 500ms
@@ -17,7 +16,7 @@ workload:
   rate: { open: 50/s }
   keys: { count: 15 }
   mix: { get: 0.5, put: 0.45, delete: 0.05 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: p1, at: 2s, for: 4s, partition: { shape: majorities_ring } }
 assert:

@@ -7,7 +7,6 @@ theme: nodes
 until: 22s
 settle: 5s
 cluster:
-  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
   disk: { latency: 2ms }
 network:

@@ -1,13 +1,12 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-# Each node is down for two seconds, then up for two seconds before the next node restarts. When a connection breaks, the client retries on the next node.
+# Each node is down for two seconds, then up for two seconds before the next node restarts. When a connection breaks, the client retries a read on another node.
 dynamokv: 2
 name: a-rolling-restart
-summary: "Retries keep a rolling restart from causing client errors. When a connection breaks, the client retries on the next node, so every operation succeeds."
+summary: "Retries hide a rolling restart from reads. A write that is in flight at a restarting node still fails, because the client never repeats a write whose outcome is unknown."
 theme: nodes
 until: 22s
 settle: 5s
 cluster:
-  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
   disk: { latency: 2ms }
 network:
@@ -17,11 +16,12 @@ workload:
   rate: { open: 100/s }
   keys: { count: 50 }
   mix: { get: 0.6, put: 0.4 }
-  retry: { policy: timeouts, max: 3, timeout: 500ms }
+  retry: { policy: dotnet_client, max: 3, timeout: 500ms }
 faults:
   - { id: roll, at: 2s, for: 2s, in_turn: 2s, crash: { node: all } }
 assert:
-  - { id: a1, kind: availability, min: 100% }
+  - { id: a1, kind: availability, op: get, min: 100% }
   - { id: a2, kind: no_lost_acked_writes }
   - { id: a3, kind: durable }
   - { id: a4, kind: converged, within: 5s }
+  - { id: a5, kind: availability, op: put, min: 99% }

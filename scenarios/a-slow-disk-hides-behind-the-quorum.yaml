@@ -7,7 +7,6 @@ summary: "One slow disk does not slow down quorum writes. With N = 3 and W = 2, 
 theme: disks
 until: 6s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2 }
   hints: off
   disk: { latency: 500us }

@@ -6,9 +6,6 @@ summary: "One node takes an extra 20 ms per request. The failure detector still 
 theme: nodes
 until: 20s
 settle: 3s
-cluster:
-  profile: plain
-  slow_nodes_queue: true
 network:
   latency: 500us
 workload:

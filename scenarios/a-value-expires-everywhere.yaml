@@ -7,7 +7,6 @@ summary: "A value with a time to live (TTL) expires on every replica, including 
 theme: repair
 until: 8s
 cluster:
-  profile: plain
   anti_entropy: { every: 1s }
 network:
   latency: 2ms

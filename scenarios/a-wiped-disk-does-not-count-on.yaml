@@ -7,7 +7,6 @@ summary: "A coordinator that loses its disk starts a new incarnation, so its new
 theme: famous
 until: 8s
 cluster:
-  profile: plain
   coordinator: any_replica
   hints: off
   read_repair: off

@@ -5,7 +5,6 @@ summary: "All nodes lose power at the same time. Every acknowledged write was al
 theme: disks
 until: 8s
 cluster:
-  profile: plain
   anti_entropy: { every: 1s }
   disk: { latency: { dist: exponential, mean: 2ms } }
 network:
@@ -14,7 +13,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 20 }
-  retry: { policy: timeouts, max: 3, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 3, timeout: 600ms }
 faults:
   - { id: power, at: 3s, for: 1s, crash: { node: all, lose: unsynced } }
 assert:

@@ -7,7 +7,6 @@ summary: "Anti-entropy repairs a replica without hinted handoff or read repair. 
 theme: repair
 until: 6s
 cluster:
-  profile: plain
   hints: off
   read_repair: off
   anti_entropy: { every: 1s }

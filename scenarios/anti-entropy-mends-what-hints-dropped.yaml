@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
+# Only the plain profile drops hints. Real nodes keep them, and refuse new ones.
 dynamokv: 2
 name: anti-entropy-mends-what-hints-dropped
 title: Anti-entropy recovers dropped hints

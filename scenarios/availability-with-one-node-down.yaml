@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 dynamokv: 2
 name: availability-with-one-node-down
-summary: "With N = 3 and R = W = 2, the cluster stays available while one node is down. Clients retry on another node after 300 ms, and at least 99% of operations succeed."
+summary: "With N = 3 and R = W = 2, the cluster stays available while one node is down. Clients switch to other nodes, and at least 99% of operations succeed."
 theme: quorums
 until: 8s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2 }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -13,7 +12,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: timeouts, max: 3, timeout: 300ms }
+  retry: { policy: dotnet_client, max: 3, timeout: 300ms }
 faults:
   - { id: down, at: 2s, for: 4s, crash: { node: A } }
 assert:

@@ -7,7 +7,6 @@ summary: "With sloppy quorums, both sides of a network partition accept writes t
 theme: quorums
 until: 10s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: true }
   coordinator: any_replica
   hints: { fallback_after: 100ms, replay_every: 1s }

@@ -5,15 +5,13 @@ title: Dotted versions tolerate clock drift
 summary: "Dotted versions order writes by causality rather than by timestamp, so clock skew and clock drift do not cause lost writes."
 theme: versions
 until: 8s
-cluster:
-  profile: plain
 network:
   latency: { dist: exponential, mean: 3ms }
 workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 10 }
-  retry: { policy: timeouts, max: 1, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 1, timeout: 600ms }
 faults:
   - { id: lag, at: 1s, for: 5s, clock: { node: A, offset: -5s } }
   - { id: lead, at: 2s, for: 5s, clock: { node: B, offset: 3s, drift_ppm: 5000 } }

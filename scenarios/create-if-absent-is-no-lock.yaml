@@ -7,7 +7,6 @@ summary: "Two clients send concurrent create-if-absent requests for the same key
 theme: famous
 until: 5s
 cluster:
-  profile: plain
   coordinator: any_replica
 network:
   latency: 5ms

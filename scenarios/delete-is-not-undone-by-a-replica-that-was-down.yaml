@@ -7,7 +7,6 @@ summary: "A tombstone is not reaped until every replica has it. A replica that w
 theme: famous
 until: 12s
 cluster:
-  profile: plain
   hints: off
   read_repair: off
   anti_entropy: { every: 500ms }

@@ -7,7 +7,6 @@ summary: "Five clients concurrently add elements to one set. With dotted version
 theme: versions
 until: 1500ms
 cluster:
-  profile: plain
   versions: { mode: dotted }
 network:
   legs:

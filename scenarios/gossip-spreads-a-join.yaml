@@ -6,7 +6,6 @@ summary: "A node joins a 20-node cluster. Gossip spreads the membership change t
 theme: membership
 until: 12s
 cluster:
-  profile: plain
   nodes: { count: 20 }
   ring: { tokens: 4 }
   gossip: { every: 300ms }
@@ -17,7 +16,7 @@ workload:
   start: 1s
   rate: { open: 20/s }
   keys: { count: 30 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 2s, join: { node: newcomer, tokens: 4 } }
 assert:

@@ -6,7 +6,6 @@ summary: "While a replica is down, fallback nodes store its writes as hints. Whe
 theme: repair
 until: 8s
 cluster:
-  profile: plain
   hints: { fallback_after: 50ms, replay_every: 500ms }
   read_repair: off
   anti_entropy: off
@@ -17,7 +16,7 @@ workload:
   stop: 3800ms
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 2s, for: 2s, crash: { node: C } }
 assert:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
 # The limit is five hints, and older hints are dropped beyond that. With anti-entropy off, nothing repairs the missing writes.
+# Only the plain profile drops hints. Real nodes keep them, and refuse new ones.
 dynamokv: 2
 name: hints-that-overflow
 title: Hint storage overflows

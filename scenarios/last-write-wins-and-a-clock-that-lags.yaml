@@ -7,7 +7,6 @@ summary: "Under last-write-wins, a slow clock can cause data loss even with a si
 theme: famous
 until: 6s
 cluster:
-  profile: plain
   versions: { mode: last_write_wins }
   coordinator: any_replica
 network:

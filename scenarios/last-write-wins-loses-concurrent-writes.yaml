@@ -7,7 +7,6 @@ summary: "Five clients concurrently add elements to one set. Last-write-wins los
 theme: famous
 until: 1500ms
 cluster:
-  profile: plain
   versions: { mode: last_write_wins }
 network:
   legs:

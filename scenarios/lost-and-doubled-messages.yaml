@@ -6,7 +6,6 @@ summary: "The network drops 2% of messages and duplicates 5%. A duplicate acknow
 theme: networks
 until: 8s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   hints: off
   anti_entropy: { every: 1s }
@@ -19,7 +18,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: timeouts, max: 3, timeout: 400ms }
+  retry: { policy: dotnet_client, max: 3, timeout: 400ms }
 assert:
   - { id: a1, kind: no_lost_acked_writes }
   - { id: a2, kind: stale_reads, max: 0 }

@@ -7,7 +7,6 @@ summary: "Quorums with R + W > N do not guarantee linearizability. While a write
 theme: quorums
 until: 6s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

@@ -7,7 +7,6 @@ summary: "Dotted versions keep siblings from piling up (sibling explosion). When
 theme: versions
 until: 4s
 cluster:
-  profile: plain
   versions: { mode: dotted }
   coordinator: any_replica
 network:

@@ -7,7 +7,6 @@ summary: "A write that times out has an unknown outcome and may still take effec
 theme: quorums
 until: 8s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

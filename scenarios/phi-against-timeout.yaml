@@ -7,7 +7,6 @@ summary: "This sweep compares the phi accrual failure detector with a fixed time
 theme: nodes
 until: 10s
 cluster:
-  profile: plain
   hints: { fallback_after: 100ms, replay_every: 1s }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -15,7 +14,7 @@ workload:
   clients: 4
   rate: { open: 50/s }
   keys: { count: 20 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: hiccup, every: { dist: exponential, mean: 1s }, between: [1s, 8s], for: 300ms, pause: { node: "random(1)" } }
 assert:

@@ -7,7 +7,6 @@ summary: "Setting pw = 2 requires acknowledgements from two primary replicas. Wi
 theme: quorums
 until: 8s
 cluster:
-  profile: plain
   hints: { fallback_after: 100ms }
   timeout: 1s
 network:

@@ -8,7 +8,6 @@ theme: quorums
 seed: 7
 until: 20s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   hints: off
 network:
@@ -17,7 +16,7 @@ workload:
   clients: 6
   rate: { open: 100/s }
   keys: { count: 20 }
-  retry: { policy: timeouts, max: 1, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 1, timeout: 600ms }
 faults:
   - { id: p1, at: 4s, for: 4s, partition: { shape: halves } }
   - { id: p2, at: 10s, for: 4s, partition: { shape: isolate } }

@@ -7,7 +7,6 @@ summary: "Read repair works without hinted handoff or anti-entropy. A replica th
 theme: repair
 until: 6s
 cluster:
-  profile: plain
   hints: off
   read_repair: async
   anti_entropy: off

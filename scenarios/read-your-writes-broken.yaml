@@ -6,7 +6,6 @@ summary: "With R = W = 1, read-your-writes and monotonic reads are both violated
 theme: quorums
 until: 6s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 1, w: 1 }
   coordinator: any_replica
   read_repair: off

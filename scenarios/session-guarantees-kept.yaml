@@ -7,7 +7,6 @@ summary: "Strict quorums with R + W > N and synchronous read repair guarantee re
 theme: quorums
 until: 6s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

@@ -6,7 +6,6 @@ summary: "Plain vector clocks cannot tell exactly which siblings a client has al
 theme: famous
 until: 4s
 cluster:
-  profile: plain
   versions: { mode: vector_clock }
   coordinator: any_replica
 network:

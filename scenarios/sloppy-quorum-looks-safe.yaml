@@ -7,7 +7,6 @@ theme: quorums
 until: 5s
 settle: 1s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: true }
 network:
   latency: 2ms

@@ -7,7 +7,6 @@ theme: quorums
 seed: 42
 until: 12s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 1, w: 2, sloppy: false }
   hints: off
   read_repair: off

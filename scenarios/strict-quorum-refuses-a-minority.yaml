@@ -6,7 +6,6 @@ summary: "Strict quorums favor consistency over availability. During a network p
 theme: quorums
 until: 10s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   hints: off
 network:

@@ -7,7 +7,6 @@ summary: "Synchronous read repair prevents new/old inversion. Once a read has re
 theme: quorums
 until: 6s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   coordinator: any_replica
   hints: off

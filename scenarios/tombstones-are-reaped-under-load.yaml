@@ -5,7 +5,6 @@ summary: "Tombstones are reaped once every replica has them and the grace period
 theme: repair
 until: 10s
 cluster:
-  profile: plain
   hints: { replay_every: 1s }
   anti_entropy: { every: 1s }
   reaping: { grace: 500ms, every: 300ms, settle: 100ms }
@@ -16,7 +15,7 @@ workload:
   rate: { open: 80/s }
   keys: { count: 10 }
   mix: { get: 0.3, put: 0.35, delete: 0.35 }
-  retry: { policy: timeouts, max: 1, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 1, timeout: 600ms }
 faults:
   - { id: down, at: 3s, for: 2s, crash: { node: B } }
 assert:

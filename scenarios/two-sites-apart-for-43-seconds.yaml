@@ -8,7 +8,6 @@ theme: famous
 until: 60s
 settle: 10s
 cluster:
-  profile: plain
   nodes: [A, B, C, D, E, F]
   racks: { east: [A, B, C], west: [D, E, F] }
   versions: { mode: last_write_wins }

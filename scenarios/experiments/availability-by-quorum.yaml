@@ -7,7 +7,6 @@ summary: "Measures availability while one node is down, for each value of W with
 explanation: "A strict quorum with W = 3 needs every replica, so a write fails if C is one of them. A sloppy quorum writes to a fallback node instead, and a smaller W does not need C."
 until: 20s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 1, w: 1, sloppy: true }
 network:
   latency: { dist: exponential, mean: 2ms }
@@ -15,7 +14,7 @@ workload:
   clients: 6
   rate: { open: 60/s }
   keys: { count: 60 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 5s, for: 10s, crash: { node: C } }
 assert:

@@ -7,7 +7,6 @@ summary: "Measures how many keys diverge across replicas during a network partit
 explanation: "Replicas miss the writes on the other side of the partition. Read repair fixes the keys that clients read, and anti-entropy compares every key, so the divergence lasts longest without either."
 until: 20s
 cluster:
-  profile: plain
   hints: off
   read_repair: async
   anti_entropy: { every: 2s }
@@ -19,7 +18,7 @@ workload:
   rate: { open: 50/s }
   keys: { count: 60 }
   mix: { get: 0.6, put: 0.4 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: cut, at: 3s, for: 6s, partition: { groups: [[C], [A, B, D, E]] } }
 assert:

@@ -7,7 +7,6 @@ summary: "Measures gossip traffic for different fanouts (peers contacted per rou
 explanation: "The fanout is the number of peers that every node contacts in each round. Gossip traffic therefore grows with both the fanout and the number of nodes."
 until: 10s
 cluster:
-  profile: plain
   nodes: { count: 10 }
   ring: { tokens: 4 }
   gossip: { every: 300ms, fanout: 1 }
@@ -18,14 +17,13 @@ workload:
   start: 1s
   rate: { open: 20/s }
   keys: { count: 30 }
-  retry: { policy: timeouts, max: 2, timeout: 600ms }
+  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 2s, join: { node: newcomer, tokens: 4 } }
 assert:
   - { id: a1, kind: converged, within: 10s }
   - { id: a2, kind: no_lost_acked_writes }
 repeat: 3
-adapt_to_sweep: false
 sweep:
   cluster.nodes: [{ count: 10 }, { count: 20 }]
   cluster.gossip.fanout: [1, 2, 3]

@@ -7,7 +7,6 @@ summary: "Measures how many hints accumulate for a down node and how quickly the
 explanation: "A fallback node keeps one hint for each key, so more keys leave more hints for C. Only a limited number are in flight at once, so a large backlog takes longer to deliver on a slower network."
 until: 16s
 cluster:
-  profile: plain
   hints: { fallback_after: 50ms, replay_every: 500ms }
   read_repair: off
   anti_entropy: off

@@ -9,7 +9,6 @@ explanation: "Each data center has one replica of every key. W = 1 needs no othe
 until: 20s
 settle: 1s
 cluster:
-  profile: plain
   nodes: 6
   racks: { east: [A, B], west: [C, D], north: [E, F] }
   quorum: { n: 3, r: 1, w: 1, sloppy: false }

@@ -8,7 +8,6 @@ explanation: "A coordinator waits for the fastest R or W replicas. A larger quor
 until: 20s
 settle: 1s
 cluster:
-  profile: plain
   quorum: { n: 3, r: 1, w: 1 }
   read_repair: off
   anti_entropy: off

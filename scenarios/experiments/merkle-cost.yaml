@@ -7,7 +7,6 @@ summary: "Measures how many messages Merkle tree comparisons require and how lon
 explanation: "Replicas find the writes that they missed only by comparing Merkle trees. Comparing more often costs more messages, but ends the divergence sooner."
 until: 16s
 cluster:
-  profile: plain
   hints: off
   read_repair: off
   anti_entropy: { every: 1s }

@@ -7,7 +7,6 @@ summary: "Measures stale reads under last-write-wins when one node's clock is fa
 explanation: "A's fast clock stamps its writes with a time in the future, so they win over later writes until the other clocks catch up. The larger the offset, the more reads are stale."
 until: 14s
 cluster:
-  profile: plain
   versions: { mode: last_write_wins }
   coordinator: entry_node
 network:

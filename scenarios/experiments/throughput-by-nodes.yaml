@@ -8,7 +8,6 @@ explanation: "Each request uses only its key's replicas, so more nodes serve mor
 until: 24s
 settle: 20s # lets queued requests finish so that their messages are counted
 cluster:
-  profile: plain
   service: { time: 20ms, queue: 100000 }
   timeout: 60s
   hints: { fallback_after: 60s }
@@ -23,7 +22,6 @@ workload:
 assert:
   - { id: a1, kind: no_lost_acked_writes }
 repeat: 3
-adapt_to_sweep: false
 sweep:
   cluster.nodes: [ { count: 3 }, { count: 6 }, { count: 12 }, { count: 25 }, { count: 50 } ]
 charts: [operations_a_second, messages_an_operation, load_balance]

@@ -9,7 +9,6 @@ explanation: "A key loses its strict quorum if A and B are both among its replic
 until: 30s
 settle: 1s
 cluster:
-  profile: plain
   nodes: 10
   ring: { tokens: 1 }
   quorum: { n: 3, r: 2, w: 2, sloppy: false }

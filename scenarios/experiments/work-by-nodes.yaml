@@ -7,8 +7,6 @@ summary: "Measures the number of messages per operation and the background traff
 explanation: "Messages per operation and background messages per node level off, because a request involves only its key's replicas, and a node gossips with a fixed number of peers. Each gossip message grows with the membership, which the paper names as the limit on a cluster's size."
 until: 10s
 settle: 0
-cluster:
-  profile: plain
 network:
   latency: 500us
 workload:
@@ -20,7 +18,6 @@ assert:
   - { id: a1, kind: no_lost_acked_writes }
   - { id: a2, kind: stale_reads, max: 0 }
 repeat: 3
-adapt_to_sweep: false
 sweep:
   cluster.nodes: [ { count: 3 }, { count: 10 }, { count: 30 }, { count: 100 }, { count: 300 } ]
 charts: [messages_an_operation, background_messages_a_node_and_second]

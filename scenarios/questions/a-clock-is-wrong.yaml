@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Every write reads its key first, and replaces the versions that it read.
-# Real nodes have no option for timestamps or plain vector clocks, so this question uses the paper's protocol.
+# Real nodes have no option for timestamps or plain vector clocks.
 dynamokv: 2
 name: a-clock-is-wrong
 title: A clock is wrong
@@ -10,7 +10,6 @@ theme: experiments
 until: 30s
 settle: 30s
 cluster:
-  profile: plain
   nodes: 5
   quorum: { n: 3, r: 2, w: 2 }
 network: { latency: { dist: exponential, mean: 5ms } }

@@ -1,16 +1,15 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Anti-entropy is off, so only hints bring C up to date.
-# Real nodes have no option for the handoff window, so this question uses the paper's protocol.
+# Real nodes always use a window of 32 hints.
 dynamokv: 2
 name: a-node-returns
 title: A node returns after an outage
-summary: Compare handoff with and without a limit
-explanation: "When C returns, its hints compete with requests for its capacity, so writes queue behind them. Sending one hint at a time protects the writes, but C takes longer to catch up."
+summary: Compare three limits on handoff
+explanation: "When C returns, its hints compete with requests for its capacity, so writes queue behind them. Fewer hints in flight protect the writes better, but C takes longer to catch up."
 theme: experiments
 until: 30s
 settle: 30s
 cluster:
-  profile: plain
   nodes: 5
   hints: { replay_every: 500ms, window: 32 }
   anti_entropy: off
@@ -24,5 +23,5 @@ workload:
 faults:
   - { id: outage, at: 5s, for: 10s, crash: { node: C } }
 repeat: 10
-sweep: { cluster.hints.window: [1000, 1] }
+sweep: { cluster.hints.window: [1000, 32, 1] }
 charts: [put_p99_ms, pending_hints]

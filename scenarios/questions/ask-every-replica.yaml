@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # A delay of 0ms asks all three replicas at once. The other rows ask two, so they queue less, but they wait for a silent replica. Only the link between A and C fails, so that every node can still serve its clients.
-# Real nodes have no option for hedged reads, so this question uses the paper's protocol.
+# Real nodes have no option for hedged reads.
 dynamokv: 2
 name: ask-every-replica
 title: Should reads ask every replica?
@@ -10,7 +10,6 @@ theme: experiments
 until: 30s
 settle: 30s
 cluster:
-  profile: plain
   nodes: 3
   quorum: { n: 3, r: 2, w: 2, sloppy: false }
   service: { time: 4ms, background: 4ms }

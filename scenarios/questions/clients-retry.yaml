@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
-# A budget of 100% sets no limit.
+# These clients retry every timeout, and a budget of 100% sets no limit. The .NET client always has a budget.
 dynamokv: 2
 name: clients-retry
 title: Clients retry

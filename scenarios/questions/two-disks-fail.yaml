@@ -20,6 +20,5 @@ workload:
 faults:
   - { id: disks, at: 10s, for: 10s, crash: { node: [C, D], lose: disk } }
 repeat: 10
-adapt_to_sweep: false
 sweep: { cluster.quorum.n: [2, 3, 5] }
 charts: [operations_done, stale_reads]

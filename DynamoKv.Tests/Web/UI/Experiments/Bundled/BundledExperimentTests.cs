@@ -40,10 +40,8 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
-    public void Only_questions_about_settings_that_real_nodes_lack_use_the_protocol_of_the_paper() => Assert.Equal(
-        ["cluster.hedge_after", "cluster.hints.window", "cluster.versions.mode"],
-        Questions.Where(one => one.Scenario.Cluster.Profile != ProtocolProfile.Production)
-            .Select(one => one.Scenario.Sweep[0].Path));
+    public void Every_question_uses_the_protocol_of_real_nodes() =>
+        Assert.All(Questions, one => Assert.Equal(ProtocolProfile.Production, one.Scenario.Cluster.Profile));
 
     [Fact]
     public void Every_question_settles_until_the_replicas_are_in_sync() => ProblemAssert.None(
@@ -166,12 +164,19 @@ public sealed class BundledExperimentTests
     public void Limiting_handoff_protects_requests_but_delays_the_hints(string name)
     {
         var outage = Find(name);
+        var last = outage.Results.Cells.Length - 1;
 
-        AssertHigher(outage.Measure(0, "put_p99_ms", After), outage.Measure(1, "put_p99_ms", After), 100);
-        AssertHigher(outage.Measure(1, "pending_hints", After), outage.Measure(0, "pending_hints", After));
+        Assert.All(Enumerable.Range(0, last), cell => AssertHigher(
+            outage.Measure(cell, "put_p99_ms", After), outage.Measure(cell + 1, "put_p99_ms", After), 100));
+        AssertHigher(outage.Measure(last, "pending_hints", After), outage.Measure(0, "pending_hints", After));
         Assert.InRange(
-            GetRatio(outage.Measure(1, "put_p99_ms", After), outage.Measure(1, "put_p99_ms", Before)), 0.9, 1.1);
+            GetRatio(outage.Measure(last, "put_p99_ms", After), outage.Measure(last, "put_p99_ms", Before)), 0.9, 1.1);
     }
+
+    [Fact]
+    [Explains("a-node-returns")]
+    public void The_middle_window_is_the_one_of_real_nodes() => Assert.Equal(
+        new HandoffOptions().Window, Find("a-node-returns").Results.Cells[1].Cell.File.Cluster.Node.Handoff!.Window);
 
     [Fact]
     [Explains("clients-retry")]
