@@ -7,11 +7,11 @@ namespace DynamoKv.Tests.Scenarios;
 public sealed class ScenarioProfileTests
 {
     [Fact]
-    public void Default_profile_is_plain_and_is_not_written()
+    public void Default_profile_is_production_and_is_not_written()
     {
-        var file = Parse("profile: plain");
+        var file = Parse("profile: production");
 
-        Assert.Equal(ProtocolProfile.Plain, file.ToScenario().Profile);
+        Assert.Equal(ProtocolProfile.Production, file.ToScenario().Profile);
         Assert.Equal(ScenarioWriter.Write(Parse("")), ScenarioWriter.Write(file));
         Assert.DoesNotContain("profile", ScenarioWriter.Write(file), StringComparison.Ordinal);
     }
@@ -19,6 +19,7 @@ public sealed class ScenarioProfileTests
     [Theory]
     [InlineData("profile: production")]
     [InlineData("""
+        profile: plain,
         features: { request_batching: true, bulk_puts: true, single_request_bypass: true, row_digests: true,
           replica_rebuild: true, entry_node_reads: true, startup_anti_entropy: true, rejoin_audit: true,
           encoded_rows: true, send_before_commit: true, scan_throttling: true, clock_checks: true,

@@ -44,7 +44,8 @@ public sealed class ComparedValueTests
     [Fact]
     public void A_file_keeps_its_meaning_until_its_comparison_is_edited()
     {
-        var text = ScenarioWriter.Write(AddFaults(FaultLaneText.AddPartition)) + "sweep: { cluster.nodes: [5, 8] }\n";
+        var text = ScenarioWriter.Write(AddFaults(FaultLaneText.AddPartition))
+            + "sweep: { cluster.nodes: [5, 8] }\nadapt_to_sweep: false\n";
         var draft = new ExperimentDraft(new ScenarioDraft(text), () => { });
 
         Assert.Null(draft.Set(ExperimentSettings.W, "1"));
@@ -57,7 +58,7 @@ public sealed class ComparedValueTests
     [Fact]
     public void An_adapted_sweep_reports_an_invalid_value()
     {
-        var text = ScenarioWriter.Write(Healthy) + "sweep: { cluster.nodes: [5, 2] }\nadapt_to_sweep: true\n";
+        var text = ScenarioWriter.Write(Healthy) + "sweep: { cluster.nodes: [5, 2] }\n";
 
         var problem = Assert.Single(ScenarioReader.Read(text).Problems);
 

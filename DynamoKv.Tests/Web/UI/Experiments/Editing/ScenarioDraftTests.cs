@@ -39,8 +39,8 @@ public sealed class ScenarioDraftTests
     }
 
     [Theory]
-    [InlineData("---\ndynamokv: 1\nname: x\nuntil: 20s\n")]
-    [InlineData("  dynamokv: 1\n  name: x\n  until: 20s\n")]
+    [InlineData("---\ndynamokv: 2\nname: x\nuntil: 20s\n")]
+    [InlineData("  dynamokv: 2\n  name: x\n  until: 20s\n")]
     public void The_form_can_edit_text_that_starts_with_a_document_marker_or_an_indent(string text)
     {
         var draft = new ScenarioDraft(text);
@@ -52,7 +52,7 @@ public sealed class ScenarioDraftTests
     public void Editing_the_form_preserves_the_formatting_of_other_sections()
     {
         var draft = new ScenarioDraft("""
-            dynamokv: 1
+            dynamokv: 2
             name: x
 
             # Why so long?
@@ -68,7 +68,7 @@ public sealed class ScenarioDraftTests
         draft.ApplyFormEdit(file => file with { Until = TimeSpan.FromSeconds(9), Seed = 7 });
 
         Assert.Equal("""
-            dynamokv: 1
+            dynamokv: 2
             name: x
             seed: 7
 
@@ -90,10 +90,22 @@ public sealed class ScenarioDraftTests
     [Fact]
     public void Editing_the_form_converts_json_text_to_yaml()
     {
-        var draft = new ScenarioDraft("""{ "dynamokv": 1, "name": "x", "until": "20s" }""");
+        var draft = new ScenarioDraft("""{ "dynamokv": 2, "name": "x", "until": "20s" }""");
         draft.ApplyFormEdit(file => file with { Seed = 7 });
 
-        Assert.Equal("dynamokv: 1\nname: x\nseed: 7\nuntil: 20s\n", draft.Text);
+        Assert.Equal("dynamokv: 2\nname: x\nseed: 7\nuntil: 20s\n", draft.Text);
+    }
+
+    [Fact]
+    public void Editing_the_form_converts_format_1_and_keeps_its_meaning_and_comments()
+    {
+        var draft = new ScenarioDraft("# Mine\ndynamokv: 1\nname: x\nuntil: 20s # a while\n");
+        draft.ApplyFormEdit(file => file with { Seed = 7 });
+
+        Assert.Equal(
+            "# Mine\ndynamokv: 2\nname: x\nseed: 7\nuntil: 20s # a while\n"
+                + "cluster:\n  profile: plain\n  slow_nodes_queue: true\n",
+            draft.Text);
     }
 
     [Fact]
