@@ -89,7 +89,7 @@ internal static class ModelWarnings
 
     // Background requests have no client, and ignore the retry settings.
     private static bool AreRefusalsNotRetried(ScenarioFile file, History history) =>
-        file.Workload?.Retry is { Max: > 0, Policy: null }
+        file.Workload?.Retry is { Max: > 0, FollowsDotNetClient: false }
         && history.Rows.Any(row => row is { IsRefused: true, Process: not null });
 
     // Each client writes with the context of its own last read, which gets older as the clients get more numerous.

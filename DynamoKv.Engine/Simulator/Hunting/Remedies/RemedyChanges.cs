@@ -84,7 +84,8 @@ internal sealed class RemedyChanges(ScenarioFile scenario)
     {
         get
         {
-            var retry = (scenario.Workload?.Retry ?? new ClientRetry(0, RetryTimeout)) with { Max = RetryCount };
+            var added = new ClientRetry(0, RetryTimeout) { Policy = RetryPolicyKind.DotNetClient };
+            var retry = (scenario.Workload?.Retry ?? added) with { Max = RetryCount };
             return new Remedy(
                 "client retries",
                 $"workload.{retry.ToScenarioLine()}",

@@ -16,7 +16,7 @@ internal static class WorkloadGrammar
     private static readonly MappingFieldFactory<MixPart> MixFields = new(new MixPart());
     private static readonly MappingFieldFactory<PutSettings> PutFields = new(new PutSettings(PutMode.LastRead, 0, []));
     private static readonly MappingFieldFactory<ClientRetry> RetryFields =
-        new(new ClientRetry(1, ScenarioAssumptions.DefaultRetryTimeout));
+        new(new ClientRetry(1, ScenarioAssumptions.DefaultRetryTimeout) { Policy = RetryPolicyKind.DotNetClient });
 
     public static MappingCodec<WorkloadPart> Workload { get; } = new(
         "workload", "Clients and their requests.", WorkloadFields.Defaults,
@@ -134,11 +134,11 @@ internal static class WorkloadGrammar
             + "With `timeouts`, it is the fraction of a retry that each operation adds to a shared budget of at most "
             + "10. Clients stop retrying when the budget is empty.",
             ScalarCodecs.Fraction, retry => retry.Budget, (retry, share) => retry with { Budget = share }),
-        RetryFields.DefineOptional("policy",
+        RetryFields.Define("policy",
             "How clients choose nodes and retry. With `dotnet_client`, the .NET client's own code decides: it avoids "
             + "a node that failed, and never repeats a write whose outcome is unknown. "
             + "With `timeouts`, they retry every request that got no "
-            + "response, but none that a node refused. Defaults to `timeouts`, with a warning if a node refuses one.",
+            + "response, but none that a node refused.",
             ScalarCodecs.Choice(
                 ("timeouts", RetryPolicyKind.Timeouts), ("dotnet_client", RetryPolicyKind.DotNetClient)),
             retry => retry.Policy, (retry, policy) => retry with { Policy = policy }),

@@ -49,21 +49,20 @@ public sealed record ClientRetry(int Max, TimeSpan Timeout)
     /// </summary>
     public double Budget { get; init; } = 1;
 
-    /// <summary>The failures to retry. Null retries timeouts, and warns if a node refuses a request.</summary>
-    internal RetryPolicyKind? Policy { get; init; }
+    /// <summary>The failures to retry. A scenario file has its own default, which is the .NET client.</summary>
+    internal RetryPolicyKind Policy { get; init; } = RetryPolicyKind.Timeouts;
 
     /// <summary>The number of .NET clients, each with its own budget and its own view of the nodes' health.</summary>
     internal int Instances { get; init; } = 1;
 
     internal bool FollowsDotNetClient => Policy == RetryPolicyKind.DotNetClient;
 
-    /// <summary>Formats the policy, for example "retry: { max: 1, timeout: 250ms }".</summary>
+    /// <summary>Formats the policy, for example "retry: { max: 1, timeout: 250ms, policy: timeouts }".</summary>
     public string ToScenarioLine() =>
         $"retry: {{ max: {FormatNumber(Max)}, timeout: {FormatDuration(Timeout)}"
         + $"{BackoffFields}{BudgetField}{PolicyField}{InstancesField} }}";
 
-    private string PolicyField =>
-        Policy is null ? "" : $", policy: {(FollowsDotNetClient ? "dotnet_client" : "timeouts")}";
+    private string PolicyField => $", policy: {(FollowsDotNetClient ? "dotnet_client" : "timeouts")}";
 
     private string InstancesField => Instances == 1 ? "" : $", instances: {FormatNumber(Instances)}";
 

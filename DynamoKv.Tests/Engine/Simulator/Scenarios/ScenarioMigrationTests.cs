@@ -97,11 +97,12 @@ public sealed class ScenarioMigrationTests
     [Fact]
     public void Format_2_has_the_defaults_of_real_nodes()
     {
-        var file = Read(2, SweptNodes);
+        var file = Read(2, $"{Retries}\nsweep: {{ cluster.nodes: [7] }}");
 
         Assert.Equal(
             (ProtocolProfile.Production, false, true),
             (file.Cluster.Profile, file.Cluster.SlowNodesQueue, file.AdaptsToSweep));
+        Assert.True(file.Workload!.Retry!.FollowsDotNetClient);
     }
 
     [Theory]

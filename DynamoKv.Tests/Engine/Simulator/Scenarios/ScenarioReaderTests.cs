@@ -37,7 +37,9 @@ public sealed class ScenarioReaderTests
             (0.6, 0.05, 64, 1.1),
             (scenario.Clients!.Load!.GetShare, scenario.Clients.Load.DeleteShare, scenario.Clients.Load.ValueBytes,
                 scenario.Clients.Load.Keys.Zipf));
-        Assert.Equal(new ClientRetry(1, TimeSpan.FromMilliseconds(250)), scenario.Clients.Retry);
+        Assert.Equal(
+            new ClientRetry(1, TimeSpan.FromMilliseconds(250)) { Policy = RetryPolicyKind.DotNetClient },
+            scenario.Clients.Retry);
         Assert.Equal(["w1", "g1", "x1"], scenario.Clients.Script.Select(step => step.Id));
         Assert.Equal(12, scenario.Faults.Length);
         Assert.Equal(12, file.Assertions.Length);

@@ -14,8 +14,8 @@ public sealed class AddedRetriesTests
     [InlineData("", true)]
     [InlineData(", retry: { max: 0, timeout: 1s }", true)]
     [InlineData(", retry: { max: 0, policy: timeouts }", false)]
-    [InlineData(", retry: { max: 2 }", false)]
-    public void Only_added_retries_follow_the_client_library(string retry, bool follows)
+    [InlineData(", retry: { max: 2, policy: timeouts }", false)]
+    public void Retries_follow_the_client_library_unless_the_file_has_another_policy(string retry, bool follows)
     {
         var (byHand, compared) = (Open(retry), Open(retry));
 
@@ -78,5 +78,5 @@ public sealed class AddedRetriesTests
     }
 
     private static ExperimentDraft Open(string retry) =>
-        new(new ScenarioDraft($"dynamokv: 1\nname: retries\nworkload: {{ clients: 2{retry} }}\n"), () => { });
+        new(new ScenarioDraft($"dynamokv: 2\nname: retries\nworkload: {{ clients: 2{retry} }}\n"), () => { });
 }

@@ -58,12 +58,11 @@ public sealed class ModelWarningsTests
     }
 
     [Theory]
-    [InlineData("max: 3", Isolation, true)]
-    [InlineData("max: 0", Isolation, false)]
-    [InlineData("max: 3, policy: timeouts", Isolation, false)]
+    [InlineData("max: 3, policy: timeouts", Isolation, true)]
+    [InlineData("max: 0, policy: timeouts", Isolation, false)]
     [InlineData("max: 3, policy: dotnet_client", Isolation, false)]
     [InlineData("max: 3", "for: 400ms, pause: { node: E }", false)]
-    public void Refusals_are_reported_only_if_retries_have_no_policy(string retry, string fault, bool isWarned)
+    public void Refusals_are_reported_only_if_the_policy_does_not_retry_them(string retry, string fault, bool isWarned)
     {
         var cell = TimelineTests.Run($$"""
             dynamokv: 1

@@ -23,14 +23,14 @@ public sealed class TestHuntTests : IDisposable
         Assert.Equal(60, report.Runs);
         Assert.True(report.Requests > 300);
         Assert.Equal(
-            ["crash", "delayed request", "dropped request", "link", "lost response", "partition", "pause"],
+            ["crash", "delayed request", "dropped request", "link", "lost response", "partition", "pause", "slow"],
             report.Faults.Keys);
         Assert.StartsWith("No failure found in 60 runs with ", report.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData(null, "Protocol: as in the paper.")]
-    [InlineData("cluster: { profile: production }", "Protocol: as real nodes.")]
+    [InlineData("cluster: { profile: plain }", "Protocol: as in the paper.")]
+    [InlineData(null, "Protocol: as real nodes.")]
     public async Task Reports_and_failures_name_the_protocol(string? scenario, string sentence)
     {
         var options = Options with { Runs = 2, Scenario = scenario };

@@ -18,8 +18,8 @@ internal static class AddedRetries
     /// <summary>Returns the scenario in which to set or compare a field.</summary>
     public static ScenarioFile Prepare(ScenarioFile file, string path) =>
         IsRetryField(path) && !ComparesRetries(file.Sweep)
-        && file.Workload is { Retry: null or { Max: 0, Policy: null } } workload
-            ? file with { Workload = workload with { Retry = AddPolicy(workload.Retry, path) } }
+        && file.Workload is { Retry: null } workload
+            ? file with { Workload = workload with { Retry = Create(path) } }
             : file;
 
     /// <summary>Replaces the sweep. Ending a comparison of retries removes the timeout that it added.</summary>
@@ -30,9 +30,8 @@ internal static class AddedRetries
             : file with { Sweep = sweep };
 
     // Without a retry, these fields would have little or no effect.
-    private static ClientRetry AddPolicy(ClientRetry? retry, string path) => retry is null
-        ? Placeholder with { Max = path is Budget or Policy or Instances ? 1 : 0 }
-        : retry with { Policy = Placeholder.Policy };
+    private static ClientRetry Create(string path) =>
+        Placeholder with { Max = path is Budget or Policy or Instances ? 1 : 0 };
 
     private static bool ComparesRetries(ImmutableArray<SweepAxis> sweep) => sweep.Any(axis => IsRetryField(axis.Path));
 

@@ -47,7 +47,6 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         "workload.rate.open" when File.Workload?.Pace is not Engine.Simulation.Clients.ClientPace.Open => "",
         "workload.retry.max" when File.Workload?.Retry is { } retry => Tree.Get(setting.Path) ?? "1",
         "workload.retry.timeout" when File.Workload?.Retry is { } retry => ScenarioValueFormatter.FormatDuration(retry.Timeout),
-        "workload.retry.policy" when File.Workload?.Retry is { FollowsDotNetClient: false } => "timeouts",
         "workload.keys.count" when File.Workload is { Keys.Names: [_, ..] names } => TextTemplate.Format("{0}", names.Length),
         _ when setting == ExperimentSettings.Sites => TextTemplate.Format("{0}", SiteLayout.Count(File)),
         _ when setting == ExperimentSettings.SiteLatency => FindSiteLatency() ?? "",
