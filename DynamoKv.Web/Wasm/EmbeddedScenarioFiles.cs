@@ -12,10 +12,12 @@ internal static class EmbeddedScenarioFiles
     private const string ChallengesPrefix = ScenariosPrefix + "challenges/";
 
     /// <summary>
-    /// Loads one built-in scenario, or returns null. Avoids loading the whole library, which takes about a second in
-    /// the browser.
+    /// Loads the built-in scenario that a link names, or returns null. Avoids loading the whole library, which takes
+    /// about a second in the browser.
     /// </summary>
-    public static ScenarioFile? FindScenario(string scenario)
+    public static ScenarioFile? FindScenario(string reference) => ScenarioMigration.ReadReference(reference, FindText);
+
+    private static string? FindText(string scenario)
     {
         var (name, _) = ListFiles().FirstOrDefault(file =>
             !file.Path.StartsWith(LessonsPrefix, StringComparison.Ordinal)
@@ -27,7 +29,7 @@ internal static class EmbeddedScenarioFiles
         }
 
         using var text = new StreamReader(Open(name));
-        return ScenarioReader.Read(text.ReadToEnd()).File;
+        return text.ReadToEnd();
     }
 
     /// <summary>Extracts the files on first use, because not every page needs them.</summary>

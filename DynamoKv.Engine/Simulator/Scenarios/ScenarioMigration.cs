@@ -14,6 +14,7 @@ internal static class ScenarioMigration
     public const int OldestFormat = 1;
 
     private const string Workload = "workload", Retry = "workload.retry";
+    private const string FormatSuffix = ".2";
 
     private static readonly ChangedDefault Profile = new("cluster", "profile", "plain", "production");
     private static readonly ChangedDefault Policy = new(Retry, "policy", "timeouts", "dotnet_client");
@@ -28,6 +29,26 @@ internal static class ScenarioMigration
         && int.TryParse(version.Value, CultureInfo.InvariantCulture, out var format) && format == OldestFormat
             ? Complete("", WithSection(file, "cluster"))
             : root;
+
+    /// <summary>Lists the ways in which a link or a lesson can name a built-in scenario, shortest first.</summary>
+    public static string[] ListReferences(string name) => [name, name + FormatSuffix];
+
+    /// <summary>
+    /// Reads the built-in scenario that a link or a lesson names, or returns null. A name without a format's suffix
+    /// selects the defaults of format 1, so stored references keep their results.
+    /// </summary>
+    /// <param name="findText">Returns the text of the built-in scenario with a name, or null.</param>
+    public static ScenarioFile? ReadReference(string reference, Func<string, string?> findText)
+    {
+        var isCurrent = reference.EndsWith(FormatSuffix, StringComparison.Ordinal);
+        return findText(isCurrent ? reference[..^FormatSuffix.Length] : reference) is { } text
+            ? YamlFileReader.Read(text, root => ScenarioReader.Read(Declare(root)).File, _ => null)
+            : null;
+
+        TextNode Declare(TextNode root) => !isCurrent && root is TextNode.Mapping file
+            ? file.With("dynamokv", new TextNode.Scalar(file.At, $"{OldestFormat}"))
+            : root;
+    }
 
     /// <summary>Returns the axes that have the same effect on the file in the current format.</summary>
     /// <returns>The given axes in order, which may be followed by one that has a single value.</returns>

@@ -1,5 +1,6 @@
 // Tests that a link contains enough data to reproduce its run on another server.
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Links;
@@ -11,7 +12,7 @@ namespace DynamoKv.Tests.Sessions;
 public sealed class SharedLinkResolverTests : IDisposable
 {
     private static readonly BuiltInScenarios Library = new(Repository.GetPath("scenarios"));
-    private static readonly RunRecipeConverter RecipeConverter = new(name => Library.All.FirstOrDefault(entry => entry.Id == name)?.ParseResult.File);
+    private static readonly RunRecipeConverter RecipeConverter = new(Library.Resolve);
     private static readonly ReplayMonitor NoOpMonitor = new(_ => { }, CancellationToken.None);
 
     private readonly SessionTestHarness _sourceServer = new();
@@ -68,16 +69,30 @@ public sealed class SharedLinkResolverTests : IDisposable
     }
 
     [Theory]
-    [InlineData("stale-read-under-partition")]
-    [InlineData("a-storm-of-faults")]
-    public void Link_identifies_a_built_in_scenario_by_name_and_seed(string scenario)
+    [InlineData("figure-three", "figure-three")]
+    [InlineData("a-storm-of-faults", "a-storm-of-faults.2")]
+    public void Link_identifies_a_built_in_scenario_by_name_and_seed(string scenario, string reference)
     {
         var run = _sourceServer.Runs.Create(Library.All.Single(entry => entry.Id == scenario).ParseResult.File!, 7);
         run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(3)), TestContext.Current.CancellationToken);
         var link = CreateLink(run, run.LastEvent);
 
-        Assert.Contains($"&s={scenario}&seed=7", link, StringComparison.Ordinal);
+        Assert.Contains($"&s={reference}&seed=7", link, StringComparison.Ordinal);
         Assert.Equal(ReadLogLines(run, run.LastEvent), ReadLogLines(OpenLink(_otherServer, link), run.LastEvent));
+    }
+
+    // These scenarios now use the production profile or the .NET client, but links of 0.11.0 name them as they were.
+    [Slow]
+    [Theory]
+    [InlineData("an-isolated-node", "117e0587129a73e52beaf7e618b4e58a2ac48bc9d8292601e0bdb157e5f1e26c")]
+    [InlineData("a-full-disk", "dbe7ec523ed3e794d471502582ba2d1b7c90052f16d58de25289da3964a25768")]
+    [InlineData("a-rolling-restart", "eaec09263061cddb9140c89d180959364bcadb246c635532674a7dce369707ca")]
+    public void Link_with_a_bare_name_keeps_the_defaults_of_format_1(string name, string hash)
+    {
+        var file = RecipeConverter.ToScenario(new RunRecipe(name, null, null, null));
+
+        Assert.Equal(hash, ScenarioRunner.RunToEnd(file, file.Seed).Hash);
+        Assert.False(RunRecipeConverter.HaveSameSetup(file, Library.Find(name)!.ParseResult.File!));
     }
 
     [Fact]

@@ -86,7 +86,7 @@ internal sealed class GradeCommand : OfflineCommand
     public static AssignmentSources BuiltInSources { get; } = new(
         id => ChallengeLibrary.BuiltIn.Find(id)?.Challenge,
         id => LessonLibrary.BuiltInOnly.Find(id)?.Lesson,
-        id => BuiltInScenarios.Default.Find(id)?.ParseResult.File);
+        BuiltInScenarios.Default.Resolve);
 
     protected override string FormatArgumentCountError(ParseResult result) =>
         $"The 'grade' command requires one assignment file and one folder of submissions. {HelpHint}";

@@ -79,7 +79,7 @@ internal sealed class ValidateCommand : OfflineCommand
 
     private static Findings CheckLesson(byte[] content, CancellationToken cancellationToken)
     {
-        var (lesson, errors) = LessonReader.Read(content, name => BuiltInScenarios.Default.Find(name)?.ParseResult.File);
+        var (lesson, errors) = LessonReader.Read(content, BuiltInScenarios.Default.Resolve);
         if (lesson is null)
         {
             return new([.. errors.Select(error => error.ToString())], "", []);

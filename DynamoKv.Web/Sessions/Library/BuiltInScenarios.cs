@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Simulation;
 
@@ -10,6 +11,7 @@ namespace DynamoKv.Web.Sessions.Library;
 public sealed class BuiltInScenarios(string root)
 {
     private readonly Lazy<(string Id, Lazy<ScenarioEntry> Entry)[]> _files = new(() => ListFiles(root));
+    private readonly ConcurrentDictionary<string, ScenarioFile> _referenced = new(StringComparer.Ordinal);
 
     public static string DefaultRoot => Path.Combine(AppContext.BaseDirectory, "scenarios");
 
@@ -24,6 +26,12 @@ public sealed class BuiltInScenarios(string root)
 
     /// <summary>Returns one scenario without parsing the others, or null if no scenario has the ID.</summary>
     public ScenarioEntry? Find(string id) => Array.Find(_files.Value, file => file.Id == id).Entry?.Value;
+
+    /// <summary>Returns the scenario that a link or a lesson names, or null if there is none.</summary>
+    public ScenarioFile? Resolve(string reference) => _referenced.GetValueOrDefault(reference)
+        ?? (ScenarioMigration.ReadReference(reference, id => Find(id)?.Text) is { } file
+            ? _referenced.GetOrAdd(reference, file)
+            : null);
 
     /// <summary>Parses the remaining files in time slices, so that <see cref="All"/> does not block.</summary>
     public async Task PreloadAsync(CancellationToken cancellation)

@@ -1,6 +1,5 @@
 // The server's library of built-in and user-saved lessons.
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Sessions.Library;
@@ -123,10 +122,7 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     public LessonReading Parse(string text) => Parse(text, scenarios);
 
     private static LessonReading Parse(string text, BuiltInScenarios scenarios) =>
-        LessonReader.Read(text, CreateScenarioResolver(scenarios));
-
-    private static Func<string, ScenarioFile?> CreateScenarioResolver(BuiltInScenarios scenarios) =>
-        name => scenarios.Find(name)?.ParseResult.File;
+        LessonReader.Read(text, scenarios.Resolve);
 
     private static LessonEntry[] LoadBuiltIn(string folder, BuiltInScenarios scenarios) =>
         [.. ListFiles(folder).Select(file => Parse(file, File.ReadAllBytes(file), scenarios))];
@@ -140,5 +136,5 @@ public sealed class LessonLibrary(string root, BuiltInScenarios scenarios, strin
     private LessonEntry? LoadSaved(string id) => _store!.Read(id) is { } bytes ? Parse(id, bytes, scenarios) with { IsUserSaved = true } : null;
 
     private static LessonEntry Parse(string file, byte[] bytes, BuiltInScenarios scenarios) =>
-        new(Path.GetFileNameWithoutExtension(file), TextDecoding.Preview(bytes), LessonReader.Read(bytes, CreateScenarioResolver(scenarios)));
+        new(Path.GetFileNameWithoutExtension(file), TextDecoding.Preview(bytes), LessonReader.Read(bytes, scenarios.Resolve));
 }

@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.Sessions.Links;
 
 /// <summary>The URL parameters that are needed to reproduce a run on another server.</summary>
-/// <param name="Scenario">The name of a built-in scenario, or null for the demo of version 0.1.0.</param>
+/// <param name="Scenario">The reference to a built-in scenario, or null for the demo of version 0.1.0.</param>
 /// <param name="Seed">The seed, or null to use the scenario's seed.</param>
 /// <param name="Acts">The compressed manual actions, or null if there are none.</param>
 /// <param name="Text">

@@ -6,7 +6,7 @@ using DynamoKv.Web.Sessions.Simulation;
 namespace DynamoKv.Web.Sessions.Links;
 
 /// <summary>Converts runs to shareable URL parameters, and those parameters to scenarios. Thread-safe.</summary>
-/// <param name="findBuiltIn">Finds a built-in scenario by name, or returns null.</param>
+/// <param name="findBuiltIn">Finds the built-in scenario that a link names, or returns null.</param>
 internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn)
 {
     private static ScenarioFile Demo { get; } = DemoFile.Create(new SimulationOptions().Seed, Quorum.Default);
@@ -62,9 +62,21 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
 
     private (string? Name, ScenarioFile File)? FindBaseScenario(ScenarioFile file)
     {
-        var isDemo = file.Name == Demo.Name;
-        var from = isDemo ? Demo : FindNamed(file.Name);
-        return from is not null && Normalize(from) == Normalize(file) ? (isDemo ? null : file.Name, from) : null;
+        var normalized = Normalize(file);
+        if (file.Name == Demo.Name)
+        {
+            return Normalize(Demo) == normalized ? (null, Demo) : null;
+        }
+
+        foreach (var reference in ScenarioMigration.ListReferences(file.Name))
+        {
+            if (FindNamed(reference) is { } from && Normalize(from) == normalized)
+            {
+                return (reference, from);
+            }
+        }
+
+        return null;
     }
 
     private ScenarioFile? FindNamed(string name) => name == Carts.Name ? Carts : findBuiltIn(name);

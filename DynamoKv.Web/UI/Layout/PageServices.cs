@@ -53,7 +53,7 @@ public static class PageServices
         services.TryAddSingleton(
             provider => (provider.GetService<ScenarioLibrary>() ?? ScenarioLibrary.Create(null)).BuiltIn);
         services.TryAddSingleton(provider => new QuorumMetricsCache(provider.GetRequiredService<BuiltInScenarios>()));
-        services.TryAddSingleton(provider => CreateRunRecipeConverter(provider.GetRequiredService<BuiltInScenarios>()));
+        services.TryAddSingleton(provider => new RunRecipeConverter(provider.GetRequiredService<BuiltInScenarios>().Resolve));
         services.AddScoped(
             provider =>
                 new SharedLinkResolver(
@@ -90,9 +90,6 @@ public static class PageServices
         provider.GetRequiredService<HostingMode>().HasServer ? new PreviewLimits() : PreviewLimits.StaticSite,
         provider.GetRequiredService<IRunRegistry>().Main.Mode == SessionMode.Live ? LabBridgeText.RealNode : null,
         provider.GetService<IPreviewRunner>());
-
-    private static RunRecipeConverter CreateRunRecipeConverter(BuiltInScenarios scenarios) =>
-        new(name => scenarios.Find(name)?.ParseResult.File);
 
     /// <summary>Creates a page's run tracker, which also grants access to the user's classroom runs.</summary>
     private static PageRunTracker CreatePageRunTracker(IServiceProvider provider)

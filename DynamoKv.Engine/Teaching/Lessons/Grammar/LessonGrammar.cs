@@ -35,7 +35,9 @@ internal static class LessonGrammar
         LessonFields.Define("lecture",
             "Whether the steps are slides, with pictures at full width.",
             ScalarCodecs.Boolean, x => x.IsLecture, (x, v) => x with { IsLecture = v }),
-        LessonFields.Define("scenario", "Scenario that the lesson runs. Write it inline, or name a scenario in the library.",
+        LessonFields.Define("scenario",
+            "Scenario that the lesson runs. Write it inline, or name a scenario in the library, which then has the "
+            + "defaults of scenario format 1.",
             new LessonScenarioCodec(), x => new LessonScenarioSource(x.ScenarioName, x.Scenario),
             (x, v) => x with { ScenarioName = v.Name, Scenario = v.File }, isRequired: true),
         LessonFields.Define("speed", "Default playback speed, in simulated seconds per real second.", ScalarCodecs.Number,

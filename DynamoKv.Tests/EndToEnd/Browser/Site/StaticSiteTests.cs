@@ -42,7 +42,7 @@ public sealed class StaticSiteTests(StaticSiteFixture fixture) : BrowserTest
     {
         var file = Library.All.Single(entry => entry.Id == scenario).ParseResult.File!;
         var outcome = ScenarioRunner.RunToEnd(file, file.Seed);
-        await using var watched = await OpenAsync($"/lab/run-2?e={outcome.Lines}&v=log&s={scenario}");
+        await using var watched = await OpenAsync($"/lab/run-2?e={outcome.Lines}&v=log&s={scenario}.2");
         await HomePageDriver.ExpectEventAsync(watched.Page, outcome.Lines, ChromiumLauncher.LongTimeoutMs);
 
         var log = await DownloadAsync(watched.Page, "Log (NDJSON)");

@@ -20,5 +20,5 @@ internal static class HomeworkServices
         id => provider.GetRequiredService<ChallengeLibrary>().Find(id)?.Challenge,
         id => provider.GetRequiredService<LessonLibrary>().FindBuiltIn(id)?.Lesson,
         name => (provider.GetService<ScenarioLibrary>() ?? ScenarioLibrary.Create(null))
-            .BuiltIn.Find(name)?.ParseResult.File);
+            .BuiltIn.Resolve(name));
 }
