@@ -14,7 +14,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 60 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 3s, join: { node: F, tokens: 16 } }
   - { id: crash, on: { event: transfer.batch, node: F, nth: 2 }, delay: 10ms, for: 2s, crash: { node: "event.node" } }

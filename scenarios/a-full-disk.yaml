@@ -13,7 +13,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: dotnet_client, max: 2, timeout: 800ms }
+  retry: { max: 2, timeout: 800ms }
 faults:
   - { id: full, at: 2s, for: 4s, disk: { node: B, full: true } }
 assert:

@@ -13,7 +13,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 50 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 3s, join: { node: F, tokens: 16 } }
 assert:

@@ -14,7 +14,7 @@ workload:
   rate: { open: 60/s }
   keys: { count: 20 }
   mix: { get: 0.5, put: 0.4, delete: 0.1 }
-  retry: { policy: dotnet_client, max: 3, timeout: 300ms }
+  retry: { max: 3, timeout: 300ms }
 faults:
   - { id: pause, at: 2s, for: 2s, pause: { node: "primary(key-0001)" } }
 assert:

@@ -18,7 +18,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 40 }
-  retry: { policy: dotnet_client, max: 3, timeout: 300ms }
+  retry: { max: 3, timeout: 300ms }
 faults:
   - { id: power, at: 2s, for: 3s, crash: { node: [A, B], lose: unsynced } }
 assert:

@@ -16,7 +16,7 @@ workload:
   rate: { open: 50/s }
   keys: { count: 15 }
   mix: { get: 0.5, put: 0.45, delete: 0.05 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: p1, at: 2s, for: 4s, partition: { shape: majorities_ring } }
 assert:

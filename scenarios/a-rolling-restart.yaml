@@ -16,7 +16,7 @@ workload:
   rate: { open: 100/s }
   keys: { count: 50 }
   mix: { get: 0.6, put: 0.4 }
-  retry: { policy: dotnet_client, max: 3, timeout: 500ms }
+  retry: { max: 3, timeout: 500ms }
 faults:
   - { id: roll, at: 2s, for: 2s, in_turn: 2s, crash: { node: all } }
 assert:

@@ -16,7 +16,7 @@ workload:
   rate: { open: 40/s }
   keys: { count: 200 }
   mix: { get: 0.8, put: 0.2 }
-  retry: { policy: dotnet_client, max: 3, timeout: 10ms }
+  retry: { max: 3, timeout: 10ms }
 faults:
   - { id: gray, at: 5s, for: 10s, slow: { node: B, by: 20ms } }
 assert:

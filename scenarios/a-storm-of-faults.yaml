@@ -17,7 +17,7 @@ workload:
   rate: { open: 60/s }
   keys: { count: 20 }
   mix: { get: 0.5, put: 0.4, delete: 0.1 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: pauses, every: { dist: exponential, mean: 2s }, between: [1s, 12s], for: 500ms, pause: { node: "random(1)" } }
   - { id: crashes, every: { dist: exponential, mean: 4s }, between: [1s, 12s], for: 1s, crash: { node: "random(1)", lose: unsynced } }

@@ -13,7 +13,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 20 }
-  retry: { policy: dotnet_client, max: 3, timeout: 600ms }
+  retry: { max: 3, timeout: 600ms }
 faults:
   - { id: power, at: 3s, for: 1s, crash: { node: all, lose: unsynced } }
 assert:

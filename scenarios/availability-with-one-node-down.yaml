@@ -12,7 +12,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: dotnet_client, max: 3, timeout: 300ms }
+  retry: { max: 3, timeout: 300ms }
 faults:
   - { id: down, at: 2s, for: 4s, crash: { node: A } }
 assert:

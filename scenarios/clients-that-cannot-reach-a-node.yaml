@@ -12,7 +12,7 @@ workload:
   clients: 60
   rate: { open: 60/s }
   keys: { count: 50 }
-  retry: { policy: dotnet_client, max: 2, timeout: 100ms }
+  retry: { max: 2, timeout: 100ms }
 faults:
   - { id: firewall, at: 3s, for: 5s, cut: { from: clients, to: A } }
 assert:

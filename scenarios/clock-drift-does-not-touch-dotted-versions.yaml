@@ -11,7 +11,7 @@ workload:
   clients: 4
   rate: { open: 80/s }
   keys: { count: 10 }
-  retry: { policy: dotnet_client, max: 1, timeout: 600ms }
+  retry: { max: 1, timeout: 600ms }
 faults:
   - { id: lag, at: 1s, for: 5s, clock: { node: A, offset: -5s } }
   - { id: lead, at: 2s, for: 5s, clock: { node: B, offset: 3s, drift_ppm: 5000 } }

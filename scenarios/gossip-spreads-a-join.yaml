@@ -16,7 +16,7 @@ workload:
   start: 1s
   rate: { open: 20/s }
   keys: { count: 30 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: join, at: 2s, join: { node: newcomer, tokens: 4 } }
 assert:

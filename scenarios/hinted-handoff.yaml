@@ -16,7 +16,7 @@ workload:
   stop: 3800ms
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 2s, for: 2s, crash: { node: C } }
 assert:

@@ -18,7 +18,7 @@ workload:
   clients: 4
   rate: { open: 60/s }
   keys: { count: 20 }
-  retry: { policy: dotnet_client, max: 3, timeout: 400ms }
+  retry: { max: 3, timeout: 400ms }
 assert:
   - { id: a1, kind: no_lost_acked_writes }
   - { id: a2, kind: stale_reads, max: 0 }

@@ -14,7 +14,7 @@ workload:
   clients: 4
   rate: { open: 50/s }
   keys: { count: 20 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: hiccup, every: { dist: exponential, mean: 1s }, between: [1s, 8s], for: 300ms, pause: { node: "random(1)" } }
 assert:

@@ -16,7 +16,7 @@ workload:
   clients: 6
   rate: { open: 100/s }
   keys: { count: 20 }
-  retry: { policy: dotnet_client, max: 1, timeout: 600ms }
+  retry: { max: 1, timeout: 600ms }
 faults:
   - { id: p1, at: 4s, for: 4s, partition: { shape: halves } }
   - { id: p2, at: 10s, for: 4s, partition: { shape: isolate } }

@@ -15,7 +15,7 @@ workload:
   rate: { open: 80/s }
   keys: { count: 10 }
   mix: { get: 0.3, put: 0.35, delete: 0.35 }
-  retry: { policy: dotnet_client, max: 1, timeout: 600ms }
+  retry: { max: 1, timeout: 600ms }
 faults:
   - { id: down, at: 3s, for: 2s, crash: { node: B } }
 assert:

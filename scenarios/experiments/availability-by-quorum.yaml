@@ -14,7 +14,7 @@ workload:
   clients: 6
   rate: { open: 60/s }
   keys: { count: 60 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: down, at: 5s, for: 10s, crash: { node: C } }
 assert:

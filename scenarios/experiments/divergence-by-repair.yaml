@@ -18,7 +18,7 @@ workload:
   rate: { open: 50/s }
   keys: { count: 60 }
   mix: { get: 0.6, put: 0.4 }
-  retry: { policy: dotnet_client, max: 2, timeout: 600ms }
+  retry: { max: 2, timeout: 600ms }
 faults:
   - { id: cut, at: 3s, for: 6s, partition: { groups: [[C], [A, B, D, E]] } }
 assert:
