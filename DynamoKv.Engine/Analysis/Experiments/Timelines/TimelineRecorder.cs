@@ -219,8 +219,10 @@ internal static class TimelineRecorder
             _attempts += operation.Attempts;
             _unknown += operation.IsUnknown ? 1 : 0;
             ref var requests = ref operation.Kind == HistoryKind.Read ? ref _readRequests : ref _writeRequests;
-            requests = requests.Add(operation.SucceededAt is null ? operation.FailureCause : null)
-                with { Unknown = requests.Unknown + (operation.IsUnknown ? 1 : 0) };
+            requests = requests.Add(operation.SucceededAt is null ? operation.FailureCause : null) with
+            {
+                Unknown = requests.Unknown + (operation.IsUnknown ? 1 : 0),
+            };
             if (operation.SucceededAt is { } end)
             {
                 _succeeded++;

@@ -40,6 +40,14 @@ internal sealed class RetryHarness : SynchronizationContext, ISimulationContext,
 
     public void Script(params FakeReply[] replies) => Array.ForEach(replies, Transport.Script.Enqueue);
 
+    /// <summary>Lets manual time pass inside <see cref="Run"/>, which advances the clock to the next timer.</summary>
+    public async Task AdvanceAsync(TimeSpan duration)
+    {
+        var elapsed = new TaskCompletionSource();
+        using var timer = Time.CreateTimer(_ => elapsed.SetResult(), null, duration, Timeout.InfiniteTimeSpan);
+        await elapsed.Task;
+    }
+
     public GetResult Get() => Run(token => Client.GetAsync("cart", null, token));
 
     public WriteResponse Put() => Run(token => Client.PutAsync(Cart, "milk", null, token));

@@ -112,11 +112,11 @@ public sealed class SilentNodeTests
                 _ => client.BatchAsync([new BatchOperation.Get("video")], token),
             })];
             await client.GetAsync("cart", null, token);
-            await Task.Delay(TimeSpan.FromSeconds(2), harness.Time, token);
+            await harness.AdvanceAsync(TimeSpan.FromSeconds(2));
             for (var count = 0; count < 90; count++)
             {
                 requests.Add(client.GetAsync("cart", null, token));
-                await Task.Delay(TimeSpan.FromMilliseconds(gapMs), harness.Time, token);
+                await harness.AdvanceAsync(TimeSpan.FromMilliseconds(gapMs));
             }
 
             await Task.WhenAll(requests);
@@ -150,7 +150,7 @@ public sealed class SilentNodeTests
             while (Seconds(harness) < seconds)
             {
                 _ = request();
-                await Task.Delay(TimeSpan.FromMilliseconds(gapMs), harness.Time, token);
+                await harness.AdvanceAsync(TimeSpan.FromMilliseconds(gapMs));
             }
 
             return true;

@@ -1,5 +1,4 @@
 using DynamoKv.Tests.Cli.Run;
-using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting.Configuration;
 
 namespace DynamoKv.Tests.Cli.Hunt;
