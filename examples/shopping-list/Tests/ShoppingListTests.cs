@@ -37,6 +37,7 @@ public sealed class ShoppingListTests(ITestOutputHelper output)
         var (ann, bob) = (await User.OpenAsync(world, "ann"), await User.OpenAsync(world, "bob"));
         var replicas = world.ReplicasOf("lists/home");
         string[] annsSide = [replicas[0], world.Nodes.Except(replicas).First()];
+        await world.DelayAsync(TimeSpan.FromSeconds(10)); // A node misses only the peers that it has heard from.
         world.Faults.Partition(annsSide);
         world.Faults.Disconnect("ann", [.. world.Nodes.Except(annsSide)]);
         world.Faults.Disconnect("bob", annsSide);
