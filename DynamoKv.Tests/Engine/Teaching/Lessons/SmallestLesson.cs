@@ -10,11 +10,11 @@ internal static class SmallestLesson
         title: "Where does the bread go?"
         summary: "Learn how many nodes store each value."
         scenario:
-          dynamokv: 1
+          dynamokv: 2
           name: my-first
           until: 1h
           settle: 0
-          cluster: { ring: { tokens: 8 } }
+          cluster: { profile: plain, ring: { tokens: 8 } }
           network: { latency: { dist: lognormal, median: 100ms, sigma: 0.3 } }
         steps:
           - kind: hook

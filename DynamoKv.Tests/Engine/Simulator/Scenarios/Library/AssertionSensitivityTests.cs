@@ -18,7 +18,7 @@ public sealed class AssertionSensitivityTests
     [InlineData("a-rack-is-lost", "cluster.racks", "{}", "a1")]
     [InlineData("a-fast-clock-does-no-harm", "cluster.versions.mode", "last_write_wins", "a2")]
     [InlineData("a-retry-storm", "workload.retry.max", "0", "a2")]
-    [InlineData("a-retry-storm-is-held-back", "workload.retry", "{ max: 5, timeout: 300ms }", "a2")]
+    [InlineData("a-retry-storm-is-held-back", "workload.retry", "{ policy: timeouts, max: 5, timeout: 300ms }", "a2")]
     [InlineData("a-rolling-restart", "workload.retry.max", "0", "a1")]
     [InlineData("a-slow-node", "faults.gray.slow.by", "1ms", "a2")]
     [InlineData("a-slow-node-is-gone-around", "workload.retry.timeout", "5s", "a2")]

@@ -107,11 +107,11 @@ public sealed class ScenarioPagesTests : ComponentTestBase
         var page = OpenEditor("new");
         await TypeAsync(page, NewScenarioTemplate.Text.Replace("faults:", "fautls:", StringComparison.Ordinal));
 
-        Assert.Contains("Line 15", page.Find(".problems").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Line 14", page.Find(".problems").TextContent, StringComparison.Ordinal);
         Assert.Contains("faults", page.Find(".problems").TextContent, StringComparison.Ordinal);
         Assert.True(FindButton(page, EditorText.Run).IsDisabled());
         Assert.True(FindButton(page, "Save").IsDisabled());
-        Assert.Contains("Line 15", page.Find("#why-not").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Line 14", page.Find("#why-not").TextContent, StringComparison.Ordinal);
         Assert.True(FindButton(page, EditorText.OpenExperiment).IsDisabled());
 
         await TypeAsync(page, NewScenarioTemplate.Text);
