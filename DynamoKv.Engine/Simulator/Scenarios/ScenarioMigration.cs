@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;
+using DynamoKv.Engine.Simulation.Clients;
 
 namespace DynamoKv.Engine.Scenarios;
 
@@ -75,6 +76,34 @@ internal static class ScenarioMigration
             Is(axes[index].Path, Workload) && value is TextNode.Mapping fields && axes.Skip(index).Any(SetsRetryField)
                 ? WithSection(fields, "retry")
                 : value;
+    }
+
+    /// <summary>
+    /// Lists the texts that format 1 wrote for a file without a sweep, because their hashes identify stored baselines.
+    /// The list is empty if format 1 would have given the file other results.
+    /// </summary>
+    public static IEnumerable<string> ListOldestTexts(ScenarioFile file)
+    {
+        if (!file.Cluster.SlowNodesQueue || file.Workload?.Retry?.FollowsDotNetClient == true)
+        {
+            yield break;
+        }
+
+        // The writer omits today's defaults, so each old default is swapped with today's.
+        var isPlain = file.Cluster.Profile == ProtocolProfile.Plain;
+        var profile = isPlain ? ProtocolProfile.Production : ProtocolProfile.Plain;
+        var swapped = file with { Cluster = file.Cluster with { Profile = profile, SlowNodesQueue = false } };
+        yield return Write(swapped);
+
+        if (file.Workload is { Retry: { } retry } workload)
+        {
+            var unstated = retry with { Policy = RetryPolicyKind.DotNetClient };
+            yield return Write(swapped with { Workload = workload with { Retry = unstated } });
+        }
+
+        static string Write(ScenarioFile swapped) => ScenarioWriter.Write(swapped)
+            .Replace($"dynamokv: {ScenarioFile.Language}\n", $"dynamokv: {OldestFormat}\n", StringComparison.Ordinal)
+            .Replace($"profile: {Profile.Old}", $"profile: {Profile.New}", StringComparison.Ordinal);
     }
 
     /// <summary>Lists the top-level fields whose text must be replaced to convert a file to the current format.</summary>

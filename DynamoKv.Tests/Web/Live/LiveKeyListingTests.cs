@@ -37,6 +37,7 @@ public sealed class LiveKeyListingTests : IAsyncDisposable
         await _nodes.WaitAsync(1, node => node.Snapshot().IsRebuilding);
 
         await AssertListingAsync("", "[]", """{"answered":2,"needed":3,"missing":["node-3"]}""");
+        Assert.Equal(503, (await _nodes.SendAsync(0, "GET", "keys")).Status);
     }
 
     [Fact]
@@ -55,14 +56,14 @@ public sealed class LiveKeyListingTests : IAsyncDisposable
         await AssertListingAsync("", $"[\"{string.Join("\",\"", keys)}\"]", "node-2");
         foreach (var key in keys)
         {
-            await AssertListingAsync($"?prefix={key}", $"[\"{key}\"]", "node-2");
+            await AssertListingAsync($"&prefix={key}", $"[\"{key}\"]", "node-2");
         }
     }
 
     private async Task AssertListingAsync(string query, string keys, string coverage)
     {
-        await _nodes.SucceedAsync(0, "GET", "keys" + query, coverage);
-        var (_, body) = await _nodes.SendAsync(0, "GET", "keys" + query);
+        await _nodes.SucceedAsync(0, "GET", "keys?partial=true" + query, coverage);
+        var (_, body) = await _nodes.SendAsync(0, "GET", "keys?partial=true" + query);
         Assert.Contains($"\"keys\":{keys}", body, StringComparison.Ordinal);
     }
 }

@@ -69,15 +69,15 @@ public sealed class SharedLinkResolverTests : IDisposable
     }
 
     [Theory]
-    [InlineData("figure-three", "figure-three")]
-    [InlineData("a-storm-of-faults", "a-storm-of-faults.2")]
-    public void Link_identifies_a_built_in_scenario_by_name_and_seed(string scenario, string reference)
+    [InlineData("stale-read-under-partition")]
+    [InlineData("a-storm-of-faults")]
+    public void Link_identifies_a_built_in_scenario_by_name_and_seed(string scenario)
     {
         var run = _sourceServer.Runs.Create(Library.All.Single(entry => entry.Id == scenario).ParseResult.File!, 7);
         run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(3)), TestContext.Current.CancellationToken);
         var link = CreateLink(run, run.LastEvent);
 
-        Assert.Contains($"&s={reference}&seed=7", link, StringComparison.Ordinal);
+        Assert.Contains($"&s={scenario}.2&seed=7", link, StringComparison.Ordinal);
         Assert.Equal(ReadLogLines(run, run.LastEvent), ReadLogLines(OpenLink(_otherServer, link), run.LastEvent));
     }
 

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Experiments.Plans;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Storage.Files;
 
 namespace DynamoKv.Web.Cli.Experiment;
@@ -45,7 +46,7 @@ internal sealed class ExperimentFolder(string folder)
 
     /// <summary>Returns true if the folder has results for a different version of the experiment's scenario.</summary>
     public bool HasOtherSetup(IExperiment experiment) =>
-        File.Exists(GetSetupPath(experiment)) && File.ReadAllText(GetSetupPath(experiment)) != experiment.Setup;
+        File.Exists(GetSetupPath(experiment)) && !HasSetup(GetSetupPath(experiment), experiment.Setup);
 
     // The suffix avoids overwriting a scenario in the same folder.
     private string GetSetupPath(IExperiment experiment) => Path.Combine(folder, $"{experiment.Name}.setup.yaml");
@@ -55,7 +56,7 @@ internal sealed class ExperimentFolder(string folder)
     private bool ReconcileSetupFile(IExperiment experiment)
     {
         var path = GetSetupPath(experiment);
-        if (experiment.Setup is not { } setup || (File.Exists(path) && File.ReadAllText(path) == setup))
+        if (experiment.Setup is not { } setup || (File.Exists(path) && HasSetup(path, setup)))
         {
             return true;
         }
@@ -69,6 +70,10 @@ internal sealed class ExperimentFolder(string folder)
         AtomicFile.Write(path, setup);
         return isCompatible;
     }
+
+    // A stored scenario may be in an earlier format.
+    private static bool HasSetup(string path, string? setup) => File.ReadAllText(path) is var stored
+        && (stored == setup || (ScenarioReader.Read(stored).File is { } file && ScenarioWriter.Write(file) == setup));
 
     private string FindUnusedBackupPath(IExperiment experiment) => Enumerable.Range(1, int.MaxValue)
         .Select(number => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"{experiment.Name}.parts.before-{number}.jsonl")))

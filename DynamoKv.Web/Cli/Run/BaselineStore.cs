@@ -66,7 +66,8 @@ internal sealed class BaselineStore
         ? new BaselineStore(folder, LineFile.Read(path).Select(BaselineRecord.FromJsonLine).OfType<BaselineRecord>())
         : null;
 
-    public bool Contains(PreviewRunKey key) => _records.ContainsKey(key);
+    public bool Contains(BaselineJob job) =>
+        _records.Count > 0 && Find(PreviewRunKey.ListStoredHashes(job.File), job.Key.Seed) is not null;
 
     public void Add(BaselineRecord record)
     {
@@ -107,14 +108,19 @@ internal sealed class BaselineStore
             return CellBaseline.Omit(plan.Omission);
         }
 
-        var setup = PreviewRunKey.HashSetup(plan.File);
-        var olderSetup = PreviewRunKey.HashSetup(plan.File with { RemovedFaults = sweepFaults });
-        PreviewRunKey[] keys =
-            [.. seeds.Select(seed => new PreviewRunKey(Contains(new(setup, seed)) ? setup : olderSetup, seed))];
-        return keys.All(Contains)
-            ? CellBaseline.Pool(keys.Select(key => _records[key]).Select(run => (run.Impact, run.Timeline)))
-            : CellBaseline.Omit(MissingSeedsOmission);
+        string[] setups =
+        [
+            .. PreviewRunKey.ListStoredHashes(plan.File),
+            .. PreviewRunKey.ListStoredHashes(plan.File with { RemovedFaults = sweepFaults }),
+        ];
+        var runs = seeds.Select(seed => Find(setups, seed)).ToList();
+        return runs.Contains(null)
+            ? CellBaseline.Omit(MissingSeedsOmission)
+            : CellBaseline.Pool(runs.Select(run => (run!.Impact, run.Timeline)));
     }
+
+    private BaselineRecord? Find(IEnumerable<string> setups, ulong seed) =>
+        setups.Select(setup => _records.GetValueOrDefault(new(setup, seed))).FirstOrDefault(run => run is not null);
 }
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]

@@ -235,7 +235,8 @@ internal sealed class ResultsFolder
             AtomicFile.Write(Path.Combine(folder, "impact.csv"), ImpactCsv.Format(sweeps.ImpactRows));
             AtomicFile.Write(Path.Combine(folder, "nodes.csv"), NodesCsv.Format(sweeps.Sweeps));
             AtomicFile.Write(
-                Path.Combine(folder, "conclusion.txt"), ImpactReport.FormatConclusions(conclusions, sweeps.DescribeProtocol));
+                Path.Combine(folder, "conclusion.txt"),
+                ImpactReport.FormatConclusions(conclusions, sweeps.DescribeAssumptions));
         }
     }
 

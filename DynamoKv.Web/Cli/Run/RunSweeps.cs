@@ -36,9 +36,9 @@ internal sealed class RunSweeps
            select (one.File.Name, conclusion),
     ];
 
-    /// <summary>Names the protocol that a scenario's runs used.</summary>
-    public string DescribeProtocol(string scenario) => AssumptionsText.Describe(
-        Reports.First(one => one.File.Name == scenario).File, Records.Where(run => run.Scenario == scenario))[0];
+    /// <summary>Names the clients and the protocol that a scenario's runs used.</summary>
+    public string DescribeAssumptions(string scenario) => string.Join(' ', AssumptionsText.Describe(
+        Reports.First(one => one.File.Name == scenario).File, Records.Where(run => run.Scenario == scenario)));
 
     /// <summary>The column names for the swept parameters of all scenarios.</summary>
     public ImmutableArray<string> Columns { get; }

@@ -74,7 +74,7 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
         var jobs = ListJobs(scenarios);
         var baselines = OpenBaselines();
         BaselineJob[] baselineJobs =
-            arguments.MeasuresBaseline ? [.. BaselineJob.List(jobs).Where(job => !baselines!.Contains(job.Key))] : [];
+            arguments.MeasuresBaseline ? [.. BaselineJob.List(jobs).Where(job => !baselines!.Contains(job))] : [];
         var planned = jobs.Select(job => job.Key).ToHashSet();
         var records = new PooledRuns(
             folder?.ReadRuns().Where(record => folder.IsComplete(record) || !planned.Contains(record.Key)) ?? []);

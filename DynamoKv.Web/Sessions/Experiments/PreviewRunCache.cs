@@ -9,13 +9,20 @@ namespace DynamoKv.Web.Sessions.Experiments;
 /// <param name="Setup">The result of <see cref="HashSetup"/>.</param>
 internal readonly record struct PreviewRunKey(string Setup, ulong Seed)
 {
-    public static string HashSetup(ScenarioFile cell)
+    public static string HashSetup(ScenarioFile cell) => Hash(ScenarioWriter.Write(GetSetup(cell)), cell);
+
+    /// <summary>Lists the hashes under which results of the cell may be stored, starting with today's.</summary>
+    public static IEnumerable<string> ListStoredHashes(ScenarioFile cell) =>
+        ScenarioMigration.ListOldestTexts(GetSetup(cell)).Select(text => Hash(text, cell)).Prepend(HashSetup(cell));
+
+    private static ScenarioFile GetSetup(ScenarioFile cell)
     {
         var untitled = cell with { Name = "run", Title = "", Summary = "", Explanation = "", Theme = "" };
-        var setup = untitled with { Charts = [], Target = ServiceTarget.None, Repeat = 1, Seed = 0 };
-        var text = ScenarioWriter.Write(setup) + cell.RemovedFaults;
-        return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+        return untitled with { Charts = [], Target = ServiceTarget.None, Repeat = 1, Seed = 0 };
     }
+
+    private static string Hash(string setup, ScenarioFile cell) =>
+        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(setup + cell.RemovedFaults)));
 }
 
 /// <summary>Keeps finished runs up to a total size, and evicts the least recently used. Not thread-safe.</summary>

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Engine.Experiments.Impact;
 
 /// <summary>How a measured share relates to its limit, from best to worst.</summary>
-internal enum CheckResult
+internal enum CheckOutcome
 {
     Within,
 
@@ -39,10 +39,10 @@ internal sealed record TargetCheck(TargetPeriod Period, double Limit, Proportion
     /// <summary>The p99 in milliseconds, including slow failures, if it is beyond the target.</summary>
     public double? P99 { get; init; }
 
-    public CheckResult Result => Interval.Low > Limit ? CheckResult.Missed
-        : Counts.Share > Limit ? CheckResult.Beyond
-        : Period.Key.IsWhole && Interval.High > Limit ? CheckResult.Uncertain
-        : CheckResult.Within;
+    public CheckOutcome Result => Interval.Low > Limit ? CheckOutcome.Missed
+        : Counts.Share > Limit ? CheckOutcome.Beyond
+        : Period.Key.IsWhole && Interval.High > Limit ? CheckOutcome.Uncertain
+        : CheckOutcome.Within;
 
     public static IEnumerable<TargetCheck> List(ServiceTarget target, TargetPeriod period)
     {

@@ -69,7 +69,7 @@ internal sealed record TargetVerdict(TargetOutcome Outcome, int Runs)
 
         var checks = impact.TargetPeriods.Where(period => period.Failures.Denominator > 0)
             .SelectMany(period => TargetCheck.List(file.Target, period)).ToList();
-        var missed = checks.FindAll(check => check.Result == CheckResult.Missed);
+        var missed = checks.FindAll(check => check.Result == CheckOutcome.Missed);
         var reasons = missed.Select(check => check.IsLatency ? "p99" : "failures")
             .Concat(losesWrites ? ["lost writes"] : []).Concat(2 * impact.OverloadedRuns >= impact.Runs ? ["overload"] : []);
         if (reasons.Distinct().Order(StringComparer.Ordinal).ToImmutableArray() is [_, ..] found)
@@ -84,8 +84,8 @@ internal sealed record TargetVerdict(TargetOutcome Outcome, int Runs)
                 impact.Runs);
         }
 
-        var open = checks.FindAll(check => check.Result != CheckResult.Within);
-        if (checks.Count > 0 && !open.Exists(check => check.Result == CheckResult.Beyond)
+        var open = checks.FindAll(check => check.Result != CheckOutcome.Within);
+        if (checks.Count > 0 && !open.Exists(check => check.Result == CheckOutcome.Beyond)
             && !new FaultChoices(file).AreCovered(impact))
         {
             return new(TargetOutcome.NoMissYet, impact.Runs)
@@ -109,14 +109,14 @@ internal sealed record TargetVerdict(TargetOutcome Outcome, int Runs)
     [
         .. checks.GroupBy(check => (check.IsLatency, IsRead: !check.Period.Key.IsPut)).OrderBy(group => group.Key)
             .Select(group => group.MaxBy(check => (
-                check.Result, check.Result == CheckResult.Missed ? check.Interval.Low : check.Counts.Share,
+                check.Result, check.Result == CheckOutcome.Missed ? check.Interval.Low : check.Counts.Share,
                 check.Period.Key.IsWhole, check.Period.Key.Id.HasFault))!),
     ];
 
     // One period above its limit would decide a miss, whereas meeting the target takes all of them.
     private static int EstimateSeeds(List<TargetCheck> open, int runs)
     {
-        var above = open.FindAll(check => check.Result == CheckResult.Beyond);
+        var above = open.FindAll(check => check.Result == CheckOutcome.Beyond);
         var factor = above.Count > 0 ? above.Min(check => check.GetGrowth()) : open.Max(check => check.GetGrowth());
         var seeds = Math.Min(Math.Max(runs + 1, runs * factor), 2 * MaxSeeds);
         var step = Math.Max(1, Math.Pow(10, Math.Floor(Math.Log10(seeds))) / 2);

@@ -73,7 +73,7 @@ public sealed class MetricsOnlyTests : IDisposable
         Assert.Equal(0, await CliRunner.RunAsync(merge, TextWriter.Null, TextWriter.Null));
 
         Assert.All(SharedFiles, name => Assert.Equal(Read("whole", name), Read("merged", name)));
-        Assert.Contains(Read("whole", "conclusion.txt").Split(" Protocol: ")[0], printed, StringComparison.Ordinal);
+        Assert.Contains(Read("whole", "conclusion.txt").Split(" Clients: ")[0], printed, StringComparison.Ordinal);
     }
 
     [Slow]

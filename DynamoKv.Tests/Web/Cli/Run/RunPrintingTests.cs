@@ -8,11 +8,11 @@ namespace DynamoKv.Tests.Cli.Run;
 public sealed class RunPrintingTests : IDisposable
 {
     private const string Outage = """
-        dynamokv: 1
+        dynamokv: 2
         name: outage
         until: 3s
         settle: 1s
-        cluster: { nodes: 3, quorum: { n: 3, r: 1, w: 3, sloppy: false } }
+        cluster: { profile: plain, nodes: 3, quorum: { n: 3, r: 1, w: 3, sloppy: false } }
         workload: { clients: auto, rate: { open: 20/s } }
         faults: [ { id: out, at: 1s, for: 1s, crash: { node: C } } ]
         assert: [ { id: kept, kind: no_lost_acked_writes } ]

@@ -10,8 +10,7 @@ public sealed class CartExampleTests(ExampleServer server) : IClassFixture<Examp
 {
     private const string Page = "docs/build/testing-your-code.md";
 
-    private static readonly SimulateOptions Options =
-        new() { Runs = 100, Scenario = "cluster: { profile: production }" };
+    private static readonly SimulateOptions Options = new() { Runs = 100 };
 
     [Fact]
     public Task No_confirmed_item_is_lost() => Simulate.HuntAsync(Options, async world =>

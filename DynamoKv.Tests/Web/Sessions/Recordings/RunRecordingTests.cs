@@ -57,7 +57,7 @@ public sealed class RunRecordingTests
     [InlineData("\"verdicts\":[", "\"verdicts\":[null,", "corrupt at line 2")]
     [InlineData("\"sentence\"", "\"other\"", "corrupt at line 2")]
     [InlineData("\"Verdicts\":[", "\"Verdicts\":[null,", "corrupt at line 3")]
-    [InlineData("dynamokv: 1", "dynamokv: 99", "cannot read the scenario")]
+    [InlineData("dynamokv: 2", "dynamokv: 99", "cannot read the scenario")]
     [InlineData("\"$kind\":\"NodeCrashed\"", "\"$kind\":\"System.IO.FileInfo\"", "corrupt at line")]
     [InlineData("\"MessageDelivered\",\"Number\"", "\"MessageDelivered\",\"No\"", "corrupt at line")]
     [InlineData("{\"Number\":5,\"At\"", "{\"Number\":6,\"At\"", "corrupt at line")]

@@ -112,9 +112,10 @@ public sealed class ImpactCellTests : ExperimentTestBase
         const string Fields = "faults: [{ id: out, at: 1s, for: 2s, pause: { node: C } }]\ntarget: { p99: 100ms }\n";
         var page = RenderExperiment(Healthy + Fields);
 
-        page.Find("button.impact-target").Click();
+        page.Interact(it => it.Find("button.impact-target").Click());
 
-        Assert.All([page.Find(".impact-details").TextContent, ImpactReport.Format("cells", Run(Fields).Conclude())], text =>
+        var details = page.WaitForElement(".impact-details").TextContent;
+        Assert.All([details, ImpactReport.Format("cells", Run(Fields).Conclude())], text =>
         {
             Assert.Matches(@"Target \(p99 100 ?ms\): missed", text);
             Assert.Matches(@"From 1 to 3 s, C was paused\. [\d.]+% of reads took longer than 100 ms", text);

@@ -117,8 +117,9 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
 
         await ClickAsync(page, EditorText.Save);
 
+        var note = page.WaitForElement(".state-note").TextContent;
+        Assert.Contains(ClassAccessText.ClassIsOpen, note, StringComparison.Ordinal);
         Assert.Same(before, _library.Find(LessonId));
-        Assert.Contains(ClassAccessText.ClassIsOpen, page.Find(".state-note").TextContent, StringComparison.Ordinal);
     }
 
     [Slow]

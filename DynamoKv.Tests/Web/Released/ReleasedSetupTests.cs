@@ -1,0 +1,50 @@
+using DynamoKv.Engine.Experiments.Sweeps;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Cli;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Sessions.Experiments;
+
+namespace DynamoKv.Tests.Released;
+
+/// <summary>Tests that results which are identified by a scenario's text in format 1 are still found.</summary>
+public sealed class ReleasedSetupTests
+{
+    private const string Crash = "faults: [ { id: f, at: 500ms, for: 500ms, crash: { node: B } } ]\n";
+
+    // The hashes are from the baselines.jsonl that 0.11.0 wrote.
+    [Theory]
+    [InlineData("profile: production", "", "0D4E7749677BE42BA34D190EA0E8857B5FAF0130CE95F0339B46B2462F9AE81C")]
+    [InlineData(
+        "nodes: 3", ", retry: { max: 1, timeout: 100ms }",
+        "AEE6DE2EFEC93EDD70F0D972F71AC23F406924059A337447062C0AF74BEB13E5")]
+    [InlineData(
+        "profile: production, features: { bulk_puts: false }", ", retry: { max: 1, policy: timeouts }",
+        "99D9097217578230722E7D22E448124030F789390062E4CC4F9E8B43878C9B45")]
+    public void A_baseline_is_found_only_for_a_file_with_the_same_results(string cluster, string retry, string hash)
+    {
+        Assert.Contains(hash, ListHashes(format: 1));
+        Assert.DoesNotContain(hash, ListHashes(format: 2));
+
+        IEnumerable<string> ListHashes(int format) => PreviewRunKey.ListStoredHashes(BaselinePlan.Create(
+            ScenarioReader.Require(
+                $"dynamokv: {format}\nname: b\nuntil: 2s\nsettle: 0\ncluster: {{ {cluster} }}\n"
+                + $"workload: {{ clients: 1{retry} }}\n{Crash}")).File!);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task An_experiment_keeps_its_parts_if_the_stored_setup_is_in_format_1()
+    {
+        const string Scenario = "dynamokv: 1\nname: b\nuntil: 2s\nsettle: 0\nworkload: { clients: 1 }\n" + Crash;
+        using var folder = new TemporaryFolder();
+        var (file, results) = (Path.Combine(folder.Path, "b.yaml"), Path.Combine(folder.Path, "results"));
+        File.WriteAllText(file, Scenario);
+        string[] arguments = ["experiment", file, "--out", results];
+        Assert.Equal(0, await CliRunner.RunAsync(arguments, TextWriter.Null, TextWriter.Null));
+        File.WriteAllText(Path.Combine(results, "b.setup.yaml"), Scenario);
+
+        Assert.Equal(0, await CliRunner.RunAsync(arguments, TextWriter.Null, TextWriter.Null));
+
+        Assert.Equal("b.parts.jsonl", Path.GetFileName(Assert.Single(Directory.GetFiles(results, "*.parts.*"))));
+    }
+}
