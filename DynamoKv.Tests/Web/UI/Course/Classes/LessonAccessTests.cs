@@ -111,7 +111,9 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     public async Task Saving_is_refused_before_the_editor_notices_the_class()
     {
         var page = Open(Editor);
-        page.WaitForElement(".editor");
+        page.WaitForAssertion(() => Assert.False(
+            page.FindAll("button").Single(button => button.TextContent.Trim() == EditorText.Save)
+                .HasAttribute("disabled")));
         var before = _library.Find(LessonId);
         Classrooms.Start();
 
