@@ -30,8 +30,9 @@ internal sealed class MutantCompiler
         "DynamoKv.Engine/Core/DataApi",
     ];
 
-    // Simulated clients use this file to decide whether to retry.
-    private const string RetryRulesFile = "DynamoKv.Engine/Core/DataApi/FailedResponses.cs";
+    // Simulated clients use these files to give the .NET client's rules the server's response.
+    private static readonly string[] ResponseFiles =
+        ["DynamoKv.Engine/Core/DataApi/FailedResponses.cs", "DynamoKv.Engine/Core/DataApi/VersionTags.cs"];
 
     private readonly IReadOnlyList<Mutant> _mutants;
     private readonly Func<ulong, string, int, string?> _runSeed;
@@ -45,10 +46,10 @@ internal sealed class MutantCompiler
         _mutants = mutants;
         var mutantsByFile = mutants.Select((mutant, index) => (Number: index + 1, Mutant: mutant)).ToLookup(one => $"DynamoKv.Engine/{one.Mutant.File}");
         var sources = Repository.Sources.Where(source => source.Extension == ".cs" && SimulationFolders.Any(folder => source.IsIn($"DynamoKv.Engine/{folder}")))
-            .Where(source => source.Path == RetryRulesFile || !InputReaderFolders.Any(source.IsIn));
+            .Where(source => ResponseFiles.Contains(source.Path) || !InputReaderFolders.Any(source.IsIn));
         var trees = sources.Select(source => Parse(MutantWeaver.Weave(string.Join('\n', source.Lines), mutantsByFile[source.Path]), source.Path));
         _runSeed = EmitAndLoad(CSharpCompilation.Create(
-            "DynamoKv.Engine.Mutant",
+            "DynamoKv.Engine", // The client shows its internal types to an assembly with this name.
             [Parse(BuildGlobalUsings(), "GlobalUsings.cs"), Parse(MutantWeaver.SwitchSource, "MutantSwitch.cs"), .. trees],
             GetMetadataReferences(),
             CompilationOptions));
@@ -100,5 +101,6 @@ internal sealed class MutantCompiler
         ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!)
             .Split(Path.PathSeparator)
             .Where(path => !Path.GetFileName(path).StartsWith("DynamoKv.", StringComparison.Ordinal))
+            .Append(typeof(DynamoKv.Client.IDynamoKvClient).Assembly.Location)
             .Select(path => MetadataReference.CreateFromFile(path));
 }
