@@ -14,7 +14,7 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
     private const string OpenStepScript =
         """
         async ([path, key, state]) => {
-          Blazor.navigateTo('settings');
+          Blazor.navigateTo('help');
           while (document.querySelector('.lesson') || !document.querySelector('.key-said')) await new Promise(requestAnimationFrame);
           localStorage.setItem(key, state);
           Blazor.navigateTo(path);
