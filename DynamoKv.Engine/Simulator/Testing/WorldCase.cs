@@ -10,6 +10,9 @@ namespace DynamoKv.Engine.Testing;
 /// <param name="ClientFaults">Faults of single requests. They do not apply after the test settles the world.</param>
 internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> ClientFaults)
 {
+    /// <summary>The name of the test in a program's suite, or null if the program names no test.</summary>
+    public string? Test { get; init; }
+
     /// <summary>True if the test has a setup phase, so that the times of the faults count from its end.</summary>
     public bool HasSetup { get; init; }
 

@@ -9,7 +9,13 @@ namespace DynamoKv.Web.Sessions.Simulation;
 /// </summary>
 internal sealed class TestClusterSession(SimulationState state, SimulationDriver driver, WorldCase worldCase)
 {
+    public const string RepeatedStart = "The setup has already ended. Send start_faults once in each test, after it "
+        + "has prepared its data. If the program has several tests, start each one with the action begin_test.";
+
     private readonly TestCluster _cluster = new(state.Run, worldCase);
+
+    /// <summary>True if the program has sent start_faults twice, so that its later tests had no faults.</summary>
+    public bool HasRepeatedStart { get; private set; }
 
     /// <summary>The simulated time that remains before the run ends.</summary>
     public TimeSpan RemainingTime => state.ReadUnderLock(() => state.Runner.End - state.Run.Now);
@@ -18,16 +24,16 @@ internal sealed class TestClusterSession(SimulationState state, SimulationDriver
     public ClientResponse? Send(NodeId? via, ClientRequest request) => Simulate(() =>
     {
         state.ThrowIfPaused();
-        return _cluster.Send(via, request);
+        return _cluster.Send(TestCluster.UnnamedUser, via, request);
     });
 
-    public void LoseNextWriteResponse() => driver.Update(_cluster.LoseNextWriteResponse);
+    public void LoseNextWriteResponse() => driver.Update(() => _cluster.LoseNextWriteResponse(TestCluster.UnnamedUser));
 
     /// <inheritdoc cref="TestCluster.TakeRejectedWriteLoss"/>
     public bool TakeRejectedWriteLoss()
     {
         var isLost = false;
-        driver.UpdateIfOpen(() => isLost = _cluster.TakeRejectedWriteLoss());
+        driver.UpdateIfOpen(() => isLost = _cluster.TakeRejectedWriteLoss(TestCluster.UnnamedUser));
         return isLost;
     }
 
@@ -51,9 +57,11 @@ internal sealed class TestClusterSession(SimulationState state, SimulationDriver
     public string? Settle() => Simulate(_cluster.Settle);
 
     /// <inheritdoc cref="TestCluster.EndSetup"/>
-    public string? EndSetup() => Simulate(() => _cluster.HasEndedSetup
-        ? "The setup has already ended. Send start_faults only once, after the program has prepared its data."
-        : _cluster.EndSetup());
+    public string? EndSetup() => Simulate(() =>
+    {
+        HasRepeatedStart |= _cluster.HasEndedSetup;
+        return _cluster.HasEndedSetup ? RepeatedStart : _cluster.EndSetup();
+    });
 
     /// <inheritdoc cref="TestCluster.GetResult"/>
     public WorldRunResult GetResult(Exception? failure) => state.ReadUnderLock(() => _cluster.GetResult(failure));

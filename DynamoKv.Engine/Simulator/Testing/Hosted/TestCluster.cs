@@ -9,6 +9,9 @@ namespace DynamoKv.Engine.Testing.Hosted;
 /// </summary>
 internal sealed class TestCluster
 {
+    /// <summary>The sender of the requests that name no user.</summary>
+    public const string UnnamedUser = "client";
+
     /// <summary>The time that passes after a failure, so that a retry without a sleep can outlast a fault.</summary>
     public static readonly TimeSpan DefaultRetryDelay = TimeSpan.FromSeconds(1);
 
@@ -40,9 +43,9 @@ internal sealed class TestCluster
     public bool HasEndedSetup => _setUpAt is not null;
 
     /// <inheritdoc cref="TestClusterChannel.Send"/>
-    public ClientResponse? Send(NodeId? via, ClientRequest request)
+    public ClientResponse? Send(string user, NodeId? via, ClientRequest request)
     {
-        var response = _channel.Send(via, request);
+        var response = _channel.Send(user, via, request);
         if (response is null)
         {
             _clock.Simulate(DefaultRetryDelay);
@@ -51,14 +54,14 @@ internal sealed class TestCluster
         return response;
     }
 
-    public void LoseNextWriteResponse() => _channel.LoseNextWriteResponse();
+    public void LoseNextWriteResponse(string user) => _channel.LoseNextWriteResponse(user);
 
     /// <summary>
     /// Returns true if the program has asked to lose the response to a conditional write that its read has rejected.
     /// </summary>
-    public bool TakeRejectedWriteLoss()
+    public bool TakeRejectedWriteLoss(string user)
     {
-        if (!_channel.TakeWriteResponseLoss())
+        if (!_channel.TakeWriteResponseLoss(user))
         {
             return false;
         }

@@ -11,8 +11,6 @@ namespace DynamoKv.Engine.Testing.Hosted;
 /// </remarks>
 internal sealed class TestClusterChannel
 {
-    private const string ClientName = "client";
-
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(10);
 
     private readonly SimulationRun _run;
@@ -34,17 +32,18 @@ internal sealed class TestClusterChannel
     public bool HasRequestInProgress() =>
         _unanswered.Values.Any(index => _run.Now.SinceStart < _journal[index].SentAt + GetLifetime(_journal[index]));
 
-    public void LoseNextWriteResponse() => _faults.LoseNextWriteResponse(ClientName);
+    public void LoseNextWriteResponse(string user) => _faults.LoseNextWriteResponse(user);
 
     /// <summary>Uses up one requested loss, or returns false if there is none.</summary>
-    public bool TakeWriteResponseLoss() => _faults.TakeInjectedWriteLoss(ClientName);
+    public bool TakeWriteResponseLoss(string user) => _faults.TakeInjectedWriteLoss(user);
 
     /// <summary>Returns the response, or null if the client must see a closed connection.</summary>
+    /// <param name="user">The client to which the request and its faults belong.</param>
     /// <param name="via">The node to contact, or null for the next one that is not down.</param>
-    public ClientResponse? Send(NodeId? via, ClientRequest request)
+    public ClientResponse? Send(string user, NodeId? via, ClientRequest request)
     {
         var node = via ?? ChooseNode();
-        var index = _journal.Begin(ClientName, request with { Operation = new OperationId(node, 0) });
+        var index = _journal.Begin(user, request with { Operation = new OperationId(node, 0) });
         var outcome = Transmit(index, node);
         _journal.End(index, outcome);
         return outcome is AttemptOutcome.Succeeded or AttemptOutcome.Failed ? _journal[index].Response : null;
@@ -77,7 +76,7 @@ internal sealed class TestClusterChannel
             || (fault is null && _faults.TakeInjectedLoss(_journal[index]));
         if (isLost)
         {
-            Disconnect(onResponse: true);
+            Disconnect(index, onResponse: true);
         }
 
         return WaitForResponse(index, node, isLost);
@@ -88,7 +87,7 @@ internal sealed class TestClusterChannel
         _clock.Simulate(ResponseTimeout, () => _journal[index].Response is not null || !_run.IsUp(node));
         if (_journal[index].Response is not { } response)
         {
-            Disconnect(onResponse: false);
+            Disconnect(index, onResponse: false);
             return _run.IsUp(node) ? AttemptOutcome.Abandoned : AttemptOutcome.ConnectionLost;
         }
 
@@ -106,7 +105,8 @@ internal sealed class TestClusterChannel
     {
         var attempt = _journal[index];
         var request = attempt.Request! with { Operation = _run.NextOperation(node) };
-        var action = new RequestAction(node, request, attempt.Outcome == AttemptOutcome.Pending ? ClientName : null);
+        var client = attempt.Outcome == AttemptOutcome.Pending ? attempt.Client : null;
+        var action = new RequestAction(node, request, client);
 
         // A crash of the node during the delay has broken the connection, even if the node is up again.
         if (attempt.Outcome != AttemptOutcome.ConnectionLost && _run.Validate(action) is null)
@@ -133,11 +133,11 @@ internal sealed class TestClusterChannel
         }
     }
 
-    private void Disconnect(bool onResponse)
+    private void Disconnect(int index, bool onResponse)
     {
         if (_run.StopReason is null)
         {
-            _run.Apply(new DisconnectAction(ClientName, onResponse));
+            _run.Apply(new DisconnectAction(_journal[index].Client, onResponse));
         }
     }
 
