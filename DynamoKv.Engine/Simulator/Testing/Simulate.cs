@@ -59,11 +59,14 @@ public static class Simulate
     /// <param name="outputFolder">The folder for the replay page, as in <see cref="SimulateOptions"/>.</param>
     /// <exception cref="SimulationFailedException">The test failed.</exception>
     /// <exception cref="SimulationMisuseException">The simulator cannot control the test.</exception>
-    /// <exception cref="FormatException">The case is damaged, or comes from a newer version.</exception>
+    /// <exception cref="FormatException">The case is damaged, or comes from a program or a newer version.</exception>
     public static Task ReplayAsync(string reportedCase, Func<SimulatedWorld, Task> test, string? outputFolder = null)
     {
         ArgumentNullException.ThrowIfNull(reportedCase);
         var hunt = new TestHunt(new SimulateOptions { OutputFolder = outputFolder }, test, TestProcess.Current);
-        return hunt.ReplayAsync(WorldCaseText.Parse(reportedCase));
+        var worldCase = WorldCaseText.Parse(reportedCase);
+        return worldCase.RequiresProgram
+            ? throw new FormatException("The case comes from a program. Pass it to 'dynamokv test --replay'.")
+            : hunt.ReplayAsync(worldCase);
     }
 }

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Testing.Hosted;
 
 namespace DynamoKv.Engine.Testing;
 
@@ -18,4 +19,23 @@ internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> 
 
     /// <summary>True if the nodes have already noticed a partition that starts at time 0.</summary>
     public bool IsPartitionEstablished { get; init; }
+
+    /// <summary>The users that a program is expected to name while faults are possible.</summary>
+    public ImmutableArray<string> Users { get; init; } = [];
+
+    /// <summary>The user of each of a program's requests, in order. If it is empty, the seed decides.</summary>
+    public ImmutableArray<string> Order { get; init; } = [];
+
+    /// <summary>True if the order comes from a run with other faults, so that the program need not fit it.</summary>
+    public bool IsOrderTentative { get; init; }
+
+    /// <summary>True if the case has a part that only a program's run can apply.</summary>
+    public bool RequiresProgram => Test is not null || !Users.IsEmpty || !Order.IsEmpty;
+
+    /// <summary>False if the case must come from a C# test, because its faults name that test's clients.</summary>
+    public bool IsFromProgram => RequiresProgram || ClientFaults.All(fault => fault.Client == TestCluster.UnnamedUser);
+
+    /// <summary>Returns the case that repeats a run of this case, with the order that its users had.</summary>
+    public WorldCase WithOrderOf(WorldRunResult result) =>
+        Order.IsEmpty && result.Order.IsEmpty ? this : this with { Order = result.Order, IsOrderTentative = false };
 }

@@ -28,6 +28,12 @@ internal sealed record WorldRunResult(
     /// <summary>Whether each condition that was passed to Sometimes was true in this run.</summary>
     public IReadOnlyDictionary<string, bool> Conditions { get; init; } = ImmutableDictionary<string, bool>.Empty;
 
+    /// <summary>The <see cref="WorldCase.Order"/> that happened. Empty unless a program named several users.</summary>
+    public ImmutableArray<string> Order { get; init; } = [];
+
+    /// <summary>A sentence that says where a replay left its recorded order, or null if it did not.</summary>
+    public string? Divergence { get; init; }
+
     public required WorldCluster Run { get; init; }
 
     /// <summary>Returns a hash of the event log. Two runs that made the same requests have the same hash.</summary>

@@ -9,6 +9,7 @@ namespace DynamoKv.Engine.Testing.Search;
 /// <remarks>
 /// A case is a prefix and then, in base64url, a CRC-32 and the deflated body. The body has the client faults, the
 /// scenario's YAML and two flags. The prefix says which format the YAML has, and whether the flags are present.
+/// Only a case that needs a program's test, users or order has version 4, which appends them.
 /// Users keep these strings as regression tests, so a new format needs a new version.
 /// </remarks>
 internal static class WorldCaseText
@@ -16,10 +17,16 @@ internal static class WorldCaseText
     public const int MaxBodyBytes = 1 << 20;
 
     private const string Prefix = "v3.";
+    private const string ProgramPrefix = "v4.";
     private const int ChecksumBytes = 4;
 
     private static readonly Layout[] Layouts =
-        [new("v1.", 1, HasFlags: false), new("v2.", 1, HasFlags: true), new(Prefix, 2, HasFlags: true)];
+    [
+        new("v1.", 1, HasFlags: false),
+        new("v2.", 1, HasFlags: true),
+        new(Prefix, 2, HasFlags: true),
+        new(ProgramPrefix, 2, HasFlags: true),
+    ];
 
     private static readonly string[] Sections = ["seed", "until", "cluster", "network", "faults"];
 
@@ -44,10 +51,15 @@ internal static class WorldCaseText
             writer.Write(ScenarioWriter.Write(worldCase.File with { Hunt = null }).Split('\n', 3)[2]);
             writer.Write(worldCase.HasSetup);
             writer.Write(worldCase.IsPartitionEstablished);
+            if (worldCase.RequiresProgram)
+            {
+                WriteProgramPart(writer, worldCase);
+            }
         }
 
         var bytes = body.ToArray();
-        return Prefix + Base64Url.EncodeToString([.. Crc32.Hash(bytes), .. bytes]);
+        var prefix = worldCase.RequiresProgram ? ProgramPrefix : Prefix;
+        return prefix + Base64Url.EncodeToString([.. Crc32.Hash(bytes), .. bytes]);
     }
 
     /// <exception cref="FormatException">The text is not a complete case of a known version.</exception>
@@ -99,11 +111,51 @@ internal static class WorldCaseText
         }
 
         var file = TestSettings.ParseSections(reader.ReadString(), Sections, layout.ScenarioFormat);
-        return new WorldCase(file, faults.ToImmutable())
+        var worldCase = new WorldCase(file, faults.ToImmutable())
         {
             HasSetup = layout.HasFlags && reader.ReadBoolean(),
             IsPartitionEstablished = layout.HasFlags && reader.ReadBoolean(),
         };
+        return layout.Prefix == ProgramPrefix ? ReadProgramPart(reader, worldCase) : worldCase;
+    }
+
+    private static void WriteProgramPart(BinaryWriter writer, WorldCase worldCase)
+    {
+        var names = worldCase.Order.Distinct().ToList();
+        WriteList(worldCase.Test is { } test ? [test] : Array.Empty<string>(), writer.Write);
+        WriteList(worldCase.Users, writer.Write);
+        WriteList(names, writer.Write);
+        WriteList(worldCase.Order, user => writer.Write7BitEncodedInt(names.IndexOf(user)));
+
+        void WriteList(IReadOnlyList<string> items, Action<string> write)
+        {
+            writer.Write7BitEncodedInt(items.Count);
+            foreach (var item in items)
+            {
+                write(item);
+            }
+        }
+    }
+
+    private static WorldCase ReadProgramPart(BinaryReader reader, WorldCase worldCase)
+    {
+        var test = ReadList(reader.ReadString).FirstOrDefault();
+        var users = ReadList(reader.ReadString);
+        var names = ReadList(reader.ReadString);
+        var order = ReadList(() => names.ElementAtOrDefault(reader.Read7BitEncodedInt())
+            ?? throw new FormatException("The order has an unknown user."));
+        return worldCase with { Test = test, Users = users, Order = order };
+
+        ImmutableArray<string> ReadList(Func<string> read)
+        {
+            var items = ImmutableArray.CreateBuilder<string>();
+            for (var left = reader.Read7BitEncodedInt(); left > 0; left--)
+            {
+                items.Add(read());
+            }
+
+            return items.ToImmutable();
+        }
     }
 
     private sealed record Layout(string Prefix, int ScenarioFormat, bool HasFlags);

@@ -39,6 +39,39 @@ public sealed class WorldCaseTextTests
     public void A_new_case_keeps_the_production_profile() => Assert.Equal(
         ProtocolProfile.Production, WorldCaseText.Parse(WorldCaseText.Format(Default)).File.Cluster.Profile);
 
+    [Theory]
+    [InlineData("pays [é]", "", "")]
+    [InlineData(null, "ann", "")]
+    [InlineData("", "ann,bob", "client,bob,ann,ann,bob")]
+    public async Task A_program_keeps_its_test_users_and_order(string? test, string users, string order)
+    {
+        var text = WorldCaseText.Format(Default with
+        {
+            Test = test,
+            Users = [.. users.Split(',', StringSplitOptions.RemoveEmptyEntries)],
+            Order = [.. order.Split(',', StringSplitOptions.RemoveEmptyEntries)],
+            ClientFaults = [new("ann", 1, ClientFaultKind.DropRequest)],
+        });
+
+        var parsed = WorldCaseText.Parse(text);
+
+        Assert.Equal((test, users, order), (parsed.Test, string.Join(',', parsed.Users), string.Join(',', parsed.Order)));
+        Assert.True(parsed.IsFromProgram);
+        var error = await Assert.ThrowsAsync<FormatException>(() => Simulate.ReplayAsync(text, HuntedPrograms.UnionCart));
+        Assert.Contains("dynamokv test --replay", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("client", true)]
+    [InlineData("ann", false)]
+    public void Other_cases_keep_version_3(string client, bool isFromProgram)
+    {
+        var text = WorldCaseText.Format(Default with { ClientFaults = [new(client, 1, ClientFaultKind.DropRequest)] });
+
+        Assert.StartsWith("v3.", text, StringComparison.Ordinal);
+        Assert.Equal(isFromProgram, WorldCaseText.Parse(text).IsFromProgram);
+    }
+
     [Fact]
     public void Rejects_every_truncated_case() => Assert.All(
         Enumerable.Range(0, Version1.Length),
@@ -48,7 +81,7 @@ public sealed class WorldCaseTextTests
     public void Rejects_a_changed_character() => AssertRejected($"{Version1[..12]}_{Version1[13..]}", "damaged");
 
     [Fact]
-    public void Rejects_an_unknown_version() => AssertRejected($"v4{Version1[2..]}", "newer version");
+    public void Rejects_an_unknown_version() => AssertRejected($"v5{Version1[2..]}", "newer version");
 
     [Fact]
     public void Rejects_an_invalid_fault() => AssertRejected(
