@@ -2,25 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace DynamoKv.Web.Cli.Programs;
 
-/// <summary>Finds the line of a program's output that says why the program failed.</summary>
-/// <remarks>
-/// That is normally the last line. Runtimes and test runners follow it with stack frames and summaries, which are the
-/// same for every failure.
-/// </remarks>
+/// <summary>Prepares the lines of a program's output for display and for comparison.</summary>
 internal static partial class ErrorLine
 {
     private const int MaxLength = 300;
+    private const int MaxFrames = 3;
 
-    /// <summary>Returns null if the program printed nothing.</summary>
-    public static string? Find(string output, string errors)
-    {
-        var outputLines = Split(output);
-        var line = FindInTestReport(outputLines) ?? FindLast(Split(errors)) ?? FindLast(outputLines);
-        return line?.Trim() is { } text ? Shorten(text) : null;
-    }
-
-    /// <summary>Masks numbers, IDs, quoted text and collections, which vary between runs with the same bug.</summary>
-    public static string RemoveValues(string line) => ValueListRegex().Replace(ValueRegex().Replace(line, "#"), "#");
+    // Masking takes quadratic time in the worst case.
+    private const int MaxComparedLength = 4096;
 
     /// <summary>Returns the lines that are not blank, without colors and other escape sequences.</summary>
     public static string[] Split(string text) =>
@@ -34,50 +23,41 @@ internal static partial class ErrorLine
         ? line
         : $"{line[..(char.IsHighSurrogate(line[MaxLength - 1]) ? MaxLength - 1 : MaxLength)]}...";
 
-    // pytest starts each line of an error with "E", and dotnet test puts a heading above it.
-    private static string? FindInTestReport(string[] lines)
+    /// <summary>Masks numbers, IDs, paths, quoted text, collections and padding, which vary between runs.</summary>
+    public static string RemoveValues(string line)
     {
-        for (var index = lines.Length - 1; index > 0; index--)
-        {
-            if (IsPytestError(lines[index]) && !IsPytestError(lines[index - 1]))
-            {
-                return lines[index][1..];
-            }
-
-            if (lines[index - 1].Trim() == "Error Message:")
-            {
-                return lines[index];
-            }
-        }
-
-        return null;
-
-        static bool IsPytestError(string line) => line == "E" || line.StartsWith("E   ", StringComparison.Ordinal);
+        var masked = ValueRegex().Replace(line[..Math.Min(line.Length, MaxComparedLength)], "#");
+        return ValueListRegex().Replace(PaddingRegex().Replace(masked, "$1"), "#").Trim();
     }
 
-    private static string? FindLast(string[] lines) => lines switch
+    /// <summary>Keeps only the first frames of each stack trace, which would otherwise displace its message.</summary>
+    public static IEnumerable<string> ShortenStackTraces(IEnumerable<string> lines)
     {
-        [] => null,
-        [.., var last] when !TrailerRegex().IsMatch(last) => last,
-        _ => lines.LastOrDefault(ExceptionRegex().IsMatch)
-            ?? lines.LastOrDefault(line => !TrailerRegex().IsMatch(line))
-            ?? lines[^1],
-    };
-
-    [GeneratedRegex(@"^(\s|\W*$|[-+?#ℹ] |Node\.js v|FAIL|Ran \d+ test|exit status|note: run with|npm |make\S*: )")]
-    private static partial Regex TrailerRegex();
-
-    [GeneratedRegex(@"^\s*(Unhandled exception\. |panic: |error: |[\w.$]*(Error|Exception)( \[\w+\])?(: |$))")]
-    private static partial Regex ExceptionRegex();
+        var frames = 0;
+        foreach (var line in lines)
+        {
+            frames = FrameRegex().IsMatch(line) ? frames + 1 : 0;
+            if (frames <= MaxFrames)
+            {
+                yield return line;
+            }
+        }
+    }
 
     // An apostrophe that follows a letter starts no quotation.
     [GeneratedRegex("""
-        "[^"]*"|\Bb?'[^']*'|\bb'[^']*'|\[.*\]|\{.*\}|-?\b[\w-]*\d[\w.-]*
+        "[^"]*"|\Bb?'[^']*'|\bb'[^']*'|\[.*\]|\{.*\}|\B([/\\][\w.~%-]+){2,}|-?\b[\w-]*\d[\w.-]*
         """)]
     private static partial Regex ValueRegex();
 
     [GeneratedRegex("#(,? ?#)+")]
     private static partial Regex ValueListRegex();
+
+    [GeneratedRegex(@"([\W_])\1+")]
+    private static partial Regex PaddingRegex();
+
+    [GeneratedRegex(@"^\s+(at \S|\S.*:\d+:\d+\)?$)")]
+    private static partial Regex FrameRegex();
 
     [GeneratedRegex(@"\e(\[[0-?]*[ -/]*[@-~]|\][^\a\e\n]*(\a|\e\\))")]
     private static partial Regex EscapeSequenceRegex();

@@ -91,7 +91,7 @@ internal sealed class ProgramHunt(
     {
         ({ Problem: not null }, _) or (_, { Problem: not null }) => first.Problem?.Kind == second.Problem?.Kind,
         ({ Exception: ProgramFailedException one }, { Exception: ProgramFailedException other }) =>
-            one.Exit.GetSignature() == other.Exit.GetSignature(),
+            one.Exit.GetSignature().Matches(other.Exit.GetSignature()),
         _ => false,
     };
 

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Runtime.InteropServices;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -13,38 +12,39 @@ namespace DynamoKv.Web.Cli.Programs;
 /// </remarks>
 internal sealed class ProgramLauncher
 {
-    private const int KillSignal = 9;
+    public const string TestVariable = "DYNAMOKV_TEST";
+
     private const string LoopbackHosts = "127.0.0.1,localhost";
 
     // A daemon that has left the process group can keep the pipes open forever.
     private static readonly TimeSpan MaxDrainTime = TimeSpan.FromSeconds(1);
 
     private static readonly string[] ProxyExceptionVariables = ["no_proxy", "NO_PROXY"];
+    private static readonly string[] ProxyVariables = ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"];
 
-    private readonly string? _setsid = OperatingSystem.IsLinux() ? FindExecutable("setsid") : null;
+    private readonly string? _setsid = OperatingSystem.IsLinux() ? ProgramFile.Find("setsid") : null;
     private readonly string[] _commandLine;
     private readonly TimeSpan _timeout;
 
-    /// <exception cref="SettingException">The program does not exist.</exception>
+    /// <exception cref="SettingException">The program is missing or cannot start.</exception>
     public ProgramLauncher(string[] commandLine, TimeSpan timeout)
     {
-        var name = commandLine[0];
-        var path = FindExecutable(name) ?? throw InputFile.CreateError(File.Exists(name)
-            ? $"Cannot run '{name}'. Put its interpreter first, as in 'python3 check_cart.py', or make the file "
-                + "executable and specify its path, as in './check_cart.py'."
-            : $"The program '{name}' was not found. Check its name and the PATH variable, and pass each of its "
-                + "arguments separately.");
+        var path = ProgramFile.Resolve(commandLine[0]);
         _commandLine = _setsid is null ? [path, .. commandLine[1..]] : [_setsid, path, .. commandLine[1..]];
         _timeout = timeout;
     }
 
     /// <summary>Runs the program once, against the test cluster at a URL.</summary>
+    /// <param name="url">The base URL of the test cluster.</param>
+    /// <param name="test">The only test that needs to run, or null to keep the user's own selection.</param>
+    /// <param name="cancellationToken">Stops the program.</param>
     /// <exception cref="SettingException">The program cannot be started.</exception>
-    public async Task<ProgramExit> RunAsync(string url, CancellationToken cancellationToken)
+    public async Task<ProgramExit> RunAsync(string url, string? test, CancellationToken cancellationToken)
     {
-        using var process = Start(url);
-        var id = process.Id;
-        using var signals = new TerminationSignals(() => Kill(process, id));
+        using var process = Start(url, test);
+        var stopper = new ProgramStopper(process, hasGroup: _setsid is not null);
+        using var signals = new TerminationSignals(
+            signal => stopper.StopAsync(signal).Wait(CancellationToken.None), stopper.Kill);
         process.StandardInput.Close();
         using var outputPipe = process.StandardOutput;
         using var errorPipe = process.StandardError;
@@ -54,22 +54,29 @@ internal sealed class ProgramLauncher
             Task.Run(() => output.ReadAsync(outputPipe.BaseStream, reading.Token), CancellationToken.None),
             Task.Run(() => errors.ReadAsync(errorPipe.BaseStream, reading.Token), CancellationToken.None));
 
-        var exited = process.WaitForExitAsync(CancellationToken.None);
+        var exited = stopper.Exited;
         await exited.WaitAsync(_timeout, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         int? code = process.HasExited ? process.ExitCode : null;
-        Kill(process, id);
+        await stopper.StopAsync();
         await Task.WhenAll(exited, drained).WaitAsync(MaxDrainTime, CancellationToken.None)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await reading.CancelAsync();
 
         // After a signal, the exit code means nothing. The signal's next handler cancels the token.
         await Task.Delay(signals.HasReceivedAny ? MaxDrainTime : TimeSpan.Zero, cancellationToken);
-        return new ProgramExit(code, output.ToString(), errors.ToString());
+        return new ProgramExit(code, output.ToString(), errors.ToString())
+        {
+            Beginning = output.GetBeginning() + errors.GetBeginning(),
+        };
     }
 
-    internal static void SetVariables(IDictionary<string, string?> variables, string url)
+    internal static void SetVariables(IDictionary<string, string?> variables, string url, string? test)
     {
         variables[AdminClient.UrlEnvironmentVariable] = url;
+        if (test is not null)
+        {
+            variables[TestVariable] = test;
+        }
 
         // Python otherwise iterates over a set in another order in each process, so runs would not repeat.
         variables.TryAdd("PYTHONHASHSEED", "0");
@@ -84,48 +91,28 @@ internal sealed class ProgramLauncher
         {
             variables[name] = hosts.Contains("*") ? "*" : string.Join(',', hosts.Append(LoopbackHosts));
         }
-    }
 
-    // Searches as a shell does. Process.Start would prefer this program's own folder and the working folder.
-    private static string? FindExecutable(string name)
-    {
-        var folders = Path.GetFileName(name) != name ? [""] : ReadList("PATH");
-        var extensions = OperatingSystem.IsWindows() && !Path.HasExtension(name) ? ReadList("PATHEXT") : [""];
-        return folders.SelectMany(folder => extensions.Select(extension => Path.Combine(folder, name + extension)))
-            .Where(IsExecutable)
-            .Select(Path.GetFullPath)
-            .FirstOrDefault();
-
-        static string[] ReadList(string variable) =>
-            (Environment.GetEnvironmentVariable(variable) ?? "").Split(Path.PathSeparator);
-    }
-
-    private static bool IsExecutable(string path)
-    {
-        const UnixFileMode Execute = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
-        try
+        // .NET does not understand '*'.
+        foreach (var name in hosts.Contains("*") ? ProxyVariables : [])
         {
-            return File.Exists(path) && (OperatingSystem.IsWindows() || (File.GetUnixFileMode(path) & Execute) != 0);
-        }
-        catch (IOException)
-        {
-            return false; // The path is a broken link.
+            variables.Remove(name);
         }
     }
 
-    [DllImport("libc", EntryPoint = "kill")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int SendSignal(int process, int signal);
-
-    private Process Start(string url)
+    private Process Start(string url, string? test)
     {
+        if (!OperatingSystem.IsWindows())
+        {
+            UnixSignals.ResetForChildren();
+        }
+
         var start = new ProcessStartInfo(_commandLine[0], _commandLine[1..])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        SetVariables(start.Environment, url);
+        SetVariables(start.Environment, url, test);
         try
         {
             return Process.Start(start)!;
@@ -133,26 +120,6 @@ internal sealed class ProgramLauncher
         catch (Win32Exception error)
         {
             throw InputFile.CreateError(error.Message);
-        }
-    }
-
-    private void Kill(Process process, int id)
-    {
-        try
-        {
-            if (!process.HasExited)
-            {
-                process.Kill(entireProcessTree: true);
-            }
-        }
-        catch (Exception error) when (error is AggregateException or Win32Exception or InvalidOperationException)
-        {
-            // A process that belongs to another user cannot be ended, and a signal can arrive after the run.
-        }
-
-        if (_setsid is not null)
-        {
-            _ = SendSignal(-id, KillSignal);
         }
     }
 }

@@ -9,18 +9,26 @@ internal sealed class TerminationSignals : IDisposable
         [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP, PosixSignal.SIGQUIT];
 
     private readonly List<PosixSignalRegistration> _registrations;
-    private volatile bool _hasReceivedAny;
+    private int _count;
 
-    public TerminationSignals(Action action) => _registrations =
+    /// <param name="first">Handles the first signal. The process continues to run until it returns.</param>
+    /// <param name="later">Handles each further signal.</param>
+    public TerminationSignals(Action<PosixSignal> first, Action later) => _registrations =
     [
         .. Signals.Select(signal => PosixSignalRegistration.Create(signal, _ =>
         {
-            _hasReceivedAny = true;
-            action();
+            if (Interlocked.Increment(ref _count) == 1)
+            {
+                first(signal);
+            }
+            else
+            {
+                later();
+            }
         })),
     ];
 
-    public bool HasReceivedAny => _hasReceivedAny;
+    public bool HasReceivedAny => Volatile.Read(ref _count) > 0;
 
     public void Dispose() => _registrations.ForEach(registration => registration.Dispose());
 }

@@ -104,7 +104,8 @@ internal sealed class TestCommand : CliCommand
         var program = new ProgramLauncher(commandLine, timeout);
 
         using var stop = new StopSignals(cancellationToken);
-        await using var host = await TestClusterHost.StartAsync(program.RunAsync, timeout);
+        await using var host = await TestClusterHost.StartAsync(
+            (url, token) => program.RunAsync(url, null, token), timeout);
         var isTerminal = TerminalSafeWriter.IsErrorTerminal(context.Error);
         var progress = new HuntProgressPrinter(context.Error, isTerminal, context.Time);
         var hunt = new ProgramHunt(host.Execute, progress.Report, context.Time, stop.Token);

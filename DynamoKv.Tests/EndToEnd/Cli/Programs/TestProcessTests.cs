@@ -35,7 +35,9 @@ public sealed class TestProcessTests : IDisposable
         Assert.True(code == 1, output);
         Assert.Matches($@"^Run \d+ fails with (1 fault|2 faults): .*({expected})", output);
         var reported = WorldCaseText.Parse(Regex.Match(output, "--replay '(.*)'").Groups[1].Value);
-        await using var host = await TestClusterHost.StartAsync(new ProgramLauncher(program, Minute).RunAsync, Minute);
+        var launcher = new ProgramLauncher(program, Minute);
+        await using var host = await TestClusterHost.StartAsync(
+            (url, token) => launcher.RunAsync(url, null, token), Minute);
         var replays = Enumerable.Range(0, 20).Select(_ => host.Execute(reported, Cancellation));
         var outcomes = await Task.Run(
             () => replays.Select(run => (run.Exit.Describe(), run.Result.ComputeFingerprint())).ToHashSet(),
@@ -84,15 +86,16 @@ public sealed class TestProcessTests : IDisposable
 
     [Theory]
     [InlineData("cat; echo no input", 0, "no input")]
-    [InlineData("seq 7000000; echo the end; exit 3", 3, "the end")]
+    [InlineData("seq 7000000; echo the end; exit 3", 3, "7000000\nthe end")]
     [InlineData("kill -9 $$", 137, "The program exits with code 137 (signal 9).")]
     public async Task An_unusual_program_ends_with_a_description(string script, int code, string expected)
     {
         Requires.Bash();
 
-        var exit = await new ProgramLauncher(["sh", "-c", script], Minute).RunAsync("", Cancellation);
+        var exit = await new ProgramLauncher(["sh", "-c", script], Minute).RunAsync("", null, Cancellation);
 
-        Assert.Equal((code, expected), (exit.Code, exit.Describe()));
+        Assert.Equal(code, exit.Code);
+        Assert.EndsWith(expected, exit.Describe(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -106,7 +109,7 @@ public sealed class TestProcessTests : IDisposable
         var timeout = code is null ? TimeSpan.FromSeconds(3) : Minute;
         var launcher = new ProgramLauncher(["sh", "-c", $"exec 3>\"$0\"; (sleep 600 &); {ending}", Pipe], timeout);
 
-        var exit = await launcher.RunAsync("", Cancellation);
+        var exit = await launcher.RunAsync("", null, Cancellation);
 
         Assert.Equal(code, exit.Code);
         await reader.WaitForExitAsync(Cancellation).WaitAsync(Minute, Cancellation);

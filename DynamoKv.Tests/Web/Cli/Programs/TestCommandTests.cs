@@ -45,7 +45,7 @@ public sealed class TestCommandTests
     {
         var variables = new Dictionary<string, string?> { ["NO_PROXY"] = existing, ["DYNAMOKV_URL"] = "old" };
 
-        ProgramLauncher.SetVariables(variables, "new");
+        ProgramLauncher.SetVariables(variables, "new", null);
 
         Assert.Equal((expected, expected), (variables["NO_PROXY"], variables["no_proxy"]));
         Assert.Equal("new", variables["DYNAMOKV_URL"]);
