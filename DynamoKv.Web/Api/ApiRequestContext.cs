@@ -137,6 +137,10 @@ internal sealed class ApiRequestContext
         return call;
     }
 
+    /// <summary>On a test cluster, waits until the whole request may run without another user's in between.</summary>
+    public Task TakeTurnAsync() =>
+        TestCluster is null ? Task.CompletedTask : ((TestClusterConnection)Client).TakeOnlyTurnAsync();
+
     public NodeId? GetViaNode()
     {
         if (Query.GetText(ApiQueryParameters.ViaNode.Name) is not { } text)

@@ -28,6 +28,9 @@ internal sealed record WorldRunResult(
     /// <summary>Whether each condition that was passed to Sometimes was true in this run.</summary>
     public IReadOnlyDictionary<string, bool> Conditions { get; init; } = ImmutableDictionary<string, bool>.Empty;
 
+    /// <summary>The users that a program named while faults were possible.</summary>
+    public ImmutableArray<string> Users { get; init; } = [];
+
     /// <summary>The <see cref="WorldCase.Order"/> that happened. Empty unless a program named several users.</summary>
     public ImmutableArray<string> Order { get; init; } = [];
 

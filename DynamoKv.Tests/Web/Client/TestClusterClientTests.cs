@@ -15,6 +15,8 @@ public sealed class TestClusterClientTests(ListeningServer server) : IClassFixtu
     [InlineData("", "cart")]
     [InlineData("/", "a/..")]
     [InlineData("/api/v1", "..")]
+    [InlineData("/as/ann", "a/..")]
+    [InlineData("/as/Zo%C3%AB%20%3Cb%3E/", "cart")]
     [InlineData("", "../../../../api/v1/data/50% ü")]
     public async Task The_client_writes_reads_lists_and_deletes(string suffix, string key)
     {

@@ -38,6 +38,7 @@ internal sealed class BatchStreamResult(ApiRequestContext call, BatchAuthorizer 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         ImportExportEndpoints.RequireNdjsonBody(httpContext.Request);
+        await call.TakeTurnAsync();
         var services = httpContext.RequestServices;
         await using var hold = new ResponseHoldStream(IdleTimeoutBodyStream.Open(httpContext, call.Time), call.Time);
         if (httpContext.Request.ContentLength is null)

@@ -25,6 +25,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
+        await call.TakeTurnAsync();
         var mode = ImportParameters.SelectMode(call.Query, _target);
         ImportExportEndpoints.RequireNdjsonBody(httpContext.Request);
         var body = new NdjsonLineReader(IdleTimeoutBodyStream.Open(httpContext, call.Time), ImportLine.MaxBytes);

@@ -1,6 +1,8 @@
+using System.Net.Sockets;
 using DynamoKv.Engine.Testing.Hosted;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Sessions.Simulation;
+using Microsoft.AspNetCore.Connections.Features;
 
 namespace DynamoKv.Web.Api.TestClusters;
 
@@ -8,6 +10,9 @@ namespace DynamoKv.Web.Api.TestClusters;
 internal sealed class TestClusterConnection(HttpContext http, IRingProvider rings, TestClusterSession cluster, NodeId? via)
     : IDataClient
 {
+    private readonly string _user = TestClusterMiddleware.GetUser(http);
+    private UserTurns.Turn? _turn;
+    private bool _hasOnlyTurn;
     private volatile bool _isClosed;
 
     public HashRing Ring => rings.Ring;
@@ -24,41 +29,71 @@ internal sealed class TestClusterConnection(HttpContext http, IRingProvider ring
                     : TestCluster.DefaultRetryDelay);
         }
         else if (response.StatusCode == StatusCodes.Status412PreconditionFailed
-            && UnappliedWrite.IsWrite(http.Request) && cluster.TakeRejectedWriteLoss())
+            && UnappliedWrite.IsWrite(http.Request) && cluster.TakeRejectedWriteLoss(TestClusterMiddleware.GetUser(http)))
         {
-            http.Abort();
+            Close(http, cluster);
         }
 
         return Task.CompletedTask;
     });
 
-    public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation)
+    /// <summary>Takes one turn for all of the request's operations, which then complete synchronously.</summary>
+    public async Task TakeOnlyTurnAsync()
     {
-        try
-        {
-            cancellation.ThrowIfCancellationRequested();
-            return Task.FromResult(Submit(request));
-        }
-        catch (Exception exception)
-        {
-            return Task.FromException<ClientResponse>(exception);
-        }
+        await TakeTurnAsync();
+        _hasOnlyTurn = true;
     }
 
-    // The server reports an abort asynchronously, so the flag keeps the later lines of a batch from racing with it.
-    private ClientResponse Submit(ClientRequest request)
+    public async Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation)
     {
-        if (!_isClosed && cluster.Send(via, request) is { } response)
+        cancellation.ThrowIfCancellationRequested();
+
+        // The server reports an abort asynchronously, so the flag keeps the later lines of a batch from racing with it.
+        if (_isClosed)
         {
-            return response;
+            throw new ConnectionClosedException();
         }
 
-        if (!_isClosed)
+        // As on a real cluster, another user can write between the read and the write of a conditional put.
+        if (!_hasOnlyTurn)
+        {
+            await TakeTurnAsync();
+        }
+
+        var response = cluster.Send(_user, via, request);
+        _turn!.Extend();
+        if (response is null)
         {
             _isClosed = true;
-            http.Abort();
+            Close(http, cluster);
         }
 
-        throw new ConnectionClosedException();
+        return response ?? throw new ConnectionClosedException();
+    }
+
+    // An abort alone resets the connection. HTTP/2 shares its socket with other requests, so it resets only the stream.
+    private static void Close(HttpContext http, TestClusterSession cluster)
+    {
+        if (!cluster.TakeIsReset(TestClusterMiddleware.GetUser(http)) && !HttpProtocol.IsHttp2(http.Request.Protocol))
+        {
+            try
+            {
+                http.Features.Get<IConnectionSocketFeature>()?.Socket.Shutdown(SocketShutdown.Send);
+            }
+            catch (Exception closed) when (closed is SocketException or ObjectDisposedException)
+            {
+                // The client has already disconnected.
+            }
+        }
+
+        http.Abort();
+    }
+
+    // The last turn ends with the response, because an error response makes simulated time pass.
+    private async Task TakeTurnAsync()
+    {
+        _turn?.Dispose();
+        _turn = await cluster.TakeTurnAsync(_user, http.RequestAborted);
+        http.Response.RegisterForDispose(_turn);
     }
 }

@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Testing.Hosted;
+using DynamoKv.Engine.Testing.Runtime;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.Http.Features;
@@ -6,6 +8,7 @@ namespace DynamoKv.Web.Api.TestClusters;
 
 /// <summary>
 /// Serves a test cluster under an address of its own, by rewriting /test/{run}/api/v1/... to /api/v1/runs/{run}/...
+/// A user's address has /as/{name} after the run.
 /// It must precede every guard, so that the guards see the route that the request will take.
 /// </summary>
 /// <remarks>
@@ -16,9 +19,13 @@ internal sealed class TestClusterMiddleware(RequestDelegate next, IRunRegistry r
 {
     private const string Prefix = "/test/";
     private const string ApiRoot = "/api/v1";
+    private const string UserPrefix = "/as/";
 
     /// <summary>Returns the path under which a test cluster serves the API, without a final slash.</summary>
     public static string GetBasePath(string run) => Prefix + run;
+
+    /// <summary>Returns the user that the request's address names, or <see cref="TestCluster.UnnamedUser"/>.</summary>
+    public static string GetUser(HttpContext context) => context.Features.Get<User>()?.Name ?? TestCluster.UnnamedUser;
 
     public Task InvokeAsync(HttpContext context)
     {
@@ -30,8 +37,7 @@ internal sealed class TestClusterMiddleware(RequestDelegate next, IRunRegistry r
             return next(context);
         }
 
-        var end = path.IndexOf('/', Prefix.Length);
-        var (run, rest) = end < 0 ? (path[Prefix.Length..], "") : (path[Prefix.Length..end], path[end..]);
+        var (run, rest) = SplitSegment(path[Prefix.Length..]);
         if (runs.Find(run) is not { IsTestCluster: true })
         {
             // A client would take 404 to mean that the key has no value.
@@ -40,17 +46,35 @@ internal sealed class TestClusterMiddleware(RequestDelegate next, IRunRegistry r
                 + "POST /api/v1/runs?preset=test, and use the base_url from the response.");
         }
 
+        if (rest.StartsWith(UserPrefix, StringComparison.Ordinal))
+        {
+            (var escaped, rest) = SplitSegment(rest[UserPrefix.Length..]);
+            var user = Uri.UnescapeDataString(escaped);
+            if (!WorldNames.IsClientName(user) || user == TestCluster.UnnamedUser)
+            {
+                return WriteErrorAsync(context, StatusCodes.Status400BadRequest,
+                    $"The user name '{InputExcerpt.Truncate(escaped)}' is invalid. After {UserPrefix}, put 1 to "
+                    + $"{WorldNames.MaxClientNameLength} printable characters, such as 'ann'. The name "
+                    + $"'{TestCluster.UnnamedUser}' is reserved for requests without a user.");
+            }
+
+            context.Features.Set(new User(user));
+        }
+
         if (Rewrite(run, rest) is not { } rewritten)
         {
             return WriteErrorAsync(context, StatusCodes.Status400BadRequest,
                 $"A test cluster serves only {ApiRoot}/..., /gossip/... and /health/..., with one slash after its "
-                + "base_url.");
+                + "base_url or after base_url/as/{name}.");
         }
 
         request.RawTarget = rewritten + request.QueryString;
         context.Request.Path = PathString.FromUriComponent(rewritten);
         return next(context);
     }
+
+    private static (string Segment, string Remainder) SplitSegment(string path) =>
+        path.IndexOf('/') is >= 0 and var end ? (path[..end], path[end..]) : (path, "");
 
     private static string? Rewrite(string run, string rest) => rest switch
     {
@@ -63,4 +87,6 @@ internal sealed class TestClusterMiddleware(RequestDelegate next, IRunRegistry r
 
     private Task WriteErrorAsync(HttpContext context, int status, string message) =>
         ProblemResults.Create(status, message, time).ExecuteAsync(context);
+
+    private sealed record User(string Name);
 }

@@ -48,7 +48,7 @@ internal static class TestClusterRequests
                 cluster.Advance(ParseDuration(body, cluster.RemainingTime));
                 break;
             default:
-                cluster.LoseNextWriteResponse();
+                cluster.LoseNextWriteResponse(TestClusterMiddleware.GetUser(call.Http));
                 break;
         }
 

@@ -41,7 +41,7 @@ public sealed class SimulationSession : IManagedRun
         _driver = new SimulationDriver(
             _state, _requests, _evaluator, clock, options, time, logger, () => runs.OnRunStopped(this));
         Controls = new SimulationControls(_state, _driver, _requests, Archiver, runs, options, time);
-        TestCluster = plan.TestCase is { } worldCase ? new TestClusterSession(_state, _driver, worldCase) : null;
+        TestCluster = plan.TestCase is { } worldCase ? new TestClusterSession(_state, _driver, worldCase, time) : null;
     }
 
     public string Name => _state.Name;

@@ -7,12 +7,15 @@ namespace DynamoKv.Web.Sessions.Simulation;
 /// Makes the calls of a program under test on a run's <see cref="TestCluster"/>, and publishes their effects. Each call
 /// holds the run's lock until it is complete, so concurrent calls take turns. Thread-safe.
 /// </summary>
-internal sealed class TestClusterSession(SimulationState state, SimulationDriver driver, WorldCase worldCase)
+internal sealed class TestClusterSession(
+    SimulationState state, SimulationDriver driver, WorldCase worldCase, TimeProvider time)
 {
     public const string RepeatedStart = "The setup has already ended. Send start_faults once in each test, after it "
         + "has prepared its data. If the program has several tests, start each one with the action begin_test.";
 
     private readonly TestCluster _cluster = new(state.Run, worldCase);
+    private readonly UserTurns _turns = new(worldCase, time);
+    private readonly ConnectionEndings _endings = new(worldCase.File.Seed);
 
     /// <summary>True if the program has sent start_faults twice, so that its later tests had no faults.</summary>
     public bool HasRepeatedStart { get; private set; }
@@ -20,20 +23,27 @@ internal sealed class TestClusterSession(SimulationState state, SimulationDriver
     /// <summary>The simulated time that remains before the run ends.</summary>
     public TimeSpan RemainingTime => state.ReadUnderLock(() => state.Runner.End - state.Run.Now);
 
+    /// <inheritdoc cref="UserTurns.TakeAsync"/>
+    public Task<UserTurns.Turn> TakeTurnAsync(string user, CancellationToken cancellation) =>
+        _turns.TakeAsync(user, cancellation);
+
+    /// <inheritdoc cref="ConnectionEndings.TakeIsReset"/>
+    public bool TakeIsReset(string user) => state.ReadUnderLock(() => _endings.TakeIsReset(user));
+
     /// <inheritdoc cref="TestCluster.Send"/>
-    public ClientResponse? Send(NodeId? via, ClientRequest request) => Simulate(() =>
+    public ClientResponse? Send(string user, NodeId? via, ClientRequest request) => Simulate(() =>
     {
         state.ThrowIfPaused();
-        return _cluster.Send(TestCluster.UnnamedUser, via, request);
+        return _cluster.Send(user, via, request);
     });
 
-    public void LoseNextWriteResponse() => driver.Update(() => _cluster.LoseNextWriteResponse(TestCluster.UnnamedUser));
+    public void LoseNextWriteResponse(string user) => driver.Update(() => _cluster.LoseNextWriteResponse(user));
 
     /// <inheritdoc cref="TestCluster.TakeRejectedWriteLoss"/>
-    public bool TakeRejectedWriteLoss()
+    public bool TakeRejectedWriteLoss(string user)
     {
         var isLost = false;
-        driver.UpdateIfOpen(() => isLost = _cluster.TakeRejectedWriteLoss(TestCluster.UnnamedUser));
+        driver.UpdateIfOpen(() => isLost = _cluster.TakeRejectedWriteLoss(user));
         return isLost;
     }
 
@@ -54,17 +64,28 @@ internal sealed class TestClusterSession(SimulationState state, SimulationDriver
     });
 
     /// <inheritdoc cref="TestCluster.Settle"/>
-    public string? Settle() => Simulate(_cluster.Settle);
+    public string? Settle() => Simulate(() =>
+    {
+        _turns.EndFaults();
+        return _cluster.Settle();
+    });
 
     /// <inheritdoc cref="TestCluster.EndSetup"/>
     public string? EndSetup() => Simulate(() =>
     {
         HasRepeatedStart |= _cluster.HasEndedSetup;
-        return _cluster.HasEndedSetup ? RepeatedStart : _cluster.EndSetup();
+        var error = _cluster.HasEndedSetup ? RepeatedStart : _cluster.EndSetup();
+        if (error is null)
+        {
+            _turns.StartFaults();
+        }
+
+        return error;
     });
 
     /// <inheritdoc cref="TestCluster.GetResult"/>
-    public WorldRunResult GetResult(Exception? failure) => state.ReadUnderLock(() => _cluster.GetResult(failure));
+    public WorldRunResult GetResult(Exception? failure) =>
+        _turns.AddTo(state.ReadUnderLock(() => _cluster.GetResult(failure)));
 
     /// <exception cref="RunStoppedException">The run has stopped, before or during the call.</exception>
     private T Simulate<T>(Func<T> call)

@@ -9,11 +9,14 @@ internal sealed class WorldNames(ImmutableArray<NodeId> nodes)
 
     public ImmutableArray<NodeId> Nodes => nodes;
 
+    public static bool IsClientName(string name) =>
+        !string.IsNullOrWhiteSpace(name) && name.Length <= MaxClientNameLength && !name.Any(char.IsControl);
+
     /// <summary>Registers a client, and returns the number of clients that now have its name.</summary>
     public int AddClient(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
-        if (string.IsNullOrWhiteSpace(name) || name.Length > MaxClientNameLength || name.Any(char.IsControl))
+        if (!IsClientName(name))
         {
             throw new ArgumentException(
                 $"A client needs a name of 1 to {MaxClientNameLength} printable characters, such as \"ann\".",

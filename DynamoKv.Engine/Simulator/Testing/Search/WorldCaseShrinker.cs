@@ -37,13 +37,13 @@ internal sealed class WorldCaseShrinker(
 
     public (WorldCase Case, WorldRunResult Result) Shrink(WorldCase failing, WorldRunResult result)
     {
-        (_best, _bestResult) = (failing, result);
+        (_best, _bestResult) = (failing.WithOrderOf(result), result);
         WorldCase before;
         do
         {
             before = _best;
             RemoveFaults();
-            _ = SmallerCases().Concat(SimplerCases()).Any(Accept) || AcceptShorterRun();
+            _ = SmallerCases().Concat(SimplerCases()).Any(Accept) || AcceptFewerSwitches() || AcceptShorterRun();
         }
         while (!ReferenceEquals(before, _best));
 
@@ -129,13 +129,22 @@ internal sealed class WorldCaseShrinker(
             .Concat(clients);
     }
 
+    // The program may not follow a proposed order, so only the order that happened counts.
+    private bool AcceptFewerSwitches()
+    {
+        var (switches, attempts) = (OrderSimplifier.CountSwitches(_best.Order), _bestResult.Attempts.Length);
+        return OrderSimplifier.Simplify(_best.Order).Any(order => Accept(
+            _best with { Order = order },
+            result => OrderSimplifier.CountSwitches(result.Order) < switches && result.Attempts.Length <= attempts));
+    }
+
     // The seed also drives the test's own random choices, so another seed may fail after fewer requests.
-    private bool AcceptShorterRun() =>
-        WithSeeds(_best).Skip(1).Any(one => Accept(one, _bestResult.Attempts.Length - 1));
+    private bool AcceptShorterRun() => WithSeeds(_best).Skip(1)
+        .Any(one => Accept(one, result => result.Attempts.Length < _bestResult.Attempts.Length));
 
-    private bool Accept(WorldCase candidate) => Accept(candidate, int.MaxValue);
+    private bool Accept(WorldCase candidate) => Accept(candidate, _ => true);
 
-    private bool Accept(WorldCase candidate, int maxRequests)
+    private bool Accept(WorldCase candidate, Func<WorldRunResult, bool> isImprovement)
     {
         if (HasStoppedEarly)
         {
@@ -145,7 +154,7 @@ internal sealed class WorldCaseShrinker(
         WorldRunResult result;
         try
         {
-            result = execute(candidate);
+            result = execute(candidate with { IsOrderTentative = !candidate.Order.IsEmpty });
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -154,12 +163,12 @@ internal sealed class WorldCaseShrinker(
 
         _runs++;
         _events += EstimateEvents(result);
-        if (result.Attempts.Length > maxRequests || !isSameFailure(result))
+        if (!isImprovement(result) || !isSameFailure(result))
         {
             return false;
         }
 
-        (_best, _bestResult) = (candidate, result);
+        (_best, _bestResult) = (candidate.WithOrderOf(result), result);
         return true;
     }
 

@@ -38,6 +38,11 @@ public sealed class TestClusterAddressTests(ListeningServer server) : IClassFixt
     [InlineData("/test/{0}//api/v1/data/k", 400)]
     [InlineData("/test/{0}/../../api/v1/data/k", 400)]
     [InlineData("/test/{0}/buckets/b/keys/k", 400)]
+    [InlineData("/test/{0}/as/api/v1/data/k", 400)]
+    [InlineData("/test/{0}/as//api/v1/data/k", 400)]
+    [InlineData("/test/{0}/as/a%0Ab/api/v1/data/k", 400)]
+    [InlineData("/test/{0}/as/client/api/v1/data/k", 400)]
+    [InlineData("/test/{0}/as/ann/as/bob/api/v1/data/k", 400)]
     [InlineData("/test/{0}/api/v1/runs/main/data/k", 404)]
     [InlineData("/test/{0}/api/v1/../main/data/k", 404)]
     public async Task Another_path_reaches_no_run(string target, int status)

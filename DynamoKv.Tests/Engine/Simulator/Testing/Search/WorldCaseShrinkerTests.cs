@@ -65,6 +65,25 @@ public sealed class WorldCaseShrinkerTests
     }
 
     [Fact]
+    public void Removes_the_switches_between_users_that_the_failure_does_not_need()
+    {
+        var passing = WorldRunner.Execute(Plain, _ => Task.CompletedTask);
+        var found = passing with { Order = [.. "abcabcabc".Select(user => $"{user}")] };
+        var shrinker = new WorldCaseShrinker(
+            Plain.File,
+            [],
+            candidate => passing with { Order = candidate.IsOrderTentative ? candidate.Order : [] },
+            result => result.Order.IndexOf("a") < result.Order.IndexOf("b")
+                && result.Order.IndexOf("b") < result.Order.LastIndexOf("a"),
+            CancellationToken.None);
+
+        var minimal = shrinker.Shrink(Plain, found).Case;
+
+        Assert.Equal(found.Order.Order(StringComparer.Ordinal), minimal.Order.Order(StringComparer.Ordinal));
+        Assert.Equal((3, false), (OrderSimplifier.CountSwitches(minimal.Order), minimal.IsOrderTentative));
+    }
+
+    [Fact]
     [Limit("Shrinking a failed test")]
     public void Stops_at_the_limit_on_runs()
     {

@@ -1,0 +1,120 @@
+namespace DynamoKv.Engine.Testing.Hosted;
+
+/// <summary>Holds the requests of a program's users, and lets one at a time use the test cluster. Thread-safe.</summary>
+/// <remarks><see cref="UserOrder"/> chooses the request. Until two users have names, no request is held.</remarks>
+internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
+{
+    /// <summary>How long a turn can be idle, so that a batch that waits for its lines does not stop the others.</summary>
+    public static readonly TimeSpan MaxIdleTurn = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _gate = new();
+    private readonly long _origin = time.GetTimestamp();
+    private readonly UserOrder _order = new(worldCase);
+    private readonly List<Turn> _held = [];
+    private readonly List<Turn> _running = [];
+    private ITimer? _timer;
+
+    private TimeSpan Now => time.GetElapsedTime(_origin);
+
+    /// <summary>Waits until the user may use the cluster. The caller must dispose of the turn.</summary>
+    public async Task<Turn> TakeAsync(string user, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        var turn = new Turn(this, user);
+        Update(() =>
+        {
+            _order.RecordActivity(user, Now);
+            _held.Add(turn);
+        });
+        try
+        {
+            await turn.Granted.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
+            return turn;
+        }
+        catch (OperationCanceledException)
+        {
+            turn.Dispose();
+            throw;
+        }
+    }
+
+    /// <inheritdoc cref="UserOrder.StartFaults"/>
+    public void StartFaults() => Update(_order.StartFaults);
+
+    /// <inheritdoc cref="UserOrder.EndFaults"/>
+    public void EndFaults() => Update(_order.EndFaults);
+
+    /// <inheritdoc cref="UserOrder.AddTo"/>
+    public WorldRunResult AddTo(WorldRunResult result)
+    {
+        lock (_gate)
+        {
+            return _order.AddTo(result);
+        }
+    }
+
+    private void Update(Action change)
+    {
+        lock (_gate)
+        {
+            change();
+            _timer?.Dispose();
+
+            // Timers count whole milliseconds, so a shorter delay would fire at once.
+            _timer = Release() is { } due
+                ? time.CreateTimer(
+                    _ => Update(() => { }),
+                    null,
+                    TimeSpan.FromMilliseconds(Math.Max(1, Math.Ceiling((due - Now).TotalMilliseconds))),
+                    Timeout.InfiniteTimeSpan)
+                : null;
+        }
+    }
+
+    // Returns the time at which to try again, or null if no request is held.
+    private TimeSpan? Release()
+    {
+        while (_held.Count > 0)
+        {
+            var now = Now;
+            if (_order.HasSeveralUsers && _running.Find(turn => now < turn.IdleUntil) is { } running)
+            {
+                return running.IdleUntil;
+            }
+
+            var (user, until) = _order.TakeNext([.. _held.Select(turn => turn.User)], now);
+            if (_held.Find(turn => turn.User == user) is not { } next)
+            {
+                return until;
+            }
+
+            _held.Remove(next);
+            _running.Add(next);
+            next.IdleUntil = now + MaxIdleTurn;
+            next.Granted.SetResult();
+        }
+
+        return null;
+    }
+
+    /// <summary>A user's right to use the cluster.</summary>
+    internal sealed class Turn(UserTurns owner, string user) : IDisposable
+    {
+        public string User => user;
+
+        public TaskCompletionSource Granted { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TimeSpan IdleUntil { get; set; }
+
+        /// <summary>Reports that the turn is still in use.</summary>
+        public void Extend() => owner.Update(() => IdleUntil = owner.Now + MaxIdleTurn);
+
+        public void Dispose() => owner.Update(() =>
+        {
+            if (owner._held.Remove(this) || owner._running.Remove(this))
+            {
+                owner._order.RecordActivity(user, owner.Now);
+            }
+        });
+    }
+}
