@@ -12,6 +12,7 @@ internal sealed class WorldCaseGenerator
 {
     private const int MaxClientFaults = 4;
     private const int MaxBurst = 8;
+    private const double LateWriteShare = 0.2;
 
     private static readonly TimeSpan MinWindow = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan DefaultAttemptTimeout = new Client.DynamoKvClientOptions().AttemptTimeout;
@@ -31,6 +32,7 @@ internal sealed class WorldCaseGenerator
     private readonly ClientAttempt[] _requests;
     private readonly ClientAttempt[] _writes;
     private readonly NearMisses<WorldCase> _nearMisses = new();
+    private readonly LateWrites _lateWrites = new();
     private readonly bool _hasSetup;
 
     /// <param name="first">The run of <paramref name="file"/> without faults.</param>
@@ -57,16 +59,35 @@ internal sealed class WorldCaseGenerator
         var relative = supports.Where(one => one.WrittenAt >= start)
             .Select(one => one with { WrittenAt = one.WrittenAt - start, From = one.From - start, To = one.To - start });
         _nearMisses.Add(worldCase, worldCase.File.Faults, [.. relative]);
+        _lateWrites.Learn(worldCase, result);
     }
 
     /// <summary>Returns a case that depends only on the seed and on the earlier runs.</summary>
     public WorldCase Generate(int run)
     {
+        var late = new DeterministicRandom(_file.Seed).Stream(FormattableString.Invariant($"late {run}"));
+        if (_writes.Length > 0 && late.NextBool(LateWriteShare))
+        {
+            return _lateWrites.IsEmpty || late.NextBool(0.3) ? GenerateLateWrite(late) : _lateWrites.Aim(late);
+        }
+
         var random = new DeterministicRandom(_file.Seed).Stream(FormattableString.Invariant($"guided {run}"));
 
         // Most bugs in applications need client faults, which only the random runs add.
         var isGuided = run > RunPlanner.Lookahead && random.NextBool(0.4);
         return (isGuided ? GenerateGuided(random) : GenerateRandom(run)) with { HasSetup = _hasSetup };
+    }
+
+    // The write arrives well after its client has given up and retried.
+    private WorldCase GenerateLateWrite(DeterministicRandom random)
+    {
+        var write = Pick(_writes, random);
+        var delay = (DefaultAttemptTimeout * 1.5) + UpTo(TimeSpan.FromSeconds(1), random);
+        var file = _file with { Seed = random.NextUInt64() >> 32, Network = VaryLatencies(random) };
+        return new WorldCase(file, [new(write.Client, write.Number, ClientFaultKind.DelayRequest, delay)])
+        {
+            HasSetup = _hasSetup,
+        };
     }
 
     private WorldCase GenerateGuided(DeterministicRandom source)

@@ -18,14 +18,14 @@ public sealed class TestHuntTests : IDisposable
     [Fact]
     public async Task Union_cart_passes_and_the_report_counts_every_kind_of_fault()
     {
-        var report = await HuntAsync(HuntedPrograms.UnionCart, Options with { Runs = 60 });
+        var report = await HuntAsync(HuntedPrograms.UnionCart, Options with { Runs = 120 });
 
-        Assert.Equal(60, report.Runs);
+        Assert.Equal(120, report.Runs);
         Assert.True(report.Requests > 300);
         Assert.Equal(
             ["crash", "delayed request", "dropped request", "link", "lost response", "partition", "pause", "slow"],
             report.Faults.Keys);
-        Assert.StartsWith("No failure found in 60 runs with ", report.ToString(), StringComparison.Ordinal);
+        Assert.StartsWith("No failure found in 120 runs with ", report.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]
