@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Web;
+using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
@@ -15,6 +16,7 @@ internal static class ReplayHtmlRenderer
     private const int MaxValueLength = 10;
     private const int MaxFaultsPerFrame = 20;
     private const int MaxFaultLength = 1_000;
+    private const int MaxFullValueCharacters = 8_000_000;
 
     public static string Render(
         RunRecord record, string summary, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log,
@@ -24,7 +26,7 @@ internal static class ReplayHtmlRenderer
         var page = BeginPage(title, summary);
         if (story is not null)
         {
-            _ = AppendStory(page, story, log);
+            _ = AppendStory(page, [.. story.Select(line => new StoryLine(line.At, line.Text))], log);
         }
 
         page.Append(CultureInfo.InvariantCulture, $"<p>{HtmlEncode(FormatRunSummary(record))}</p>\n");
@@ -61,13 +63,15 @@ internal static class ReplayHtmlRenderer
     /// <summary>Renders a run in which an application's test failed. Each story line links to its event.</summary>
     /// <param name="failure">The exception that the test threw, as text.</param>
     /// <param name="reproduction">The C# statement that repeats the run.</param>
+    /// <param name="unheard">The requests whose responses never reached their clients.</param>
     public static string RenderFailedTest(
         string summary,
         string failure,
-        IReadOnlyList<(TimeSpan At, string Text)> story,
+        IReadOnlyList<StoryLine> story,
         string reproduction,
         IReadOnlyCollection<NodeId> nodes,
-        IReadOnlyList<LogEntry> log)
+        IReadOnlyList<LogEntry> log,
+        IEnumerable<OperationId> unheard)
     {
         const string Preformatted = "<pre style=\"white-space:pre-wrap\">";
         var page = BeginPage("Failed test", summary);
@@ -75,29 +79,59 @@ internal static class ReplayHtmlRenderer
         var events = AppendStory(page, story, log);
         page.Append(ReplayTemplate.PlayerHtml).Append("<h2>Reproduce this run</h2>\n");
         page.Append(Preformatted).Append(HtmlEncode(reproduction)).Append("</pre>\n");
-        return EndPage(page, nodes, ReplayTimeline.FromLog(nodes, log, events));
+        var clientFaults = story.Zip(events).Where(one => one.First is { IsFault: true, Event: null }).Select(one =>
+            new Caption(one.Second, Instant.After(one.First.At), CaptionTone.Fault, one.First.Text, null));
+        var timeline = ReplayTimeline.FromLog(nodes, log, events, unheard: unheard).Insert(clientFaults, nodes);
+        return EndPage(page, nodes, timeline);
     }
 
     // Returns the event that each line links to.
-    private static List<long> AppendStory(
-        StringBuilder page, IReadOnlyList<(TimeSpan At, string Text)> story, IReadOnlyList<LogEntry> log)
+    private static List<long> AppendStory(StringBuilder page, IReadOnlyList<StoryLine> story, IReadOnlyList<LogEntry> log)
     {
         page.Append("<h2>What happened</h2>\n<ol id=\"story\">\n");
-        var (events, position) = (new List<long>(), 0);
-        foreach (var (at, text) in story)
+        var (events, position, budget) = (new List<long>(), 0, MaxFullValueCharacters);
+        foreach (var line in story)
         {
-            while (position < log.Count - 1 && log[position].At.SinceStart < at)
+            while (position < log.Count && log[position].At.SinceStart < line.At)
             {
                 position++;
             }
 
-            events.Add(position + 1);
-            page.Append(CultureInfo.InvariantCulture, $"<li><a href=\"#{position + 1}\" data-line=\"{position + 1}\">")
-                .Append(CultureInfo.InvariantCulture, $"{at.TotalSeconds:0.000} s</a> {HtmlEncode(text)}\n");
+            // A client's fault follows the events of its instant, such as the response to the previous request.
+            var next = position;
+            while (line.IsFault && next < log.Count && log[next].At.SinceStart == line.At)
+            {
+                next++;
+            }
+
+            var (number, mark) = (line.Event ?? next + 1, line.IsFault ? " data-fault" : "");
+            events.Add(number);
+            page.Append(CultureInfo.InvariantCulture, $"<li><a href=\"#{number}\" data-line=\"{number}\"{mark}>")
+                .Append(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds:0.000} s</a> {HtmlEncode(line.Text)}\n");
+            AppendFullValues(page, [.. line.FullValues], ref budget);
         }
 
         page.Append("</ol>\n");
         return events;
+    }
+
+    private static void AppendFullValues(StringBuilder page, string[] values, ref int budget)
+    {
+        if (values.Length == 0)
+        {
+            return;
+        }
+
+        page.Append("<details><summary>").Append(values.Length == 1 ? "Complete value" : "Complete values")
+            .Append("</summary>");
+        foreach (var value in values)
+        {
+            var fits = value.Length <= budget;
+            budget -= fits ? value.Length : 0;
+            page.Append(fits ? $"<pre>\n{HtmlEncode(value)}</pre>" : "<p>Omitted, because the page is too large.</p>");
+        }
+
+        page.Append("</details>\n");
     }
 
     private static StringBuilder BeginPage(string title, string summary) => new StringBuilder(ReplayTemplate.HeadHtml)

@@ -25,6 +25,7 @@ internal static class ReplayTemplate
         #captions li[aria-current]{background:color-mix(in srgb,Highlight 30%,Canvas);outline:2px solid Highlight;outline-offset:-2px}
         .controls{display:flex;gap:.6rem;align-items:center;flex-wrap:wrap}.controls input{flex:1;min-width:12rem}
         #captions .gap{border-top:2px dashed color-mix(in srgb,CanvasText 60%,Canvas)}
+        #story summary{cursor:pointer;font-size:.875rem}#story pre{white-space:pre-wrap;margin:.2rem 0;padding:.3rem .6rem;background:color-mix(in srgb,CanvasText 8%,Canvas)}
         button{font:inherit;padding:.2rem .8rem}
         @media(max-width:44rem){.story{grid-template-columns:1fr}thead{display:none}tr{display:block;padding:.4rem 0;border-bottom:1px solid color-mix(in srgb,CanvasText 25%,Canvas)}
         td{display:block;border:0;padding:.1rem 0}.narrow{display:inline}#captions{height:16rem}}
@@ -137,7 +138,7 @@ internal static class ReplayTemplate
         function showLine(line) { let index = replay.frames.findIndex(frame => frame.n >= line); show(index < 0 ? replay.frames.length - 1 : index); }
         function toLine(line) { showLine(line); by('ring').scrollIntoView({ block: 'center' }); }
         for (const link of document.querySelectorAll('[data-line]')) link.onclick = () => toLine(+link.dataset.line);
-        const story = document.querySelector('#story [data-line]');
+        const story = document.querySelector('#story [data-fault]') || document.querySelector('#story [data-line]');
         if (location.hash.length > 1) toLine(+location.hash.slice(1));
         else if (story) showLine(+story.dataset.line);
         else show(replay.frames.findIndex(frame => frame.tone === 'request'));

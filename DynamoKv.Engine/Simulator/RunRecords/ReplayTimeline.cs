@@ -24,10 +24,12 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
         nodes, log, outcome.Verdicts.SelectMany(one => one.Lines).Concat(outcome.Faults.Select(one => one.Line)));
 
     /// <param name="importantEvents">The numbers of the events that a long log must keep.</param>
+    /// <param name="unheard">Requests whose responses never arrive, even if the log does not say so.</param>
     public static ReplayTimeline FromLog(
         IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, IEnumerable<long> importantEvents,
-        int maxFrames = MaxFrames)
+        int maxFrames = MaxFrames, IEnumerable<OperationId>? unheard = null)
     {
+        HashSet<OperationId> abandoned = [.. unheard ?? []];
         var maxContextFrames = maxFrames * 3 / 4;
         long[] keyEvents = [.. importantEvents.Distinct().Order()];
         List<(Caption Caption, ClusterSnapshot Seen, int Place)> leadingFrames = [], contextFrames = [];
@@ -45,7 +47,7 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
                 return MergeFrames(leadingFrames, contextFrames, maxFrames, isComplete: false);
             }
 
-            var caption = Narration.Of(entry, snapshot);
+            var caption = Narrate(entry, snapshot, abandoned);
             snapshot = snapshot.Apply(entry);
             isStartup &= caption?.Tone is not (CaptionTone.Request or CaptionTone.Fault);
             if (caption is null || (isStartup && entry.What is TraceEvent.Started or TraceEvent.OfAntiEntropy))
@@ -66,6 +68,37 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
         }
 
         return MergeFrames(leadingFrames, contextFrames, maxFrames, captions <= maxFrames);
+    }
+
+    /// <summary>Adds captions that the log does not record, each after the frames of the same instant.</summary>
+    public ReplayTimeline Insert(IEnumerable<Caption> captions, IReadOnlyCollection<NodeId> nodes)
+    {
+        List<ReplayFrame> frames = [.. Frames];
+        foreach (var caption in captions)
+        {
+            var index = frames.FindLastIndex(frame => frame.Caption.At <= caption.At) + 1;
+            var before = frames.ElementAtOrDefault(index - 1);
+            frames.Insert(index, new(caption, before?.Snapshot ?? ClusterSnapshot.Before(nodes), false, before?.Key));
+        }
+
+        return this with { Frames = frames };
+    }
+
+    // A node logs its response whether or not the client is still connected.
+    private static Caption? Narrate(LogEntry entry, ClusterSnapshot before, HashSet<OperationId> abandoned)
+    {
+        if (entry.What is WorldEvent.ClientLeft { Operation: { } left })
+        {
+            abandoned.Add(left);
+        }
+
+        if (entry.What is not TraceEvent.ClientAnswered { Response.Operation: var id } || !abandoned.Contains(id))
+        {
+            return Narration.Of(entry, before);
+        }
+
+        var text = $"{id.Entry} responds, but the response never reaches the client.";
+        return new Caption(entry.Number, entry.At, CaptionTone.Trouble, text, id);
     }
 
     private static ReplayTimeline MergeFrames(

@@ -14,4 +14,7 @@ internal enum WorldNoteKind
 
     /// <summary>A write call returned to the test's code.</summary>
     Call,
+
+    /// <summary>The program advanced the time.</summary>
+    Advance,
 }

@@ -49,7 +49,10 @@ internal static class FailureStory
 
     /// <summary>Describes when each fault in a log starts and ends.</summary>
     public static ImmutableArray<StoryLine> DescribeFaults(IReadOnlyList<LogEntry> log) =>
-        [.. FaultStory.Describe(log).Select(line => new StoryLine(line.Entry.At.SinceStart, line.Text))];
+    [
+        .. FaultStory.Describe(log).Select(line =>
+            new StoryLine(line.Entry.At.SinceStart, line.Text) { Event = line.Entry.Number, IsFault = true }),
+    ];
 
     /// <summary>Returns numbered lines with aligned times and no final line break.</summary>
     public static string Format(IEnumerable<StoryLine> lines)

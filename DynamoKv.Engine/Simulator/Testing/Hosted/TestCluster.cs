@@ -66,13 +66,23 @@ internal sealed class TestCluster
             return false;
         }
 
-        _journal.AddNote(WorldNoteKind.ClientFault, "The network loses the response to a rejected conditional write.");
+        _journal.AddNote(
+            WorldNoteKind.ClientFault, $"The network loses the response to {user}'s rejected conditional write.");
         _clock.Simulate(DefaultRetryDelay);
         return true;
     }
 
     /// <inheritdoc cref="TestClusterClock.Advance"/>
-    public void Advance(TimeSpan duration) => _clock.Advance(duration);
+    public void Advance(TimeSpan duration)
+    {
+        // The short wait that follows every error would only clutter the story.
+        if (duration > DefaultRetryDelay || !_journal.HasJustFailed)
+        {
+            _journal.AddNote(WorldNoteKind.Advance, $"The time advances by {DurationText.Exact(duration)}.");
+        }
+
+        _clock.Advance(duration);
+    }
 
     /// <summary>Ends all faults, and waits for the replicas to converge. Returns an error message, or null.</summary>
     public string? Settle()

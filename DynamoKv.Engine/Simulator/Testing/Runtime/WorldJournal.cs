@@ -17,6 +17,10 @@ internal sealed class WorldJournal(SimulationWorld engine)
 
     public ImmutableArray<WorldNote> Notes => [.. _notes];
 
+    /// <summary>True if the last request has received an error, and no time has passed since.</summary>
+    public bool HasJustFailed =>
+        _attempts is [.., { Outcome: AttemptOutcome.Failed } last] && last.EndedAt == engine.Now.SinceStart;
+
     public ClientAttempt this[int index] => _attempts[index];
 
     public void AddNote(WorldNoteKind kind, string text) =>

@@ -54,10 +54,12 @@ internal static class FailureReport
         ReplayHtmlRenderer.RenderFailedTest(
             summary,
             cause,
-            [.. WorldStory.Tell(result, MaxPageLines, namesHolders).Select(line => (line.At, line.Text))],
+            WorldStory.Tell(result, MaxPageLines, namesHolders),
             reproduction,
             result.Run.Nodes,
-            result.Log);
+            result.Log,
+            result.Attempts.Where(one => one.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned)
+                .Select(one => one.Request!.Operation));
 
     /// <summary>Returns the test's own failure, followed by the reason that the run could not finish.</summary>
     public static string DescribeCause(WorldRunResult result)

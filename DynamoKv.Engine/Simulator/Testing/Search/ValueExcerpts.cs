@@ -43,7 +43,7 @@ internal sealed class ValueExcerpts(IEnumerable<ReadOnlyMemory<byte>> values)
             : $"{text[..HeadLength]}...{text[(common - LeadLength)..]}";
     }
 
-    private static string ToText(ReadOnlyMemory<byte> value) =>
+    public static string ToText(ReadOnlyMemory<byte> value) =>
         DescribeMergeable(value) ?? Encoding.UTF8.GetString(value.Span);
 
     private int CountCommon(string text, int index) => text.AsSpan().CommonPrefixLength(_sorted.ElementAtOrDefault(index));

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>Tells what happened in a run of a test: its requests, its faults and its notes.</summary>
-internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, NodeId> holders, bool namesHolders)
+internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, LogEntry> stores, bool namesHolders)
 {
     private const int MaxValueLength = 60;
     private const int MaxNoteLength = 200;
@@ -21,26 +21,33 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
             .Select(line => new Candidate(line, Order: -1, IsUnusual: true));
         var notes = result.Notes.Select(note => new Candidate(
             Line: new StoryLine(note.At, note.Kind == WorldNoteKind.Test ? $"Note: {Clean(note.Text, MaxNoteLength)}"
-                : Clean(note.Text, MaxNoteLength)),
+                : Clean(note.Text, MaxNoteLength)) { IsFault = note.Kind == WorldNoteKind.ClientFault },
             Order: 2 * note.AttemptsBefore,
             IsUnusual: note.Kind != WorldNoteKind.Test));
-        var holders = result.Log.Where(entry => FindStoredOperation(entry) is not null)
-            .ToLookup(entry => FindStoredOperation(entry)!.Value, entry => entry.Node.GetValueOrDefault());
+        var stores = result.Log.Where(entry => FindStoredOperation(entry) is not null)
+            .ToLookup(entry => FindStoredOperation(entry)!.Value);
         var puts = result.Attempts.Select(attempt => attempt.Request).OfType<ClientRequest.Put>();
-        var teller = new WorldStory(new(puts.Select(put => put.Content.Value)), holders, namesHolders);
+        var teller = new WorldStory(new(puts.Select(put => put.Content.Value)), stores, namesHolders);
         var requests = result.Attempts.Select((attempt, index) => new Candidate(
-            Line: new StoryLine(attempt.SentAt, teller.Describe(attempt)),
+            Line: new StoryLine(attempt.SentAt, teller.Describe(attempt))
+            {
+                IsFault = attempt.Loss is not null || attempt.Delay is not null,
+                FullValues = teller.GetFullValues(attempt),
+            },
             Order: (2 * index) + 1,
             IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null,
             IsWrite: attempt.Operation != OperationKind.Get));
-        var all = faults.Concat(notes).Concat(requests).OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
+        var arrivals = teller.DescribeLateWrites(result.Attempts)
+            .Select(line => new Candidate(line, Order: -1, IsUnusual: true, IsWrite: true));
+        var all = faults.Concat(arrivals).Concat(notes).Concat(requests)
+            .OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
 
         var (story, next) = (ImmutableArray.CreateBuilder<StoryLine>(), 0);
         foreach (var index in ChooseLines(all, maxLines))
         {
             if (index > next)
             {
-                var omission = all[next].Line with { Text = $"({index - next} lines omitted)" };
+                var omission = new StoryLine(all[next].Line.At, $"({index - next} lines omitted)");
                 story.Add(index == next + 1 ? all[next].Line : omission);
             }
 
@@ -70,6 +77,55 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
         _ => null,
     };
 
+    private static string DescribeTerms(ClientRequest? request)
+    {
+        string?[] terms =
+        [
+            request is ClientRequest.Put { Content.TimeToLive: { } ttl }
+                ? $" with a TTL of {DurationText.Exact(ttl)}"
+                : null,
+            request is ClientRequest.Put { Context: null, OnlyIfAbsent: false }
+                or ClientRequest.Delete { Context: null } ? " without a context" : null,
+        ];
+        return string.Join(" and", terms.OfType<string>());
+    }
+
+    // A write gets a second line if it takes effect after its client has given up, or if a delay lets others overtake.
+    private IEnumerable<StoryLine> DescribeLateWrites(ImmutableArray<ClientAttempt> attempts) =>
+        from one in attempts.Index()
+        let write = one.Item
+        where write.Operation != OperationKind.Get
+        from first in stores[write.Request!.Operation].Take(1)
+        let at = first.At.SinceStart
+        where at > write.EndedAt || (write.Delay is not null && at > attempts.ElementAtOrDefault(one.Index + 1)?.SentAt)
+        let what = write.Request is ClientRequest.Put put
+            ? $"write of {DescribeValue(put.Content.Value)} to"
+            : "delete of"
+        let text = $"{Clean(write.Client, MaxValueLength)}'s late {what} '{Clean(write.Key, MaxValueLength)}'"
+            + $"{DescribeTerms(write.Request)} takes effect."
+        select new StoryLine(at, text) { Event = first.Number };
+
+    // Deferred, because only the replay page needs the values.
+    private IEnumerable<string> GetFullValues(ClientAttempt attempt)
+    {
+        ReadOnlyMemory<byte>[] values = attempt switch
+        {
+            { Request: ClientRequest.Put put } => [put.Content.Value],
+            { Outcome: AttemptOutcome.Succeeded, Response: ClientResponse.Read read } =>
+                [.. read.Versions.Siblings.Where(one => !one.IsTombstone).Select(one => one.Value)],
+            _ => [],
+        };
+        var texts = Array.ConvertAll(values, value => Utf8.IsValid(value.Span)
+            ? ValueExcerpts.ToText(value)
+            : $"Base64: {Convert.ToBase64String(value.Span)}");
+        var isComplete = values.Length <= MaxSiblings
+            && values.Zip(texts).All(one => one.First.IsEmpty || DescribeValue(one.First) == one.Second);
+        foreach (var text in isComplete ? [] : texts)
+        {
+            yield return text;
+        }
+    }
+
     private string Describe(ClientAttempt attempt)
     {
         var key = $"'{Clean(attempt.Key, MaxValueLength)}'";
@@ -79,17 +135,18 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, No
             ClientRequest.Delete => $"deletes {key}",
             _ => $"reads {key}",
         };
-        var route = attempt.Delay is { } delay
-            ? $"{attempt.Node} (the network delays the request by {ScenarioValueFormatter.FormatDuration(delay)})"
-            : attempt.Node;
+        var route = attempt.Node + DescribeTerms(attempt.Request) + (attempt.Delay is { } delay
+            ? $" (the network delays the request by {ScenarioValueFormatter.FormatDuration(delay)})"
+            : "");
         return $"{Clean(attempt.Client, MaxValueLength)} {action} via {route}{DescribeOutcome(attempt)}.";
     }
 
     private string DescribeOutcome(ClientAttempt attempt)
     {
-        string[] nodes = [.. holders[attempt.Request!.Operation].Select(node => $"{node}").Distinct()];
+        var entries = stores[attempt.Request!.Operation];
+        string[] nodes = [.. entries.Select(entry => $"{entry.Node}").Distinct()];
         var isStored = nodes.Length > 0;
-        var verb = attempt.SentAt + attempt.Delay > attempt.EndedAt ? "is later stored" : "is stored";
+        var verb = isStored && entries.First().At.SinceStart > attempt.EndedAt ? "is later stored" : "is stored";
         var effect = namesHolders && isStored && attempt.Operation != OperationKind.Get
             ? $". The write {verb} on {StoryText.List(nodes.Order(StringComparer.Ordinal))}"
             : attempt.Response is ClientResponse.Stored ? ". The write is applied anyway"

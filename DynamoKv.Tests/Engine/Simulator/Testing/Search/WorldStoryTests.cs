@@ -13,7 +13,7 @@ public sealed class WorldStoryTests
     [InlineData("reads 'likes' via A and gets counter 780.")]
     [InlineData("writes set {draft} to 'tags' via A.")]
     [InlineData("writes register \"Ann\" to 'name' via A.")]
-    [InlineData("""writes {"type":"pn-counter/1"} to 'k' via A.""")]
+    [InlineData("""writes {"type":"pn-counter/1"} to 'k' via A without a context.""")]
     public void Mergeable_values_are_shown_without_their_actors(string line)
     {
         var result = Pass(async world =>
@@ -65,7 +65,7 @@ public sealed class WorldStoryTests
 
         var result = Pass(world => world.Pin("ann", "A").WriteAsync("milk"), Calm with { ClientFaults = [fault] });
 
-        Assert.Equal($"ann writes milk to 'k' via A{ending}", WorldStory.Tell(result, 24)[0].Text);
+        Assert.Equal($"ann writes milk to 'k' via A without a context{ending}", WorldStory.Tell(result, 24)[0].Text);
     }
 
     [Theory]

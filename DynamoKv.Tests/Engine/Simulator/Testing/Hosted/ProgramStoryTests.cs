@@ -1,0 +1,88 @@
+using DynamoKv.Engine.Testing;
+using DynamoKv.Engine.Testing.Search;
+using static DynamoKv.Tests.Testing.WorldTestRuns;
+
+namespace DynamoKv.Tests.Testing.Hosted;
+
+/// <summary>Tests the story and the replay page of a program that uses a test cluster.</summary>
+public sealed class ProgramStoryTests
+{
+    [Fact]
+    public void The_story_shows_a_TTL_a_missing_context_and_an_advance()
+    {
+        var result = Run(null, program =>
+        {
+            program.Write("k", "one", null, TimeSpan.FromMinutes(30));
+            program.Update("k", _ => "two");
+            program.Cluster.Advance(TimeSpan.FromHours(2));
+        });
+
+        Assert.Collection(
+            Tell(result),
+            line => Assert.Matches(@"^ann writes one to 'k' via . with a TTL of 30 min and without a context\.$", line),
+            line => Assert.StartsWith("ann reads", line, StringComparison.Ordinal),
+            line => Assert.Matches(@"^ann writes two to 'k' via .\.$", line),
+            line => Assert.Equal("The time advances by 2 h.", line));
+    }
+
+    [Fact]
+    public void A_late_write_has_a_line_between_the_writes_that_it_destroys_and_the_read()
+    {
+        var story = Tell(Run(new("ann", 1, ClientFaultKind.DelayRequest, Seconds(15)), WriteTwice));
+
+        Assert.Equal("ann's late write of one to 'k' without a context takes effect.", story[^2]);
+        Assert.EndsWith("gets one.", story[^1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(nameof(ClientFaultKind.DelayRequest), 1)]
+    [InlineData(nameof(ClientFaultKind.LoseResponse), 1)]
+    [InlineData(nameof(ClientFaultKind.DropRequest), 0)]
+    public void The_page_marks_a_fault_and_reports_no_response_that_the_client_missed(string kind, int missed)
+    {
+        var page = Render(Run(new("ann", 2, Enum.Parse<ClientFaultKind>(kind), Seconds(15)), WriteTwice));
+
+        Assert.Matches("data-fault>[^<]*</a> ann writes two", page);
+        Assert.Contains("\"tone\":\"fault\",\"text\":\"ann writes two", page, StringComparison.Ordinal);
+        Assert.Equal(missed, page.Split("never reaches the client").Length - 1);
+
+        // Only the first write is acknowledged.
+        Assert.Equal(1, page.Split("is acknowledged to the client").Length - 1);
+    }
+
+    [Fact]
+    public void The_page_has_the_whole_of_each_shortened_value_as_text()
+    {
+        var padding = new string('x', 5_000);
+
+        var page = Render(Run(null, program =>
+        {
+            program.Write("short", "one", null);
+            program.Write("k", $"{padding}<b>", null);
+            program.Read("k");
+        }));
+
+        Assert.Equal(2, page.Split("<details>").Length - 1);
+        Assert.Equal(2, page.Split($"{padding}&lt;b&gt;</pre>").Length - 1);
+    }
+
+    private static void WriteTwice(SequentialProgram program)
+    {
+        program.Write("k", "one", null);
+        program.Write("k", "two", null);
+        program.Cluster.Settle();
+        program.Read("k");
+    }
+
+    private static WorldRunResult Run(ClientFault? fault, Action<SequentialProgram> steps) =>
+        SequentialProgram.Run(Calm with { ClientFaults = fault is null ? [] : [fault] }, program =>
+        {
+            program.User = "ann";
+            steps(program);
+            return true;
+        });
+
+    private static string[] Tell(WorldRunResult result) => [.. WorldStory.Tell(result, 24).Select(line => line.Text)];
+
+    private static string Render(WorldRunResult result) => FailureReport.RenderPage(result, "", "", "", true);
+}
