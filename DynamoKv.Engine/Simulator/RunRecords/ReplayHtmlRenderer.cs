@@ -86,7 +86,8 @@ internal static class ReplayHtmlRenderer
     }
 
     // Returns the event that each line links to.
-    private static List<long> AppendStory(StringBuilder page, IReadOnlyList<StoryLine> story, IReadOnlyList<LogEntry> log)
+    private static List<long> AppendStory(
+        StringBuilder page, IReadOnlyList<StoryLine> story, IReadOnlyList<LogEntry> log)
     {
         page.Append("<h2>What happened</h2>\n<ol id=\"story\">\n");
         var (events, position, budget) = (new List<long>(), 0, MaxFullValueCharacters);

@@ -16,19 +16,20 @@ public sealed class SequentialHuntTests
     [InlineData("no removal marker")]
     [InlineData("repeated addition")]
     public void Nine_of_ten_seeds_find_a_mistake(string mistake) =>
-        Assert.InRange(Enumerable.Range(1, 10).Count(seed => Hunt(seed, one => Enroll(one, mistake)) is not null), 9, 10);
+        Assert.InRange(
+            Enumerable.Range(1, 10).Count(seed => Hunt(seed, one => Enroll(one, mistake)) is not null), 9, 10);
 
     [Slow]
     [Fact]
     public void The_correct_program_passes() => Assert.Null(Hunt(1, one => Enroll(one, mistake: "")));
 
     // Returns the number of the run that fails.
-    internal static int? Hunt(int seed, Func<SequentialProgram, bool> program) =>
+    private static int? Hunt(int seed, Func<SequentialProgram, bool> program) =>
         new WorldSearch(TestClusterScenario.Parse(null) with { Seed = (ulong)seed })
             .FindFailure(DefaultRuns, (worldCase, _) => SequentialProgram.Run(worldCase, program))?.Run;
 
     // Three students join a course, and one leaves it. The entry "-ann" marks that Ann has left.
-    internal static bool Enroll(SequentialProgram program, string mistake, string key = "course")
+    private static bool Enroll(SequentialProgram program, string mistake)
     {
         Change(roster => [.. roster, "ann"]);
         program.Cluster.EndSetup();
@@ -37,13 +38,13 @@ public sealed class SequentialHuntTests
             [.. roster, mistake == "repeated addition" && roster.Contains(name) ? $"{name} again" : name]));
         var hasLeft = Change(roster => mistake == "no removal marker" ? roster.Except(["ann"]) : [.. roster, "-ann"]);
         program.Cluster.Settle();
-        var final = Merge(program.Read(key)!.Value.Values);
+        var final = Merge(program.Read("course")!.Value.Values);
         return joined.All(final.Contains)
             && (!hasLeft || !final.Contains("ann") || final.Contains("-ann"))
             && !final.Any(entry => entry.EndsWith("again", StringComparison.Ordinal));
 
         bool Change(Func<string[], IEnumerable<string>> change) => program.Update(
-            key, siblings => string.Join(',', change(Merge(siblings))), sendsContext: mistake != "no context");
+            "course", siblings => string.Join(',', change(Merge(siblings))), sendsContext: mistake != "no context");
 
         string[] Merge(string[] siblings)
         {

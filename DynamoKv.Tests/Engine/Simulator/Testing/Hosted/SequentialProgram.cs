@@ -7,9 +7,9 @@ namespace DynamoKv.Tests.Testing.Hosted;
 /// <summary>Stands in for a program that sends one request at a time to a test cluster, and retries errors.</summary>
 internal sealed class SequentialProgram(TestCluster cluster)
 {
-    public TestCluster Cluster => cluster;
+    private static readonly RequestOptions Options = new(IsSloppy: false);
 
-    public RequestOptions Options { get; set; } = new(IsSloppy: false);
+    public TestCluster Cluster => cluster;
 
     public string User { get; set; } = TestCluster.UnnamedUser;
 
@@ -33,9 +33,12 @@ internal sealed class SequentialProgram(TestCluster cluster)
             : null;
     }
 
-    public bool Write(string key, string value, CausalContext? context, TimeSpan? ttl = null) => Send(new ClientRequest.Put(
-        default, Key.Of(key), Options, WriteContent.Text(value) with { TimeToLive = ttl }, context, OnlyIfAbsent: false))
-        is ClientResponse.Written;
+    public bool Write(string key, string value, CausalContext? context, TimeSpan? ttl = null)
+    {
+        var content = WriteContent.Text(value) with { TimeToLive = ttl };
+        var request = new ClientRequest.Put(default, Key.Of(key), Options, content, context, OnlyIfAbsent: false);
+        return Send(request) is ClientResponse.Written;
+    }
 
     /// <summary>Reads, changes and writes a key, and returns true if one of three attempts succeeds.</summary>
     public bool Update(string key, Func<string[], string> change, bool sendsContext = true) => Enumerable.Range(0, 3)
