@@ -121,7 +121,9 @@ public static class DynamoKvServer
     /// Builds a simulator for a command's own use. It listens on a free loopback port, stores and logs nothing, and
     /// reads no settings from files or from the environment.
     /// </summary>
-    internal static WebApplication BuildEmbedded(SimulationOptions simulation)
+    /// <param name="filter">The middleware that sees each request first.</param>
+    internal static WebApplication BuildEmbedded(
+        SimulationOptions simulation, Func<HttpContext, RequestDelegate, Task> filter)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions
         {
@@ -141,6 +143,7 @@ public static class DynamoKvServer
         builder.Services.AddSingleton(new HostingMode(AllowsRemoteClients: false));
         AddServices(builder.Services, options);
         var app = builder.Build();
+        app.Use(filter);
         ConfigurePipeline(app);
         return app;
     }

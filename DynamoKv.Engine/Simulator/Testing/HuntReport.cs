@@ -51,6 +51,9 @@ public sealed class HuntReport
 
     internal HuntReach Reach { get; init; }
 
+    /// <summary>The number of tests that sent requests, or 0 if the program names no tests.</summary>
+    internal int NamedTests { get; init; }
+
     /// <summary>The sentence that names the protocol.</summary>
     internal string Protocol { get; init; } = "";
 
@@ -60,10 +63,12 @@ public sealed class HuntReport
         var faults = Faults.Count == 0
             ? "none"
             : string.Join(", ", Faults.Select(one => FormattableString.Invariant($"{one.Key} {one.Value:N0}")));
+        var tests = NamedTests == 0 ? "" : $" of {CountedNoun.Format(NamedTests, "test")}";
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"No failure found in {CountedNoun.Format(Runs, "run")} with {CountedNoun.Format(Requests, "request")} "
-            + $"(seed {Seed}, {Elapsed.TotalSeconds:0.0} s). Faults that occurred: {faults}.\n{Reach.Describe()}")
+            $"No failure found in {CountedNoun.Format(Runs, "run")}{tests} with "
+            + $"{CountedNoun.Format(Requests, "request")} (seed {Seed}, {Elapsed.TotalSeconds:0.0} s). "
+            + $"Faults that occurred: {faults}.\n{Reach.Describe()}")
             + $"\n{Protocol}"
             + string.Concat(Warnings.Select(warning => $"\nWarning: {warning}"));
     }

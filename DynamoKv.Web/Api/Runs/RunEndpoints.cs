@@ -63,7 +63,8 @@ internal static class RunEndpoints
             + "\"seek\", \"to\": n} advances the run to n simulated seconds, or returns 503 if the run reaches its "
             + "limit on events. {\"action\": \"fork\", \"event\": n} "
             + "starts a new run that is identical to this one up to event n. A test cluster also accepts settle, "
-            + "start_faults, lose_write_response, and advance with \"seconds\". If the run is stored in the archive, the "
+            + "start_faults, lose_write_response, advance with \"seconds\", and begin_test with a \"name\", which "
+            + "replaces the cluster with an empty one at the same address. If the run is stored in the archive, the "
             + "server reopens it under a new name. Use the name from the response in later requests. Returns 409 for "
             + "a real cluster, a recording, or a run that belongs to a classroom session.", 400, 404, 409, 415, 503)
             .ProducesResponse<RunCreatedAnswer>(StatusCodes.Status201Created, "application/json")
@@ -71,7 +72,8 @@ internal static class RunEndpoints
                 SupportsStoredRuns.Instance,
                 RequestBodyMetadata.Required(
                     ("action", ApiValueKind.Text), ("speed", ApiValueKind.Decimal), ("to", ApiValueKind.Decimal),
-                    ("event", ApiValueKind.Number), (TestClusterRequests.SecondsField, ApiValueKind.Decimal))
+                    ("event", ApiValueKind.Number), (TestClusterRequests.SecondsField, ApiValueKind.Decimal),
+                    (TestClusterRequests.NameField, ApiValueKind.Text))
                 .WithRequiredFields("action"));
         routes.MapApi("DELETE", "", DeleteAsync)
             .Describe<RunDeletedAnswer>(ApiTag.Runs, "deleteRun", "Delete a run",
@@ -165,23 +167,25 @@ internal static class RunEndpoints
 
     private static async Task<IResult> ControlAsync(ApiRequestContext call)
     {
-        var body = await ReadJsonBodyAsync(call, "action", "speed", "to", "event", TestClusterRequests.SecondsField);
+        var body = await ReadJsonBodyAsync(
+            call, "action", "speed", "to", "event", TestClusterRequests.SecondsField, TestClusterRequests.NameField);
         var action = body.GetOptionalString("action");
         RejectInapplicableField(body, action, "speed");
         RejectInapplicableField(body, action, "to", "seek");
         RejectInapplicableField(body, action, "event", "fork");
         RejectInapplicableField(body, action, TestClusterRequests.SecondsField, TestClusterRequests.AdvanceAction);
+        RejectInapplicableField(body, action, TestClusterRequests.NameField, TestClusterRequests.BeginTestAction);
         if (TestClusterRequests.IsAction(action))
         {
-            await Task.Run(() => TestClusterRequests.Control(call, action, body));
-            return JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, call.Session));
+            var cluster = await Task.Run(() => TestClusterRequests.Control(call, action, body));
+            return JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, cluster));
         }
 
         if (action is not ("play" or "pause" or "step" or "speed" or "seek" or "fork"))
         {
             throw ApiException.BadRequest(
                 "The field 'action' must be play, pause, step, speed, seek or fork. A test cluster also accepts "
-                + "settle, advance, start_faults and lose_write_response.");
+                + "begin_test, start_faults, settle, advance and lose_write_response.");
         }
 
         var session = call.StoredRun is { } stored ? await Task.Run(() => call.Runs.Open(stored.Id, new ReplayMonitor(_ => { }, call.Http.RequestAborted))) : call.Session;

@@ -4,6 +4,8 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Hosted;
 using DynamoKv.Web.Api.Http.Bodies;
+using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Api.TestClusters;
 
@@ -12,13 +14,16 @@ internal static class TestClusterRequests
 {
     public const string SecondsField = "seconds";
     public const string AdvanceAction = "advance";
+    public const string NameField = "name";
+    public const string BeginTestAction = "begin_test";
 
+    private const int MaxNameLength = 1_000;
     private const string SettleAction = "settle";
     private const string StartFaultsAction = "start_faults";
     private const string LoseResponseAction = "lose_write_response";
 
     public static bool IsAction([NotNullWhen(true)] string? action) =>
-        action is SettleAction or AdvanceAction or StartFaultsAction or LoseResponseAction;
+        action is BeginTestAction or SettleAction or AdvanceAction or StartFaultsAction or LoseResponseAction;
 
     public static async Task<IClusterSession> CreateAsync(ApiRequestContext call, ulong? seed)
     {
@@ -30,7 +35,8 @@ internal static class TestClusterRequests
     public static string GetBaseUrl(HttpRequest request, string run) =>
         $"{request.Scheme}://{request.Host.ToUriComponent()}{request.ToPublicPath(TestClusterMiddleware.GetBasePath(run))}";
 
-    public static void Control(ApiRequestContext call, string action, JsonElement body)
+    /// <summary>Performs an action, and returns the run that now has the test cluster's name.</summary>
+    public static IClusterSession Control(ApiRequestContext call, string action, JsonElement body)
     {
         var cluster = call.TestCluster ?? throw new ApiException(
             StatusCodes.Status409Conflict,
@@ -38,6 +44,9 @@ internal static class TestClusterRequests
         string? error = null;
         switch (action)
         {
+            case BeginTestAction:
+                error = BeginTest(call.Runs, (SimulationSession)call.Session, ParseName(body));
+                break;
             case SettleAction:
                 error = cluster.Settle();
                 break;
@@ -52,11 +61,31 @@ internal static class TestClusterRequests
                 break;
         }
 
-        if (error is not null)
-        {
-            throw new ApiException(StatusCodes.Status409Conflict, error);
-        }
+        return error is null
+            ? call.Runs.Find(call.RunName) ?? call.Session
+            : throw new ApiException(StatusCodes.Status409Conflict, error);
     }
+
+    private static string? BeginTest(IRunRegistry runs, SimulationSession cluster, string name)
+    {
+        if (cluster.TestSuite is { } suite)
+        {
+            return suite.BeginTest(name);
+        }
+
+        runs.ReplaceTestCluster(cluster.Name, cluster.TestCase!);
+        return null;
+    }
+
+    // The name becomes the value of an environment variable, and a part of one line of a report.
+    private static string ParseName(JsonElement body) =>
+        body.GetOptionalString(NameField) is { Length: <= MaxNameLength } name
+        && !string.IsNullOrWhiteSpace(name) && !name.Any(char.IsControl)
+            ? name
+            : throw ApiException.BadRequest(string.Create(
+                CultureInfo.InvariantCulture,
+                $"The field '{NameField}' must be the name of the test: 1 to {MaxNameLength:N0} characters, not "
+                + $"only spaces, and without line breaks or other control characters."));
 
     private static async Task<ScenarioFile> ReadScenarioAsync(HttpContext http)
     {

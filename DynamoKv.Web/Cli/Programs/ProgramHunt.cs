@@ -5,10 +5,10 @@ using DynamoKv.Engine.Testing.Search;
 
 namespace DynamoKv.Web.Cli.Programs;
 
-/// <summary>Applies <see cref="WorldSearch"/> to a program, whose runs take real time and may not repeat.</summary>
+/// <summary>Applies <see cref="SuiteSearch"/> to a program, whose runs take real time and may not repeat.</summary>
 /// <param name="execute">Runs the program once. It throws if the token is canceled.</param>
 internal sealed class ProgramHunt(
-    Func<WorldCase, CancellationToken, ProgramRun> execute,
+    Func<SuiteRun, CancellationToken, ProgramRun> execute,
     Action<HuntProgress> report,
     TimeProvider time,
     CancellationToken stop)
@@ -16,20 +16,6 @@ internal sealed class ProgramHunt(
     public static readonly TimeSpan MaxShrinkTime = TimeSpan.FromMinutes(2);
 
     private const int Confirmations = 5;
-
-    private const string NoRequest = "The program sent no data request to the test cluster, so it may be using "
-        + "another server. Make it read the server's address from DYNAMOKV_URL.";
-
-    private const string NoExposedRequest = "No fault could affect the program, because it sent all of its data "
-        + "requests before 'start_faults' or after 'settle'. Run the code under test between these actions.";
-
-    private const string StoppedEarly = "The test was stopped before it had tried any fault.";
-
-    private const string DoesNotRepeat = "The failure does not repeat reliably, so this is the original run. The "
-        + "program may send concurrent requests, or depend on the real time or on random numbers.";
-
-    private const string KeepsState = "The run without faults now fails too, so this is the original run. The program "
-        + "may keep state between runs, such as a file, or fail at random.";
 
     // A slow program is confirmed less often, but at least once.
     private static readonly TimeSpan MaxConfirmationTime = TimeSpan.FromSeconds(20);
@@ -40,46 +26,41 @@ internal sealed class ProgramHunt(
 
     public ProgramVerdict Search(ScenarioFile file, int runs)
     {
-        var search = new WorldSearch(file);
-        FailedRun? failure = null;
+        var search = new SuiteSearch(file);
         try
         {
-            var first = Run(search.Plain, stop, 1.0 / runs);
-            if (first.Result.Attempts.IsEmpty)
+            if (FindVerdict(search, runs) is { } verdict)
             {
-                return new ProgramVerdict.Untested(NoRequest, first.Exit);
+                return verdict;
             }
-
-            failure = search.FindFailure(
-                runs, (worldCase, run) => (run == 1 ? first : Run(worldCase, stop, (double)run / runs)).Result);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             if (_phaseRuns < 2)
             {
-                return new ProgramVerdict.Untested(StoppedEarly);
+                return new ProgramVerdict.Untested(ProgramAdvice.StoppedEarly);
             }
         }
 
-        return failure switch
-        {
-            { Run: 1 } => new ProgramVerdict.Failing(failure),
-            not null => Shrink(search, failure),
-            _ when !search.Coverage.HasExposedRequests => new ProgramVerdict.Untested(NoExposedRequest),
-            _ => new ProgramVerdict.NoFailure(
-                search.Coverage.ToReport(file, time.GetElapsedTime(_phaseStart), PhaseNames.OfTestCluster),
-                WasStopped: _phaseRuns < runs),
-        };
+        return !search.HasExposedRequests ? new ProgramVerdict.Untested(ProgramAdvice.NoExposedRequest)
+            : runs > 1 && !search.HasRepeatedTest ? new ProgramVerdict.Untested(ProgramAdvice.ChangingNames)
+            : new ProgramVerdict.NoFailure(
+                search.ToReport(_phaseRuns, time.GetElapsedTime(_phaseStart)), stop.IsCancellationRequested);
     }
 
     public ProgramVerdict Replay(WorldCase worldCase)
     {
         try
         {
-            var (result, exit) = execute(worldCase, stop);
-            return result.Attempts.IsEmpty ? new ProgramVerdict.Untested(NoRequest, exit)
-                : result.HasPassed ? new ProgramVerdict.ReplayPassed()
-                : new ProgramVerdict.Failing(new(worldCase, result, 1, "The replay failed"), IsReplay: true);
+            var run = execute(SuiteRun.Select(worldCase), stop);
+            stop.ThrowIfCancellationRequested();
+            var noRequest = worldCase.Test is { } test
+                ? ProgramAdvice.DescribeMissingTest(test)
+                : ProgramAdvice.NoRequest;
+            return run.Misuse is not null || !run.HasRequests
+                ? new ProgramVerdict.Untested(run.Misuse ?? noRequest, run.Exit)
+                : run.HasPassed ? new ProgramVerdict.ReplayPassed(run.Result.Divergence)
+                : new ProgramVerdict.Failing(run.ToFailure(1) with { Case = worldCase }, IsReplay: true);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -95,48 +76,108 @@ internal sealed class ProgramHunt(
         _ => false,
     };
 
-    private ProgramVerdict.Failing Shrink(WorldSearch search, FailedRun original)
+    /// <summary>Returns null if every run passes.</summary>
+    private ProgramVerdict? FindVerdict(SuiteSearch search, int runs)
+    {
+        ProgramRun? first = null;
+        for (var number = 1; number <= runs; number++)
+        {
+            var run = Run(search.PlanRun(number), stop, (double)number / runs);
+            var obstacle = run switch
+            {
+                { Misuse: { } misuse } => misuse,
+                { HasRequests: false } when first is null => ProgramAdvice.NoRequest,
+                { HasRequests: false, HasPassed: true } => ProgramAdvice.DescribeSkippedRun(number),
+                _ => search.TestCount > SuiteSearch.MaxTests ? ProgramAdvice.TooManyTests : null,
+            };
+            if (obstacle is not null)
+            {
+                return new ProgramVerdict.Untested(obstacle, run.Exit);
+            }
+
+            if (!run.HasPassed)
+            {
+                return first is not null ? Explain(search, number, run, first)
+                    : run.Suite.HasNamedTests && run.Result.Problem is null ? new ProgramVerdict.FailingSuite(1, run)
+                    : new ProgramVerdict.Failing(run.ToFailure(1));
+            }
+
+            first ??= run;
+        }
+
+        return null;
+    }
+
+    private ProgramVerdict Explain(SuiteSearch search, int number, ProgramRun failed, ProgramRun first)
     {
         (_phase, _phaseStart, _phaseRuns) = (HuntPhase.Shrinking, time.GetTimestamp(), 0);
+        var suite = new ProgramVerdict.FailingSuite(number, failed.Without(first));
+        try
+        {
+            var (alone, reason) = failed.Suite.HasNamedTests
+                ? new TestIsolation(search, plan => Run(plan, stop)).Find(suite.Run)
+                : (failed, null);
+            return alone is null
+                ? suite with { Reason = reason }
+                : Shrink(search.GetSearch(alone.Suite.Focus.Case.Test), alone, first, suite);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return suite with { Reason = ProgramAdvice.StoppedIsolation };
+        }
+    }
+
+    /// <param name="alone">A failing run in which only the test of <paramref name="search"/> had faults.</param>
+    /// <param name="first">The first run, which stands in for a passing run of this test until there is one.</param>
+    private ProgramVerdict Shrink(
+        WorldSearch search, ProgramRun alone, ProgramRun first, ProgramVerdict.FailingSuite suite)
+    {
         using var deadline = new CancellationTokenSource(MaxShrinkTime, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop, deadline.Token);
-        var best = original;
+        var best = alone.Without(first).ToFailure(suite.Number);
         try
         {
             // State that accumulates makes every later run fail, which would look like a failure without faults.
-            if (!Run(search.Plain, limit.Token).Result.HasPassed)
+            var passing = Run(SuiteRun.Select(search.Plain), limit.Token);
+            if (!passing.HasPassed)
             {
-                return new(original, KeepsState);
+                return search.Plain.Test is { } test
+                    ? suite with { Reason = ProgramAdvice.DescribeDependentTest(test) }
+                    : new ProgramVerdict.Failing(best, ProgramAdvice.KeepsState);
             }
 
-            if (!Repeats(original, 1, limit.Token))
+            var original = best = alone.Without(passing).ToFailure(suite.Number);
+            if (!Repeats(original, passing, 1, limit.Token))
             {
-                return new(original, DoesNotRepeat);
+                return new ProgramVerdict.Failing(original, ProgramAdvice.DoesNotRepeat);
             }
 
             best = search.Shrink(
                 original,
-                worldCase => Run(worldCase, limit.Token).Result,
+                worldCase => Run(SuiteRun.Select(worldCase), limit.Token).Without(passing).Result,
                 result => IsSameFailure(original.Result, result),
                 limit.Token);
-            return Repeats(best, Confirmations, stop)
-                ? new(best, best.IsPartlyShrunk ? "Shrinking stopped early, so a smaller failure may exist." : null)
-                : new(original, DoesNotRepeat);
+            var caveat = best.IsPartlyShrunk ? "Shrinking stopped early, so a smaller failure may exist." : null;
+            return Repeats(best, passing, Confirmations, stop)
+                ? new ProgramVerdict.Failing(best, caveat)
+                : new ProgramVerdict.Failing(original, ProgramAdvice.DoesNotRepeat);
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
-            return new(best, "Shrinking stopped early, so a smaller failure may exist, and this one is unconfirmed.");
+            return new ProgramVerdict.Failing(
+                best, "Shrinking stopped early, so a smaller failure may exist, and this one is unconfirmed.");
         }
     }
 
-    private bool Repeats(FailedRun failure, int count, CancellationToken cancellationToken)
+    private bool Repeats(FailedRun failure, ProgramRun passing, int count, CancellationToken cancellationToken)
     {
         // Replaying the parsed text also confirms the line that the report prints.
         var printed = WorldCaseText.Parse(WorldCaseText.Format(failure.Case));
         var started = time.GetTimestamp();
         do
         {
-            if (!IsSameFailure(failure.Result, Run(printed, cancellationToken).Result))
+            var run = Run(SuiteRun.Select(printed), cancellationToken).Without(passing);
+            if (!IsSameFailure(failure.Result, run.Result))
             {
                 return false;
             }
@@ -146,9 +187,9 @@ internal sealed class ProgramHunt(
         return true;
     }
 
-    private ProgramRun Run(WorldCase worldCase, CancellationToken cancellationToken, double? fraction = null)
+    private ProgramRun Run(SuiteRun plan, CancellationToken cancellationToken, double? fraction = null)
     {
-        var run = execute(worldCase, cancellationToken);
+        var run = execute(plan, cancellationToken);
         report(new HuntProgress(_phase, ++_phaseRuns, time.GetElapsedTime(_phaseStart), fraction, ""));
         return run;
     }

@@ -18,21 +18,33 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
         {
             case ProgramVerdict.NoFailure(var report, var wasStopped):
                 Write(output, $"{(wasStopped ? "The test was stopped. " : "")}{report}".Split('\n'));
-                return ExitCodes.Success;
-            case ProgramVerdict.ReplayPassed:
-                Write(output, "The replay passes.");
+                return wasStopped ? ExitCodes.Inconclusive : ExitCodes.Success;
+            case ProgramVerdict.ReplayPassed(var divergence):
+                Write(output, divergence is null ? ["The replay passes."] : ["The replay passes.", divergence]);
                 return ExitCodes.Success;
             case ProgramVerdict.Untested(var reason, var exit):
                 Write(errors, DescribeOutput(exit));
-                Write(errors, exit is { Code: not 0 } ? [$"The run fails: {exit.Describe()}", reason] : [reason]);
+                Write(errors, exit is { Code: not 0 } ? [$"The run fails: {DescribeEnding(exit)}", reason] : [reason]);
                 return ExitCodes.Inconclusive;
             case ProgramVerdict.Failing failing:
                 PrintFailure(failing);
+                return ExitCodes.Failure;
+            case ProgramVerdict.FailingSuite(_, var run, null):
+                Write(output, DescribeOutput(run.Exit));
+                Write(output, $"Run 1 fails without generated faults: {DescribeEnding(run.Exit)}");
+                return ExitCodes.Failure;
+            case ProgramVerdict.FailingSuite(var number, var run, { } reason):
+                WriteCause(
+                    FormattableString.Invariant($"Run {number:N0} fails"),
+                    run.Result.Problem?.Message ?? run.Exit.Describe());
+                Write(output, reason);
                 return ExitCodes.Failure;
             default:
                 throw new UnreachableException($"Unknown verdict {verdict}.");
         }
     }
+
+    private static string DescribeEnding(ProgramExit exit) => new ProgramExit(exit.Code).Describe();
 
     private static IEnumerable<string> DescribeOutput(ProgramExit? exit) => exit is null
         ? []
@@ -44,8 +56,10 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
         var heading = lines.Length > MaxOutputLines ? $"The end of the program's {name}:" : $"The program's {name}:";
         return lines is []
             ? []
-            : lines.TakeLast(MaxOutputLines).Select(line => $"  {ErrorLine.Shorten(line)}").Prepend(heading);
+            : lines.TakeLast(MaxOutputLines).Select(ErrorLine.Shorten).Select(Indent).Prepend(heading);
     }
+
+    private static string Indent(string line) => $"  {line}";
 
     private static void Write(TextWriter writer, params IEnumerable<string> lines)
     {
@@ -55,23 +69,36 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
         }
     }
 
+    private void WriteCause(string headline, string cause)
+    {
+        var lines = cause.Split('\n');
+        Write(output, lines is [var only] ? [$"{headline}: {only}"] : [$"{headline}:", .. lines.Select(Indent)]);
+    }
+
     private void PrintFailure(ProgramVerdict.Failing failing)
     {
         var (failure, result) = (failing.Failure, failing.Failure.Result);
-        var programOutput = DescribeOutput((result.Exception as ProgramFailedException)?.Exit).ToList();
         var subject = failing.IsReplay ? "The replay" : FormattableString.Invariant($"Run {failure.Run:N0}");
+        var test = failure.Case.Test is { } name ? $" in the test '{name}'" : "";
         var faults = failure.FaultCount > 0 ? $"with {CountedNoun.Format(failure.FaultCount, "fault")}"
             : "without generated faults";
-        var cause = result.Problem?.Message ?? result.Exception!.Message;
+        var headline = $"{subject} fails{test} {faults}";
+
+        // The first run and a replay have no passing run to compare with, so they show the end of all output.
+        var wholeExit = failure.Run == 1 ? (result.Exception as ProgramFailedException)?.Exit : null;
+        var programOutput = DescribeOutput(wholeExit).ToList();
+        var cause = result.Problem?.Message
+            ?? (wholeExit is null ? result.Exception!.Message : DescribeEnding(wholeExit));
         var story = FailureStory.Format(WorldStory.Tell(result, FailureReport.MaxMessageLines, namesHolders: true));
 
-        // The first run and a replay are for debugging the program. Otherwise, only the page has the output.
-        Write(output, failure.Run == 1 ? programOutput : []);
-        Write(output, $"{subject} fails {faults}: {cause}");
-        Write(output, story.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => $"  {line}"));
+        Write(output, programOutput);
+        WriteCause(headline, cause);
+        Write(output, cause.Contains('\n') ? ["What happened:"] : []);
+        Write(output, story.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Indent));
         string?[] notes =
         [
             failure.HasVariedLatency ? "Message latencies vary in this run, so replicas can lag behind." : null,
+            failing.IsReplay ? result.Divergence : null,
             failing.Caveat,
         ];
         Write(output, notes.OfType<string>());
@@ -79,8 +106,8 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
         var option = $"--replay '{WorldCaseText.Format(failure.Case)}'";
         var path = SavePage(FailureReport.RenderPage(
             result,
-            string.Join(' ', notes.OfType<string>().Prepend($"{subject} fails {faults}.")),
-            string.Join('\n', programOutput.Prepend(cause).Select(TerminalText.Escape)),
+            string.Join(' ', notes.OfType<string>().Prepend($"{headline}.")),
+            string.Join('\n', cause.Split('\n').Concat(programOutput).Select(TerminalText.Escape)),
             $"dynamokv test {option} -- {string.Join(' ', commandLine.Select(ShellQuoting.Quote))}",
             namesHolders: true));
         Write(output, $"Repeat it with {option}{(path is null ? "" : $", or open {path}")}.");

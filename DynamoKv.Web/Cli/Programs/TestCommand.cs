@@ -14,7 +14,6 @@ internal sealed class TestCommand : CliCommand
     private const int DefaultRuns = 200;
     private const int MaxRuns = 1_000_000_000;
     private const string DefaultFolder = "test-results";
-    private const string ClientName = "client";
 
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromDays(1);
@@ -61,6 +60,8 @@ internal sealed class TestCommand : CliCommand
     public override string HelpNotes => """
         Each run starts the program with DYNAMOKV_URL set to a new test cluster. The first run has no faults.
         An exit code other than 0 is a failure. The program gets no input, and its child processes end with the run.
+        In a suite, send the action begin_test before each test, which gives the test an empty cluster and its own
+        faults. While one test is shrunk or replayed, DYNAMOKV_TEST has its name, so the others can be skipped.
         Press Ctrl+C to stop and keep the best result so far.
 
         Example:
@@ -69,7 +70,8 @@ internal sealed class TestCommand : CliCommand
         Exit codes:
           0   No failure was found. A failure may still exist.
           1   A failure was found.
-          2   The input is invalid, or the program sent no data request that a fault could affect.
+          2   The input is invalid, the search was stopped, or the faults did not reach the program, for example
+              because its test runner reused a cached result.
         """;
 
     public override bool EndsOptions(string argument) => argument == "--";
@@ -104,8 +106,7 @@ internal sealed class TestCommand : CliCommand
         var program = new ProgramLauncher(commandLine, timeout);
 
         using var stop = new StopSignals(cancellationToken);
-        await using var host = await TestClusterHost.StartAsync(
-            (url, token) => program.RunAsync(url, null, token), timeout);
+        await using var host = await TestClusterHost.StartAsync(program.RunAsync, timeout);
         var isTerminal = TerminalSafeWriter.IsErrorTerminal(context.Error);
         var progress = new HuntProgressPrinter(context.Error, isTerminal, context.Time);
         var hunt = new ProgramHunt(host.Execute, progress.Report, context.Time, stop.Token);
@@ -146,7 +147,7 @@ internal sealed class TestCommand : CliCommand
         try
         {
             var parsed = WorldCaseText.Parse(text);
-            return parsed.ClientFaults.All(fault => fault.Client == ClientName)
+            return parsed.IsFromProgram
                 ? parsed
                 : throw new FormatException("The case comes from a C# test. Pass it to Simulate.ReplayAsync.");
         }

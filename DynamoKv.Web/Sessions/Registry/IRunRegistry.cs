@@ -52,8 +52,17 @@ public interface IRunRegistry
 
     /// <summary>Starts a test cluster. It is kept in memory, and the server does not store it.</summary>
     /// <inheritdoc cref="Create(ScenarioFile, ulong?)" path="/exception"/>
-    internal SimulationSession CreateTestCluster(WorldCase worldCase) => throw new SimulationRequiredException(
-        "This server cannot create test clusters. Start DynamoKv without the 'node' command.");
+    internal SimulationSession CreateTestCluster(WorldCase worldCase, TestSuiteSession? suite = null) =>
+        throw new SimulationRequiredException(
+            "This server cannot create test clusters. Start DynamoKv without the 'node' command.");
+
+    /// <summary>
+    /// Closes a test cluster and returns an empty one with the same name. A request in progress never reaches the new
+    /// cluster, and the limit on open runs does not apply.
+    /// </summary>
+    /// <exception cref="RunStoppedException">The test cluster has been closed.</exception>
+    internal SimulationSession ReplaceTestCluster(string name, WorldCase worldCase, TestSuiteSession? suite = null) =>
+        throw new SimulationRequiredException("This server has no test clusters.");
 
     /// <summary>Opens the recording of a real run, read-only. The server does not store it.</summary>
     /// <exception cref="RunLimitException">Too many runs are open, or the cluster is too large to display.</exception>

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Sessions.Registry;
 
@@ -17,6 +18,9 @@ internal sealed record RunCreationOptions(ScenarioFile Scenario, ulong Seed)
 
     /// <summary>The case of a test cluster, or null for any other run.</summary>
     public WorldCase? TestCase { get; init; }
+
+    /// <summary>The hunt's run of a program that a test cluster belongs to, or null.</summary>
+    public TestSuiteSession? TestSuite { get; init; }
 
     /// <summary>The archived run that is being resumed, or null for a new run.</summary>
     public StoredRun? ArchivedRun { get; init; }

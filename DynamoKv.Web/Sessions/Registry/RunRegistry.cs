@@ -190,11 +190,24 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
     IDisposable IRunRegistry.PinStored(long archiveId, string reason, Action<IClusterSession> onOpened) =>
         _reservations.Pin(archiveId, reason, onOpened);
 
-    SimulationSession IRunRegistry.CreateTestCluster(WorldCase worldCase)
+    SimulationSession IRunRegistry.CreateTestCluster(WorldCase worldCase, TestSuiteSession? suite)
     {
-        var file = TestClusterScenario.ForRun(worldCase);
-        ThrowIfTooLarge(file);
-        return (SimulationSession)Add(new RunCreationOptions(file, file.Seed) { TestCase = worldCase });
+        ThrowIfTooLarge(worldCase.File);
+        return (SimulationSession)Add(PlanTestCluster(worldCase, suite));
+    }
+
+    SimulationSession IRunRegistry.ReplaceTestCluster(string name, WorldCase worldCase, TestSuiteSession? suite)
+    {
+        _reservations.ThrowIfRestricted(name);
+        var next = _sessions.Create(name, PlanTestCluster(worldCase, suite));
+        if (_userRuns.Replace(next) is not { } previous)
+        {
+            next.Dispose();
+            throw new RunStoppedException($"The test cluster '{name}' has been closed.");
+        }
+
+        previous.Dispose();
+        return next;
     }
 
     IClusterSession IRunRegistry.OpenRecording(RunRecording recording)
@@ -212,9 +225,20 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
 
     void IRunLifecycleManager.Release(SimulationSession session)
     {
-        Remove(session.Name);
+        lock (_gate)
+        {
+            // A test cluster's successor has the same name.
+            if (_userRuns.Find(session.Name) == session)
+            {
+                Remove(session.Name);
+            }
+        }
+
         RunStorageManager.Delete(session.DataFolder);
     }
+
+    private static RunCreationOptions PlanTestCluster(WorldCase worldCase, TestSuiteSession? suite) =>
+        new(TestClusterScenario.ForRun(worldCase), worldCase.File.Seed) { TestCase = worldCase, TestSuite = suite };
 
     private List<IManagedRun> GetOpenRuns()
     {

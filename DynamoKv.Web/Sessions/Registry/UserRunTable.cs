@@ -6,7 +6,7 @@ namespace DynamoKv.Web.Sessions.Registry;
 /// Holds the open runs other than the main run, names them "run-2", "run-3" and so on, and enforces the run limit. A
 /// name is never reused for a different run.
 /// </summary>
-/// <param name="gate">The registry's lock. Methods that add a run acquire it; other callers must hold it.</param>
+/// <param name="gate">The registry's lock. Methods that add or replace a run acquire it; others require it.</param>
 /// <param name="archivedNames">The names of archived runs, which new runs must not take.</param>
 internal sealed class UserRunTable(Lock gate, SimulationOptions options, IEnumerable<string> archivedNames)
 {
@@ -51,6 +51,21 @@ internal sealed class UserRunTable(Lock gate, SimulationOptions options, IEnumer
         var number = Reserve(null);
         using var reservation = new RunLease(() => EndReservation(number));
         return Insert(number, await create(FormatName(number)));
+    }
+
+    /// <summary>Puts a run in the place of the open run with its name. Returns that run, or null if none.</summary>
+    public IManagedRun? Replace(IManagedRun run)
+    {
+        lock (gate)
+        {
+            var previous = Find(run.Name);
+            if (previous is not null)
+            {
+                _runs[ParseNumber(run.Name)!.Value] = run;
+            }
+
+            return previous;
+        }
     }
 
     private int Reserve(int? preferred)

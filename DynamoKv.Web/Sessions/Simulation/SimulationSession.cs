@@ -2,6 +2,7 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Testing;
 using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Monitoring;
@@ -42,6 +43,7 @@ public sealed class SimulationSession : IManagedRun
             _state, _requests, _evaluator, clock, options, time, logger, () => runs.OnRunStopped(this));
         Controls = new SimulationControls(_state, _driver, _requests, Archiver, runs, options, time);
         TestCluster = plan.TestCase is { } worldCase ? new TestClusterSession(_state, _driver, worldCase, time) : null;
+        (TestCase, TestSuite) = (plan.TestCase, plan.TestSuite);
     }
 
     public string Name => _state.Name;
@@ -99,6 +101,12 @@ public sealed class SimulationSession : IManagedRun
     public bool IsTestCluster => TestCluster is not null;
 
     internal TestClusterSession? TestCluster { get; }
+
+    /// <inheritdoc cref="RunCreationOptions.TestCase"/>
+    internal WorldCase? TestCase { get; }
+
+    /// <inheritdoc cref="RunCreationOptions.TestSuite"/>
+    internal TestSuiteSession? TestSuite { get; }
 
     internal RunArchiver Archiver { get; }
 

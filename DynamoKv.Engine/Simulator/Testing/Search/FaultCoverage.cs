@@ -11,19 +11,38 @@ internal sealed class FaultCoverage
 {
     private readonly SortedDictionary<string, long> _faults = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _conditions = new(StringComparer.Ordinal);
-    private int _runs;
     private long _requests, _exposedRequests, _settledWrites;
     private HuntReach _reach;
 
+    public int Runs { get; private set; }
+
     /// <summary>True if a request was sent at a time when faults were possible.</summary>
     public bool HasExposedRequests => _exposedRequests > 0;
+
+    /// <summary>Adds up the requests and faults of the tests that a program ran in each of its runs.</summary>
+    public static FaultCoverage Sum(IEnumerable<FaultCoverage> tests, int runs)
+    {
+        var sum = new FaultCoverage { Runs = runs };
+        foreach (var test in tests)
+        {
+            sum._requests += test._requests;
+            sum._exposedRequests += test._exposedRequests;
+            sum._reach = sum._reach.Add(test._reach);
+            foreach (var (name, count) in test._faults)
+            {
+                sum._faults[name] = sum._faults.GetValueOrDefault(name) + count;
+            }
+        }
+
+        return sum;
+    }
 
     public void Add(WorldCase worldCase, WorldRunResult result, RunObserver observer)
     {
         var attempts = result.Attempts.Where(attempt => !(attempt.SentAt < result.SetUpAt)).ToList();
         var exposed = attempts.FindAll(attempt => !(attempt.SentAt >= result.SettledAt));
         var writes = attempts.FindAll(attempt => attempt.Operation != OperationKind.Get);
-        _runs++;
+        Runs++;
         _requests += attempts.Count;
         _exposedRequests += exposed.Count;
         _settledWrites += writes.Count(attempt =>
@@ -55,7 +74,11 @@ internal sealed class FaultCoverage
     }
 
     /// <exception cref="SimulationMisuseException">The hunt did not reach what the test requires.</exception>
-    public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed, PhaseNames names)
+    public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed, PhaseNames names) =>
+        ToReport(file, elapsed, FindWarnings(names), namedTests: 0);
+
+    /// <inheritdoc cref="ToReport(ScenarioFile, TimeSpan, PhaseNames)"/>
+    public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed, IEnumerable<string> warnings, int namedTests)
     {
         var missed = string.Join(", ", _conditions.Where(one => !one.Value).Select(one => $"'{one.Key}'"));
         var problem = _requests == 0
@@ -68,20 +91,17 @@ internal sealed class FaultCoverage
         {
             Seed = file.Seed,
             Protocol = ScenarioAssumptions.DescribeProtocol(file),
-            Runs = _runs,
+            Runs = Runs,
+            NamedTests = namedTests,
             Requests = _requests,
             Faults = _faults.AsReadOnly(),
             Elapsed = elapsed,
             Reach = _reach,
-            Warnings = [.. FindWarnings(names)],
+            Warnings = [.. warnings],
         };
     }
 
-    private static bool HasUnknownOutcome(ClientAttempt write) =>
-        write.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned
-        || (write.Response is { } response && ClientOutcomeClassifier.Classify(response) == ClientOutcome.Unknown);
-
-    private IEnumerable<string> FindWarnings(PhaseNames names)
+    public IEnumerable<string> FindWarnings(PhaseNames names)
     {
         if (!HasExposedRequests)
         {
@@ -101,4 +121,8 @@ internal sealed class FaultCoverage
                 + $"possible. To prepare data before the faults start, use {names.SetUp}.";
         }
     }
+
+    private static bool HasUnknownOutcome(ClientAttempt write) =>
+        write.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned
+        || (write.Response is { } response && ClientOutcomeClassifier.Classify(response) == ClientOutcome.Unknown);
 }

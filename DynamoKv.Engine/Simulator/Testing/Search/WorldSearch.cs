@@ -5,15 +5,33 @@ namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>Searches for a case in which a test fails, and shrinks it. The caller decides how a case is run.</summary>
 /// <param name="file">The seed, the cluster, the network and the limits on faults.</param>
-internal sealed class WorldSearch(ScenarioFile file)
+/// <param name="test">The name of the test in a program's suite, or null.</param>
+internal sealed class WorldSearch(ScenarioFile file, string? test = null)
 {
     private WorldCaseGenerator? _generator;
 
     /// <summary>The case of the first run, which has no faults.</summary>
-    public WorldCase Plain { get; } = new(file, []);
+    public WorldCase Plain { get; } = new(file, []) { Test = test };
 
     /// <summary>What the passing runs have tried.</summary>
     public FaultCoverage Coverage { get; } = new();
+
+    /// <summary>Returns the case of a run. It is <see cref="Plain"/> until the search has learned from a run.</summary>
+    /// <param name="run">The number of the run, starting at 1.</param>
+    public WorldCase GetCase(int run) => _generator is null ? Plain : _generator.Generate(run) with { Test = test };
+
+    /// <summary>Takes the result of the latest case, at which the later cases aim their faults.</summary>
+    public void Learn(WorldCase worldCase, WorldRunResult result)
+    {
+        _generator ??= new WorldCaseGenerator(file with { Seed = GetGeneratorSeed() }, result);
+        if (result.HasPassed)
+        {
+            var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
+            observer.Read(result.Log, result.SetUpAt ?? TimeSpan.Zero);
+            _generator.Learn(worldCase, result, observer.Lineage.Finish());
+            Coverage.Add(worldCase, result, observer);
+        }
+    }
 
     /// <summary>Returns the first run that fails, or null if all of them pass.</summary>
     /// <param name="execute">Runs a case. It also receives the number of the run, starting at 1.</param>
@@ -22,25 +40,20 @@ internal sealed class WorldSearch(ScenarioFile file)
         for (var done = 0; done < runs; done++)
         {
             var run = done + 1;
-            var worldCase = _generator?.Generate(run) ?? Plain;
+            var worldCase = GetCase(run);
             var result = execute(worldCase, run);
-            _generator ??= new WorldCaseGenerator(file, result);
+            Learn(worldCase, result);
             if (!result.HasPassed)
             {
                 return new FailedRun(worldCase, result, run, FormattableString.Invariant(
                     $"The test failed in run {run:N0} of {runs:N0} (seed {file.Seed})"));
             }
-
-            var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
-            observer.Read(result.Log, result.SetUpAt ?? TimeSpan.Zero);
-            _generator.Learn(worldCase, result, observer.Lineage.Finish());
-            Coverage.Add(worldCase, result, observer);
         }
 
         return null;
     }
 
-    /// <summary>Shrinks the result of <see cref="FindFailure"/>. If canceled, returns the best case so far.</summary>
+    /// <summary>Shrinks a failure in one of the generated cases. If canceled, returns the best case so far.</summary>
     public FailedRun Shrink(
         FailedRun failure,
         Func<WorldCase, WorldRunResult> execute,
@@ -57,4 +70,8 @@ internal sealed class WorldSearch(ScenarioFile file)
             IsPartlyShrunk = shrinker.HasStoppedEarly,
         };
     }
+
+    // Tests with the same requests would otherwise get the same faults.
+    private ulong GetGeneratorSeed() =>
+        test is null ? file.Seed : new DeterministicRandom(file.Seed).Stream($"test {test}").NextUInt64();
 }

@@ -33,16 +33,15 @@ public sealed class TestProcessTests : IDisposable
         var (code, output) = await TestAsync(["--", .. program]);
 
         Assert.True(code == 1, output);
-        Assert.Matches($@"^Run \d+ fails with (1 fault|2 faults): .*({expected})", output);
+        Assert.Matches($@"^Run \d+ fails with (1 fault|2 faults):(?s:.*)({expected})", output);
         var reported = WorldCaseText.Parse(Regex.Match(output, "--replay '(.*)'").Groups[1].Value);
         var launcher = new ProgramLauncher(program, Minute);
-        await using var host = await TestClusterHost.StartAsync(
-            (url, token) => launcher.RunAsync(url, null, token), Minute);
-        var replays = Enumerable.Range(0, 20).Select(_ => host.Execute(reported, Cancellation));
+        await using var host = await TestClusterHost.StartAsync(launcher.RunAsync, Minute);
+        var replays = Enumerable.Range(0, 20).Select(_ => host.Execute(SuiteRun.Select(reported), Cancellation));
         var outcomes = await Task.Run(
             () => replays.Select(run => (run.Exit.Describe(), run.Result.ComputeFingerprint())).ToHashSet(),
             Cancellation);
-        Assert.Contains(Assert.Single(outcomes).Item1, output, StringComparison.Ordinal);
+        Assert.Contains(Assert.Single(outcomes).Item1.Split('\n')[^1], output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -81,7 +80,7 @@ public sealed class TestProcessTests : IDisposable
         var (code, output) = await TestAsync("--", Requires.Program("node"), "-e", Script);
 
         Assert.Equal(1, code);
-        Assert.Matches(@"^Run \d+ fails with 1 fault: RangeError: the put failed\n", output);
+        Assert.Matches(@"^Run \d+ fails with 1 fault:(?s:.*)RangeError: the put failed\n", output);
     }
 
     [Theory]

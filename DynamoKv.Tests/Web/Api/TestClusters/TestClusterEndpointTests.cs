@@ -177,6 +177,42 @@ public sealed class TestClusterEndpointTests(ListeningServer server) : IClassFix
     }
 
     [Fact]
+    public async Task Beginning_a_test_gives_an_empty_cluster_at_the_same_address()
+    {
+        using var first = await CreateAsync("cluster: { nodes: [X, Y, Z] }");
+        for (var test = 0; test < 2; test++)
+        {
+            await PutAsync(first, "k");
+            Assert.Equal(200, (await ControlAsync(first, new { action = "start_faults" })).Status);
+            await InjectAsync(first, """{"crash": {"node": "X"}}""");
+
+            Assert.Equal(200, (await ControlAsync(first, new { action = "begin_test", name = "a b/ü" })).Status);
+
+            Assert.Equal(404, await GetAsync(first, "k?r=3&sloppy=false"));
+        }
+
+        using var last = (SimulationSession)server.Runs.Find(first.Name)!;
+        Assert.Equal(["X", "Y", "Z"], last.Current.Head.Nodes.Keys.Select(node => node.Value));
+        Assert.Throws<RunStoppedException>(() => first.TestCluster!.Settle());
+    }
+
+    [Theory]
+    [InlineData(null, 0)]
+    [InlineData(" ", 1)]
+    [InlineData("a\nb", 1)]
+    [InlineData("a\0", 1)]
+    [InlineData("a", 1_001)]
+    public async Task A_test_needs_a_name_that_fits_on_a_line(string? text, int count)
+    {
+        using var cluster = await CreateAsync();
+        var name = text is null ? null : string.Concat(Enumerable.Repeat(text, count));
+
+        (await ControlAsync(cluster, new { action = "begin_test", name })).AssertProblem(400, "'name' must be");
+
+        Assert.Same(cluster, server.Runs.Find(cluster.Name));
+    }
+
+    [Fact]
     public async Task Invalid_control_requests_say_what_to_do()
     {
         using var cluster = await CreateAsync();
@@ -186,7 +222,7 @@ public sealed class TestClusterEndpointTests(ListeningServer server) : IClassFix
         (await ControlAsync(cluster, new { action = "advance", seconds = 1e12 })).AssertProblem(400, "'seconds' must be");
         (await ControlAsync(cluster, new { action = "settle", seconds = 1 })).AssertProblem(400, "only with the action");
         Assert.Equal(200, (await ControlAsync(cluster, new { action = "start_faults" })).Status);
-        (await ControlAsync(cluster, new { action = "start_faults" })).AssertProblem(409, "only once");
+        (await ControlAsync(cluster, new { action = "start_faults" })).AssertProblem(409, "begin_test");
         (await server.PostAsync("/api/v1/runs/main/control", new { action = "settle" })).AssertProblem(409, "preset=test");
     }
 

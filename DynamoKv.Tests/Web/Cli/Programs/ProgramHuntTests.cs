@@ -100,7 +100,7 @@ public sealed class ProgramHuntTests : IDisposable
 
     [Theory]
     [InlineData(1, 2, "The test was stopped before")]
-    [InlineData(4, 0, "The test was stopped. No failure found in 4 runs")]
+    [InlineData(4, 2, "The test was stopped. No failure found in 4 runs")]
     public async Task A_stopped_search_reports_only_the_completed_runs(int runs, int exitCode, string expected)
     {
         var (code, text) = await SearchAsync(async url =>
@@ -132,7 +132,7 @@ public sealed class ProgramHuntTests : IDisposable
     private async Task<(int Code, string Text)> SearchAsync(Func<string, Task<ProgramExit>> program, int runs = 50)
     {
         await using var host = await TestClusterHost.StartAsync(
-            (url, _) =>
+            (url, _, _) =>
             {
                 _runs++;
                 return program(url);

@@ -1,0 +1,291 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.RegularExpressions;
+using DynamoKv.Engine.Testing.Hosted;
+using DynamoKv.Engine.Testing.Search;
+using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Cli.Programs;
+
+namespace DynamoKv.Tests.Cli.Programs;
+
+/// <summary>Tests how the 'test' command hunts a suite, with a function in place of the program.</summary>
+public sealed class ProgramSuiteTests : IDisposable
+{
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly TemporaryFolder _folder = new();
+    private readonly List<string?> _selections = [];
+    private readonly List<(string? Test, string Case)> _cases = [];
+    private string _url = "";
+    private ProgramRun? _lastRun;
+
+    private int Runs => _selections.Count;
+
+    public void Dispose()
+    {
+        _http.Dispose();
+        _folder.Dispose();
+    }
+
+    [Theory]
+    [InlineData(true, "FAILED fragile")]
+    [InlineData(true, "A write failed.")]
+    [InlineData(false, "A write failed.")]
+    public async Task The_failing_test_is_named_and_shrunk_and_replays(bool skipsOthers, string error)
+    {
+        async Task<ProgramExit> Suite()
+        {
+            var hasFailed = false;
+            foreach (var name in "first fragile empty last".Split(' '))
+            {
+                if (!skipsOthers || (_selections[^1] ?? name) == name)
+                {
+                    await BeginAsync(name);
+                    hasFailed |= name != "empty" && !await PutAsync() && name == "fragile";
+                }
+            }
+
+            var banner = $"Selected: {_selections[^1]}\n";
+            return hasFailed ? new(1, banner + error) : new(0, banner);
+        }
+
+        var (code, text) = await SearchAsync(Suite, runs: 50);
+
+        Assert.Equal(1, code);
+        Assert.Matches(@"^Run \d+ fails in the test 'fragile' with 1 fault", text);
+        Assert.Contains(error, text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Selected", text, StringComparison.Ordinal);
+        var reported = WorldCaseText.Parse(Regex.Match(text, "--replay '(.*)'").Groups[1].Value);
+        var (replayCode, replayText) = await RunAsync(Suite, hunt => hunt.Replay(reported));
+        Assert.Equal((1, null, "fragile"), (replayCode, _selections[0], _selections[^1]));
+        Assert.Contains("The replay fails in the test 'fragile'", replayText, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_test_gets_the_same_cases_with_and_without_the_other_tests()
+    {
+        var inSuite = await GetCasesAsync("a", "b");
+        var alone = await GetCasesAsync("b");
+
+        Assert.Equal(alone["b"], inSuite["b"]);
+        Assert.Equal(6, alone["b"].Distinct().Count());
+        Assert.Single(inSuite["a"].Intersect(inSuite["b"]));
+
+        async Task<ILookup<string?, string>> GetCasesAsync(params string[] names)
+        {
+            _cases.Clear();
+            Assert.Equal(0, (await SearchAsync(() => PassAsync(names), runs: 6)).Code);
+            return _cases.ToLookup(one => one.Test, one => one.Case);
+        }
+    }
+
+    [Fact]
+    public async Task A_failure_that_needs_faults_in_two_tests_names_both()
+    {
+        var (code, text) = await SearchAsync(runs: 100, program: async () =>
+        {
+            var failures = 0;
+            foreach (var name in "a b c".Split(' '))
+            {
+                await BeginAsync(name);
+                failures += await PutAsync() || name == "b" ? 0 : 1;
+            }
+
+            return new ProgramExit(failures == 2 ? 1 : 0);
+        });
+
+        Assert.Equal(1, code);
+        Assert.Contains("Faults in 'a', 'c' make the suite fail", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("--replay", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_failure_of_the_first_run_is_not_blamed_on_the_last_test()
+    {
+        var (code, text) = await SearchAsync(async () =>
+        {
+            await PassAsync("a", "last");
+            return new ProgramExit(1, "a is broken");
+        });
+
+        Assert.Equal((1, 1), (code, Runs));
+        Assert.Contains("a is broken", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("last", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Requests_before_the_first_test_get_no_faults()
+    {
+        var (code, text) = await SearchAsync(runs: 20, program: async () =>
+            await PutAsync() ? await PassAsync("a") : new ProgramExit(1));
+
+        Assert.Equal(0, code);
+        Assert.StartsWith("No failure found in 20 runs of 1 test with 20 requests", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Warnings_name_their_test()
+    {
+        var (code, text) = await SearchAsync(runs: 4, program: async () =>
+        {
+            await BeginAsync("empty");
+            await BeginAsync("settled");
+            await ControlAsync(new { action = "settle" });
+            await PutAsync();
+            return await PassAsync(Runs == 1 ? ["a"] : ["a", "late"]);
+        });
+
+        Assert.Equal(0, code);
+        Assert.Contains("Warning: Test 'settled': No request ran before 'settle'", text, StringComparison.Ordinal);
+        Assert.Contains("Warning: Test 'late': It sent requests in only 3 of 4 runs", text, StringComparison.Ordinal);
+        Assert.DoesNotMatch("'empty'|'a'", text);
+    }
+
+    [Fact]
+    public async Task A_suite_can_have_more_tests_than_a_server_has_runs()
+    {
+        var (code, text) = await SearchAsync(() => PassAsync([.. Enumerable.Range(0, 60).Select(n => $"t{n}")]), 1);
+
+        Assert.Equal(0, code);
+        Assert.StartsWith("No failure found in 1 run of 60 tests", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Limit("Tests in a suite of dynamokv test")]
+    public async Task A_suite_with_too_many_tests_is_refused()
+    {
+        var (code, text) = await RunAsync(() => PassAsync("a"), hunt =>
+        {
+            var file = TestClusterScenario.Parse(null);
+            hunt.Search(file, 1);
+            return new ProgramHunt(RepeatTest, _ => { }, new ManualTimeProvider(), default).Search(file, 1);
+        });
+
+        Assert.Equal(2, code);
+        Assert.Contains("more than 10,000 tests", text, StringComparison.Ordinal);
+
+        ProgramRun RepeatTest(SuiteRun suite, CancellationToken _)
+        {
+            var result = _lastRun!.Result with { Log = [] };
+            for (var test = 0; test <= SuiteSearch.MaxTests; test++)
+            {
+                suite.EndTest(suite.BeginTest($"t{test}")!, result);
+            }
+
+            return _lastRun with { Suite = suite };
+        }
+    }
+
+    [Theory]
+    [InlineData("repeated name", "The test 'a' began twice")]
+    [InlineData("repeated start", "The test 'a' sent start_faults twice.*begin_test")]
+    [InlineData("changing names", "No test got faults")]
+    [InlineData("cached", "Run 2 passed without a data request.*Gradle, 'go test' and make")]
+    public async Task A_suite_that_the_faults_miss_does_not_pass(string mistake, string expected)
+    {
+        var (code, text) = await SearchAsync(runs: 3, program: async () =>
+        {
+            if (mistake == "repeated start")
+            {
+                await BeginAsync("a");
+                await ControlAsync(new { action = "start_faults" });
+                await ControlAsync(new { action = "start_faults" });
+            }
+
+            return await PassAsync(mistake switch
+            {
+                "repeated name" => ["a", "a"],
+                "changing names" => [$"t{Runs}"],
+                "cached" when Runs > 1 => [],
+                _ => ["b"],
+            });
+        });
+
+        Assert.Equal(2, code);
+        Assert.Matches(expected, text);
+    }
+
+    [Theory]
+    [InlineData("/api/v1/data/cart")]
+    [InlineData("api/v1/data/cart")]
+    [InlineData("/health/ready")]
+    public async Task A_request_that_drops_the_path_fails_and_so_does_the_hunt(string path)
+    {
+        var (code, text) = await SearchAsync(async () =>
+        {
+            using var response = await _http.GetAsync(new Uri(new Uri(_url), path));
+            Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+            Assert.Contains("dropped the path", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+            return await PassAsync("a");
+        });
+
+        Assert.Equal((2, 1), (code, Runs));
+        Assert.Contains("dropped the path of DYNAMOKV_URL", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_replay_of_a_test_that_does_not_run_does_not_pass()
+    {
+        var missing = new WorldSearch(TestClusterScenario.Parse(null), "renamed").Plain;
+
+        var (code, text) = await RunAsync(() => PassAsync("a"), hunt => hunt.Replay(missing));
+
+        Assert.Equal(2, code);
+        Assert.Contains("a case of the test 'renamed'", text, StringComparison.Ordinal);
+    }
+
+    private async Task<ProgramExit> PassAsync(params string[] tests)
+    {
+        foreach (var name in tests)
+        {
+            await BeginAsync(name);
+            await PutAsync();
+        }
+
+        return new ProgramExit(0);
+    }
+
+    private Task BeginAsync(string name) => ControlAsync(new { action = "begin_test", name });
+
+    private async Task ControlAsync(object body) =>
+        (await _http.PostAsJsonAsync($"{_url}/api/v1/control", body)).Dispose();
+
+    private async Task<bool> PutAsync()
+    {
+        try
+        {
+            using var body = new StringContent("milk");
+            using var response = await _http.PutAsync($"{_url}/api/v1/data/cart", body);
+            return true;
+        }
+        catch (HttpRequestException)
+        {
+            return false;
+        }
+    }
+
+    private Task<(int Code, string Text)> SearchAsync(Func<Task<ProgramExit>> program, int runs = 10) =>
+        RunAsync(program, hunt => hunt.Search(TestClusterScenario.Parse(null), runs));
+
+    private async Task<(int Code, string Text)> RunAsync(
+        Func<Task<ProgramExit>> program, Func<ProgramHunt, ProgramVerdict> start)
+    {
+        await using var host = await TestClusterHost.StartAsync(
+            (url, test, _) =>
+            {
+                _url = url;
+                _selections.Add(test);
+                return program();
+            },
+            TimeSpan.FromMinutes(1));
+        var verdict = await Task.Run(() => start(new(Execute, _ => { }, new ManualTimeProvider(), default)));
+        await using var text = new StringWriter { NewLine = "\n" };
+        return (new ProgramReport(["check"], _folder.Path, text, text).Print(verdict), text.ToString());
+
+        ProgramRun Execute(SuiteRun suite, CancellationToken cancellation)
+        {
+            _lastRun = host.Execute(suite, cancellation);
+            _cases.AddRange(suite.Cases.Select(one => (one.Test, WorldCaseText.Format(one with { Test = null }))));
+            return _lastRun;
+        }
+    }
+}
