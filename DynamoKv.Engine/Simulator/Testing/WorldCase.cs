@@ -29,6 +29,9 @@ internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> 
     /// <summary>True if the order comes from a run with other faults, so that the program need not fit it.</summary>
     public bool IsOrderTentative { get; init; }
 
+    /// <summary>True if a program's user continues until it is quiet, so that the run avoids races.</summary>
+    public bool AvoidsRaces { get; init; }
+
     /// <summary>True if the case has a part that only a program's run can apply.</summary>
     public bool RequiresProgram => Test is not null || !Users.IsEmpty || !Order.IsEmpty;
 

@@ -29,7 +29,8 @@ internal sealed class TestClusterConnection(HttpContext http, IRingProvider ring
                     : TestCluster.DefaultRetryDelay);
         }
         else if (response.StatusCode == StatusCodes.Status412PreconditionFailed
-            && UnappliedWrite.IsWrite(http.Request) && cluster.TakeRejectedWriteLoss(TestClusterMiddleware.GetUser(http)))
+            && UnappliedWrite.IsWrite(http.Request)
+            && cluster.TakeRejectedWriteLoss(TestClusterMiddleware.GetUser(http)))
         {
             Close(http, cluster);
         }

@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Testing.Hosted;
 
-/// <summary>Decides how a lost connection ends. Some HTTP libraries repeat a request only after a clean close.</summary>
+/// <summary>Decides how a lost connection ends. Some HTTP libraries retry only after a clean close.</summary>
 internal sealed class ConnectionEndings(ulong seed)
 {
     private readonly Dictionary<string, DeterministicRandom> _streams = [];

@@ -110,7 +110,7 @@ internal sealed class UserOrder(WorldCase worldCase)
     {
         _recorded.Add(user);
         _replayDeadline = null;
-        if (HasSeveralUsers && worldCase.Order.IsEmpty)
+        if (HasSeveralUsers)
         {
             var chance = RerankChances[_random.Stream("reranking").NextInt32(RerankChances.Length)];
             _ranking += _random.Stream(FormattableString.Invariant($"step {_steps++}")).NextBool(chance) ? 1 : 0;
@@ -119,14 +119,17 @@ internal sealed class UserOrder(WorldCase worldCase)
         return (user, default);
     }
 
-    // A rank depends only on the seed and the name, and not on which users have arrived so far.
     private IEnumerable<string> Rank()
     {
         var users = _lastActive.Keys.Union(worldCase.Users);
-        return _isInSetup || _usersUntilSettling is not null || users.Count(IsNamed) < 2
-            ? []
-            : users.OrderBy(user => _random.Stream(FormattableString.Invariant($"rank {_ranking} {user}")).NextUInt64());
+        return _isInSetup || _usersUntilSettling is not null || users.Count(IsNamed) < 2 ? []
+            : worldCase.AvoidsRaces || !worldCase.Order.IsEmpty ? _recorded.TakeLast(1)
+            : users.OrderBy(GetRank);
     }
+
+    // A rank depends only on the seed and the name, and not on which users have arrived so far.
+    private ulong GetRank(string user) =>
+        _random.Stream(FormattableString.Invariant($"rank {_ranking} {user}")).NextUInt64();
 
     private TimeSpan GetDeadline(string user, TimeSpan now) =>
         _lastActive.TryGetValue(user, out var last) ? last + QuietTime
@@ -141,6 +144,6 @@ internal sealed class UserOrder(WorldCase worldCase)
         }
     }
 
-    private string DescribeDivergence(string reason) => FormattableString.Invariant(
-        $"The program left the recorded order of its users after {_position} of {worldCase.Order.Length} requests: {reason}.");
+    private string DescribeDivergence(string reason) => "The program left the recorded order of its users "
+        + FormattableString.Invariant($"after {_position} of {worldCase.Order.Length} requests: {reason}.");
 }

@@ -1,10 +1,10 @@
 namespace DynamoKv.Engine.Testing.Hosted;
 
-/// <summary>Holds the requests of a program's users, and lets one at a time use the test cluster. Thread-safe.</summary>
+/// <summary>Holds the requests of a program's users, and releases one at a time. Thread-safe.</summary>
 /// <remarks><see cref="UserOrder"/> chooses the request. Until two users have names, no request is held.</remarks>
 internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
 {
-    /// <summary>How long a turn can be idle, so that a batch that waits for its lines does not stop the others.</summary>
+    /// <summary>How long a turn can be idle, so that a batch that waits for its lines does not block others.</summary>
     public static readonly TimeSpan MaxIdleTurn = TimeSpan.FromSeconds(1);
 
     private readonly Lock _gate = new();

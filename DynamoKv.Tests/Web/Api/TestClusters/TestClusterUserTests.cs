@@ -36,7 +36,8 @@ public sealed class TestClusterUserTests(ListeningServer server) : IClassFixture
             string.Concat("aba".Select(key => $$"""{"op":"put","key":"{{key}}","value":"v"}""" + "\n")),
             "application/x-ndjson");
 
-        await Task.WhenAll(SendAsync(cluster, "bob", "data:batch", batch), PutAsync(cluster, "ann", ifNoneMatch: "\"AA\""));
+        await Task.WhenAll(
+            SendAsync(cluster, "bob", "data:batch", batch), PutAsync(cluster, "ann", ifNoneMatch: "\"AA\""));
 
         Assert.Equal(["ann", "bob", "bob", "bob", "ann"], GetSenders(cluster));
         Assert.Null(cluster.TestCluster!.GetResult(null).Divergence);
@@ -76,7 +77,8 @@ public sealed class TestClusterUserTests(ListeningServer server) : IClassFixture
     public void The_nginx_example_gives_batches_and_imports_their_limits(string path, string? limit)
     {
         var locations = Regex.Matches(
-            File.ReadAllText(Repository.GetPath("deploy/nginx.conf")), @"location ~ (\S+) \{\s+client_max_body_size (\w+);");
+            File.ReadAllText(Repository.GetPath("deploy/nginx.conf")),
+            @"location ~ (\S+) \{\s+client_max_body_size (\w+);");
 
         Assert.Equal(limit, locations.FirstOrDefault(one => Regex.IsMatch(path, one.Groups[1].Value))?.Groups[2].Value);
     }

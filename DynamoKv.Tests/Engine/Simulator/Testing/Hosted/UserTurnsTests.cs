@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Hosted;
+using DynamoKv.Engine.Testing.Search;
 
 namespace DynamoKv.Tests.Testing.Hosted;
 
@@ -35,6 +36,19 @@ public sealed class UserTurnsTests
         }
 
         Assert.Equal(["aabb", "abab", "abba", "baab", "baba", "bbaa"], orders.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_search_first_keeps_the_users_apart_and_later_expects_them()
+    {
+        var search = new WorldSearch(Plain.File);
+
+        var (order, _) = await RunAsync(search.GetCase(1), new("a", 0, 3, Pause: 10), new("b", 1, 3));
+        search.Learn(search.Plain, Empty with { Users = ["a", "b"], Order = WithOrder(order).Order });
+
+        Assert.Equal(("aaabbb", "aaabbb"), (order, string.Concat(search.Plain.Order)));
+        Assert.All(Enumerable.Range(2, 60).Select(search.GetCase), later => Assert.Equal(
+            ("ab", "", false), (string.Concat(later.Users), string.Concat(later.Order), later.AvoidsRaces)));
     }
 
     [Fact]
