@@ -177,6 +177,7 @@ internal static class RunEndpoints
         RejectInapplicableField(body, action, TestClusterRequests.NameField, TestClusterRequests.BeginTestAction);
         if (TestClusterRequests.IsAction(action))
         {
+            await (action == TestClusterRequests.AdvanceAction ? call.TakeTurnAsync() : Task.CompletedTask);
             var cluster = await Task.Run(() => TestClusterRequests.Control(call, action, body));
             return JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, cluster));
         }

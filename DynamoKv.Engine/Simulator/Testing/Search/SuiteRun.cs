@@ -35,7 +35,7 @@ internal sealed class SuiteRun(Func<string?, WorldCase> getCase, Action<WorldCas
         var (network, defaults) = (worldCase.File.Network, new NetworkOptions());
         var options = network.Options with { Latency = defaults.Latency, Client = defaults.Client };
         var plain = worldCase.File with { Seed = 1, Faults = [], Network = network with { Options = options } };
-        return new(test => test == worldCase.Test ? worldCase : new(plain, []) { Test = test })
+        return new(test => test == worldCase.Test ? worldCase : new(plain, []) { Test = test, AvoidsRaces = true })
         {
             _selected = worldCase,
         };

@@ -9,21 +9,29 @@ namespace DynamoKv.Engine.Testing.Search;
 internal sealed class WorldSearch(ScenarioFile file, string? test = null)
 {
     private WorldCaseGenerator? _generator;
+    private ImmutableArray<string> _users = [];
 
-    /// <summary>The case of the first run, which has no faults.</summary>
-    public WorldCase Plain { get; } = new(file, []) { Test = test };
+    /// <summary>The case of the first run, which has no faults. After that run, it also has its order.</summary>
+    public WorldCase Plain { get; private set; } = new(file, []) { Test = test, AvoidsRaces = true };
 
     /// <summary>What the passing runs have tried.</summary>
     public FaultCoverage Coverage { get; } = new();
 
     /// <summary>Returns the case of a run. It is <see cref="Plain"/> until the search has learned from a run.</summary>
     /// <param name="run">The number of the run, starting at 1.</param>
-    public WorldCase GetCase(int run) => _generator is null ? Plain : _generator.Generate(run) with { Test = test };
+    public WorldCase GetCase(int run) => _generator is null
+        ? Plain
+        : _generator.Generate(run) with { Test = test, Users = _users, AvoidsRaces = false };
 
     /// <summary>Takes the result of the latest case, at which the later cases aim their faults.</summary>
     public void Learn(WorldCase worldCase, WorldRunResult result)
     {
-        _generator ??= new WorldCaseGenerator(file with { Seed = GetGeneratorSeed() }, result);
+        if (_generator is null)
+        {
+            _generator = new WorldCaseGenerator(file with { Seed = GetGeneratorSeed() }, result);
+            (Plain, _users) = (Plain.WithOrderOf(result), result.Users);
+        }
+
         if (result.HasPassed)
         {
             var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
