@@ -1,20 +1,23 @@
-"""A pytest fixture that gives each test its own cluster on a running simulator."""
-import json, os, types, urllib.parse, urllib.request
+"""Gives each test an empty cluster, under 'dynamokv test' or on a running simulator."""
+import json, os, types, urllib.request
 import pytest
 
-SIMULATOR = os.environ.get("DYNAMOKV_SIMULATOR", "http://localhost:8080")
 
-
-def send(method, url, **body):
-    data = json.dumps(body).encode() if body else None
-    request = urllib.request.Request(url, data, {"Content-Type": "application/json"}, method=method)
+def post(url, **body):
+    request = urllib.request.Request(url, json.dumps(body).encode(), {"Content-Type": "application/json"})
     with urllib.request.urlopen(request) as response:
         return json.loads(response.read() or "null")
 
 
+@pytest.fixture(scope="session")
+def url():
+    simulator = os.environ.get("DYNAMOKV_SIMULATOR", "http://localhost:8080")
+    return os.environ.get("DYNAMOKV_URL") or post(f"{simulator}/api/v1/runs?preset=test")["base_url"]
+
+
 @pytest.fixture
-def cluster():
-    run = send("POST", f"{SIMULATOR}/api/v1/runs?preset=test")
-    url = run["base_url"]
-    yield types.SimpleNamespace(url=url, post=lambda route, **body: send("POST", f"{url}/api/v1/{route}", **body))
-    send("DELETE", urllib.parse.urljoin(url, run["url"]))
+def cluster(url, request):
+    if os.environ.get("DYNAMOKV_TEST", request.node.nodeid) != request.node.nodeid:
+        pytest.skip("Another test is selected.")
+    post(f"{url}/api/v1/control", action="begin_test", name=request.node.nodeid)
+    return types.SimpleNamespace(url=url, post=lambda route, **body: post(f"{url}/api/v1/{route}", **body))

@@ -3,7 +3,7 @@ from cart import Cart
 
 
 def test_a_lost_response_is_not_confirmed(cluster):
-    cart = Cart(cluster.url, "cart/ann")
+    cart = Cart(cluster.url, "cart/cy")
     cluster.post("control", action="lose_write_response")
 
     assert not cart.add("milk")
@@ -12,14 +12,14 @@ def test_a_lost_response_is_not_confirmed(cluster):
 
 
 def test_a_cart_survives_a_crash(cluster):
-    cart = Cart(cluster.url, "cart/ann")
-    cluster.post("faults", crash={"node": "primary(cart/ann)"})
+    cart = Cart(cluster.url, "cart/di")
+    cluster.post("faults", crash={"node": "primary(cart/di)"})
 
     assert cart.add("milk")
 
 
 def test_a_cart_expires(cluster):
-    cart = Cart(cluster.url, "cart/ann", ttl_seconds=2 * 86_400)
+    cart = Cart(cluster.url, "cart/ed", ttl_seconds=2 * 86_400)
     assert cart.add("milk")
 
     cluster.post("control", action="advance", seconds=86_400)

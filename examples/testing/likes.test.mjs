@@ -1,0 +1,45 @@
+// Tests a list of likes under faults. See docs/build/testing-your-code.md.
+//
+//     dynamokv test -- node --test likes.test.mjs          # Passes.
+//     BUG=1 dynamokv test -- node --test likes.test.mjs    # Fails, because it reads only the first sibling.
+import assert from "node:assert/strict";
+import { clusterTest } from "./cluster.mjs";
+
+async function read(url) {
+  const response = await fetch(`${url}/api/v1/data/likes`);
+  if (![200, 300, 404].includes(response.status)) throw new Error(`The read failed with status ${response.status}.`);
+  const { siblings = [] } = await response.json();
+  const users = siblings.slice(0, process.env.BUG ? 1 : undefined).flatMap(sibling => JSON.parse(sibling.value));
+  return { users: new Set(users), context: response.headers.get("X-Dynamo-Context") };
+}
+
+// Returns true if the like was stored, or false if its outcome is unknown.
+async function like(url, user) {
+  try {
+    const { users, context } = await read(url);
+    const body = JSON.stringify({ value: JSON.stringify([...users.add(user)]), context });
+    const headers = { "Content-Type": "application/json" };
+    return (await fetch(`${url}/api/v1/data/likes`, { method: "PUT", headers, body })).ok;
+  } catch {
+    return false;
+  }
+}
+
+clusterTest("a repeated like counts once", async ({ url, control }) => {
+  assert.ok(await like(url, "ann"));
+  await control("start_faults");
+  await like(url, "ann");
+  await control("settle");
+
+  assert.deepEqual([...(await read(url)).users], ["ann"]);
+});
+
+clusterTest("concurrent likes survive", async ({ url, control }) => {
+  const names = ["ann", "bob"];
+  await control("start_faults");
+  const confirmed = await Promise.all(names.map(name => like(`${url}/as/${name}`, name)));
+  await control("settle");
+
+  const { users } = await read(url);
+  assert.deepEqual(names.filter((name, index) => confirmed[index] && !users.has(name)), [], "A like is lost.");
+});
