@@ -29,7 +29,7 @@ internal sealed record ProgramExit(int? Code, string Output = "", string Errors 
             string.Join('\n', ErrorLine.Split(text).Where(line => !known.Contains(ErrorLine.RemoveValues(line))));
     }
 
-    public FailureSignature GetSignature() => Code is null || HasNothingNew ? new(Code) : new(Code, Output, Errors);
+    public OutputSignature GetSignature() => Code is null || HasNothingNew ? new(Code) : new(Code, Output, Errors);
 
     /// <summary>Describes the failure with the last lines of both streams, separated by line feeds.</summary>
     public string Describe()

@@ -7,13 +7,13 @@ namespace DynamoKv.Web.Cli.Programs;
 /// Two runs with one bug rarely print the same lines, because diffs and logs depend on the faults. A signature
 /// therefore has only the lines that speak of a failure and the last line of each stream, without their values.
 /// </remarks>
-internal readonly partial struct FailureSignature(int? code, params string[] streams)
+internal readonly partial struct OutputSignature(int? code, params string[] streams)
 {
     private readonly int? _code = code;
     private readonly HashSet<string> _patterns = [.. streams.SelectMany(FindPatterns)];
 
     /// <summary>Returns whether two runs fail in the same way. One of them may report further errors.</summary>
-    public bool Matches(FailureSignature other) => _code == other._code
+    public bool Matches(OutputSignature other) => _code == other._code
         && (_patterns.Count == 0) == (other._patterns.Count == 0)
         && (_patterns.IsSubsetOf(other._patterns) || _patterns.IsSupersetOf(other._patterns));
 
