@@ -139,11 +139,14 @@ internal sealed class ProgramHunt(
         {
             // State that accumulates makes every later run fail, which would look like a failure without faults.
             var passing = Run(SuiteRun.Select(search.Plain), limit.Token);
+            if (!passing.HasPassed && search.Plain.Test is { } test)
+            {
+                return suite with { Reason = ProgramAdvice.DescribeDependentTest(test) };
+            }
+
             if (!passing.HasPassed)
             {
-                return search.Plain.Test is { } test
-                    ? suite with { Reason = ProgramAdvice.DescribeDependentTest(test) }
-                    : new ProgramVerdict.Failing(best, ProgramAdvice.KeepsState);
+                return new ProgramVerdict.Failing(best, ProgramAdvice.KeepsState);
             }
 
             var original = best = alone.Without(passing).ToFailure(suite.Number);

@@ -20,8 +20,11 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
         var faults = FailureStory.DescribeFaults(result.Log)
             .Select(line => new Candidate(line, Order: -1, IsUnusual: true));
         var notes = result.Notes.Select(note => new Candidate(
-            Line: new StoryLine(note.At, note.Kind == WorldNoteKind.Test ? $"Note: {Clean(note.Text, MaxNoteLength)}"
-                : Clean(note.Text, MaxNoteLength)) { IsFault = note.Kind == WorldNoteKind.ClientFault },
+            Line: new StoryLine(
+                note.At, (note.Kind == WorldNoteKind.Test ? "Note: " : "") + Clean(note.Text, MaxNoteLength))
+            {
+                IsFault = note.Kind == WorldNoteKind.ClientFault,
+            },
             Order: 2 * note.AttemptsBefore,
             IsUnusual: note.Kind != WorldNoteKind.Test));
         var stores = result.Log.Where(entry => FindStoredOperation(entry) is not null)
