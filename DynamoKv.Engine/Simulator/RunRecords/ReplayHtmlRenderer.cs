@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Web;
-using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
@@ -20,13 +19,13 @@ internal static class ReplayHtmlRenderer
 
     public static string Render(
         RunRecord record, string summary, IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log,
-        RunOutcome outcome, ReplayTimeline? timeline = null, IReadOnlyList<(TimeSpan At, string Text)>? story = null)
+        RunOutcome outcome, ReplayTimeline? timeline = null, IReadOnlyList<StoryLine>? story = null)
     {
         var title = $"{record.Scenario}{(record.Cell.Length == 0 ? "" : $" ({record.Cell})")}, seed {record.Seed}";
         var page = BeginPage(title, summary);
         if (story is not null)
         {
-            _ = AppendStory(page, [.. story.Select(line => new StoryLine(line.At, line.Text))], log);
+            _ = AppendStory(page, story, log);
         }
 
         page.Append(CultureInfo.InvariantCulture, $"<p>{HtmlEncode(FormatRunSummary(record))}</p>\n");

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Hunting;
-using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 
 namespace DynamoKv.Engine.Challenges;

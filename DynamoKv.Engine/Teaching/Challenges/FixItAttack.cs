@@ -3,6 +3,7 @@ using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Hunting.Search;
 using DynamoKv.Engine.Hunting.Shrinking;
 using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using static System.FormattableString;
 

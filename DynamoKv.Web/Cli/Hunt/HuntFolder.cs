@@ -86,8 +86,7 @@ internal sealed class HuntFolder : IDisposable
         var record = RunRecord.FromOutcome(file.Name, "", outcome);
         var summary = $"{file.Summary} {ScenarioAssumptions.DescribeProtocol(file)}".TrimStart();
         return ReplayHtmlRenderer.Render(
-            record, summary, runner.Run.Nodes, runner.Run.Log, outcome,
-            story: [.. FailureStory.Tell(failure).Select(line => (line.At, line.Text))]);
+            record, summary, runner.Run.Nodes, runner.Run.Log, outcome, story: FailureStory.Tell(failure));
     }
 
     private void Prepare(string inputPath)

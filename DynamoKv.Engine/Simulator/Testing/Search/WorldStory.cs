@@ -1,5 +1,6 @@
 using System.Text.Unicode;
 using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Simulation;
 
 namespace DynamoKv.Engine.Testing.Search;

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Hunting;
-using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Sessions.Access;

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Hunting;
-using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.RunRecords;
 
 namespace DynamoKv.Web.UI.Experiments.Hunting;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.RunRecords;
 
 namespace DynamoKv.Web.UI.Experiments.Hunting;
 

@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Hunting.Stories;
+using DynamoKv.Engine.RunRecords;
 using DynamoKv.Web.UI.Views;
 
 namespace DynamoKv.Web.UI.Player.Demos;

@@ -1,4 +1,4 @@
-namespace DynamoKv.Engine.Hunting.Stories;
+namespace DynamoKv.Engine.RunRecords;
 
 /// <summary>One line in the story of a failure.</summary>
 /// <param name="At">The simulated time since the start of the run.</param>
