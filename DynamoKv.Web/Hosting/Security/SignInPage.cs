@@ -12,10 +12,10 @@ internal static class SignInPage
 
     public const string SignOutPath = "/sign-out";
 
-    /// <summary>All arguments must already be HTML-encoded.</summary>
-    private static string FormatPage(string action, string returnUrl, string alert) => $$"""
+    /// <summary>All arguments must already be HTML-encoded. The script erases the drafts of an ended session.</summary>
+    private static string FormatPage(string root, string signInId, string returnUrl, string alert) => $$"""
         <!DOCTYPE html>
-        <html lang="en">
+        <html lang="en" data-sign-in="{{signInId}}">
         <head>
           <meta charset="utf-8">
           <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -38,10 +38,11 @@ internal static class SignInPage
             button { border: 1px solid var(--text); background: var(--text); color: var(--stage); }
             p[role=alert] { border-left: .25rem solid; padding-left: .75rem; }
           </style>
+          <script type="module" src="{{root}}/js/drafts.js"></script>
         </head>
         <body>
           <h1>DynamoKv</h1>
-          <form method="post" action="{{action}}">
+          <form method="post" action="{{root}}{{Path}}">
             <label for="token">Access token</label>
             <input id="token" name="token" type="password" autocomplete="current-password" required autofocus>
             <input name="return" type="hidden" value="{{returnUrl}}">
@@ -138,8 +139,11 @@ internal static class SignInPage
 
     private static Task WritePageAsync(HttpContext context, int status, string problem, string returnUrl)
     {
+        var (request, sessions) = (context.Request, context.RequestServices.GetRequiredService<SignInSessions>());
         var bytes = Encoding.UTF8.GetBytes(FormatPage(
-            HtmlEncoder.Default.Encode(context.Request.ToPublicPath(Path)), HtmlEncoder.Default.Encode(returnUrl),
+            HtmlEncoder.Default.Encode(request.PathBase.ToUriComponent()),
+            sessions.Find(request.Cookies[SignInSessions.GetCookieName(request)])?.Id ?? "",
+            HtmlEncoder.Default.Encode(returnUrl),
             problem.Length == 0 ? "" : $"<p role=\"alert\">{HtmlEncoder.Default.Encode(problem)}</p>"));
         context.Response.StatusCode = status;
         context.Response.ContentType = "text/html; charset=utf-8";

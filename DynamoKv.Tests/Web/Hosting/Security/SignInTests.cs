@@ -151,6 +151,23 @@ public sealed class SignInTests(AuthenticatedServer server) : IClassFixture<Auth
     }
 
     [Fact]
+    public async Task Pages_name_the_session_that_owns_the_drafts_of_the_tab()
+    {
+        var (first, second) = (await server.SignInAsync(), await server.SignInAsync());
+        var owner = await ReadOwnerAsync("/", first);
+
+        Assert.NotEmpty(owner);
+        Assert.NotEqual(owner, await ReadOwnerAsync("/", second));
+        Assert.Equal(owner, await ReadOwnerAsync("/sign-in", first));
+        await server.SendAsync(HttpMethod.Post, "/sign-out", null, ("Cookie", first));
+        Assert.Empty(await ReadOwnerAsync("/sign-in", first));
+        Assert.Contains("src=\"/js/drafts.js\"", (await server.GetAsync("/sign-in")).Text, StringComparison.Ordinal);
+
+        async Task<string> ReadOwnerAsync(string path, string cookie) => Regex.Match(
+            (await server.GetAsync(path, AcceptHtml, ("Cookie", cookie))).Text, "data-sign-in=\"(.*?)\"").Groups[1].Value;
+    }
+
+    [Fact]
     public async Task Signing_out_closes_open_WebSockets()
     {
         var cookie = await server.SignInAsync();

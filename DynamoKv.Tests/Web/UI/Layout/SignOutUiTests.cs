@@ -31,8 +31,10 @@ public sealed class SignOutUiTests : ComponentTestBase
     }
 
     [Fact]
-    public async Task Signing_out_elsewhere_hides_the_page_content()
+    public async Task Signing_out_elsewhere_hides_the_page_content_and_erases_the_drafts()
     {
+        var drafts = BunitContext.JSInterop.SetupModule("./js/drafts.js");
+        drafts.Mode = JSRuntimeMode.Loose;
         using var signIn = new CancellationTokenSource();
         Visitor.SignOutToken = signIn.Token;
         BunitContext.Services.GetRequiredService<NavigationManager>().NavigateTo("/lab/main?v=ring");
@@ -46,5 +48,6 @@ public sealed class SignOutUiTests : ComponentTestBase
         var link = page.Find(".notice a");
         Assert.Equal("/sign-in?return=%2Flab%2Fmain%3Fv%3Dring", link.GetAttribute("href"));
         Assert.Equal("_top", link.GetAttribute("target"));
+        page.WaitForAssertion(() => drafts.VerifyInvoke("clear"));
     }
 }

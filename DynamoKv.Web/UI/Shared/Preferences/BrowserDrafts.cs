@@ -4,7 +4,7 @@ using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Shared.Preferences;
 
-/// <summary>Gives access to the drafts that editors and forms keep in the browser tab.</summary>
+/// <summary>Gives access to the drafts that editors and forms keep in the browser tab until sign-out.</summary>
 internal sealed class BrowserDrafts(IJSRuntime browser) : IAsyncDisposable
 {
     private Task<IJSObjectReference>? _module;
@@ -28,6 +28,8 @@ internal sealed class BrowserDrafts(IJSRuntime browser) : IAsyncDisposable
     public Task WriteAsync(string key, string text) => CallAsync(module => module.InvokeVoidAsync("write", key, text));
 
     public Task RemoveAsync(string key) => CallAsync(module => module.InvokeVoidAsync("remove", key));
+
+    public Task ClearAsync() => CallAsync(module => module.InvokeVoidAsync("clear"));
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

@@ -1,6 +1,8 @@
 // Keeps the editors' unsaved text in the tab's session storage, which outlasts a reload and a server restart.
+// Drafts belong to the sign-in session that the document names. A document of another session, or of none, erases them.
 
 const prefix = 'dynamokv-draft:';
+const signInKey = 'sign-in';
 const unstoredDrafts = new Map(); // if storage is full or blocked, drafts last until the next reload
 
 export function read(key, maxLength = Infinity) {
@@ -30,6 +32,21 @@ export function remove(key) {
   } catch {
     // Storage is blocked, so it holds no draft.
   }
+}
+
+export function clear() {
+  unstoredDrafts.clear();
+  try {
+    for (const key of Object.keys(sessionStorage).filter(key => key.startsWith(prefix))) sessionStorage.removeItem(key);
+  } catch {
+    // Storage is blocked, so it holds no draft.
+  }
+}
+
+const { signIn = '' } = document.documentElement.dataset;
+if ((read(signInKey) ?? '') !== signIn) {
+  clear();
+  if (signIn) write(signInKey, signIn);
 }
 
 // A plain field keeps a draft if it has a data-draft-key attribute. Its component restores and removes the draft.
