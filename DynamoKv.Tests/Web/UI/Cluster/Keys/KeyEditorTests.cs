@@ -138,27 +138,83 @@ public sealed class KeyEditorTests : ComponentTestBase
     [InlineData(true, "mine theirs")]
     public async Task An_unsaved_edit_survives_a_reload_and_replaces_only_what_it_saw(bool isChanged, string expected)
     {
-        var drafts = BunitContext.JSInterop.SetupModule("./js/drafts.js");
-        drafts.Mode = JSRuntimeMode.Loose;
         WriteSibling(WriteContent.Text("old"));
-        var page = Open(Harness.Main);
-        page.Interact(it => it.Find("#key-value").Input("mine"));
-        var fields = drafts.VerifyInvoke("write").Arguments;
-        var textKey = page.Find("#key-value").GetAttribute("data-draft-key");
-        drafts.Setup<string?>("read", call => Equals(call.Arguments[0], fields[0])).SetResult((string?)fields[1]);
-        drafts.Setup<string?>("read", call => Equals(call.Arguments[0], textKey)).SetResult("mine");
-        await BunitContext.DisposeComponentsAsync();
+        var (drafts, textKey) = await LeaveDraftAsync("mine");
         if (isChanged)
         {
             WriteSibling(WriteContent.Text("theirs"));
         }
 
-        page = Open(Harness.Main);
+        var page = Open(Harness.Main);
         page.WaitForAssertion(() => Assert.Equal("mine", page.Find("#key-value").GetAttribute("value")));
+        Assert.Equal(KeyText.Restored, page.Find(".restored-note").TextContent);
         Submit(page, "#key-save", KeyText.Saved);
 
         Assert.Equal(expected, string.Join(' ', Stored.Select(one => one.ValueAsText()).Order(StringComparer.Ordinal)));
         Assert.Contains(drafts.Invocations["remove"], call => Equals(call.Arguments[0], textKey));
+        Assert.Empty(page.FindAll(".restored-note"));
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_restored_edit_keeps_the_attributes_of_a_version_that_another_client_replaced()
+    {
+        WriteSibling(WriteContent.Text("\uFEFFa\r\nb") with { TimeToLive = TimeSpan.FromHours(1), Metadata = "kept" });
+        var expiresAt = Stored[0].ExpiresAt!.Value;
+        await LeaveDraftAsync("a\nmine");
+        Overwrite(WriteContent.Text("theirs"));
+
+        var page = Open(Harness.Main);
+        page.WaitForElement(".restored-note");
+        Submit(page, "#key-save", KeyText.Saved);
+
+        var saved = Assert.Single(Stored, version => version.ValueAsText() != "theirs");
+        Assert.Equal(("\uFEFFa\r\nmine", "kept", 2), (saved.ValueAsText(), saved.Metadata, Stored.Length));
+        Assert.InRange((saved.ExpiresAt!.Value - expiresAt).TotalSeconds, 0, 1);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task A_restored_edit_of_a_value_that_has_expired_does_not_become_permanent()
+    {
+        WriteSibling(WriteContent.Text("old") with { TimeToLive = TimeSpan.FromSeconds(5) });
+        await LeaveDraftAsync("mine");
+        Overwrite(WriteContent.Text("theirs"));
+
+        var page = Open(Harness.Main);
+        page.WaitForElement(".restored-note");
+        AdvanceTicks(60);
+
+        Submit(page, "#key-save", KeyText.AlreadyExpired);
+    }
+
+    [Slow]
+    [Fact]
+    public async Task An_edit_without_text_is_not_restored_as_an_empty_value_after_its_version_was_replaced()
+    {
+        WriteSibling(WriteContent.Text("old"));
+        var (drafts, _) = await LeaveDraftAsync(text: null);
+        Overwrite(WriteContent.Text("theirs"));
+
+        var page = Open(Harness.Main);
+
+        page.WaitForAssertion(() => Assert.NotEmpty(drafts.Invocations["remove"]));
+        Assert.Equal("theirs", page.Find("#key-value").GetAttribute("value"));
+    }
+
+    /// <summary>Edits the text, or only the type, and closes the page. The browser keeps the draft.</summary>
+    private async Task<(BunitJSModuleInterop Drafts, string? TextKey)> LeaveDraftAsync(string? text)
+    {
+        var drafts = BunitContext.JSInterop.SetupModule("./js/drafts.js");
+        drafts.Mode = JSRuntimeMode.Loose;
+        var page = Open(Harness.Main);
+        page.Interact(it => it.Find(text is null ? "#key-type" : "#key-value").Input(text ?? "text/csv"));
+        var fields = drafts.VerifyInvoke("write").Arguments;
+        var textKey = page.Find("#key-value").GetAttribute("data-draft-key");
+        drafts.Setup<string?>("read", call => Equals(call.Arguments[0], fields[0])).SetResult((string?)fields[1]);
+        drafts.Setup<string?>("read", call => Equals(call.Arguments[0], textKey)).SetResult(text);
+        await BunitContext.DisposeComponentsAsync();
+        return (drafts, textKey);
     }
 
     private IRenderedComponent<KeysPage> Open(IRunInfo run)
@@ -167,9 +223,13 @@ public sealed class KeyEditorTests : ComponentTestBase
         return BunitContext.Render<KeysPage>();
     }
 
-    private void WriteSibling(WriteContent content)
+    private void WriteSibling(WriteContent content) => Write(content, VectorClock.Empty);
+
+    private void Overwrite(WriteContent content) => Write(content, SiblingSet.Of(Stored).Context);
+
+    private void Write(WriteContent content, VectorClock seen)
     {
-        var context = new CausalContext(VectorClock.Empty, null);
+        var context = new CausalContext(seen, null);
         _ = Harness.SubmitAsync(new ClientRequest.Put(default, Note, RequestOptions.None, content, context, false));
         AdvanceTicks(10);
     }

@@ -13,9 +13,9 @@ internal sealed record EditableText(string Text)
     /// <summary>True if the value's line breaks are neither all LF nor all CRLF, so an edit changes some.</summary>
     public bool HasMixedLineBreaks { get; private init; }
 
-    private bool HasByteOrderMark { get; init; }
+    public bool HasByteOrderMark { get; init; }
 
-    private bool UsesCrLf { get; init; }
+    public bool UsesCrLf { get; init; }
 
     /// <summary>Returns up to <see cref="MaxBytes"/> of a value, or null if a text area cannot hold them.</summary>
     public static EditableText? Read(Sibling version)

@@ -16,6 +16,7 @@ public sealed partial class KeyEditor
     private string? _result;
     private bool _isMergeable;
     private bool _isPinned;
+    private bool _isRestored;
     private bool _isBusy;
     private bool _isWritten; // Disables Save until the next edit, because a write can end within a double click.
 
@@ -102,7 +103,7 @@ public sealed partial class KeyEditor
 
     private void Resume(UnsavedEdit edit)
     {
-        (_shown, _draft, _isPinned) = (edit.Shown, edit.Draft, true);
+        (_shown, _draft, _isPinned, _isRestored) = (edit.Shown, edit.Draft, true, true);
         _isMergeable = _shown.Siblings.Concat(Replicas.Versions.Siblings).Any(JsonValueText.IsMergeable);
     }
 
@@ -115,7 +116,7 @@ public sealed partial class KeyEditor
     private void Show(KeyReplicas replicas)
     {
         UnsavedEdits.Remove(Key);
-        (_shown, _isPinned) = (replicas.Versions, false);
+        (_shown, _isPinned, _isRestored) = (replicas.Versions, false, false);
         _draft = new ValueDraft(ValueAttributes.FindLatest(_shown.Siblings));
         _isMergeable = _shown.Siblings.Any(JsonValueText.IsMergeable);
     }

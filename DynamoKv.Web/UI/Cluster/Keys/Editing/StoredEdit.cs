@@ -1,11 +1,13 @@
 using System.Text.Json.Nodes;
 using DynamoKv.Web.UI.Shared.Preferences;
+using DynamoKv.Web.UI.Shared.Values;
 
 namespace DynamoKv.Web.UI.Cluster.Keys.Editing;
 
 /// <summary>
 /// Keeps an unsaved edit in the browser tab, so that it outlasts a reload. The browser stores the text as the user types,
-/// even while the server is down. The server adds the other fields, and the dots of the versions that the user saw.
+/// even while the server is down. The server adds the other fields, the dots of the versions that the user saw, and
+/// what the edit keeps of its version, which another client may replace meanwhile.
 /// </summary>
 internal sealed class StoredEdit(BrowserDrafts drafts, string run, Key key)
 {
@@ -20,6 +22,10 @@ internal sealed class StoredEdit(BrowserDrafts drafts, string run, Key key)
         ["type"] = edit.Draft.ContentType,
         ["expiration"] = (int)edit.Draft.Expiration,
         ["seconds"] = edit.Draft.Seconds,
+        ["expiresAt"] = edit.Draft.Attributes.ExpiresAt?.Microseconds,
+        ["metadata"] = edit.Draft.Attributes.Metadata,
+        ["byteOrderMark"] = edit.Draft.Original?.HasByteOrderMark,
+        ["crLf"] = edit.Draft.Original?.UsesCrLf,
     }.ToJsonString());
 
     /// <summary>Stores text that the user did not type. Null means the text of the selected version.</summary>
@@ -38,8 +44,17 @@ internal sealed class StoredEdit(BrowserDrafts drafts, string run, Key key)
 
         var fields = json is null ? null : JsonNode.Parse(json);
         var seen = fields?["seen"]?.AsArray().GetValues<string>().ToHashSet() ?? [];
-        var draft = new ValueDraft(
-            current.Siblings.FirstOrDefault(version => Identify(version) == (string?)fields?["source"]));
+        var sourceId = (string?)fields?["source"];
+        var source = fields is null
+            ? ValueAttributes.FindLatest(current.Siblings)
+            : current.Siblings.FirstOrDefault(version => !version.IsTombstone && Identify(version) == sourceId);
+        if (text is null && source is null && sourceId is not null)
+        {
+            await RemoveAsync(); // The user typed no text, and the value to save no longer exists.
+            return null;
+        }
+
+        var draft = source is null && fields is not null ? CreateWithoutSource(fields) : new ValueDraft(source);
         if (text is not null && draft.ReadOnlyReason is not null)
         {
             draft.ReplaceWithText();
@@ -55,6 +70,17 @@ internal sealed class StoredEdit(BrowserDrafts drafts, string run, Key key)
 
         return new UnsavedEdit(SiblingSet.Of(current.Siblings.Where(version => seen.Contains(Identify(version)))), draft);
     }
+
+    private static ValueDraft CreateWithoutSource(JsonNode fields) => new(
+        new EditableText("")
+        {
+            HasByteOrderMark = (bool?)fields["byteOrderMark"] == true,
+            UsesCrLf = (bool?)fields["crLf"] == true,
+        },
+        new ValueAttributes(
+            (string)fields["type"]!,
+            (long?)fields["expiresAt"] is { } microseconds ? new Instant(microseconds) : null,
+            (string?)fields["metadata"] ?? ""));
 
     private static string Identify(Sibling version) =>
         TextTemplate.Format("{0}:{1}", version.Dot.Actor, version.Dot.Counter);

@@ -11,22 +11,30 @@ internal enum ExpirationChoice { Keep, Never, AfterSeconds }
 /// <summary>An edit of one version. Whatever the user leaves alone is written back as it was stored.</summary>
 internal sealed class ValueDraft
 {
-    private EditableText? _original;
-    private ValueAttributes _attributes;
     private bool _isReplaced;
 
     /// <param name="source">The version to edit, or null for a new value.</param>
     public ValueDraft(Sibling? source)
+        : this(
+            source is null ? new EditableText("") : EditableText.Read(source),
+            source is null ? ValueAttributes.PlainText : ValueAttributes.Of(source)) => Source = source;
+
+    /// <summary>Continues the edit of a version that is no longer stored.</summary>
+    public ValueDraft(EditableText? original, ValueAttributes attributes)
     {
-        Source = source;
-        _original = source is null ? new EditableText("") : EditableText.Read(source);
-        _attributes = source is null ? ValueAttributes.PlainText : ValueAttributes.Of(source);
-        Text = _original?.Text ?? "";
-        ContentType = _attributes.ContentType;
-        Expiration = _attributes.ExpiresAt is null ? ExpirationChoice.Never : ExpirationChoice.Keep;
+        (Original, Attributes) = (original, attributes);
+        Text = Original?.Text ?? "";
+        ContentType = Attributes.ContentType;
+        Expiration = Attributes.ExpiresAt is null ? ExpirationChoice.Never : ExpirationChoice.Keep;
     }
 
     public Sibling? Source { get; }
+
+    /// <summary>The text that the edit started with, or null if the value is binary.</summary>
+    public EditableText? Original { get; private set; }
+
+    /// <summary>The attributes that the edit started with.</summary>
+    public ValueAttributes Attributes { get; private set; }
 
     public string Text { get; set; }
 
@@ -36,10 +44,10 @@ internal sealed class ValueDraft
 
     public string Seconds { get; set; } = "3600";
 
-    public bool HasMixedLineBreaks => _original is { HasMixedLineBreaks: true };
+    public bool HasMixedLineBreaks => Original is { HasMixedLineBreaks: true };
 
     /// <summary>The reason that the text cannot be edited, or null if it can.</summary>
-    public string? ReadOnlyReason => _original is null ? KeyText.BinaryValue
+    public string? ReadOnlyReason => Original is null ? KeyText.BinaryValue
         : !_isReplaced && Source?.Value.Length > EditableText.MaxBytes
             ? TextTemplate.Format(KeyText.LargeValue, EditableText.MaxBytes)
         : null;
@@ -47,22 +55,22 @@ internal sealed class ValueDraft
     /// <summary>Starts with empty text in place of a value that cannot be edited.</summary>
     public void ReplaceWithText()
     {
-        if (_original is null)
+        if (Original is null)
         {
             // The type and the metadata, such as a content encoding, describe the old bytes.
-            _attributes = ValueAttributes.PlainText with { ExpiresAt = _attributes.ExpiresAt };
-            ContentType = _attributes.ContentType;
+            Attributes = ValueAttributes.PlainText with { ExpiresAt = Attributes.ExpiresAt };
+            ContentType = Attributes.ContentType;
         }
 
-        (_original, Text, _isReplaced) = (new EditableText(""), "", true);
+        (Original, Text, _isReplaced) = (new EditableText(""), "", true);
     }
 
     public bool TryCreateContent(
         Instant now, [NotNullWhen(true)] out WriteContent? content, [NotNullWhen(false)] out string? problem)
     {
         content = null;
-        var attributes = _attributes with { ContentType = ContentType };
-        var unedited = _isReplaced || Text != (_original?.Text ?? "") ? null : Source;
+        var attributes = Attributes with { ContentType = ContentType };
+        var unedited = _isReplaced || Text != (Original?.Text ?? "") ? null : Source;
         problem = FindTypeProblem() ?? FindExpirationProblem(now)
             ?? (unedited is null ? attributes.FindTextProblem(Text) : null);
         if (problem is not null)
@@ -76,7 +84,7 @@ internal sealed class ValueDraft
             ExpirationChoice.AfterSeconds => now + TimeSpan.FromSeconds(ParseSeconds()),
             _ => null,
         };
-        var value = unedited?.Value ?? (_original ?? new EditableText("")).Encode(Text);
+        var value = unedited?.Value ?? (Original ?? new EditableText("")).Encode(Text);
         content = (attributes with { ExpiresAt = expiresAt }).CreateContent(value, now);
         return true;
     }
@@ -87,7 +95,7 @@ internal sealed class ValueDraft
 
     private string? FindExpirationProblem(Instant now) => Expiration switch
     {
-        ExpirationChoice.Keep when Source?.IsDeletedAt(now) == true => KeyText.AlreadyExpired,
+        ExpirationChoice.Keep when Attributes.ExpiresAt <= now => KeyText.AlreadyExpired,
         ExpirationChoice.AfterSeconds when WriteLimits.FindTimeToLiveProblem(ParseSeconds()) is not null =>
             TextTemplate.Format(KeyText.InvalidSeconds, WriteContent.MaxTimeToLive.TotalSeconds),
         _ => null,
