@@ -22,9 +22,9 @@ internal sealed class RunPermissions(DisplayedRun run, IVisitorAccessor visitor)
 
     public bool CanSendCommands => (run.Session.Controls is not null || run.IsLive) && CommandsDisabledReason is null;
 
-    public string? WritesDisabledReason => LockedReason ?? run.Session.Restrictions.WritesDisabledReason;
+    public string? WritesDisabledReason => Explain(run.Session.Restrictions.WritesDisabledReason);
 
-    public string? CommandsDisabledReason => LockedReason ?? run.Session.Restrictions.CommandsDisabledReason;
+    public string? CommandsDisabledReason => Explain(run.Session.Restrictions.CommandsDisabledReason);
 
     public string? FaultsDisabledReason => run.Session.Restrictions.FaultsDisabledReason ?? LockedReason;
 
@@ -46,4 +46,7 @@ internal sealed class RunPermissions(DisplayedRun run, IVisitorAccessor visitor)
             throw new InvalidOperationException(GetRestrictionReason(kinds[0]));
         }
     }
+
+    // Typing a real cluster's name does not help a user who lacks the scope.
+    private string? Explain(string? denial) => run.IsLive ? denial ?? LockedReason : LockedReason ?? denial;
 }

@@ -1,5 +1,6 @@
 // Tests the key pages against a live cluster.
 using Bunit;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -32,6 +33,24 @@ public sealed class LiveKeyPagesTests : LivePageTestBase
         Assert.True(page.Find("#key-save").HasAttribute("disabled"));
         await TypeClusterNameAsync(page);
         page.WaitForAssertion(() => Assert.False(page.Find("#key-save").HasAttribute("disabled")));
+    }
+
+    [Theory]
+    [InlineData("/keys/tea", AccessScope.Read, false)]
+    [InlineData("/keys/tea", AccessScope.Read | AccessScope.Admin, false)]
+    [InlineData("/keys/tea", AccessScope.Read | AccessScope.Write, true)]
+    [InlineData("/cluster/membership", AccessScope.Read | AccessScope.Write, false)]
+    [InlineData("/cluster/membership", AccessScope.Read | AccessScope.Admin, true)]
+    [InlineData("/lab/main", AccessScope.Read, false)]
+    public void Only_a_user_who_can_change_something_is_asked_for_the_cluster_name(
+        string address, AccessScope scopes, bool isAsked)
+    {
+        Visitor.Scopes = scopes;
+
+        var page = Open(address);
+
+        Assert.Equal(isAsked, page.WaitForElement(".live-gate").QuerySelector("input") is not null);
+        Assert.True(isAsked || !page.Markup.Contains("Type its name", StringComparison.Ordinal));
     }
 
     [Fact]
