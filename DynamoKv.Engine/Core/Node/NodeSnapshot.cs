@@ -90,6 +90,9 @@ public sealed record NodeSnapshot(
     [JsonInclude]
     internal NodeWarningKinds WarningKinds { get; init; }
 
+    /// <summary>The peers to which a real node's link is broken, or null if the node does not report them.</summary>
+    internal IReadOnlyList<NodeId>? BrokenLinks { get; init; }
+
     /// <summary>A real node's warning that it would not find its cluster after losing its disk, or null.</summary>
     internal string? SeedWarning { get; init; }
 

@@ -6,6 +6,8 @@ namespace DynamoKv.Engine.Networking;
 /// <param name="Address">The peer's node address, or null if it is unknown.</param>
 internal sealed record LinkStatus(NodeId Peer, string? SendError, bool IsReceiveBlocked, string? Address)
 {
+    public bool IsBroken => IsReceiveBlocked || SendError is not null;
+
     /// <summary>True once a connection attempt has succeeded or failed.</summary>
     public bool IsTried { get; init; }
 

@@ -16,9 +16,7 @@ internal sealed class PeerHealth(
     public IReadOnlyList<string> DuplicateWarnings => transport.Value.GetDuplicateWarnings();
 
     public NodeWarningKinds WarningKinds =>
-        (Links.Any(link => link.IsReceiveBlocked || link.SendError is not null)
-            ? NodeWarningKinds.BrokenLink
-            : NodeWarningKinds.None)
+        (Links.Any(link => link.IsBroken) ? NodeWarningKinds.BrokenLink : NodeWarningKinds.None)
         | (Links.Any(link => FindConflicts(link.Peer).Any())
             ? NodeWarningKinds.ConflictingSettings
             : NodeWarningKinds.None);

@@ -57,6 +57,7 @@ internal sealed class LocalMemberClient(
             SeedWarning = peers?.SeedWarning,
             Secrets = secrets?.GetStatus(),
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
+            BrokenLinks = [.. peers?.Links.Where(link => link.IsBroken).Select(link => link.Peer) ?? []],
             Faults = [.. faults?.ActiveFaults ?? []],
         };
     }

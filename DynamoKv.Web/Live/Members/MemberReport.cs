@@ -60,6 +60,9 @@ internal sealed record MemberReport(
     /// <summary>The peers that the member can poll, but whose replica traffic does not reach it.</summary>
     public IReadOnlyList<NodeId>? BlockedPeers { get; init; }
 
+    /// <inheritdoc cref="NodeSnapshot.BrokenLinks"/>
+    public IReadOnlyList<NodeId>? BrokenLinks { get; init; }
+
     /// <summary>Creates a report from a snapshot, omitting the placement because it can be rebuilt.</summary>
     public static MemberReport FromSnapshot(NodeSnapshot snapshot, Instant now, string? error) => new(
         snapshot with { Placement = null }, snapshot.Placement?.Current.Options,
@@ -77,6 +80,7 @@ internal sealed record MemberReport(
         RackWarning = DescribeOtherRack(),
         DuplicateWarnings = DuplicateWarnings ?? [],
         ResourceWarnings = ResourceWarnings ?? [],
+        BrokenLinks = BrokenLinks,
         SeedWarning = SeedWarning,
         Secrets = Secrets,
         HostError = Trouble,

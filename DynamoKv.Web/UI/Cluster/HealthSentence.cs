@@ -53,7 +53,7 @@ internal static class HealthSentence
     /// <summary>Names the nodes' warnings, except for those that the banner states in full.</summary>
     private static IEnumerable<string> DescribeWarnings(IReadOnlyList<DashboardNode> nodes) =>
         from node in nodes
-        from warning in node.Status is { } status ? NodeWarningNames.ListLocal(status) : []
+        from warning in node.Status is { } status ? NodeWarningNames.ListLocal(status).Intersect(node.Warnings) : []
         group node.View.Id by warning into same
         select TextTemplate.Format(DashboardText.NodeWarning, NodeNameList.Format(same), same.Key);
 

@@ -71,6 +71,20 @@ public sealed class NodeTableTests : ComponentTestBase
     }
 
     [Fact]
+    public void A_broken_link_is_named_only_if_its_peer_responds()
+    {
+        var status = Healthy with { WarningKinds = NodeWarningKinds.BrokenLink };
+        var sent = MemberReport.FromSnapshot(status, Instant.Zero, null)
+            with { Warnings = ["text"], BrokenLinks = [NodeB, NodeC] };
+        var received = LiveJson.Deserialize<MemberReport>(LiveJson.Serialize(sent)).ToSnapshot(new RingCache());
+
+        Assert.Empty(NodeWarningNames.List(received, new HashSet<NodeId> { NodeB, NodeC }));
+        Assert.Equal(
+            HealthText.WarningBrokenLink,
+            Assert.Single(NodeWarningNames.List(received, new HashSet<NodeId> { NodeB })));
+    }
+
+    [Fact]
     public void A_problem_with_its_own_field_is_named_once()
     {
         var overdue = new HintTargetView(NodeB, 1, 1, Instant.Zero, false, 0) { Overdue = 1 };

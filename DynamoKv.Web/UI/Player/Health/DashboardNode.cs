@@ -41,6 +41,7 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
     {
         var statuses = StopSafety.GetStatuses(session, cluster);
         var blockers = StopSafety.FindBlockers(statuses, session.Now).ToDictionary(one => one.Node);
+        var silent = statuses.Where(node => node.Value is null).Select(node => node.Key).ToHashSet();
         var placement = session.PlacementAt(cluster.EventNumber);
         var shares = RingDisplayData.GetOrCreate(placement.Current).GetStoredShares(placement.Quorum.N);
         var hints = cluster.Nodes.Values.SelectMany(node => node.KeptHints).ToLookup(kept => kept.Target);
@@ -71,7 +72,7 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
                 Keys = statuses[node.Id] is { } status ? NodeHealthSummary.GetLiveKeyCount(node, status)
                     : session.Mode == SessionMode.Live ? null
                     : node.KeyCount - node.TombstoneCount,
-                Warnings = statuses[node.Id] is { } reported ? NodeWarningNames.List(reported) : [],
+                Warnings = statuses[node.Id] is { } reported ? NodeWarningNames.List(reported, silent) : [],
                 HintsForIt = hints[node.Id].Sum(kept => kept.Count),
                 StoredShare = shares.GetValueOrDefault(node.Id),
             };

@@ -20,12 +20,14 @@ internal static class NodeWarningNames
             Secrets = null,
             IsDiskFull = hasResourceText ? null : node.IsDiskFull,
             WarningKinds = hasResourceText ? node.WarningKinds & ~ResourceKinds : node.WarningKinds,
-        }).Intersect(List(node));
+        });
     }
 
     /// <summary>Returns the names, starting with the warnings that fail requests or put data at risk.</summary>
-    public static ImmutableArray<string> List(NodeSnapshot node)
+    /// <param name="silent">The members that do not respond. A broken link to one is no fault of this node.</param>
+    public static ImmutableArray<string> List(NodeSnapshot node, IReadOnlySet<NodeId>? silent = null)
     {
+        var areLinksExplained = node.BrokenLinks is { } peers && silent?.IsSupersetOf(peers) == true;
         var (isFull, isDuplicated) = (node.IsDiskFull == true, node.DuplicateWarnings.Count > 0);
         (bool Applies, string Name)[] warnings =
         [
@@ -35,7 +37,7 @@ internal static class NodeWarningNames
             (node.Handoff.Targets.Any(hints => hints.Overdue > 0), HealthText.WarningOverdueHints),
             (Reports(NodeWarningKinds.Overload), HealthText.WarningOverload),
             (!isFull && Reports(NodeWarningKinds.LowDiskSpace), HealthText.WarningLowDiskSpace),
-            (Reports(NodeWarningKinds.BrokenLink), HealthText.WarningBrokenLink),
+            (Reports(NodeWarningKinds.BrokenLink) && !areLinksExplained, HealthText.WarningBrokenLink),
             (Reports(NodeWarningKinds.ConflictingSettings), HealthText.WarningSettings),
             (node.Secrets?.ReloadProblems.Count > 0, HealthText.WarningSecrets),
             (Reports(NodeWarningKinds.CertificateExpiry), HealthText.WarningCertificate),
