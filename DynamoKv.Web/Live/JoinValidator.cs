@@ -22,12 +22,25 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
     // Only nodes that responded under their own name are added, so this grows no faster than the list of members.
     private readonly ConcurrentDictionary<NodeId, DiskUsage> _disks = new();
 
+    // Only administrators add entries, and discarding a plan removes them.
+    private readonly ConcurrentDictionary<NodeId, string> _warnings = new();
+
     /// <summary>Returns the disk space that a node reported when it was last validated, if it did.</summary>
     public DiskUsage? GetDiskUsage(NodeId node) => _disks.TryGetValue(node, out var disk) ? disk : null;
 
+    /// <summary>Returns the warning that a node did not respond when it was last validated, if it did not.</summary>
+    public string? GetWarning(NodeId node) => _warnings.TryGetValue(node, out var warning) ? warning : null;
+
     /// <summary>Returns one result for each node that the command would add.</summary>
-    public Task<Result[]> ValidateAsync(NodeId target, NodeCommand command, CancellationToken cancellation) =>
-        Task.WhenAll(GetJoiningNodes(target, command).Select(join => ProbeAsync(join, cancellation)));
+    public Task<Result[]> ValidateAsync(NodeId target, NodeCommand command, CancellationToken cancellation)
+    {
+        if (command is NodeCommand.ClearPlan)
+        {
+            _warnings.Clear();
+        }
+
+        return Task.WhenAll(GetJoiningNodes(target, command).Select(join => ProbeAsync(join, cancellation)));
+    }
 
     private IEnumerable<NodeCommand.StageJoin> GetJoiningNodes(NodeId target, NodeCommand command) =>
         command switch
@@ -49,6 +62,7 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
         }
 
         _disks.TryRemove(node, out _);
+        _warnings.TryRemove(node, out _);
         MemberReport response;
         try
         {
@@ -56,12 +70,16 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
             var reply = await seeds.AskAsync(address, PeerRpcMethods.Report, request, cancellation);
             response = LiveJson.Deserialize<PeerReply<MemberReport>>(reply).Unwrap(node);
         }
+        catch (SeedSilentException error) when (error.IsOtherCluster || error.IsTooOld)
+        {
+            return new Result(error.Message, null);
+        }
         catch (SeedSilentException error)
         {
-            return error.IsOtherCluster || error.IsTooOld ? new Result(error.Message, null) : new Result(
-                null,
-                $"{error.Message} The join and all later cluster changes will wait until {node} responds at that "
-                + $"address. Start {node} with --no-join.");
+            var warning = $"Node {node} did not respond. {error.Message} The join and all later cluster changes will "
+                + $"wait until {node} responds at that address. Check the address, or start {node} with --no-join.";
+            _warnings[node] = warning;
+            return new Result(null, warning);
         }
         catch (Exception error) when (
             error is JsonException || (MemberDirectory.IsNoResponseError(error) && !cancellation.IsCancellationRequested))

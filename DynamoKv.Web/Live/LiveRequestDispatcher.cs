@@ -31,12 +31,11 @@ internal sealed class LiveRequestDispatcher(
         };
         var response = await CallAsync(node, client => SendWithTimeoutAsync(client, resolved, cancellation));
         await poller.RefreshMemberAsync(node);
-        var remarks = string.Concat(
-            checks.Select(check => check.RejectionReason ?? check.Warning).OfType<string>().Select(remark => " " + remark));
+        var remarks = checks.Select(check => check.RejectionReason ?? check.Warning).OfType<string>();
         return response switch
         {
-            CommandAnswer.PlanShown shown => shown with { Message = shown.Message + remarks },
-            CommandAnswer.Done done => done with { Message = done.Message + remarks },
+            CommandAnswer.PlanShown shown => shown with { Message = string.Join('\n', remarks.Append(shown.Message)) },
+            CommandAnswer.Done done => done with { Message = string.Join(' ', remarks.Prepend(done.Message)) },
             _ => response,
         };
     }

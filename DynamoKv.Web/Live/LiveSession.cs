@@ -148,6 +148,8 @@ internal sealed class LiveSession : IClusterSession, IDisposable
     public DiskUsage? GetDiskUsage(NodeId node) =>
         ReadUnderLock(() => _members.Find(node) is { } member ? member.Disk : _joins.GetDiskUsage(node));
 
+    public string? GetJoinWarning(NodeId node) => _joins.GetWarning(node);
+
     public FullDiskOutage GetFullDiskOutage(NodeId node) => _members.Read(node, member => member.Outage);
 
     public ClockOffsetEstimate? GetClockOffset(NodeId node) => _members.Read(node, member => member.ClockEstimate);

@@ -47,6 +47,19 @@ public sealed class JoinValidationTests : IAsyncDisposable
         Assert.All(
             [staged.Message, shown.Message, done.Message],
             message => Assert.Contains(Warning, message, StringComparison.Ordinal));
+        Assert.StartsWith("Node nobody did not respond.", shown.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_warning_ends_when_the_planned_node_responds()
+    {
+        await StageJoinAsync(N4, "http://n4");
+        Assert.NotNull(_cluster[N1].GetJoinWarning(N4));
+
+        _cluster.StartNode(N4, founders: null);
+        await SendAsync(new NodeCommand.ShowPlan(default));
+
+        Assert.Null(_cluster[N1].GetJoinWarning(N4));
     }
 
     private Task<CommandAnswer> StageJoinAsync(NodeId node, string address) =>

@@ -132,6 +132,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public DiskUsage? GetDiskUsage(NodeId node) => run.GetDiskUsage(node);
 
+    public string? GetJoinWarning(NodeId node) => run.GetJoinWarning(node);
+
     public FullDiskOutage GetFullDiskOutage(NodeId node) => run.GetFullDiskOutage(node);
 
     public IReadOnlyList<TrafficSample> Traffic => run.Traffic;

@@ -45,6 +45,9 @@ public interface IClusterMembers : IClusterState
     /// <summary>Returns the disk space of a member or a planned member, or null if it is not reported.</summary>
     DiskUsage? GetDiskUsage(NodeId node) => null;
 
+    /// <summary>Returns a warning if a planned member did not respond when this server last contacted it.</summary>
+    string? GetJoinWarning(NodeId node) => null;
+
     /// <summary>Returns what is known about the disk of a member that does not report its status.</summary>
     FullDiskOutage GetFullDiskOutage(NodeId node) => FullDiskOutage.None;
 }

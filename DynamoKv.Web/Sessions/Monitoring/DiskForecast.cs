@@ -4,7 +4,7 @@ namespace DynamoKv.Web.Sessions.Monitoring;
 /// <param name="Members">The estimates for the members that the cluster has after the change, sorted by node.</param>
 internal sealed record DiskForecast(ImmutableArray<DiskEstimate> Members)
 {
-    /// <summary>One line per problem and then the advice, or an empty string if every member has space.</summary>
+    /// <summary>The disks that could fill, the advice for them, and the unknown ones. Empty if all have space.</summary>
     public string Warning => string.Join('\n', DescribeProblems());
 
     private IEnumerable<DiskEstimate> Receivers => Members.Where(member => member.IncomingBytes != 0);
@@ -44,16 +44,16 @@ internal sealed record DiskForecast(ImmutableArray<DiskEstimate> Members)
             .. Receivers.Where(member => member.CouldFill == false).Select(DescribeSharedVolume).OfType<string>()
                 .Distinct(),
         ];
-        if (Members.Where(member => member.CouldFill is null).Select(member => member.Node).ToList() is [_, ..] unknown)
-        {
-            lines.Add($"It is unknown whether there is enough disk space on {string.Join(", ", unknown)}. A node "
-                + "reports no disk space if it is not responding or stores its data in memory.");
-        }
-
         if (lines.Count > 0)
         {
             lines.Add("A full disk stalls the change, and no node can join until the change has finished. "
                 + ResourceWarningText.DiskAdvice);
+        }
+
+        if (Members.Where(member => member.CouldFill is null).Select(member => member.Node).ToList() is [_, ..] unknown)
+        {
+            lines.Add($"It is unknown whether there is enough disk space on {string.Join(", ", unknown)}. A node "
+                + "reports no disk space if it is not responding or stores its data in memory.");
         }
 
         return lines;

@@ -47,6 +47,7 @@ public sealed class DiskForecastTests
         Assert.Null(forecast.Members[1].CouldFill);
         Assert.StartsWith(
             "It is unknown whether there is enough disk space on b.", forecast.Warning, StringComparison.Ordinal);
+        Assert.DoesNotContain("delete keys", forecast.Warning, StringComparison.Ordinal);
     }
 
     [Fact]

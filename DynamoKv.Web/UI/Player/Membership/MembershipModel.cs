@@ -97,6 +97,10 @@ internal sealed class MembershipModel
     public PlanReview ReviewChange() =>
         HasChange && Planner is { } planner ? Review(_changeReview, planner, Plan) : PlanReview.None;
 
+    /// <summary>Returns a warning for each planned node that did not respond.</summary>
+    public IEnumerable<string> GetJoinWarnings() =>
+        (Plan?.Joining ?? []).Select(_session.GetJoinWarning).OfType<string>();
+
     /// <summary>Estimates the members' disk space after the plan. Null without a plan, and in a simulation.</summary>
     public DiskForecast? ForecastDisks()
     {

@@ -22,6 +22,20 @@ public sealed class LiveMembershipTabTests : LivePageTestBase
 
     [Slow]
     [Fact]
+    public async Task A_plan_first_says_that_the_joining_node_did_not_respond()
+    {
+        var page = await OpenAsync("/cluster/membership");
+
+        var join = new NodeCommand.StageJoin(default, LiveClusterHarness.N4, "http://n4", 8, null);
+        await Harness[LocalNodeId].SendCommandAsync(LocalNodeId, join, CancellationToken.None);
+
+        var warning = page.WaitForElement(".plan-warning", Eventually.Timeout);
+        Assert.StartsWith("Node n4 did not respond.", warning.TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain("delete keys", page.Markup, StringComparison.Ordinal);
+    }
+
+    [Slow]
+    [Fact]
     public async Task Only_an_unreachable_member_can_be_removed_as_lost_and_only_after_unlocking()
     {
         var page = await OpenAsync("/cluster/membership");
