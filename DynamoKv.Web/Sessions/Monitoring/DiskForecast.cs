@@ -4,7 +4,7 @@ namespace DynamoKv.Web.Sessions.Monitoring;
 /// <param name="Members">The estimates for the members that the cluster has after the change, sorted by node.</param>
 internal sealed record DiskForecast(ImmutableArray<DiskEstimate> Members)
 {
-    /// <summary>The disks that could fill, the advice for them, and the unknown ones. Empty if all have space.</summary>
+    /// <summary>Names the disks that could fill, with advice, and the unknown ones. Empty if there are none.</summary>
     public string Warning => string.Join('\n', DescribeProblems());
 
     private IEnumerable<DiskEstimate> Receivers => Members.Where(member => member.IncomingBytes != 0);

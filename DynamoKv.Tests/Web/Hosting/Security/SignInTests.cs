@@ -163,8 +163,11 @@ public sealed class SignInTests(AuthenticatedServer server) : IClassFixture<Auth
         Assert.Empty(await ReadOwnerAsync("/sign-in", first));
         Assert.Contains("src=\"/js/drafts.js\"", (await server.GetAsync("/sign-in")).Text, StringComparison.Ordinal);
 
-        async Task<string> ReadOwnerAsync(string path, string cookie) => Regex.Match(
-            (await server.GetAsync(path, AcceptHtml, ("Cookie", cookie))).Text, "data-sign-in=\"(.*?)\"").Groups[1].Value;
+        async Task<string> ReadOwnerAsync(string path, string cookie)
+        {
+            var page = await server.GetAsync(path, AcceptHtml, ("Cookie", cookie));
+            return Regex.Match(page.Text, "data-sign-in=\"(.*?)\"").Groups[1].Value;
+        }
     }
 
     [Fact]

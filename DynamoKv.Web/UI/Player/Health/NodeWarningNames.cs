@@ -24,7 +24,7 @@ internal static class NodeWarningNames
     }
 
     /// <summary>Returns the names, starting with the warnings that fail requests or put data at risk.</summary>
-    /// <param name="silent">The members that do not respond. A broken link to one is no fault of this node.</param>
+    /// <param name="silent">The members that do not respond. Broken links to them are not named.</param>
     public static ImmutableArray<string> List(NodeSnapshot node, IReadOnlySet<NodeId>? silent = null)
     {
         var areLinksExplained = node.BrokenLinks is { } peers && silent?.IsSupersetOf(peers) == true;
