@@ -3,7 +3,9 @@ namespace DynamoKv.Web.UI.Views.Gossip;
 /// <summary>Describes a <see cref="GossipGrid"/> in words. Only nodes whose view is available are counted.</summary>
 internal static class GossipSummary
 {
-    /// <summary>Describes the most alarming state, for the node that the most peers see in that state.</summary>
+    private const int MaxNamedNodes = 5;
+
+    /// <summary>Describes the nodes in the most alarming state, and then any others that may have failed.</summary>
     public static string Describe(GossipGrid grid)
     {
         if (grid.UnawareOfRemoval is { } unaware)
@@ -15,13 +17,15 @@ internal static class GossipSummary
         return worst switch
         {
             GossipState.Self => grid.Rows.Length == 1 ? GossipText.NoPeers : GossipText.NoViews,
-            GossipState.Up => DescribeAgreement(grid),
-            GossipState.Removed => DescribeColumn(grid, worst, GossipText.OneRemoved, GossipText.ManyRemoved),
-            GossipState.Unknown => DescribeColumn(grid, worst, GossipText.OneUnknown, GossipText.ManyUnknown),
-            GossipState.Leaving => DescribeColumn(grid, worst, GossipText.OneLeaving, GossipText.ManyLeaving),
-            GossipState.Joining => DescribeColumn(grid, worst, GossipText.OneJoining, GossipText.ManyJoining),
-            GossipState.Suspected => DescribeColumn(grid, worst, GossipText.OneSuspected, GossipText.ManySuspected),
-            _ => DescribeColumn(grid, worst, GossipText.OneDown, GossipText.ManyDown),
+            GossipState.Up => DescribeUnnoticed(grid) ?? (grid.HasGossip ? GossipText.AllUp : GossipText.GossipOff),
+            GossipState.Removed => DescribeColumns(grid, worst, GossipText.OneRemoved, GossipText.ManyRemoved),
+            GossipState.Unknown => DescribeColumns(grid, worst, GossipText.OneUnknown, GossipText.ManyUnknown),
+            GossipState.Leaving => DescribeColumns(grid, worst, GossipText.OneLeaving, GossipText.ManyLeaving),
+            GossipState.Joining => DescribeColumns(grid, worst, GossipText.OneJoining, GossipText.ManyJoining),
+            _ => JoinSentences(
+                DescribeColumns(grid, GossipState.Down, GossipText.OneDown, GossipText.ManyDown),
+                DescribeColumns(grid, GossipState.Suspected, GossipText.OneSuspected, GossipText.ManySuspected),
+                DescribeUnnoticed(grid)),
         };
     }
 
@@ -38,20 +42,43 @@ internal static class GossipSummary
     public static ILookup<GossipState, NodeId> GroupPeers(GossipGrid grid, GossipRow row) => row.Cells.Index()
         .Where(cell => cell.Item != GossipState.Self).ToLookup(cell => cell.Item, cell => grid.Rows[cell.Index].Node);
 
-    private static string DescribeAgreement(GossipGrid grid) =>
-        grid.Rows.FirstOrDefault(row => !row.HasView) is { } absent
-            ? TextTemplate.Format(GossipText.NotNoticed, absent.Node)
-            : grid.HasGossip ? GossipText.AllUp : GossipText.GossipOff;
-
-    private static string DescribeColumn(GossipGrid grid, GossipState state, string singular, string plural)
+    private static string? DescribeUnnoticed(GossipGrid grid)
     {
-        var (column, count) = Enumerable.Range(0, grid.Rows.Length)
-            .Select(index => (Column: index, Count: grid.GetColumn(index).Count(cell => cell == state)))
-            .MaxBy(candidate => candidate.Count);
-        var observers = FormatShare(count, grid.GetColumn(column).Count());
-        var sentence = TextTemplate.Format(count == 1 ? singular : plural, observers, grid.Rows[column].Node);
-        return char.ToUpperInvariant(sentence[0]) + sentence[1..];
+        var absent = grid.Rows.Where((row, column) => !row.HasView && GetWorstState(grid, column) == GossipState.Up);
+        return absent.Select(row => row.Node).ToArray() is [_, ..] nodes
+            ? TextTemplate.Format(GossipText.NotNoticed, FormatNodes(nodes))
+            : null;
     }
+
+    /// <summary>Describes the nodes whose worst state is the given one, starting with the widest agreement.</summary>
+    private static string DescribeColumns(GossipGrid grid, GossipState state, string singular, string plural)
+    {
+        var groups =
+            from column in Enumerable.Range(0, grid.Rows.Length)
+            where GetWorstState(grid, column) == state
+            let cells = grid.GetColumn(column).ToArray()
+            group grid.Rows[column].Node by (Count: cells.Count(cell => cell == state), Total: cells.Length) into nodes
+            orderby nodes.Key.Count descending
+            select TextTemplate.Format(
+                nodes.Key.Count == 1 ? singular : plural, FormatShare(nodes.Key.Count, nodes.Key.Total),
+                FormatNodes([.. nodes]));
+        return JoinSentences(groups.Select(sentence => char.ToUpperInvariant(sentence[0]) + sentence[1..]));
+    }
+
+    private static GossipState GetWorstState(GossipGrid grid, int column) =>
+        grid.GetColumn(column).DefaultIfEmpty().Max();
+
+    private static string JoinSentences(params IEnumerable<string?> sentences) =>
+        string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence)));
+
+    private static string FormatNodes(NodeId[] nodes) => nodes.Length switch
+    {
+        1 => nodes[0].Value,
+        <= MaxNamedNodes => TextTemplate.Format(GossipText.AndLast, TextTemplate.FormatList(nodes[..^1]), nodes[^1]),
+        _ => TextTemplate.Format(
+            GossipText.AndOthers, TextTemplate.FormatList(nodes[..(MaxNamedNodes - 1)]),
+            nodes.Length - MaxNamedNodes + 1),
+    };
 
     private static string FormatShare(int count, int total)
     {

@@ -24,6 +24,23 @@ public sealed class GossipViewTests : ViewTestBase
         Assert.Equal("Two of four nodes have marked C as down.", Read(verdicts[1].Number));
     }
 
+    [Theory]
+    [InlineData("D", 0, "Four of four nodes have marked C as down.", "No responding node suspects D yet.")]
+    [InlineData("D", 60, "Four of four nodes have marked C and D as down.")]
+    [InlineData("ADE", 60, "Two of two nodes have marked A, C, D and E as down.")]
+    public void The_summary_names_every_node_that_is_down(string others, int seconds, params string[] sentences)
+    {
+        var run = RunWithCrash("nodes: [A, B, C, D, E, F]", "C", seconds: 60);
+        foreach (var node in others)
+        {
+            run.Controls!.Apply(new CrashAction(new NodeId($"{node}"), CrashLoss.Memory));
+        }
+
+        run.Controls!.AdvanceTo(run.Now + TimeSpan.FromSeconds(seconds), TestContext.Current.CancellationToken);
+
+        Assert.Equal(string.Join(' ', sentences), GossipGrid.Create(run, run.SnapshotAt(run.LastEvent)).Summary);
+    }
+
     [Fact]
     public void The_table_lists_each_nodes_peers_by_state()
     {
