@@ -1,8 +1,10 @@
 // Tests the view that plots a run's metrics over time.
+using AngleSharp.Dom;
 using Bunit;
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Web.UI.Shared.Charts;
+using DynamoKv.Web.UI.Shared.Drawings;
 using DynamoKv.Web.UI.Views;
 using DynamoKv.Web.UI.Views.Plots;
 
@@ -70,6 +72,30 @@ public sealed class PlotsViewTests : ViewTestBase
 
         Assert.Equal([0.0, 3.0], plot.Markers.Select(marker => marker.At));
         Assert.Equal("Changed to N = 3, R = 2, W = 2", Assert.Single(chart.FindAll(".chart-marker text")).TextContent);
+    }
+
+    [Theory]
+    [InlineData(10, 12, 14)]
+    [InlineData(90, 95, 99)]
+    [InlineData(1, 50, 100)]
+    public void The_label_of_each_quorum_change_is_next_to_its_line(params int[] seconds)
+    {
+        var plots = new LabPlots([new PlotBucket(AtSecond(0), AtSecond(100), [])], [], [], [], TimeUntilFresh: null)
+        {
+            QuorumChanges = [.. seconds.Select(second => (AtSecond(second), Quorum.Default))],
+        };
+        var plot = plots.BuildPlot(PlotKind.Staleness);
+        static double ReadX(IElement marker, string shape, string attribute) => double.Parse(
+            marker.QuerySelector(shape)!.GetAttribute(attribute)!.TrimStart('M').Split(',', ' ')[0],
+            CultureInfo.InvariantCulture);
+
+        var markers = BunitContext.Render<StackedCharts>(with => with.Add(it => it.Plots, [plot]))
+            .FindAll(".chart-marker");
+
+        var width = PictureFont.SmallBold.Measure(plot.Markers[0].Text);
+        Assert.Equal(seconds.Length, markers.Count);
+        Assert.All(markers, marker =>
+            Assert.InRange(Math.Abs(ReadX(marker, "text", "x") - ReadX(marker, "path", "d")), 0, (width / 2) + 7));
     }
 
     [Fact]

@@ -7,6 +7,8 @@ internal static class ChartPainter
     public const double Right = 16;
     public const double Margin = 8;
 
+    private const int MaxMarkerRows = 3;
+
     /// <summary>Returns the additional height of a chart that shows the x-axis.</summary>
     public static double MeasureAxis(SharedAxis axis) => PictureFont.LineHeight * (axis.Label is null ? 1 : 2);
 
@@ -54,7 +56,7 @@ internal static class ChartPainter
         }
     }
 
-    /// <summary>Draws a line at each marked moment. A label that would cover another becomes a tooltip.</summary>
+    /// <summary>Draws a line at each marked moment. A label with no room at its line becomes a tooltip.</summary>
     private static void PaintMarkers(Drawing drawing, ChartLayout chart, Bounds area)
     {
         var space = new FreeSpace(new Extent(area.Right + Right, area.Bottom));
@@ -63,8 +65,15 @@ internal static class ChartPainter
             var (x, width) = (area.X + (chart.X.ShareOf(at) * area.Width), PictureFont.SmallBold.Measure(text));
             var marker = drawing.Group("chart-marker", text);
             marker.Line(new Point(x, area.Y), new Point(x, area.Bottom), "stroke is-dashed");
-            var after = new Bounds(x + 6, area.Y + 2, width, PictureFont.LineHeight);
-            if (space.Take(after, after with { X = area.Right + Right - width - 1 }) is { } box)
+
+            // The label goes after its line, before it, or across it if the chart is too narrow for either.
+            double[] starts = [x + 6, x - 6 - width, Math.Max(area.X, Math.Min(x, area.Right + Right - width - 1))];
+            var places =
+                from start in starts
+                where start >= area.X
+                from row in Enumerable.Range(0, MaxMarkerRows)
+                select new Bounds(start, area.Y + 2 + (row * PictureFont.LineHeight), width, PictureFont.LineHeight);
+            if (space.Take(places) is { } box)
             {
                 marker.CenteredText(box.Center, text, PictureFont.SmallBold, "text-halo");
             }
