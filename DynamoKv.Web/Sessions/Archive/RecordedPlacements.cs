@@ -5,36 +5,60 @@ using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Sessions.Archive;
 
-/// <summary>Rebuilds the rings of a recorded run. Events name the members, and the scenario has their tokens.</summary>
+/// <summary>
+/// Rebuilds the rings and quorums of a recorded run. Events name the members, and the scenario has their tokens.
+/// </summary>
 internal static class RecordedPlacements
 {
     private const int MaxEpochsPerMember = 20;
 
     /// <exception cref="InvalidDataException">The log has members or changes that the scenario lacks.</exception>
-    public static PlacementHistory FromLog(ScenarioFile file, IEnumerable<LogEntry> log)
+    public static PlacementHistory FromLog(ScenarioFile file, IEnumerable<LogEntry> log) =>
+        Rebuild(file, file.Seed, log, mustMatchScenario: true);
+
+    /// <summary>Keeps the last known ring after a join that a user made, because its tokens are not logged.</summary>
+    public static PlacementHistory FromSimulatedLog(ScenarioFile file, ulong seed, IEnumerable<LogEntry> log) =>
+        Rebuild(file, seed, log, mustMatchScenario: false);
+
+    private static PlacementHistory Rebuild(
+        ScenarioFile file, ulong seed, IEnumerable<LogEntry> log, bool mustMatchScenario)
     {
         var cluster = file.Cluster;
-        var founders = HashRing.Build(cluster.Members, file.GetRingOptions(file.Seed));
+        var founders = HashRing.Build(cluster.Members, file.GetRingOptions(seed));
         var history = new PlacementHistory(new(founders, Next: null, Epoch: 0) { Quorum = cluster.Node.Quorum });
         var known = FindJoiningMembers(file).Concat(cluster.Members).ToLookup(member => member.Id);
+        var quorums = new Dictionary<NodeId, TraceEvent.QuorumChanged>();
 
         // The log is untrusted, and every change builds a ring. One join or leave takes only a few epochs.
         var changesLeft = MaxEpochsPerMember * known.Count;
         foreach (var entry in log)
         {
-            if (entry.What is TraceEvent.PlacementChanged changed && changed.Epoch > history.Latest.Epoch)
+            if (entry.Node is not { } node)
             {
-                if (--changesLeft < 0 || !changed.Members.Concat(changed.Next).All(known.Contains))
+                continue;
+            }
+
+            if (entry.What is TraceEvent.QuorumChanged learned)
+            {
+                quorums[node] = learned; // A node logs new quorums just before the placement that has them.
+            }
+            else if (entry.What is TraceEvent.PlacementChanged changed && changed.Epoch > history.Latest.Epoch)
+            {
+                var matches = --changesLeft >= 0 && !changed.Members.IsEmpty
+                    && changed.Members.Concat(changed.Next).All(known.Contains);
+                if (!matches && mustMatchScenario)
                 {
                     throw new InvalidDataException(
                         "The recording is corrupt, because its membership changes do not match its scenario. "
                         + "Copy the file again from the results folder.");
                 }
 
-                var current = ChangeMembers(history.Latest.Current, changed.Members, known);
-                var next = changed.Next.IsEmpty ? null : ChangeMembers(current, changed.Next, known);
-                history.Record(
-                    entry.Number, history.Latest with { Current = current, Next = next, Epoch = changed.Epoch });
+                var latest = history.Latest;
+                var current = matches ? ChangeMembers(latest.Current, changed.Members, known) : latest.Current;
+                var next = matches && !changed.Next.IsEmpty ? ChangeMembers(current, changed.Next, known) : null;
+                var (quorum, nextQuorum) = quorums.GetValueOrDefault(node) ?? new(latest.Quorum, null);
+                var placement = new Placement(current, next, changed.Epoch) { Quorum = quorum };
+                history.Record(entry.Number, placement with { NextQuorum = nextQuorum ?? quorum });
             }
         }
 

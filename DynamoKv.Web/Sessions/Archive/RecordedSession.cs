@@ -12,8 +12,8 @@ using DynamoKv.Web.Sessions.Simulation;
 namespace DynamoKv.Web.Sessions.Archive;
 
 /// <summary>
-/// A read-only session that serves the log of a real run, or of an archived run that cannot be replayed exactly. An
-/// archived run places keys according to the initial ring. Thread-safe, because the recorded state is immutable.
+/// A read-only session that serves the log of a real run, or of an archived run that cannot be replayed exactly.
+/// Thread-safe, because the recorded state is immutable.
 /// </summary>
 internal sealed class RecordedSession : IManagedRun
 {
@@ -23,7 +23,7 @@ internal sealed class RecordedSession : IManagedRun
     private readonly string _readOnlyReason;
     private readonly IReadOnlyList<LogEntry> _events;
     private readonly ClusterEventLog _log;
-    private readonly PlacementHistory? _placements;
+    private readonly PlacementHistory _placements;
     private readonly Action<string> _releaseName;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _closedSource = new();
@@ -32,11 +32,15 @@ internal sealed class RecordedSession : IManagedRun
 
     /// <param name="readOnlyReason">A user-facing reason why the run is read-only.</param>
     /// <param name="release">Releases the run's name when the session closes.</param>
-    public RecordedSession(string name, StoredRun stored, ScenarioFile file, IReadOnlyList<LogEntry> log, string readOnlyReason, Action<string> release, TimeProvider time)
+    /// <param name="placements">The run's placements, or null to rebuild them from a simulated log.</param>
+    public RecordedSession(
+        string name, StoredRun stored, ScenarioFile file, IReadOnlyList<LogEntry> log, string readOnlyReason,
+        Action<string> release, TimeProvider time, PlacementHistory? placements = null)
     {
         (Name, _storedRun, Scenario, _events, _readOnlyReason, _releaseName, _time) = (name, stored, file, log, readOnlyReason, release, time);
-        Ring = HashRing.Build(file.Cluster.Members, file.GetRingOptions(stored.Seed));
-        _log = new ClusterEventLog(log, [ClusterSnapshot.Before(Ring.Members.Select(member => member.Id))]);
+        _placements = placements ?? RecordedPlacements.FromSimulatedLog(file, stored.Seed, log);
+        Options = file.Cluster.Node with { Quorum = _placements.Latest.Quorum };
+        _log = new ClusterEventLog(log, [ClusterSnapshot.Before(file.Cluster.Members.Select(member => member.Id))]);
         FaultWindows = FaultPeriodCollector.Of(log, stored.Now);
         Restrictions = new SessionRestrictions(readOnlyReason, readOnlyReason, readOnlyReason, readOnlyReason)
         {
@@ -48,11 +52,11 @@ internal sealed class RecordedSession : IManagedRun
 
     /// <summary>Opens the recording of a real run. It is not archived, because the archive replays runs.</summary>
     public RecordedSession(string name, RunRecording recording, Action<string> release, TimeProvider time)
-        : this(name, Describe(recording, time), recording.Scenario, recording.Log, RealRunReason, release, time)
+        : this(
+            name, Describe(recording, time), recording.Scenario, recording.Log, RealRunReason, release, time,
+            RecordedPlacements.FromLog(recording.Scenario, recording.Log))
     {
         (Recording, FaultWindows) = (recording, recording.Outcome.Faults);
-        _placements = RecordedPlacements.FromLog(recording.Scenario, recording.Log);
-        Ring = _placements.Latest.Current;
         Current = Current with { Playback = Current.Playback with { HasReachedEnd = true } };
     }
 
@@ -77,9 +81,9 @@ internal sealed class RecordedSession : IManagedRun
 
     public ArchiveStatus ArchiveStatus => new(Recording is null ? _storedRun.Id : null, null);
 
-    public HashRing Ring { get; }
+    public HashRing Ring => _placements.Latest.Current;
 
-    public NodeOptions Options => Scenario.Cluster.Node;
+    public NodeOptions Options { get; }
 
     public SessionRestrictions Restrictions { get; }
 
@@ -120,9 +124,7 @@ internal sealed class RecordedSession : IManagedRun
 
     public IDisposable KeepOpen() => KeepAwake();
 
-    public Placement PlacementAt(long eventNumber) =>
-        _placements?.GetAt(Math.Max(0, eventNumber))
-        ?? new(Ring, Next: null, Epoch: 0) { Quorum = Options.Quorum };
+    public Placement PlacementAt(long eventNumber) => _placements.GetAt(Math.Max(0, eventNumber));
 
     public async IAsyncEnumerable<SessionTick> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
     {

@@ -1,4 +1,4 @@
-// Tests that the rings of a recorded run follow its joins and leaves.
+// Tests that the rings of a recorded run follow its joins, leaves and quorum changes.
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Sessions.Archive;
@@ -13,11 +13,14 @@ public sealed class RecordedPlacementsTests
         var file = ScenarioReader.Require("""
             dynamokv: 1
             name: changing
-            until: 20s
+            until: 30s
             settle: 1s
             faults:
               - { id: join, at: 1s, join: { node: F, tokens: 5 } }
               - { id: leave, at: 10s, leave: { node: B } }
+            by_hand:
+              - { at: 16s, command: { node: A, stage_quorum: { n: 4, r: 3, w: 1 } } }
+              - { at: 16100ms, command: { node: A, plan: commit } }
             """);
         using var runner = new ScenarioRunner(file, seed: 1, new MemoryStoreFactory());
         runner.Advance(runner.End.SinceStart);
@@ -30,7 +33,11 @@ public sealed class RecordedPlacementsTests
             var (expected, actual) = (runner.Run.PlacementAt(entry.Number), rebuilt.GetAt(entry.Number));
             Assert.Equal(expected.Current.Tokens.AsEnumerable(), actual.Current.Tokens);
             Assert.Equal(expected.Next?.Tokens.AsEnumerable(), actual.Next?.Tokens.AsEnumerable());
+            Assert.Equal((expected.Quorum, expected.NextQuorum), (actual.Quorum, actual.NextQuorum));
         });
+        Assert.Equal(new Quorum(4, 3, 1), rebuilt.Latest.Quorum);
+        var archived = RecordedPlacements.FromSimulatedLog(file with { Faults = [] }, seed: 1, runner.Run.Log);
+        Assert.Equal((Quorum.Default, rebuilt.Latest.Quorum), (archived.GetAt(0).Quorum, archived.Latest.Quorum));
         Assert.Throws<InvalidDataException>(
             () => RecordedPlacements.FromLog(file with { Faults = [] }, runner.Run.Log));
     }
