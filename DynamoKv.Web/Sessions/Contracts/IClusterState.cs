@@ -5,6 +5,7 @@ public interface IClusterState : IRingProvider
 {
     SessionMode Mode { get; }
 
+    /// <summary>The current options. For an earlier event, use <see cref="IReadOnlyCluster.OptionsAt"/>.</summary>
     NodeOptions Options { get; }
 
     SessionTick Current { get; }

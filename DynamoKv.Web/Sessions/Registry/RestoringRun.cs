@@ -84,7 +84,7 @@ internal sealed class RestoringRun(StoredRun stored, ScenarioFile file, TimeProv
 
     public void MarkCompleted() => _completion.TrySetResult();
 
-    public Placement PlacementAt(long eventNumber) => new(_ring, Next: null, Epoch: 0);
+    public Placement PlacementAt(long eventNumber) => new(_ring, Next: null, Epoch: 0) { Quorum = Options.Quorum };
 
     public async IAsyncEnumerable<SessionTick> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
     {

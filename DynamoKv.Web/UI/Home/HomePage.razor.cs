@@ -56,7 +56,7 @@ public sealed partial class HomePage : IAsyncDisposable
             var inputs = (snapshot.Nodes, snapshot.Faults, placement, key, requests, copy, expired, hasWalk);
             return _layout.Get(inputs, () =>
             {
-                var options = Session.Options;
+                var options = Session.OptionsAt(State.Cursor);
                 var scene = RingLayout.Create(placement, snapshot, key, options.Quorum.N, options.VersionMode);
                 scene = scene with { Requests = requests, Copy = copy };
                 return Run.IsLive ? scene

@@ -67,7 +67,7 @@ internal sealed class TourCluster(ClusterSnapshot snapshot, HashRing ring, Quoru
     public bool HasReconnected => UpReplicas.All(node => !snapshot.Nodes[node].AvoidedPeers.Overlaps(GetSide(node)));
 
     public static TourCluster At(IClusterSession run, ClusterSnapshot snapshot) =>
-        new(snapshot, run.PlacementAt(snapshot.EventNumber).Current, run.Options.Quorum);
+        new(snapshot, run.PlacementAt(snapshot.EventNumber).Current, run.OptionsAt(snapshot.EventNumber).Quorum);
 
     public static TourCluster AtHead(IClusterSession run) => At(run, run.Current.Head);
 

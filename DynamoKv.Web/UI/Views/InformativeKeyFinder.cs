@@ -21,7 +21,8 @@ internal static class InformativeKeyFinder
     /// <summary>Rates a stale replica highest, then siblings, then any value. A key that no node stores is 0.</summary>
     public static int Rate(IClusterSession session, ClusterSnapshot snapshot, Key key)
     {
-        var rows = session.PlacementAt(snapshot.EventNumber).Current.PreferenceListOf(key, session.Options.Quorum.N)
+        var placement = session.PlacementAt(snapshot.EventNumber);
+        var rows = placement.Current.PreferenceListOf(key, placement.Quorum.N)
             .Select(node => snapshot.Nodes.GetValueOrDefault(node)?.Rows.GetValueOrDefault(key)).ToArray();
         var isStale = rows.DistinctBy(row => row?.Digest).Count() > 1
             && !snapshot.InFlight.Values.Any(sent => MessageSubject.Names(sent.Message, key));

@@ -48,7 +48,7 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
 
     /// <summary>The facts about the shown request. All views get the same instance until the facts change.</summary>
     internal RingRequests Requests => Shared.Get(
-        (Cursor, Key, ClientNames, ShownOperation, Selection.Message, Session.Options.Quorum),
+        (Cursor, Key, ClientNames, ShownOperation, Selection.Message),
         () => Shared.Read(
             RequestTracker, nameof(Requests), () => new KeyRequestTracker(),
             tracker => tracker.GetAt(Session, Cursor, Key, ClientNames, ShownOperation, Selection.Message)),
@@ -90,6 +90,9 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
 
     public ClusterSnapshot Snapshot => State.Snapshot;
 
+    /// <summary>The cluster's options at the cursor.</summary>
+    public NodeOptions Options => Session.OptionsAt(Cursor);
+
     public long Cursor => State.Cursor;
 
     public long Head => State.Head;
@@ -109,7 +112,8 @@ public sealed record ViewContext(IClusterSession Session, ViewerState State, Sel
     /// <summary>Whether the log comes from real nodes, whose messages are inferred from their events.</summary>
     public bool HasInferredMessages => IsLive || RecordedSession.FindRecording(Session) is not null;
 
-    public ImmutableArray<NodeId> GetPreferenceList(Key key) => Session.PlacementAt(Cursor).Current.PreferenceListOf(key, Session.Options.Quorum.N);
+    public ImmutableArray<NodeId> GetPreferenceList(Key key) =>
+        Session.PlacementAt(Cursor).Current.PreferenceListOf(key, Options.Quorum.N);
 
     public bool WouldFork => State.WouldFork(Session);
 

@@ -15,7 +15,7 @@ public sealed record ViewDescriptor(ViewKind Kind, string Title, string Icon, Ty
     /// <param name="stage">The stage that shows the view, if any. It may hide the ring.</param>
     public string GetHeading(IClusterSession session, StageOptions? stage = null) => Kind switch
     {
-        ViewKind.Versions when session.Options.VersionMode == VersionMode.LastWriteWins => ViewText.Timestamps,
+        ViewKind.Versions when session.OptionsAt(0).VersionMode == VersionMode.LastWriteWins => ViewText.Timestamps,
         ViewKind.Ring when stage is { ShowsTokens: false } => ViewText.Nodes,
         _ => Title,
     };

@@ -112,7 +112,8 @@ public static class SelectionInspector
     private static IEnumerable<(string Name, string Value)> DescribeKey(IClusterSession session, ClusterSnapshot snapshot, Key key)
     {
         var placement = session.PlacementAt(snapshot.EventNumber);
-        yield return (LabText.Preference, string.Join(" → ", placement.Current.PreferenceListOf(key, session.Options.Quorum.N)));
+        var replicas = placement.Current.PreferenceListOf(key, placement.Quorum.N);
+        yield return (LabText.Preference, string.Join(" → ", replicas));
         foreach (var node in snapshot.Nodes.Values)
         {
             if (node.Rows.TryGetValue(key, out var versions))

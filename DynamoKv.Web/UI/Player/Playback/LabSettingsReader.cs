@@ -24,17 +24,18 @@ internal sealed class LabSettingsReader(IClusterSession session)
     {
         var applied = ReadChanges(state).Select(change => change.Action).ToArray();
         var placement = session.PlacementAt(state.Cursor);
-        var latest = session.PlacementAt(long.MaxValue);
-        var isChanging = state.IsAtHead && latest.NextQuorum != latest.Quorum;
+
+        // A viewer who follows the run lags behind it, but must not be offered a second change during the first.
+        var quorums = state.IsAtHead ? session.PlacementAt(long.MaxValue) : placement;
         return new LabSettings(
             (placement.Next ?? placement.Current).Members.Length,
-            isChanging ? latest.NextQuorum : session.Options.Quorum,
+            quorums.NextQuorum,
             session.Options.Handoff is { IsSloppy: true },
             _baseLatency, applied.OfType<LoadAction>().LastOrDefault()?.Rate ?? InitialRate,
             applied.OfType<LinkAction>().LastOrDefault(link => state.Snapshot.Faults.ContainsKey(link.Fault)
                 && LabSettings.IsNetworkFault(link)))
         {
-            OutgoingQuorum = isChanging ? latest.Quorum : null,
+            OutgoingQuorum = quorums.NextQuorum == quorums.Quorum ? null : quorums.Quorum,
             Profile = session.Scenario?.Cluster.Profile ?? ProtocolProfile.Production,
         };
     }

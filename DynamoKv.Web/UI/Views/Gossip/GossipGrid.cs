@@ -5,9 +5,9 @@ public sealed record GossipGrid
 {
     private const int MaxNodesInFixedOrder = 12;
 
-    private GossipGrid(IClusterState session, IReadOnlyList<NodeView> nodes)
+    private GossipGrid(IReadOnlyCluster session, long cursor, IReadOnlyList<NodeView> nodes)
     {
-        HasGossip = session.Options.Gossip is not null;
+        HasGossip = session.OptionsAt(cursor).Gossip is not null;
         var isLive = session.Mode == SessionMode.Live;
         Rows = [.. nodes.Select(observer => CreateRow(observer, nodes, isLive))];
         var views = new PeerViews(nodes);
@@ -26,10 +26,10 @@ public sealed record GossipGrid
     internal NodeId? UnawareOfRemoval { get; }
 
     /// <summary>Builds the grid. It omits removed nodes, unless they still act as members.</summary>
-    public static GossipGrid Create(IClusterState session, ClusterSnapshot snapshot)
+    public static GossipGrid Create(IReadOnlyCluster session, ClusterSnapshot snapshot)
     {
         var nodes = PeerViews.ListCurrentNodes(snapshot).OrderBy(node => node.Place).ToArray();
-        var grid = new GossipGrid(session, nodes);
+        var grid = new GossipGrid(session, snapshot.EventNumber, nodes);
         if (nodes.Length <= MaxNodesInFixedOrder)
         {
             return grid;
@@ -37,7 +37,7 @@ public sealed record GossipGrid
 
         var columns = Enumerable.Range(0, nodes.Length)
             .OrderBy(column => grid.Rows[column].HasView).ThenByDescending(grid.CountDoubts);
-        return new GossipGrid(session, [.. columns.Select(column => nodes[column])]);
+        return new GossipGrid(session, snapshot.EventNumber, [.. columns.Select(column => nodes[column])]);
     }
 
     /// <inheritdoc/>

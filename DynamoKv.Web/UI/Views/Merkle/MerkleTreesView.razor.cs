@@ -73,7 +73,7 @@ public sealed partial class MerkleTreesView : IDisposable
     {
         var (finder, selection) = (Finder, Context.Selection with { Key = Context.Key });
         var members = Context.Session.PlacementAt(Context.Cursor).Current.Members.Select(member => member.Id);
-        var placement = (string.Join(' ', members), Context.Session.Options.Quorum.N);
+        var placement = (string.Join(' ', members), Context.Options.Quorum.N);
 
         // After a join or a change of N, the key can have other replicas and another range.
         var keyChanged = selection.Key != _previousSelection.Key || placement != _placement
@@ -266,7 +266,7 @@ public sealed partial class MerkleTreesView : IDisposable
     private (Drawing, Extent) Paint(MerkleScene scene, Extent size) => new MerklePainter(scene, size)
         .Paint(range => MerkleLeafLabel.Create(
             _simulated.Exchange?.StartSnapshot ?? Context.Snapshot, scene.Pair, range,
-            Context.Session.Options.VersionMode));
+            Context.Options.VersionMode));
 
     /// <summary>Counts the differing keys in all shared ranges, and names a key only if it is the only one.</summary>
     private string DescribeOnStage(MerkleMatch match, ReplicaPair pair) =>

@@ -37,7 +37,7 @@ internal sealed class ReplicaPairFinder(ViewContext context)
             return divergent;
         }
 
-        var replicas = OrderUpNodesFirst(Placement.Current.PreferenceList(FocusPosition, context.Session.Options.Quorum.N));
+        var replicas = OrderUpNodesFirst(Placement.Current.PreferenceList(FocusPosition, context.Options.Quorum.N));
         return replicas is [var left, var right, ..] ? new ReplicaPair(left, right) : null;
     }
 
@@ -97,9 +97,10 @@ internal sealed class ReplicaPairFinder(ViewContext context)
     public bool AreBothUp(ReplicaPair pair) => IsUp(pair.Left) && IsUp(pair.Right);
 
     /// <summary>Returns the replicas of a range whose current trees a real cluster cannot provide.</summary>
+    /// <remarks>A real cluster has only its current trees, so this ignores the cursor.</remarks>
     public NodeId[] FindUnreachable(RingRange range) => !context.IsLive ? [] :
     [
-        .. from node in context.Session.Ring.PreferenceList(range.End, context.Session.Options.Quorum.N)
+        .. from node in context.Session.PlacementAt(long.MaxValue).GroupOf(range.End).Primaries
            where context.Session.Current.Head.Nodes.GetValueOrDefault(node)?.Condition != NodeCondition.Up
            select node,
     ];

@@ -60,8 +60,7 @@ internal sealed class SimulatedTreeComparison
 
         var isNewSubject = resetRange || pair != _pair || (isNewRun && context.IsOnStage);
         (_pair, _snapshot) = (pair, Exchange?.StartSnapshot ?? context.Snapshot);
-        object inputs =
-            (GetRows(pair.Left), GetRows(pair.Right), session.PlacementAt(context.Cursor), session.Options.Quorum);
+        object inputs = (GetRows(pair.Left), GetRows(pair.Right), session.PlacementAt(context.Cursor));
         if (!isNewSubject && inputs.Equals(_comparedInputs))
         {
             return;
@@ -73,7 +72,7 @@ internal sealed class SimulatedTreeComparison
             (inputs, pair),
             () => ReplicaComparison.Of(
                 _snapshot, session.PlacementAt(context.Cursor), pair.Left, pair.Right,
-                session.Options.Quorum.N, session.Options.AntiEntropy?.Leaves ?? DefaultLeafCount),
+                context.Options.Quorum.N, context.Options.AntiEntropy?.Leaves ?? DefaultLeafCount),
             all => (all.Leaves / LeavesPerPart) + all.FullCopyKeys);
         if (isNewSubject || RangeIndex >= AllRangesComparison.Ranges.Length || SelectedRange?.Range != shownRange)
         {

@@ -59,7 +59,7 @@ public sealed partial class PlotsView
         var buckets = PlotBucket.Split(facts, _window.From, _window.Until);
         _faults = [.. facts.Faults.Where(fault => fault.From <= _window.Until && (fault.Until is not { } end || end >= _window.From))];
         _gaps = [.. facts.Gaps.Where(gap => gap.From <= _window.Until && (gap.Until is not { } end || end >= _window.From))];
-        var timeUntilFresh = facts.Delays.AreKnown ? PredictTimeUntilFresh(facts, Context.Session.Options.Quorum) : null;
+        var timeUntilFresh = facts.Delays.AreKnown ? PredictTimeUntilFresh(facts, Context.Options.Quorum) : null;
         var series = new LabPlots(buckets, [.. buckets.Select(GetGauges)], [.. Context.Snapshot.Nodes.Keys], _faults, timeUntilFresh)
         {
             TimeUntilFreshByQuorum = PredictOtherQuorums(facts),
@@ -97,7 +97,7 @@ public sealed partial class PlotsView
     {
         var session = Context.Session;
         var hasSets = session.Scenario is { } file && Engine.Scenarios.Running.RunEvidence.UsesSets(file);
-        var facts = new RunFacts(session.Options.VersionMode) { HasSets = hasSets };
+        var facts = new RunFacts(Context.Options.VersionMode) { HasSets = hasSets };
         return facts.BeginAfter(session.SnapshotAt(session.FirstEvent - 1));
     }
 
@@ -114,7 +114,8 @@ public sealed partial class PlotsView
         var number = Math.Min(Context.Session.EventAt(bucket.Until), Context.Cursor);
         if (!_gaugeCache.TryGetValue(number, out var gauges))
         {
-            gauges = ClusterGauges.Of(Context.Session.SnapshotAt(number), Context.Session.PlacementAt(number), Context.Session.Options.Quorum.N);
+            var placement = Context.Session.PlacementAt(number);
+            gauges = ClusterGauges.Of(Context.Session.SnapshotAt(number), placement, placement.Quorum.N);
             _gaugeCache[number] = gauges;
         }
 
@@ -124,13 +125,13 @@ public sealed partial class PlotsView
     // A request can override the cluster's quorum, and the cluster's quorum can change during a run.
     private Dictionary<Quorum, Sample> PredictOtherQuorums(RunFacts facts) => facts.Operations
         .Select(fact => fact.Quorum).OfType<Quorum>().Distinct()
-        .Where(quorum => facts.Delays.AreKnown && quorum != Context.Session.Options.Quorum)
+        .Where(quorum => facts.Delays.AreKnown && quorum != Context.Options.Quorum)
         .ToDictionary(quorum => quorum, quorum => PredictTimeUntilFresh(facts, quorum));
 
     /// <summary>Runs the bounded staleness model on the measured delays, which must be known.</summary>
     private Sample PredictTimeUntilFresh(RunFacts facts, Quorum quorum)
     {
-        var options = Context.Session.Options;
+        var options = Context.Options;
         var model = new WarsByMeasurement([.. facts.Delays.Writes], [.. facts.Delays.Acknowledgements], [.. facts.Delays.Reads], [.. facts.Delays.Replies]);
         var profile = Context.Session.Scenario?.Cluster is { } part
             ? part.Features.ApplyTo(part.Profile)

@@ -56,7 +56,7 @@ public sealed partial class RingView : IAnimatedView
                 // The selection names a follower's preview. Only the Lab's slider can preview another ring.
                 _scene = Context.Shared.Get(
                     (Context.Cursor, Context.Selection, Context.Key, requests, ShownCopy, Context.Stage,
-                        Context.StagedRing, Context.Session.Options.Quorum),
+                        Context.StagedRing),
                     () => BuildScene(requests), scene => scene.Nodes.Length + scene.Keys.Length);
             }
 
@@ -97,7 +97,7 @@ public sealed partial class RingView : IAnimatedView
 
     private RingLayout BuildScene(RingRequests requests)
     {
-        var options = Context.Session.Options;
+        var options = Context.Options;
         var transfers = Context.Project(_transfers, nameof(TransferLinks), state => state.Links.Count);
         var scene = _tokenPreview.BuildLayout(
             Placement, Context.Snapshot, Context.Key, options.Quorum.N, options.VersionMode);

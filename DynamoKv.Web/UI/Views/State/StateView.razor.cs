@@ -72,7 +72,8 @@ public sealed partial class StateView
         var (session, earlier) = (Context.Session, Math.Max(0, Context.Cursor - 1));
         _previousNodes = session.SnapshotAt(earlier).Nodes;
         _keys = KeyReplicaComparison.SelectKeys(
-            Context.Snapshot, _previousNodes, session.PlacementAt(Context.Cursor), session.Options, SelectedKey, MaxKeys);
+            Context.Snapshot, _previousNodes, session.PlacementAt(Context.Cursor), Context.Options, SelectedKey,
+            MaxKeys);
         _clusterSummary = ClusterStateSummary.Build(Context.Snapshot, _keys);
         if (_selectedNode is not null)
         {
@@ -90,7 +91,7 @@ public sealed partial class StateView
         var time = Context.IsLive ? Context.Now : Context.Snapshot.Now;
         IReadOnlyList<NodeStateRow> BuildRows(NodeView seen, NodeMemory kept)
         {
-            var lines = NodeStateRowBuilder.Build(seen, kept, Context.Snapshot.Nodes.Keys, session.Options, time);
+            var lines = NodeStateRowBuilder.Build(seen, kept, Context.Snapshot.Nodes.Keys, Context.Options, time);
             return Context.IsLive && reported is not null ? LiveNodeStateRows.Overlay(lines, reported, time) : lines;
         }
 

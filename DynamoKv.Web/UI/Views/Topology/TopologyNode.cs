@@ -60,7 +60,7 @@ public sealed record TopologyNode(NodeId Node) : BoardItem(Node.Value, 0, 0, 0, 
     {
         var key = context.Selection.IsKeyHiddenForPrediction ? null : context.Key;
         var values = key is null ? null
-            : StoredValueLabels.Collect(snapshot, key.Value, context.Session.Options.VersionMode);
+            : StoredValueLabels.Collect(snapshot, key.Value, context.Options.VersionMode);
         var replicas = key is null ? [] : context.GetPreferenceList(key.Value);
         var placement = context.Session.PlacementAt(context.Cursor);
         var prefix = GetCommonPrefixLength([.. snapshot.Nodes.Keys.Select(node => node.Value)]);

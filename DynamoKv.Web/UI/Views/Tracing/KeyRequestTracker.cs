@@ -100,7 +100,8 @@ internal sealed class KeyRequestTracker
     {
         if (read is { Response: ClientResponse.Read, Missed.IsChecked: false })
         {
-            read.Missed = (true, StaleReadFinder.FindMissedWrite(read, _writes, session.Options.VersionMode));
+            var mode = session.OptionsAt(read.CoordinatedAt).VersionMode;
+            read.Missed = (true, StaleReadFinder.FindMissedWrite(read, _writes, mode));
         }
 
         return read.Missed.Write;
@@ -108,7 +109,7 @@ internal sealed class KeyRequestTracker
 
     private void ReadThrough(IClusterSession log, long cursor, Key key)
     {
-        var timeout = log.Options.RequestTimeout;
+        var timeout = log.OptionsAt(cursor).RequestTimeout;
         _readThrough = Math.Max(_readThrough, log.FirstEvent - 1);
         while (_readThrough < cursor
             && log.ReadLog(_readThrough + 1, (int)Math.Min(BatchSize, cursor - _readThrough)) is [.., var last] entries)

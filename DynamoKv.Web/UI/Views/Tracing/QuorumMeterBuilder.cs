@@ -57,7 +57,7 @@ internal static class QuorumMeterBuilder
     private static IEnumerable<QuorumSlot> DescribeReads(
         TracedRequest traced, NodeId[] responders, bool isStale, IClusterSession session, Instant now)
     {
-        var rules = VersionRules.For(session.Options.VersionMode);
+        var rules = VersionRules.For(session.OptionsAt(traced.CoordinatedAt).VersionMode);
         var returned = responders.Select(node => (Node: node, Versions: GetReturnedVersions(traced, node, session)))
             .ToArray();
         var newest =
@@ -89,6 +89,6 @@ internal static class QuorumMeterBuilder
         // The coordinator reads its own copy without a message.
         return versions ?? (traced.CoordinatorVersions ??= StoredValueLabels.GetVersions(
             session.SnapshotAt(traced.CoordinatedAt).Nodes[traced.Coordinator!.Value], traced.Request.Key,
-                session.Options.VersionMode));
+                session.OptionsAt(traced.CoordinatedAt).VersionMode));
     }
 }

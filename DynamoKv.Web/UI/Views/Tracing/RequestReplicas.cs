@@ -32,7 +32,7 @@ internal sealed record RequestReplicas(
             replaced[holder] = intended;
         }
 
-        var isHedged = log.Options.HedgeAfter > TimeSpan.Zero
+        var isHedged = log.OptionsAt(start).HedgeAfter > TimeSpan.Zero
             && traced is { Request: ClientRequest.Get, Coordinator: not null };
         return new([.. Limit(groups[0].Primaries)], [.. groups.SelectMany(GetOwners).Distinct()], replaced,
             groups.Any(group => group.IsMoving))

@@ -197,7 +197,7 @@ internal sealed class VersionPainter(VersionGraph graph, ViewContext context)
         1 when graph.Versions[0].IsOrderedByTimestamp => VersionsText.NoteTimestamp,
         1 => graph.Versions.Length == 1 ? VersionsText.NoteFirst : VersionsText.NoteSupersedes,
         _ when graph.Current.CountBy(one => one.Written.Version.Past).Any(same => same.Value > 1)
-            && context.Session.Options.VersionMode == VersionMode.VectorClock => VersionsText.NoteSameClock,
+            && context.Options.VersionMode == VersionMode.VectorClock => VersionsText.NoteSameClock,
         _ => VersionsText.NoteConcurrent,
     };
 }

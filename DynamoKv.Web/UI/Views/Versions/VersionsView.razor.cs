@@ -21,7 +21,7 @@ public sealed partial class VersionsView
     [Parameter, EditorRequired]
     public ViewContext Context { get; set; } = null!;
 
-    private bool IsLastWriteWins => Context.Session.Options.VersionMode == VersionMode.LastWriteWins;
+    private bool IsLastWriteWins => Context.Options.VersionMode == VersionMode.LastWriteWins;
 
     private object PictureInputs => (_graph, Context.Selection, Context.OwnOperations, Context.Stage);
 
@@ -88,7 +88,7 @@ public sealed partial class VersionsView
 
     private VersionGraph CreateGraph(VersionHistory history, WriteNumbering numbering)
     {
-        var graph = VersionGraph.Of(history, Context.Snapshot, Context.Session.Options.VersionMode);
+        var graph = VersionGraph.Of(history, Context.Snapshot, Context.Options.VersionMode);
         return graph with
         {
             Versions = [.. graph.Versions.Select(version => WithStoredClock(version, graph.Merged))],

@@ -67,7 +67,7 @@ internal sealed record SlideTimeline(
 
     private static IEnumerable<HeldValue> ListValues(ViewContext context, Key key, TracedRequest[] requests)
     {
-        var current = StoredValueLabels.Collect(context.Snapshot, key, context.Session.Options.VersionMode).Values
+        var current = StoredValueLabels.Collect(context.Snapshot, key, context.Options.VersionMode).Values
             .SelectMany(labels => labels).Where(label => !label.IsOutdated).Select(label => label.Dot).ToHashSet();
         HeldValue Describe(NodeId node, Instant? storedAt, SiblingSet versions) => new(
             node, storedAt, ClientMarkBuilder.FormatValues(versions, requests[0], context.Now),
