@@ -44,6 +44,11 @@ public sealed class SettingNotationTests
     [InlineData("cluster.hedge_after", "Hedge 20 ms", "20ms")]
     [InlineData("cluster.hedge_after", "Only R", "never")]
     [InlineData("until", "45 s", "45s")]
+    [InlineData("until", "45", "45s")]
+    [InlineData("network.latency", "1,500", "1500ms")]
+    [InlineData("network.loss", "1", "0.01")]
+    [InlineData("network.loss", "0.3", "0.3")]
+    [InlineData("cluster.hedge_after", "20", "20ms")]
     public void A_typed_value_takes_effect(string path, string typed, string expected)
     {
         var setting = ExperimentSettings.Find(_draft.File, path);
@@ -60,6 +65,39 @@ public sealed class SettingNotationTests
     [InlineData("workload.rate.open", "60 per minute")]
     public void Other_words_and_decimal_commas_are_refused(string path, string typed) =>
         Assert.NotNull(_draft.Set(ExperimentSettings.Find(_draft.File, path), typed));
+
+    [Theory]
+    [InlineData("99.9", "50", 0.999, 50)]
+    [InlineData("95", "1,500", 0.95, 1_500)]
+    [InlineData("0.995", "2 s", 0.995, 2_000)]
+    public void A_target_needs_no_units(string success, string p99, double share, int milliseconds)
+    {
+        Assert.Null(_draft.Set(ExperimentSettings.TargetSuccess, success));
+        Assert.Null(_draft.Set(ExperimentSettings.TargetP99, p99));
+
+        Assert.Equal(new ServiceTarget(share, TimeSpan.FromMilliseconds(milliseconds)), _draft.File.Target);
+    }
+
+    [Theory]
+    [InlineData("cluster.quorum.n", "9", "“Replicas (N)”")]
+    [InlineData("cluster.quorum.r", "4", "“Read quorum (R)”")]
+    [InlineData("workload.rate.open", "0", "“Request rate”")]
+    [InlineData("workload.retry.timeout", "0", "“Client timeout”")]
+    [InlineData("cluster.timeout", "until", "'until'")]
+    public void An_error_names_a_field_by_its_label_and_quotes_the_input(string path, string typed, string expected) =>
+        Assert.Contains(
+            expected, _draft.Set(ExperimentSettings.Find(_draft.File, path), typed), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("4")]
+    [InlineData("many")]
+    public void The_error_of_a_compared_value_has_no_yaml_paths(string typed)
+    {
+        var error = _draft.AddValue(0, typed);
+
+        Assert.Contains(SetupText.W, error, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"sweep|cluster\.|line \d", error);
+    }
 
     [Fact]
     public void A_compared_value_can_be_typed_as_displayed()

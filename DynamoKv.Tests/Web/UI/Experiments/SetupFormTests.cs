@@ -7,6 +7,7 @@ using DynamoKv.Web.UI.Experiments.Page.Setup;
 using DynamoKv.Web.UI.Experiments.Scenarios;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Experiments;
 
@@ -92,6 +93,19 @@ public sealed class SetupFormTests : ComponentTestBase
         await lane.Find(".fault-times input").ChangeAsync(new ChangeEventArgs { Value = "12s" });
         Assert.Empty(lane.FindAll(".fault-error"));
         Assert.Equal("12s", lane.Find(".fault-times input").GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task No_link_is_copied_while_the_yaml_has_errors()
+    {
+        var draft = Open(NewExperiment.Text);
+        draft.Source.UpdateText(NewExperiment.Text + "nonsense: 1\n");
+        var menu = BunitContext.Render<ExperimentShareMenu>(with => with.Add(one => one.Draft, draft));
+
+        await ClickButtonsAsync(menu, ExperimentPageText.Share, ExperimentPageText.CopyLink);
+
+        var notice = Assert.Single(BunitContext.Services.GetRequiredService<MudBlazor.ISnackbar>().ShownSnackbars);
+        Assert.Equal(ExperimentPageText.LinkInvalid, notice.Message);
     }
 
     private static ExperimentDraft Open(string text) => new(new ScenarioDraft(text), () => { });

@@ -48,7 +48,7 @@ internal sealed partial class ScenarioTree(ScenarioFile file)
         }
 
         var (result, problems) = ScenarioReader.Read(root);
-        return (result, problems.FirstOrDefault()?.Reason);
+        return (result, problems is [var problem, ..] ? FormErrorText.Format(problem.Reason, file) : null);
     }
 
     // A feature that is off is written as "off", which has no fields.
