@@ -14,6 +14,10 @@ public sealed record TimelineMarkerGroup(ImmutableArray<TimelineMarker> Markers,
 
     public bool HasViolation => Markers.Any(mark => mark.IsViolation);
 
+    /// <summary>True if one of the markers is a fault that is active at the cursor.</summary>
+    public bool HasActiveFault =>
+        Markers.Any(mark => !mark.IsViolation && mark.FirstEvent <= Cursor && !mark.HasEndedAt(Cursor));
+
     /// <summary>Names the latest marker in effect at the cursor, and counts the others that have not ended.</summary>
     public string ButtonText
     {

@@ -32,6 +32,22 @@ public sealed class OperationTimelineTests : ViewTestBase
     }
 
     [Fact]
+    public void An_active_fault_at_the_end_takes_the_label_space_of_one_that_has_ended()
+    {
+        InjectFaults();
+        var (state, end) = (Viewer.State, Viewer.State.Head);
+        TimelineMarker[] markers =
+            [new(1, 2, "B is down", false), new(end, end, "D is down", false) { IsOngoing = true }];
+
+        var marks = BunitContext.Render<TimelineMarkerStrip>(
+            with => with.Add(it => it.State, state).Add(it => it.Markers, markers));
+
+        var styles = marks.FindAll(".scrub-stop").Select(stop => stop.GetAttribute("style")).ToArray();
+        Assert.Contains("max-width: 0;", styles[0], StringComparison.Ordinal);
+        Assert.EndsWith("max-width: 100%", styles[1], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Fork_branches_off_the_timeline_at_or_after_the_fork_point()
     {
         var fork = Harness.Controls.Fork(60);
