@@ -31,6 +31,7 @@ public sealed partial class RequestPanel
     private bool _isResponseRowOpen; // The row stays open between requests, so that the pictures do not jump.
     private Key? _lastSelectedKey;
     private Quorum? _lastQuorum;
+    private int _lastGeneration;
     private CausalContextCache? _lastContexts;
     private CausalContext? _dismissedContext;
 
@@ -47,6 +48,21 @@ public sealed partial class RequestPanel
     /// <summary>True if sloppy quorums are enabled, which weakens the guarantee of R + W &gt; N.</summary>
     [Parameter]
     public bool IsSloppy { get; set; }
+
+    /// <summary>Changes when the page shows another run, but not when it continues in a fork.</summary>
+    [Parameter]
+    public int RunGeneration { get; set; }
+
+    /// <summary>The options that differ from the defaults, such as "via B, W 3". Empty if there are none.</summary>
+    private string ChosenOptions => string.Join(", ", new[]
+    {
+        _entryNodeName.Length > 0 ? TextTemplate.Format(RequestText.ChosenVia, _entryNodeName) : null,
+        _readQuorum != Quorum.R ? TextTemplate.Format("{0} {1}", RequestText.Read, _readQuorum) : null,
+        _writeQuorum != Quorum.W ? TextTemplate.Format("{0} {1}", RequestText.Write, _writeQuorum) : null,
+    }.OfType<string>());
+
+    private string OptionsLabel =>
+        ChosenOptions is [_, ..] chosen ? $"{RequestText.RequestOptions}: {chosen}" : RequestText.RequestOptions;
 
     private Instant WriteTime => Session is { Mode: SessionMode.Live } ? Session.Now : Snapshot.Now;
 
@@ -129,6 +145,11 @@ public sealed partial class RequestPanel
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
+        if (RunGeneration != _lastGeneration)
+        {
+            (_lastGeneration, _lastQuorum, _entryNodeName) = (RunGeneration, null, string.Empty);
+        }
+
         if (Quorum != _lastQuorum)
         {
             (_lastQuorum, _readQuorum, _writeQuorum) = (Quorum, Quorum.R, Quorum.W);
@@ -144,10 +165,15 @@ public sealed partial class RequestPanel
             var isFirst = _lastSelectedKey is null; // The page's initial selection must not overwrite the user's input.
             _lastSelectedKey = key;
             _keyText = isFirst && _keyText.Length > 0 ? _keyText : key.Text;
+            if (key != _requestedKey)
+            {
+                (_response, _errorMessage) = (null, null);
+            }
         }
         else if (SelectedKey is null && _lastSelectedKey is not null && DefaultKey is not null)
         {
             (_lastSelectedKey, _keyText) = (null, ""); // The placeholder now names the key that the pictures follow.
+            (_response, _errorMessage) = (null, null);
         }
     }
 

@@ -42,6 +42,39 @@ public sealed class RequestPanelTests : ComponentTestBase
     }
 
     [Fact]
+    public void Chosen_options_show_on_the_closed_menu_and_end_with_the_run()
+    {
+        var (panel, node) = (RenderPanel(), Snapshot.Nodes.Keys.First());
+        panel.OpenMenu("request-options");
+        panel.Find(".request-options select").Change(node.Value);
+        panel.FindAll(".field.narrow select")[0].Change("1");
+        panel.FindAll(".field.narrow select")[1].Change("3");
+        panel.Render(with => with.Add(it => it.ContextCache, new CausalContextCache())); // As in a fork.
+        Assert.Equal($"via {node}, R 1, W 3", panel.Find(".exports-text").TextContent);
+
+        panel.Render(with => with.Add(it => it.RunGeneration, 1));
+
+        Assert.Empty(panel.Find(".exports-text").TextContent);
+        panel.Find("#request-key").Input("cart");
+        panel.Find("form").Submit();
+        Assert.Equal(Quorum.Default.W, Assert.Single(_sentRequests).Options.Write);
+    }
+
+    [Fact]
+    public void A_response_is_shown_only_until_another_key_is_selected()
+    {
+        var panel = RenderPanel();
+        panel.Find("#request-key").Input("cart");
+        panel.Find("form").Submit();
+        panel.Render(with => with.Add(it => it.SelectedKey, Engine.Primitives.Key.Of("cart")));
+        Assert.Single(panel.FindAll(".answer-line"));
+
+        panel.Render(with => with.Add(it => it.SelectedKey, Engine.Primitives.Key.Of("tea")));
+
+        Assert.Empty(panel.FindAll(".answer-line"));
+    }
+
+    [Fact]
     public void Pressing_enter_in_the_key_field_sends_a_get()
     {
         var panel = RenderPanel();
