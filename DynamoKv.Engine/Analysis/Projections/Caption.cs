@@ -34,6 +34,9 @@ public sealed record Caption(long EventNumber, Instant At, CaptionTone Tone, str
     /// <summary>The sender and receiver of a lost message that belongs to no known request; otherwise, null.</summary>
     internal (NodeId Sender, NodeId Receiver)? UndeliveredRoute { get; init; }
 
+    /// <summary>True if the caption describes the response that the entry node sent to the client.</summary>
+    internal bool IsResponse { get; init; }
+
     /// <summary>The caption text, with delimiters around each stored value that it quotes.</summary>
     internal string MarkedText { get; init; } = Text;
 

@@ -6,11 +6,30 @@ namespace DynamoKv.Engine.Projections;
 
 internal static class ClientResponseNarration
 {
+    private const string ResponseLost = "{0} responds, but the response never reaches the client.";
+
+    /// <summary>Corrects the caption of a response that turns out to be lost. Returns other captions as is.</summary>
+    public static Caption MarkLost(Caption caption)
+    {
+        if (caption is not { IsResponse: true, Operation: { } operation })
+        {
+            return caption;
+        }
+
+        var text = FillTemplate(ResponseLost, operation.Entry);
+        return caption with { Tone = CaptionTone.Trouble, Text = text, MarkedText = text };
+    }
+
     public static Narration.CaptionDraft? Describe(LogEntry entry, ClientResponse response, ClusterSnapshot before)
     {
         if (FindOperation(before, response.Operation) is not { } operation)
         {
             return null;
+        }
+
+        if (operation.IsAbandoned)
+        {
+            return new(CaptionTone.Trouble, FillTemplate(ResponseLost, operation.Id.Entry), operation.Id);
         }
 
         var key = operation.Key;

@@ -20,6 +20,9 @@ public sealed record ClusterSnapshot(
     /// <summary>The most recently delivered message. The receiver's events directly follow it in the log.</summary>
     internal MessageView? LastDelivered { get; private init; }
 
+    /// <summary>The latest abandoned operations. A paused or distant node may receive one of them only later.</summary>
+    private ImmutableList<OperationId> Abandoned { get; init; } = [];
+
     /// <summary>Returns true if neither node is down and no network fault blocks the link.</summary>
     public bool CanReach(NodeId sender, NodeId receiver) =>
         !IsDown(sender) && !IsDown(receiver) && !IsCut(sender, receiver);
@@ -49,12 +52,13 @@ public sealed record ClusterSnapshot(
 
         var (nodes, faults, lastDelivered) = (Nodes, Faults, LastDelivered);
         var (inFlight, operations) = (InFlight.ToBuilder(), Operations.ToBuilder());
+        var abandoned = Abandoned;
         foreach (var entry in entries)
         {
             nodes = SnapshotRowTrimmer.Trim(NodeViewReducer.Apply(nodes, entry), entry, RowBound);
             lastDelivered = entry.What is WorldEvent.MessageDelivered delivered ? inFlight.GetValueOrDefault(delivered.Number) : lastDelivered;
             InFlightMessageReducer.Apply(inFlight, entry);
-            OperationViewReducer.Apply(operations, entry);
+            OperationViewReducer.Apply(operations, ref abandoned, entry);
             faults = FaultViewReducer.Apply(faults, entry);
         }
 
@@ -62,6 +66,7 @@ public sealed record ClusterSnapshot(
         {
             RowBound = RowBound,
             LastDelivered = lastDelivered,
+            Abandoned = abandoned,
         };
     }
 

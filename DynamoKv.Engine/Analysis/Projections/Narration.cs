@@ -45,6 +45,7 @@ internal static class Narration
         {
             MarkedText = draft.Text,
             IsBackground = draft.IsBackground,
+            IsResponse = entry.What is TraceEvent.ClientAnswered,
             UndeliveredRoute = entry.What is WorldEvent.MessageDropped dropped && draft.Operation is null
                 ? (dropped.Sender, dropped.Receiver)
                 : null,

@@ -39,8 +39,11 @@ public sealed record OperationView(
     Instant? EndedAt,
     ClientResponse? Response)
 {
-    /// <summary>True once the response has reached the client.</summary>
+    /// <summary>True once the entry node has sent the response to the client.</summary>
     public bool IsHeard { get; init; }
+
+    /// <summary>True if the client stopped waiting or lost its connection, and so received no response.</summary>
+    internal bool IsAbandoned { get; init; }
 
     /// <summary>True once the write phase has started. A delete without a context has a read phase first.</summary>
     internal bool IsWriting { get; init; }

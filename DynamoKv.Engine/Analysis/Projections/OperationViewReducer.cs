@@ -4,12 +4,16 @@ namespace DynamoKv.Engine.Projections;
 
 internal static class OperationViewReducer
 {
-    public static void Apply(ImmutableList<OperationView>.Builder operations, LogEntry entry)
+    private const int MaxAbandoned = 256;
+
+    /// <param name="abandoned">The latest operations that their clients abandoned, oldest first.</param>
+    public static void Apply(
+        ImmutableList<OperationView>.Builder operations, ref ImmutableList<OperationId> abandoned, LogEntry entry)
     {
         switch (entry.What)
         {
             case TraceEvent.RequestEntered entered:
-                AddOperation(operations, entered.Request, entry.HappenedAt);
+                AddOperation(operations, entered.Request, entry.HappenedAt, abandoned);
                 break;
             case TraceEvent.RequestForwarded forwarded:
                 UpdateOperation(operations, forwarded.Operation, view => view with { Coordinator = forwarded.Coordinator });
@@ -29,9 +33,9 @@ internal static class OperationViewReducer
             case TraceEvent.ClientAnswered answered:
                 UpdateOperation(operations, answered.Response.Operation, view => Complete(view, answered.Response, entry.HappenedAt) with { IsHeard = true });
                 break;
-            case WorldEvent.ClientLeft { Reason: ClientLoss.ConnectionBroken, Operation: { } lost }:
-                UpdateOperation(
-                    operations, lost, view => view.IsHeard ? view with { State = OperationState.Unknown } : view);
+            case WorldEvent.ClientLeft { Reason: not ClientLoss.NotTaken, Operation: { } lost }:
+                abandoned = (abandoned.Count < MaxAbandoned ? abandoned : abandoned.RemoveAt(0)).Add(lost);
+                UpdateOperation(operations, lost, Abandon);
                 break;
             case WorldEvent.NodeCrashed crashed:
                 AbandonAfterCrash(operations, crashed.Node, entry.At);
@@ -42,10 +46,15 @@ internal static class OperationViewReducer
         }
     }
 
-    private static void AddOperation(ImmutableList<OperationView>.Builder operations, ClientRequest request, Instant now)
+    private static void AddOperation(
+        ImmutableList<OperationView>.Builder operations, ClientRequest request, Instant now,
+        ImmutableList<OperationId> abandoned)
     {
         operations.Add(new OperationView(
-            request.Operation, request.Kind, request.Key, request, null, [], 0, 0, OperationState.Running, now, null, null));
+            request.Operation, request.Kind, request.Key, request, null, [], 0, 0, OperationState.Running, now, null, null)
+        {
+            IsAbandoned = abandoned.Contains(request.Operation),
+        });
         if (operations.Count > ClusterSnapshot.MaxOperations)
         {
             operations.RemoveAt(0);
@@ -55,8 +64,19 @@ internal static class OperationViewReducer
     private static OperationView ApplyCoordination(OperationView view, TraceEvent.Coordinating coordinating, NodeId? coordinator) =>
         view with { Coordinator = coordinator, Replicas = coordinating.Replicas, Required = coordinating.Required, Reached = 0 };
 
-    private static OperationView Complete(OperationView view, ClientResponse response, Instant now) =>
-        view with { State = OperationView.StateOf(response), EndedAt = now, Response = response };
+    private static OperationView Complete(OperationView view, ClientResponse response, Instant now) => view with
+    {
+        State = view.IsAbandoned ? OperationState.Unknown : OperationView.StateOf(response),
+        EndedAt = now,
+        Response = response,
+    };
+
+    // The nodes keep working on a request after its client has left.
+    private static OperationView Abandon(OperationView view) => view with
+    {
+        IsAbandoned = true,
+        State = view.State == OperationState.Running ? view.State : OperationState.Unknown,
+    };
 
     /// <summary>Marks the outcome as unknown for pending operations that a crashed node had accepted.</summary>
     private static void AbandonAfterCrash(ImmutableList<OperationView>.Builder operations, NodeId crashed, Instant now)

@@ -29,7 +29,12 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
         IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, IEnumerable<long> importantEvents,
         int maxFrames = MaxFrames, IEnumerable<OperationId>? unheard = null)
     {
-        HashSet<OperationId> abandoned = [.. unheard ?? []];
+        // A node logs its response whether or not the client will receive it.
+        HashSet<OperationId> lost =
+        [
+            .. unheard ?? [],
+            .. log.Select(entry => (entry.What as WorldEvent.ClientLeft)?.Operation).OfType<OperationId>(),
+        ];
         var maxContextFrames = maxFrames * 3 / 4;
         long[] keyEvents = [.. importantEvents.Distinct().Order()];
         List<(Caption Caption, ClusterSnapshot Seen, int Place)> leadingFrames = [], contextFrames = [];
@@ -47,7 +52,7 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
                 return MergeFrames(leadingFrames, contextFrames, maxFrames, isComplete: false);
             }
 
-            var caption = Narrate(entry, snapshot, abandoned);
+            var caption = Narrate(entry, snapshot, lost);
             snapshot = snapshot.Apply(entry);
             isStartup &= caption?.Tone is not (CaptionTone.Request or CaptionTone.Fault);
             if (caption is null || (isStartup && entry.What is TraceEvent.Started or TraceEvent.OfAntiEntropy))
@@ -84,21 +89,10 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
         return this with { Frames = frames };
     }
 
-    // A node logs its response whether or not the client is still connected.
-    private static Caption? Narrate(LogEntry entry, ClusterSnapshot before, HashSet<OperationId> abandoned)
+    private static Caption? Narrate(LogEntry entry, ClusterSnapshot before, HashSet<OperationId> lost)
     {
-        if (entry.What is WorldEvent.ClientLeft { Operation: { } left })
-        {
-            abandoned.Add(left);
-        }
-
-        if (entry.What is not TraceEvent.ClientAnswered { Response.Operation: var id } || !abandoned.Contains(id))
-        {
-            return Narration.Of(entry, before);
-        }
-
-        var text = $"{id.Entry} responds, but the response never reaches the client.";
-        return new Caption(entry.Number, entry.At, CaptionTone.Trouble, text, id);
+        var caption = Narration.Of(entry, before);
+        return caption?.Operation is { } id && lost.Contains(id) ? ClientResponseNarration.MarkLost(caption) : caption;
     }
 
     private static ReplayTimeline MergeFrames(

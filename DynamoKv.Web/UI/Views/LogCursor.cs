@@ -98,6 +98,13 @@ public sealed class LogCursor(IClusterLog session)
 
         foreach (var entry in entries)
         {
+            // The log reports the loss of a response only after the response itself.
+            if (entry.What is WorldEvent.ClientLeft { Operation: { } lost }
+                && _captions.FindLastIndex(one => one.IsResponse && one.Operation == lost) is >= 0 and var response)
+            {
+                _captions[response] = ClientResponseNarration.MarkLost(_captions[response]);
+            }
+
             if (Narration.Of(entry, Snapshot) is { } caption)
             {
                 AddCaption(caption);

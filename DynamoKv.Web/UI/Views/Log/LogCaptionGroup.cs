@@ -47,6 +47,11 @@ public sealed record LogCaptionGroup(OperationView? Operation, ImmutableArray<Ca
     /// <summary>Formats a request's state as its client sees it, such as "succeeded after 12 ms".</summary>
     public static string FormatStatus(OperationView operation)
     {
+        if (operation.IsAbandoned)
+        {
+            return LogText.NoResponse;
+        }
+
         var isKnown = operation.IsHeard || operation.State == OperationState.Unknown;
         var duration = operation is { IsHeard: true, EndedAt: { } end }
             ? TextTemplate.Format(LogText.DurationSuffix, (end - operation.StartedAt).TotalMilliseconds)

@@ -25,6 +25,9 @@ public sealed record ClientMark(string Name, string Context)
 
     public bool HasFailed { get; init; }
 
+    /// <summary>True if the entry node sent a response that never reached the client.</summary>
+    public bool IsResponseLost { get; init; }
+
     /// <summary>Says which acknowledged write a stale read missed. Null for any other request.</summary>
     public string? StaleReadNote { get; init; }
 

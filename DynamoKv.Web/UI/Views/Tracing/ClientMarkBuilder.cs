@@ -60,6 +60,7 @@ internal static class ClientMarkBuilder
             ReturnedValues = response is ClientResponse.Read { Versions.HasLiveValue: true } read
                 ? FormatValues(read.Versions, requests[^1], now)
                 : [],
+            IsResponseLost = requests[^1].LostResponse is not null,
             HasFailed = requests[^1].IsAbandoned
                 || (response is not null && !ClientResponseFormatter.IsSuccess(response)),
         };

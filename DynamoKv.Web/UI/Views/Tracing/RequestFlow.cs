@@ -5,6 +5,9 @@ namespace DynamoKv.Web.UI.Views.Tracing;
 internal sealed record RequestFlow(
     ClientRequest Request, ClientMark Client, QuorumMeter? Quorum, Instant StartedAt, double? RespondedAt)
 {
+    /// <summary>The time at which the entry node sent a response that the client never received, or null.</summary>
+    public double? LostResponseAt { get; init; }
+
     public ImmutableArray<Participant> Lanes { get; init; } = [];
 
     public ImmutableArray<FlowMessage> Arrows { get; init; } = [];
@@ -37,7 +40,7 @@ internal sealed record RequestFlow(
 
     /// <summary>The intervals in which something happens.</summary>
     public IEnumerable<(double Start, double End)> Activity => Arrows.Select(arrow => (GetStart(arrow), GetEnd(arrow)))
-        .Concat(Stores.Concat(Counts).Select(mark => mark.At).Append(RespondedAt ?? 0)
+        .Concat(Stores.Concat(Counts).Select(mark => mark.At).Append(RespondedAt ?? LostResponseAt ?? 0)
             .Concat(Handoffs.SelectMany(one => new[] { one.ReturnedAt, one.DeliveredAt, one.RemovedAt })
                 .OfType<double>())
             .Select(time => (time, time)));
@@ -51,6 +54,7 @@ internal sealed record RequestFlow(
 
     private string Outcome => TextTemplate.Format(
         Client.IsWaiting ? FlowText.RequestRunning
+            : LostResponseAt is not null ? FlowText.RequestResponseLost
             : RespondedAt is null ? FlowText.RequestAbandoned
             : Client.HasFailed ? FlowText.RequestFailed
             : Client.IsStale ? FlowText.RequestStale

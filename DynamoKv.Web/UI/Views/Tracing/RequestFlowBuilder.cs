@@ -19,11 +19,12 @@ internal static class RequestFlowBuilder
                select new RequestFlow.Milestone(entry.Node!.Value, Since(entry.HappenedAt), text),
         ];
 
-        var response = traced.Entries.Find(entry => entry.What is TraceEvent.ClientAnswered && !traced.IsAbandoned);
+        var response = traced.Entries.Find(entry => entry.What is TraceEvent.ClientAnswered);
+        double? respondedAt = response is null ? null : Since(response.HappenedAt);
         var flow = new RequestFlow(
-            traced.Request, client, meter, traced.Entries[0].HappenedAt,
-            response is null ? null : Since(response.HappenedAt))
+            traced.Request, client, meter, traced.Entries[0].HappenedAt, traced.IsAbandoned ? null : respondedAt)
         {
+            LostResponseAt = traced.IsAbandoned ? respondedAt : null,
             Arrows =
                 [.. CollectMessages(traced.Entries), .. traced.Hints.Select(one => one.Attempt).OfType<FlowMessage>()],
             Handoffs =

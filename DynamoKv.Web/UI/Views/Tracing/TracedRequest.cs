@@ -69,8 +69,12 @@ internal sealed class TracedRequest(ClientRequest request)
     /// <summary>The response that the client received.</summary>
     public ClientResponse? Response { get; private set; }
 
+    /// <summary>The response that the entry node sent, if the client never received it.</summary>
+    public ClientResponse? LostResponse { get; private set; }
+
     /// <summary>The time at which the value of a successful put expires, or null if it has no TTL.</summary>
-    public Instant? WrittenValueExpiresAt => (Response as ClientResponse.Stored)?.NewVersion?.ExpiresAt;
+    public Instant? WrittenValueExpiresAt =>
+        ((Response ?? LostResponse) as ClientResponse.Stored)?.NewVersion?.ExpiresAt;
 
     /// <summary>True if the client stopped waiting or lost its connection.</summary>
     public bool IsAbandoned { get; private set; }
@@ -138,11 +142,15 @@ internal sealed class TracedRequest(ClientRequest request)
             case TraceEvent.OperationSettled settled:
                 Decision ??= settled.Response;
                 break;
-            case TraceEvent.ClientAnswered answered when !IsAbandoned:
+            case TraceEvent.ClientAnswered late when IsAbandoned:
+                LostResponse = late.Response;
+                break;
+            case TraceEvent.ClientAnswered answered:
                 Response = answered.Response;
                 break;
             case WorldEvent.ClientLeft:
-                Abandon();
+                // The entry node logs its response before it is known whether the response arrives.
+                (IsAbandoned, LostResponse, Response, Missed) = (true, Response ?? LostResponse, null, default);
                 break;
         }
     }

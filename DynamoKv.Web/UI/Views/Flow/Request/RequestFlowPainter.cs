@@ -209,6 +209,7 @@ internal sealed class RequestFlowPainter
             drawing.Arrow(Locate(entry, time), start with { X = _axis.GetX(time) }, "is-thick " + client.OutcomeInk);
         }
 
+        PaintLostResponse(drawing);
         var room = Size.Width - end.X - 10;
         var verbWidth = PictureFont.Small.Measure(FlowText.Got) + 5;
         var returnedWidth = client.ReturnedValues.IsEmpty ? 0
@@ -223,8 +224,8 @@ internal sealed class RequestFlowPainter
                 room, TextTemplate.Format(GetOutcomeTemplate(quorum), brief, quorum.Threshold),
                 $"{brief}, {quorum.Threshold}", brief, client.OutcomeSymbol);
         var length = PictureFont.Bold.Measure(outcome) + returnedWidth;
-        var x = Math.Max(
-            end.X + 2, Math.Min(_axis.GetX(_flow.RespondedAt ?? 0) - (length / 2), Size.Width - length - 8));
+        var center = _axis.GetX(_flow.RespondedAt ?? _flow.LostResponseAt ?? 0);
+        var x = Math.Max(end.X + 2, Math.Min(center - (length / 2), Size.Width - length - 8));
         if (returnedWidth > 0)
         {
             drawing.Text(end with { X = x }, FlowText.Got, PictureFont.Small, "ink-quiet");
@@ -234,6 +235,22 @@ internal sealed class RequestFlowPainter
 
         drawing.Text(end with { X = x + returnedWidth }, outcome, PictureFont.Bold,
             "request-outcome " + client.OutcomeInk);
+    }
+
+    private void PaintLostResponse(Drawing drawing)
+    {
+        if (_flow.LostResponseAt is not { } time)
+        {
+            return;
+        }
+
+        // The line leans, so that an immediate response does not cover its request.
+        var start = Locate(_flow.Request.Operation.Entry, time);
+        var end = new Point(start.X + 14, ClientY + 11);
+        var lost = drawing.Group("lost-response", FlowText.ResponseLost);
+        lost.Line(start, end, "stroke ink-bad is-dashed");
+        lost.Cross(end);
+        Label(end.Offset(0, 10), "ink-bad", FlowText.ResponseLost, FlowText.LegendLost);
     }
 
     private static string GetOutcomeTemplate(QuorumMeter quorum) => (quorum.IsRead, quorum.Required) switch

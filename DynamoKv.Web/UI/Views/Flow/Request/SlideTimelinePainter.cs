@@ -139,6 +139,12 @@ internal sealed class SlideTimelinePainter
             drawing.Arrow(response, new Point(response.X + Lean, y), client.OutcomeInk);
             PaintOutcome(drawing, new Point(response.X + 8, labelY), client, latency);
         }
+        else if (flow.LostResponseAt is { } sentAt)
+        {
+            var response = Locate(entry, flow.StartedAt + TimeSpan.FromMilliseconds(sentAt));
+            PaintLoss(drawing, response, response.Toward(new Point(response.X + Lean, y), LossShare));
+            PaintOutcome(drawing, new Point(response.X + 8, labelY), client, latency: 0);
+        }
     }
 
     private void PaintOutcome(Drawing drawing, Point start, ClientMark client, double latency)

@@ -55,7 +55,8 @@ internal static class ClientCard
         var name = PictureFont.Bold.Fit(ClientDisplayName.Format(client.Name), box.Width / 2);
         var room = right - card.Text(at, name, PictureFont.Bold, "client-name") - 4;
         var outcome = client.IsStale ? "" : PictureFont.SmallBold.Choose(
-            room, client.Outcome, client.HasFailed ? RingText.CardFailed : client.OutcomeSymbol, client.OutcomeSymbol);
+            room, client.Outcome, client.IsResponseLost ? client.Response : client.Outcome,
+            client.HasFailed ? RingText.CardFailed : client.OutcomeSymbol, client.OutcomeSymbol);
         card.Text(at with { X = right - PictureFont.SmallBold.Measure(outcome) }, outcome, PictureFont.SmallBold,
             "client-response " + client.OutcomeInk);
         var left = card.Text(at.Offset(0, RowHeight), GetVerb(client), PictureFont.Small, "ink-quiet") + 5;

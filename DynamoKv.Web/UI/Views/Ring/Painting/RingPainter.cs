@@ -5,6 +5,11 @@ namespace DynamoKv.Web.UI.Views.Ring.Painting;
 /// <summary>Draws the ring picture, except for the ownership band and the messages in flight.</summary>
 internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame frame, Selection selection)
 {
+    private const double LostResponseGap = 11;
+
+    /// <summary>A lost response ends this far along the way from the client to its entry node.</summary>
+    private const double LostResponseEnd = 0.3;
+
     private readonly CurveRouter _router = new(frame);
     private readonly Dictionary<NodeId, Bounds> _boxes = scene.Nodes.Select(node => node.View.Id).Zip(frame.Nodes)
         .ToDictionary();
@@ -108,6 +113,10 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
             if (client.PointsAt is { } node && _boxes.TryGetValue(node, out var box))
             {
                 ConnectRequest(drawing, client.Box, box, "client-line");
+                if (scene.Requests.Clients.Any(mark => mark is { IsLatest: true, IsResponseLost: true }))
+                {
+                    PaintLostResponse(drawing.Group("lost-response", RingText.ResponseLost), Route(client.Box, box));
+                }
             }
         }
 
@@ -126,6 +135,17 @@ internal sealed class RingPainter(RingLayout scene, HashRing ring, RingFrame fra
         {
             Connect(drawing, message.Sender, message.Receiver, "selected-message is-thick");
         }
+    }
+
+    /// <summary>Draws a line beside the request's arrow that ends in a cross before it reaches the client.</summary>
+    private static void PaintLostResponse(Drawing drawing, Curve request)
+    {
+        var scale = LostResponseGap / Math.Max(1, request.Tail.DistanceTo(request.Tip));
+        var (x, y) = ((request.Tip.Y - request.Tail.Y) * scale, (request.Tail.X - request.Tip.X) * scale);
+        var (start, end) = (request.Tip.Offset(x, y), request.At(LostResponseEnd).Offset(x, y));
+        var bend = request.Bend.Toward(request.Tip, LostResponseEnd).Offset(x, y);
+        drawing.Path($"M{start}Q{bend} {end}", "stroke ink-bad is-dashed");
+        drawing.Cross(end);
     }
 
     /// <summary>Draws the sides of a partition, or else a crossed-out line along each link that is cut.</summary>
