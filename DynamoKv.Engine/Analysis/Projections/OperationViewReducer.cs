@@ -51,7 +51,8 @@ internal static class OperationViewReducer
         ImmutableList<OperationId> abandoned)
     {
         operations.Add(new OperationView(
-            request.Operation, request.Kind, request.Key, request, null, [], 0, 0, OperationState.Running, now, null, null)
+            request.Operation, request.Kind, request.Key, request, null, [], 0, 0, OperationState.Running,
+            now, null, null)
         {
             IsAbandoned = abandoned.Contains(request.Operation),
         });

@@ -27,7 +27,7 @@ public sealed class LostResponseTests : ComponentTestBase
     }
 
     [Fact]
-    public void A_request_that_reaches_its_node_after_the_client_has_left_is_no_success()
+    public void A_request_that_reaches_its_node_after_the_client_has_left_is_drawn_as_lost()
     {
         var cluster = StartCluster(nodes: 5);
         cluster.Apply(new PauseAction(Entry));

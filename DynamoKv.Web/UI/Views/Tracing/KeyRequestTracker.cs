@@ -17,6 +17,7 @@ internal sealed class KeyRequestTracker
     private readonly List<TracedRequest> _requests = [];
     private readonly List<TracedRequest> _writes = []; // Kept separately, so that many reads do not evict them.
     private readonly List<LogEntry> _asks = [];
+    private readonly List<LogEntry> _earlyDepartures = []; // Of clients that left before their request arrived.
     private readonly List<LogEntry> _lifecycle = [];
     private readonly List<(long Number, WorldEvent.FaultInjected Fault)> _cuts = [];
     private readonly List<TracedHint> _storedHints = [];
@@ -77,6 +78,7 @@ internal sealed class KeyRequestTracker
             _requests.Clear();
             _writes.Clear();
             _asks.Clear();
+            _earlyDepartures.Clear();
             _lifecycle.Clear();
             _cuts.Clear();
             _storedHints.Clear();
@@ -166,6 +168,9 @@ internal sealed class KeyRequestTracker
                 AddBounded(_asks, entry, MaxRequests);
                 Find(asked.Operation)?.Client = asked.Client;
                 return true;
+            case WorldEvent.ClientLeft { Operation: { } left } when Find(left) is null && FindAsk(left) is not null:
+                AddBounded(_earlyDepartures, entry, MaxRequests);
+                return true;
             case TraceEvent.RequestEntered { Request: var request } when request.Key == key:
                 Add(request, entry);
                 return true;
@@ -214,9 +219,11 @@ internal sealed class KeyRequestTracker
 
     private void Add(ClientRequest request, LogEntry arrival)
     {
-        var asked = _asks.FindLast(one => ((WorldEvent.ClientAsked)one.What).Operation == request.Operation);
+        var asked = FindAsk(request.Operation);
         var client = (asked?.What as WorldEvent.ClientAsked)?.Client;
         var traced = new TracedRequest(request) { Asked = asked, Client = client, Entries = { arrival } };
+        _earlyDepartures.FindAll(left => TracedRequest.GetOperation(left.What) == request.Operation)
+            .ForEach(traced.Apply);
         _requests.Add(traced);
         if (_requests.Count > MaxRequests)
         {
@@ -241,6 +248,9 @@ internal sealed class KeyRequestTracker
         traced?.Apply(entry);
         return traced is not null;
     }
+
+    private LogEntry? FindAsk(OperationId operation) =>
+        _asks.FindLast(one => ((WorldEvent.ClientAsked)one.What).Operation == operation);
 
     private TracedRequest? Find(OperationId operation) => _requests.FindLast(one => one.Request.Operation == operation);
 }

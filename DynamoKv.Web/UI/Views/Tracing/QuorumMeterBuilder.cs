@@ -16,10 +16,9 @@ internal static class QuorumMeterBuilder
 
         var replaced = replicas.Replaced;
         var succeeded = traced.Answers.Where(answer => answer.IsSuccess).Select(answer => answer.Replica).ToArray();
-        var hasEnded = traced.Decision is not null || traced.Response is not null || traced.IsAbandoned;
         var isReached = traced.Decision is not (null or ClientResponse.QuorumMissed or ClientResponse.TimedOut)
             && succeeded.Length >= traced.Required;
-        var hasFailed = hasEnded && !isReached;
+        var hasFailed = traced.HasEndedOnNodes && !isReached;
 
         // Of a replica and its fallback nodes, only the one that was contacted last is still expected to respond.
         var chosen = traced.Chosen.AddRange(replicas.Spares);

@@ -6,6 +6,7 @@ internal sealed class TracedRequest(ClientRequest request)
     private readonly List<MessageView> _sent = [];
     private readonly HashSet<Instant> _expirations = [];
     private Instant? _coordinatedSince;
+    private bool _hasEntryCrashed;
 
     public ClientRequest Request { get; } = request;
 
@@ -28,6 +29,9 @@ internal sealed class TracedRequest(ClientRequest request)
     public List<LogEntry> Entries { get; } = [];
 
     public bool HasEnded => Response is not null || IsAbandoned;
+
+    /// <summary>True once the nodes have stopped waiting for a quorum. They continue after the client leaves.</summary>
+    public bool HasEndedOnNodes => (Decision ?? Response ?? LostResponse) is not null || _hasEntryCrashed;
 
     /// <summary>Caches the state of the cluster when the request arrived.</summary>
     public ClusterSnapshot? InitialSnapshot { get; set; }
@@ -165,7 +169,8 @@ internal sealed class TracedRequest(ClientRequest request)
     /// <summary>Counts the TTLs that have ended. Cached pictures need this, because no event marks the end.</summary>
     public int CountExpirations(Instant now) => _expirations.Count(time => time <= now);
 
-    public void Abandon() => IsAbandoned = Response is null;
+    /// <summary>Records a crash of the entry node, which breaks the client's connection.</summary>
+    public void Abandon() => (IsAbandoned, _hasEntryCrashed) = (Response is null, true);
 
     /// <summary>Records the time. Returns true only for the first call after the timeout has passed.</summary>
     public bool TryExpire(Instant now, TimeSpan defaultTimeout)

@@ -31,7 +31,8 @@ internal static partial class FormErrorText
             ?? (section is [var only] ? only.Label : null);
     }
 
-    [GeneratedRegex(@"^sweep: |line \d+, column \d+: |(?<=^|: )(?:clients|cluster|faults|network|target|workload)\S*: ")]
+    [GeneratedRegex(
+        @"^sweep: |line \d+, column \d+: |(?<=^|: )(?:clients|cluster|faults|network|target|workload)\S*: ")]
     private static partial Regex LocationRegex();
 
     // A value that the user typed follows "found", and stays as it is.
