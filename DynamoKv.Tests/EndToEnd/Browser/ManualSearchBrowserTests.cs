@@ -127,6 +127,23 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
     }
 
     [Fact]
+    public async Task Help_searches_the_manual_and_the_glossary()
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help");
+        var page = watched.Page;
+        var box = page.GetByRole(AriaRole.Searchbox, new() { Name = HelpPageText.Find });
+
+        await box.FillAsync("sloppy quorum");
+        await Expect(page.Locator(".matching-terms dt").First).ToHaveTextAsync("sloppy quorum");
+
+        await box.FillAsync("restore a backup");
+        await Expect(page.Locator(".matching-sections")).ToContainTextAsync("Restore a node");
+        var manual = await page.Context.RunAndWaitForPageAsync(() => box.PressAsync("Enter"));
+        await manual.WaitForURLAsync(address => address.Contains("operate/backup", StringComparison.Ordinal));
+        watched.AssertNoErrors();
+    }
+
+    [Fact]
     public async Task A_failed_download_is_reported_and_tried_again()
     {
         await using var watched = await OpenAsync();

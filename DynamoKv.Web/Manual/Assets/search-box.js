@@ -3,7 +3,10 @@ import { loadSearch } from './search.js';
 
 let loading;
 
-/** Connects the form that ManualLayout renders. isSubmitted is true if the reader has already pressed Enter. */
+/**
+ * Connects the form that ManualLayout or the Help page renders. Results open in the form's target.
+ * isSubmitted is true if the reader has already pressed Enter.
+ */
 export function attachSearchBox(form, isSubmitted) {
   const input = form.querySelector('input');
   const status = form.querySelector('[role=status]');
@@ -16,7 +19,7 @@ export function attachSearchBox(form, isSubmitted) {
       if (!loading) status.textContent = 'Loading…';
       const search = await (loading ??= loadSearch());
       const results = search(input.value);
-      list.replaceChildren(...results.map(renderResult));
+      list.replaceChildren(...results.map(result => renderResult(result, form.target)));
       list.parentElement.scrollTop = 0;
       status.textContent = input.value.trim() === '' ? '' : describeCount(results.length);
     } catch {
@@ -60,9 +63,10 @@ function describeCount(count) {
   return count === 1 ? '1 section' : `The ${count} best sections`;
 }
 
-function renderResult({ address, page, heading, excerpt }) {
+function renderResult({ address, page, heading, excerpt }, target) {
   const link = create('a', create('b', heading ?? page));
   link.href = new URL(address, import.meta.url).href;
+  link.target = target;
   if (heading) link.append(' ', create('small', page));
   link.append(' ', create('span', ...excerpt.map(({ text, isMatch }) => isMatch ? create('mark', text) : text)));
   return create('li', link);

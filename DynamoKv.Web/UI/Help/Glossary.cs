@@ -7,19 +7,27 @@ namespace DynamoKv.Web.UI.Help;
 /// <summary>A glossary term and its definition.</summary>
 /// <param name="Definition">The definition, with Markdown for code and emphasis.</param>
 /// <param name="PaperSections">The related Dynamo paper sections, or "-" for a project-specific term.</param>
-public sealed record GlossaryEntry(string Section, string Term, string Definition, string PaperSections)
-{
-    public bool Matches(string text) => Term.Contains(text, StringComparison.OrdinalIgnoreCase) || Definition.Contains(text, StringComparison.OrdinalIgnoreCase);
-}
+public sealed record GlossaryEntry(string Section, string Term, string Definition, string PaperSections);
 
 /// <summary>Loads the glossary from the embedded Markdown document.</summary>
 public static partial class Glossary
 {
+    private const int MaxResults = 5;
     private const string ResourceName = "glossary.md";
     private static readonly Lazy<IReadOnlyList<GlossaryEntry>> LazyEntries = new(Load);
 
     /// <summary>All entries, in document order.</summary>
     public static IReadOnlyList<GlossaryEntry> All => LazyEntries.Value;
+
+    /// <summary>Returns the entries that best match a text. A match in the term ranks above one in a definition.</summary>
+    public static IReadOnlyList<GlossaryEntry> Search(string text)
+    {
+        bool Matches(string field) => field.Contains(text.Trim(), StringComparison.OrdinalIgnoreCase);
+
+        var byTerm = All.Where(entry => Matches(entry.Term)).OrderBy(entry => entry.Term.Length);
+        var byDefinition = All.Where(entry => Matches(entry.Definition));
+        return string.IsNullOrWhiteSpace(text) ? [] : [.. byTerm.Union(byDefinition).Take(MaxResults)];
+    }
 
     public static IReadOnlyList<GlossaryEntry> Parse(string markdown)
     {

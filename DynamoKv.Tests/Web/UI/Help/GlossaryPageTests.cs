@@ -23,6 +23,13 @@ public sealed class GlossaryPageTests
     }
 
     [Fact]
+    public void A_search_lists_the_term_before_the_definitions_that_mention_it()
+    {
+        Assert.Equal("sloppy quorum", Glossary.Search(" Sloppy ")[0].Term);
+        Assert.Empty(Glossary.Search(" "));
+    }
+
+    [Fact]
     public void Definitions_render_code_and_emphasis_and_escape_html() =>
         Assert.Equal("a <code>put</code> is <em>acknowledged</em> &lt;b&gt;", Glossary.ToHtml("a `put` is *acknowledged* <b>").Value);
 }
