@@ -40,7 +40,7 @@ public sealed class TeachBrowserTests(BrowserFixture fixture) : BrowserTest, IDi
         }
 
         await page.GetByText(LectureText.Exit, new() { Exact = true }).ClickAsync();
-        await Expect(page.Locator(".now-showing p")).ToHaveTextAsync($"90-minute lecture, slide {slide} of 58");
+        await Expect(page.Locator(".now-showing p")).ToHaveTextAsync($"90-minute lecture, slide {slide} of 60");
         await Expect(page.Locator(".subject-acts input")).ToHaveValueAsync("90-minute lecture");
         await Expect(page.Locator(".whole-class td").Last).ToHaveTextAsync("100 answered");
         await AssertOnlyResultsScrollAsync(page);
@@ -83,7 +83,7 @@ public sealed class TeachBrowserTests(BrowserFixture fixture) : BrowserTest, IDi
             await lecture.PressAsync("PageDown");
         }
 
-        return (await lecture.ReadPositionAsync()).Step; // The title is slide 0.
+        return (await lecture.ReadPositionAsync()).Step + 1;
     }
 
     private static async Task AssertOnlyResultsScrollAsync(IPage page) =>

@@ -142,8 +142,8 @@ internal static class StepGrammar
                     "Whether the short version of a lecture skips this slide. Its actions still run.",
                     ScalarCodecs.Boolean, x => x.IsOptional, (x, v) => (T)(x with { IsOptional = v })),
                 fields.Define("inserted",
-                    "Whether the slide takes a number such as 12a, so that links to later slides keep working. "
-                    + "As a lecture's first `hook`, it is slide 0, a title slide with the agenda.",
+                    "Whether the slide's address has a number such as 12a, so that links to later slides keep working. "
+                    + "As a lecture's first `hook`, it is a title slide with the agenda.",
                     ScalarCodecs.Boolean, x => x.IsInserted, (x, v) => (T)(x with { IsInserted = v })),
                 .. createFields(fields),
             ])

@@ -58,7 +58,7 @@ public abstract record LessonStep
     /// <summary>True if the short version of a lecture skips this step.</summary>
     internal bool IsOptional { get; init; }
 
-    /// <summary>True if a slide takes a number such as 12a, so that the later slides keep their numbers.</summary>
+    /// <summary>True if a slide's address has a number such as 12a, so that later slides keep theirs.</summary>
     internal bool IsInserted { get; init; }
 
     /// <summary>The sections of the Dynamo paper that the chapter covers, if this hook opens one.</summary>

@@ -60,7 +60,8 @@ public sealed partial class LecturePlayer
         LostItems = _player.LostItems,
         Caption = _player.LessonCaption ?? (_cursor.Current.Lesson.IsLecture ? null : _player.Narration?.Text),
         Location = new(
-            LectureTitle, Lecture.Numbers[_cursor.Index], Lecture.Numbers.Last, BuildSlideUrl(), Lecture.IsFromFile),
+            LectureTitle, TextTemplate.Format("{0}", _cursor.Index + 1), Lecture.Steps.Length, BuildSlideUrl(),
+            Lecture.IsFromFile),
     };
 
     private string LectureTitle => BundledLecture.All.FirstOrDefault(one => one.Outline == Lecture.Outline) is { } bundled

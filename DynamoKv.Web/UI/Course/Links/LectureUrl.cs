@@ -3,7 +3,7 @@ using DynamoKv.Web.UI.Classrooms.Model;
 namespace DynamoKv.Web.UI.Course.Links;
 
 /// <summary>The address of a lecture: <c>/lessons/lecture/play?of=outline&amp;from=file&amp;at=step&amp;phase=phase</c>.</summary>
-/// <param name="Slide">The number that the slide shows, such as "12" or "12a", or null for the first slide.</param>
+/// <param name="Slide">The slide's number in addresses, such as "12" or "12a", or null for the first slide.</param>
 public sealed record LectureUrl(string Outline, string? Slide = null, SlidePhase Phase = SlidePhase.Introduced)
 {
     /// <summary>The value of the <c>from</c> parameter for a lesson that is not in the library.</summary>

@@ -3,8 +3,8 @@ using DynamoKv.Engine.Lessons.Steps;
 namespace DynamoKv.Web.UI.Course.Links;
 
 /// <summary>
-/// Numbers slides for the screen and for addresses. A slide that was inserted after slide 12 is 12a, and one before
-/// slide 1 is 0, so that an insertion changes no other number.
+/// Numbers slides for addresses. A slide that was inserted after slide 12 is 12a, and one before slide 1 is 0, so that
+/// an insertion breaks no link. The screen shows a slide's position instead.
 /// </summary>
 internal sealed class SlideNumbers
 {
@@ -12,7 +12,7 @@ internal sealed class SlideNumbers
 
     private readonly List<string> _labels = [];
 
-    /// <summary>The labels 0, 0a and so on, if the slides do not show them. Links may still contain them.</summary>
+    /// <summary>The labels 0, 0a and so on, if the slides have other numbers. Links may still contain them.</summary>
     private readonly List<string> _insertedLabels = [];
 
     public SlideNumbers(IEnumerable<LessonStep> steps)
@@ -35,9 +35,6 @@ internal sealed class SlideNumbers
 
     /// <summary>The highest number.</summary>
     public int Last { get; }
-
-    /// <param name="index">The zero-based position of a slide.</param>
-    public string this[int index] => _labels[index];
 
     /// <summary>Returns the number for an address, or null for the first slide, which needs none.</summary>
     public string? GetAddress(int index) => index == 0 ? null : _labels[index];

@@ -30,7 +30,7 @@ public sealed class TeachPageTests : ClassroomPageTestBase
 
         Assert.Equal(hasStep, page.WaitForElements(".teach-step h3").Any(step => step.TextContent == TeachText.Reach));
         Assert.Equal(
-            ["58 slides · 11 votes", "45 slides · 7 votes"],
+            ["60 slides · 11 votes", "47 slides · 7 votes"],
             page.FindAll(".lecture-card p").Select(facts => facts.TextContent));
     }
 

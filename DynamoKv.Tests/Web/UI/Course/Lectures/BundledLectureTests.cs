@@ -102,7 +102,7 @@ public sealed class BundledLectureTests
         var votes = slides.Count(slide => slide.Step.HasTask);
 
         Assert.Contains(
-            $"(http://localhost:8080/{Find(minutes).Url}) has {slides.Count(slide => !slide.Step.IsInserted)} slides with {votes} votes",
+            $"(http://localhost:8080/{Find(minutes).Url}) has {slides.Length} slides with {votes} votes",
             File.ReadAllText(Repository.GetPath("docs/teach/run-a-class.md")), StringComparison.Ordinal);
     }
 

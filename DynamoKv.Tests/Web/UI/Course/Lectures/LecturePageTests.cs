@@ -75,6 +75,14 @@ public sealed class LecturePageTests : ClassroomPageTestBase
     }
 
     [Fact]
+    public void The_position_counts_every_slide_from_one()
+    {
+        var page = Present(BundledLecture.Id);
+
+        Assert.Contains("1 of 60", page.Find("[aria-controls=lecture-steps]").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_revealed_vote_keeps_its_premise_and_does_not_repeat_its_title()
     {
         var page = Present($"{BundledLecture.Id}:tune");

@@ -32,7 +32,7 @@ public sealed class LectureReaderTests
     {
         var numbers = Read("versions-that-disagree:truncation,versions-that-disagree:truncation").Numbers;
 
-        Assert.Equal(("1", "2", 2), (numbers[0], numbers[1], numbers.Last));
+        Assert.Equal(("2", 2), (numbers.GetAddress(1), numbers.Last));
         Assert.Equal(1, numbers.FindStart("0a"));
     }
 
