@@ -32,7 +32,7 @@ public sealed class ChallengeBrowserTests(BrowserFixture fixture) : BrowserTest
     }
 
     [Fact]
-    public async Task On_a_phone_the_ring_uses_the_full_width_and_the_controls_stay_reachable()
+    public async Task On_a_phone_the_goal_is_in_view_and_the_ring_uses_the_full_width()
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(
             fixture, "/challenges/stale-read",
@@ -40,6 +40,7 @@ public sealed class ChallengeBrowserTests(BrowserFixture fixture) : BrowserTest
         var page = watched.Page;
         await Expect(page.Locator(".picture-surface[data-size] svg.ring")).ToBeVisibleAsync();
 
+        await Expect(page.Locator(".challenge-verdict")).ToBeInViewportAsync(new() { Ratio = 1 });
         await PageAssert.EventuallyAsync(async () =>
         {
             var ring = (await page.Locator("svg.ring").BoundingBoxAsync())!;

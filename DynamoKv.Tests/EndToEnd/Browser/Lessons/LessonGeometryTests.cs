@@ -67,6 +67,25 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
         Assert.All(texts, text => Assert.Contains(text, drawn, StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("save")]
+    [InlineData("with-context")]
+    public async Task A_phone_shows_the_put_button_of_a_task_without_scrolling(string id)
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(
+            fixture, "/help", new() { ViewportSize = new() { Width = 375, Height = 667 } });
+        await watched.Page.Locator("main h1").WaitForAsync();
+        var (index, step) = LessonFiles.Load("two-calls").Steps.Index().Single(one => one.Item.Id == id);
+        var state = new SavedLessonState(new(index, index, LessonProgress.Begin.Marks), null, 0).Serialize();
+
+        await watched.Page.EvaluateAsync(
+            OpenStepScript, new[] { "lessons/two-calls", SavedLessonState.GetStorageKey("two-calls"), state });
+        await new LessonPageDriver(watched.Page).WaitForStepAsync(step);
+
+        await Assertions.Expect(watched.Page.GetByRole(AriaRole.Button, new() { Name = "Put", Exact = true }))
+            .ToBeInViewportAsync(new() { Ratio = 1 });
+    }
+
     private async Task CheckStepsAsync(string name, ViewportSize size)
     {
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, "/help", new() { ViewportSize = size });

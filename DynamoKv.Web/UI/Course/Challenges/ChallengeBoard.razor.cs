@@ -35,6 +35,7 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
     private LessonStep _requestOptions = null!;
     private ChallengeAttempt? _reported;
     private bool _couldMove;
+    private bool _wasTesting;
 
     [Parameter, EditorRequired] public ChallengeStart Start { get; set; } = null!;
     [Parameter] public EventCallback<ChallengeAttempt> OnChanged { get; set; }
@@ -127,6 +128,8 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
         // The controls disappear after the last move, and the focus would be lost with them.
         var hasEnded = _couldMove && _breakIt is { CanMove: false };
         _couldMove = _breakIt is { CanMove: true };
+        var hasTested = _wasTesting && _fixIt is { IsTesting: false };
+        _wasTesting = _fixIt is { IsTesting: true };
         if (_reported != _session.Attempt)
         {
             await OnChanged.InvokeAsync(_reported = _session.Attempt);
@@ -135,6 +138,10 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
         if (hasEnded)
         {
             await _workspace.Focus.FocusAsync(ChallengeVerdictView.ElementId);
+        }
+        else if (hasTested)
+        {
+            await _workspace.Focus.ScrollIntoViewAsync(ChallengeVerdictView.ElementId);
         }
     }
 
