@@ -14,6 +14,10 @@ internal static class AssignmentGrammar
 
     private const int MaxPoints = 1000;
 
+    private const string LessonRemedy =
+        "write it inline. If you saved the lesson on a server, open this file on that server's Teach page, "
+        + "and use the complete file that it offers";
+
     private static readonly MappingFieldFactory<Assignment> Fields = new(new Assignment());
     private static readonly MappingFieldFactory<ItemDraft> ItemFields = new(new ItemDraft());
 
@@ -66,12 +70,12 @@ internal static class AssignmentGrammar
 
     private static ConvertingCodec<ItemDraft, AssignmentItem> CreateItemCodec(AssignmentSources sources)
     {
-        var challenge = new LibraryOrInlineCodec<Challenge>("challenge", sources.FindChallenge, node =>
+        var challenge = new LibraryOrInlineCodec<Challenge>("challenge", "write it inline", sources.FindChallenge, node =>
         {
             var (inline, problems) = ChallengeReader.Read(node);
             return (inline, problems);
         });
-        var lesson = new LibraryOrInlineCodec<Lesson>("lesson", sources.FindLesson, node =>
+        var lesson = new LibraryOrInlineCodec<Lesson>("lesson", LessonRemedy, sources.FindLesson, node =>
         {
             var (inline, problems) = LessonReader.Read(node, sources.FindScenario);
             return (inline, problems);

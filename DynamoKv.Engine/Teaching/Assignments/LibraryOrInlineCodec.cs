@@ -6,8 +6,10 @@ namespace DynamoKv.Engine.Assignments;
 
 /// <summary>Parses a challenge or a lesson, which is either the id of a library file or a whole file inline.</summary>
 /// <param name="kind">The word for <typeparamref name="T"/> in error messages.</param>
+/// <param name="remedy">What to do about an id that is correct, but not built in.</param>
 internal sealed class LibraryOrInlineCodec<T>(
-    string kind, Func<string, T?> find, Func<TextNode, (T?, ImmutableArray<ScenarioProblem>)> readInline)
+    string kind, string remedy, Func<string, T?> find,
+    Func<TextNode, (T?, ImmutableArray<ScenarioProblem>)> readInline)
     : ScenarioValueCodec<T?>
     where T : class
 {
@@ -37,7 +39,7 @@ internal sealed class LibraryOrInlineCodec<T>(
         var found = find(id);
         if (found is null)
         {
-            scope.ReportError(node, $"No built-in {kind} has the id '{id}'. Check the id, or write the {kind} inline.");
+            scope.ReportError(node, $"No built-in {kind} has the id '{id}'. Check the id, or {remedy}.");
         }
 
         return found;

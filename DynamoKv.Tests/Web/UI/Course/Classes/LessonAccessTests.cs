@@ -13,7 +13,9 @@ using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Course.Classes;
 using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Course.Lessons;
+using DynamoKv.Web.UI.Course.Teach;
 using DynamoKv.Web.UI.Layout;
+using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -92,6 +94,19 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
 
         Classrooms.End(classroom);
         AdvanceUntil(page, content);
+    }
+
+    [Fact]
+    public void A_student_cannot_copy_a_saved_lesson_into_an_assignment_during_a_class()
+    {
+        Classrooms.Start();
+        var panel = BunitContext.Render<HomeworkPanel>();
+
+        panel.FindComponent<InputFile>().UploadFiles(
+            InputFileContent.CreateFromText($"{SampleAssignment.Header}items: [ {{ lesson: {LessonId} }} ]", "a.yaml"));
+
+        Assert.Equal(ClassAccessText.ClassIsOpen, panel.WaitForElement("[role=alert] p").TextContent);
+        Assert.DoesNotContain(TeachText.DownloadComplete, panel.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
