@@ -27,8 +27,14 @@ public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTes
         await page.ReloadAndWaitAsync();
 
         await Expect(editor).ToHaveValueAsync(Unfinished);
-        var discard = path == "/lessons/edit" ? LessonText.EditReset : EditorText.Discard;
-        await HomePageDriver.GetButton(page.Locator("main"), discard).ClickAsync();
+        string[] buttons = path == "/lessons/edit"
+            ? [LessonText.EditReset, LessonEditorText.DiscardDraft]
+            : [EditorText.Discard];
+        foreach (var button in buttons)
+        {
+            await HomePageDriver.GetButton(page.Locator("main"), button).ClickAsync();
+        }
+
         await Expect(editor).ToHaveValueAsync(original);
         await page.WaitUntilReadyAsync(); // The page removes the draft after it has shown the original text.
         await page.ReloadAndWaitAsync();

@@ -7,12 +7,12 @@ namespace DynamoKv.Engine.Lessons.Authoring;
 internal readonly record struct LessonPlace(int? Step, string Path = "");
 
 /// <summary>A step that does not behave as the lesson says.</summary>
-/// <param name="Expected">A sentence with what should have happened.</param>
+/// <param name="Expected">A sentence with what should have happened, or null if that would not help.</param>
 /// <param name="Happened">One or more sentences with what happened instead.</param>
 /// <param name="IsAfterAnswer">True if the problem shows only after the step's answer or solution.</param>
-internal sealed record LessonProblem(LessonPlace Place, string Expected, string Happened, bool IsAfterAnswer = false)
+internal sealed record LessonProblem(LessonPlace Place, string? Expected, string Happened, bool IsAfterAnswer = false)
 {
-    public override string ToString() => $"Expected: {Expected} Happened: {Happened}";
+    public override string ToString() => Expected is null ? Happened : $"Expected: {Expected} Happened: {Happened}";
 }
 
 /// <summary>A suggestion that does not make the lesson invalid.</summary>

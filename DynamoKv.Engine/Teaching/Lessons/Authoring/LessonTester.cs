@@ -101,7 +101,10 @@ internal sealed class LessonTester
     {
         if (check.Look(start).Holds)
         {
-            Add(field, $"The '{field}' check fails before the '{actions}' actions.", $"It already passes. {check.Observe(start)}");
+            Add(field, expected: null,
+                $"The '{field}' check proves nothing yet, because it is already true before '{actions}'. "
+                + $"{check.Observe(start)} Check something that the '{actions}' actions change, "
+                + $"or move the earlier action that makes it true into '{actions}'.");
         }
 
         if (!TryPlay(player, Step.Path, actions))
@@ -183,5 +186,6 @@ internal sealed class LessonTester
         }
     }
 
-    private void Add(string path, string expected, string happened) => _problems.Add(new(new(_index, path), expected, happened));
+    private void Add(string path, string? expected, string happened) =>
+        _problems.Add(new(new(_index, path), expected, happened));
 }

@@ -50,6 +50,25 @@ public sealed class LessonAuthoringTests
         Assert.Empty(Test(Sales.Replace("via: E", "via: B", StringComparison.Ordinal)).Problems);
     }
 
+    [Theory]
+    [InlineData("holds", "reveal",
+        "kind: bet, question: Where, options: [ { text: Here, right: true }, { text: There } ]")]
+    [InlineData("check", "good", "kind: do, allow: [get]")]
+    public void A_check_that_is_true_too_early_is_reported_with_what_to_change(string field, string actions, string step)
+    {
+        var problems = Test(Head + $$"""
+              - { kind: hook, id: sell, title: Sell, play: [ { put: { key: seat, value: Ines } }, { wait: 1s } ] }
+              - { {{step}}, id: early, title: Early,
+                  {{actions}}: [ { get: { key: seat } } ], {{field}}: { see: siblings, key: seat, count: 1 } }
+            """).Problems;
+
+        Assert.Equal(
+            $"The '{field}' check proves nothing yet, because it is already true before '{actions}'. "
+            + $"seat has 1 live version: 'Ines'. Check something that the '{actions}' actions change, "
+            + $"or move the earlier action that makes it true into '{actions}'.",
+            Assert.Single(problems).ToString());
+    }
+
     [Fact]
     public void A_rejected_action_ends_the_test_at_its_line()
     {

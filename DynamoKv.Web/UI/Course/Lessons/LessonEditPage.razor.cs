@@ -34,6 +34,11 @@ public sealed partial class LessonEditPage : IDisposable
     private readonly HashSet<string> _knownTexts = new(StringComparer.Ordinal);
     private LessonEntry? _conflict;
 
+    // The library's version that the draft started from or last saved, or an empty string.
+    private string _baseText = string.Empty;
+    private LessonEntry? _newerVersion;
+
+    private bool _asksToDiscard;
     private bool _asksAboutProblems;
     private bool _acceptsProblems;
 
@@ -62,10 +67,14 @@ public sealed partial class LessonEditPage : IDisposable
     /// <summary>The storage key for the current draft. A separate draft is kept for each source lesson.</summary>
     private string DraftStorageKey => From is null ? DraftStorageKeyPrefix : $"{DraftStorageKeyPrefix}-{From}";
 
-    /// <summary>The storage key for the version that this draft last saved, which a later visit may replace.</summary>
-    private string SavedStorageKey => $"{DraftStorageKey}:saved";
+    /// <summary>The storage key for the draft's base, which a later visit may replace.</summary>
+    private string BaseStorageKey => $"{DraftStorageKey}:saved";
 
-    private string TemplateText => (From is null ? null : Library.Find(From))?.Text ?? LessonSnippets.FirstLesson;
+    private string? SourceText => From is null ? null : Library.Find(From)?.Text;
+
+    private string TemplateText => SourceText ?? LessonSnippets.FirstLesson;
+
+    private bool IsSaved => Library.CanSave && Lesson is not null && Library.Find(Lesson.Id)?.Text == _draft.Text;
 
     private Lesson? Lesson => _draft.Lesson;
 
@@ -101,10 +110,8 @@ public sealed partial class LessonEditPage : IDisposable
             MoveToLine(_caretLine);
             StateHasChanged();
         });
-        if (From is not null && Library.Find(From) is { } opened)
-        {
-            _knownTexts.Add(opened.Text);
-        }
+        _baseText = SourceText ?? string.Empty;
+        _knownTexts.Add(_baseText);
     }
 
     /// <inheritdoc/>
@@ -115,16 +122,9 @@ public sealed partial class LessonEditPage : IDisposable
             return;
         }
 
-        if (await Storage.ReadAsync(SavedStorageKey) is { } saved)
-        {
-            _knownTexts.Add(saved);
-        }
-
         if (await Storage.ReadAsync(DraftStorageKey) is { Length: > 0 } draft && draft != TemplateText)
         {
-            _hasDraft = true;
-            _knownTexts.Add(draft); // The draft may be the version that was saved before a reload.
-            UpdateText(draft);
+            await RestoreDraftAsync(draft);
         }
         else
         {
@@ -135,26 +135,73 @@ public sealed partial class LessonEditPage : IDisposable
         StateHasChanged();
     }
 
+    private async Task RestoreDraftAsync(string draft)
+    {
+        _baseText = await Storage.ReadAsync(BaseStorageKey) ?? string.Empty;
+        var newer = FindNewerVersion();
+        if (newer is not null && (draft == _baseText || draft == newer.Text))
+        {
+            await OpenSavedAsync(newer);
+            return;
+        }
+
+        (_hasDraft, _newerVersion) = (true, newer);
+        _knownTexts.RemoveWhere(text => text == newer?.Text);
+        _knownTexts.UnionWith([_baseText, draft]); // The draft may be the version that was saved before a reload.
+        UpdateText(draft);
+    }
+
+    /// <summary>Returns the saved version that has replaced the draft's base, or null.</summary>
+    private LessonEntry? FindNewerVersion() =>
+        Library.Parse(_baseText).Lesson is { } lesson
+        && Library.Find(lesson.Id) is { IsUserSaved: true } saved && saved.Text != _baseText
+            ? saved
+            : null;
+
     private async Task SaveDraftAsync(string text)
     {
         UpdateText(text);
+        var hadDraft = _hasDraft;
         _hasDraft = text != TemplateText;
         await Storage.WriteAsync(DraftStorageKey, _hasDraft ? text : string.Empty);
+        if (_hasDraft && !hadDraft)
+        {
+            await Storage.WriteAsync(BaseStorageKey, _baseText);
+        }
     }
 
-    private async Task DiscardDraftAsync()
+    private Task SetBaseAsync(string text)
+    {
+        (_baseText, _newerVersion) = (text, null);
+        _knownTexts.Add(text);
+        return Storage.WriteAsync(BaseStorageKey, text);
+    }
+
+    private Task StartOverAsync()
+    {
+        _asksToDiscard = !IsSaved;
+        return _asksToDiscard ? Task.CompletedTask : DiscardDraftAsync();
+    }
+
+    private Task DiscardDraftAsync()
+    {
+        // A new lesson starts with the same ID as the previous one, which it must not replace silently.
+        _knownTexts.Clear();
+        return ShowAsync(TemplateText, SourceText ?? string.Empty);
+    }
+
+    private Task OpenSavedAsync(LessonEntry saved) => ShowAsync(saved.Text, saved.Text);
+
+    private Task ShowAsync(string text, string baseText)
     {
         (_revision, _caretLine) = (_revision + 1, 1);
-        await SaveDraftAsync(TemplateText);
-
-        // A new lesson starts with the same ID as the previous one, which it must not replace silently.
-        _knownTexts.RemoveWhere(text => text != TemplateText);
-        await Storage.WriteAsync(SavedStorageKey, string.Empty);
+        return Task.WhenAll(SetBaseAsync(baseText), SaveDraftAsync(text));
     }
 
     private void UpdateText(string text)
     {
         (_saveError, _conflict, _asksAboutProblems, _acceptsProblems) = (null, null, false, false);
+        _asksToDiscard = false;
         _draft.Update(text);
         MoveToLine(_caretLine);
     }
@@ -164,7 +211,7 @@ public sealed partial class LessonEditPage : IDisposable
     private Task GoToAsync(LessonFinding finding)
     {
         MoveToLine(finding.At.Line);
-        (_showsAnswer, _showsSnippets) = (finding.Expected is null ? _showsAnswer : finding.IsAfterAnswer, false);
+        (_showsAnswer, _showsSnippets) = (finding.IsAfterAnswer ?? _showsAnswer, false);
         return _editor?.MoveCaretAsync(finding.At.Line, finding.At.Column) ?? Task.CompletedTask;
     }
 
@@ -217,8 +264,7 @@ public sealed partial class LessonEditPage : IDisposable
         try
         {
             _savedLesson = Library.Save(_draft.Text, replacedId: existing?.Id);
-            _knownTexts.Add(_savedLesson.Text);
-            await Storage.WriteAsync(SavedStorageKey, _savedLesson.Text);
+            await SetBaseAsync(_savedLesson.Text);
             await SaveDraftAsync(_draft.Text); // Drops a draft that now equals its source, so it cannot hide a later version.
         }
         catch (Exception exception) when (exception is SaveRejectedException or IOException or UnauthorizedAccessException)

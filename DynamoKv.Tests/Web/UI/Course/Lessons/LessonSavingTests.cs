@@ -1,11 +1,17 @@
 // Tests saving a changed lesson from the editor.
 using Bunit;
 using DynamoKv.Engine.Lessons.Authoring;
+using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Lessons;
+using DynamoKv.Tests.UI.Course.Homework;
 using DynamoKv.Web.Sessions.Library;
+using DynamoKv.Web.UI.Course.Homework;
+using DynamoKv.Web.UI.Course.Teach;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Shared;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Course.Lessons;
@@ -91,6 +97,74 @@ public sealed class LessonSavingTests : LessonPageTestBase
     }
 
     [Fact]
+    public async Task Start_over_asks_only_if_the_text_is_not_saved()
+    {
+        var editor = OpenWithStorage("/lessons/edit");
+        await TypeAsync(editor, CreateText("new", "Unsaved"));
+
+        await ClickAsync(editor, LessonText.EditReset);
+        await ClickAsync(editor, LessonEditorText.KeepDraft);
+        Assert.Equal(CreateText("new", "Unsaved"), ReadText(editor));
+
+        await ClickAsync(editor, LessonText.EditReset);
+        await ClickAsync(editor, LessonEditorText.DiscardDraft);
+        Assert.Equal(LessonSnippets.FirstLesson, ReadText(editor));
+
+        await SaveAsync(editor, CreateText("new", "Saved"));
+        await ClickAsync(editor, LessonText.EditReset);
+        Assert.Equal(LessonSnippets.FirstLesson, ReadText(editor));
+    }
+
+    [Fact]
+    public async Task A_draft_without_unsaved_changes_yields_to_a_later_version()
+    {
+        var editor = OpenWithStorage("/lessons/edit");
+        await SaveAsync(editor, CreateText("new", "First"));
+        _library.Save(CreateText("new", "Second"), "new");
+
+        Reopen(editor, "/lessons/edit");
+
+        Assert.Equal(CreateText("new", "Second"), ReadText(editor));
+        await SaveAsync(editor, CreateText("new", "Third"));
+        Assert.Equal("Third", GetTitle("new"));
+    }
+
+    [Fact]
+    public async Task An_outdated_draft_keeps_its_changes_and_does_not_replace_the_later_version()
+    {
+        var editor = OpenWithStorage($"/lessons/edit?from={SavedId}");
+        await TypeAsync(editor, CreateText(SavedId, "Unsaved"));
+        _library.Save(CreateText(SavedId, "Later"), SavedId);
+
+        Reopen(editor, $"/lessons/edit?from={SavedId}");
+
+        Assert.Equal(CreateText(SavedId, "Unsaved"), ReadText(editor));
+        await ClickAsync(editor, EditorText.Save);
+        Assert.Equal("Later", GetTitle(SavedId));
+
+        Reopen(editor, $"/lessons/edit?from={SavedId}");
+        await ClickAsync(editor, LessonEditorText.OpenSaved);
+        Assert.Equal(CreateText(SavedId, "Later"), ReadText(editor));
+    }
+
+    [Theory]
+    [InlineData(SavedId)]
+    [SlowData(BuiltInId)]
+    public void Teach_copies_a_saved_lesson_into_an_assignment(string id)
+    {
+        _library.Save(CreateText(id, "Mine"), id);
+        var panel = BunitContext.Render<HomeworkPanel>();
+
+        panel.FindComponent<InputFile>().UploadFiles(
+            InputFileContent.CreateFromText($"{SampleAssignment.Header}items: [ {{ lesson: {id} }} ]", "week.yaml"));
+
+        panel.WaitForAssertion(() => Assert.Contains(
+            " week-complete.yaml ", panel.FindComponent<CopyableCommand>().Instance.Command, StringComparison.Ordinal));
+        var link = panel.Find("a[href*='#assignment=']").GetAttribute("href")!;
+        Assert.Equal("Mine", Assert.Single(SampleAssignment.Require(AssignmentLink.Read(link)!).Items).Title);
+    }
+
+    [Fact]
     public async Task A_saved_lesson_can_be_started_or_taught_from_the_editor()
     {
         var editor = Open("/lessons/edit", ".result");
@@ -140,6 +214,26 @@ public sealed class LessonSavingTests : LessonPageTestBase
         Assert.Equal("Original", GetTitle(BuiltInId));
     }
 
+    private IRenderedComponent<Routes> OpenWithStorage(string url)
+    {
+        BunitContext.Services.AddScoped(_ => new FakeBrowserStorage().Connect());
+        return Open(url, ".result");
+    }
+
+    private void Reopen(IRenderedComponent<Routes> page, string url)
+    {
+        var navigation = BunitContext.Services.GetRequiredService<NavigationManager>();
+        navigation.NavigateTo("/help");
+        page.WaitForElement(".help");
+        navigation.NavigateTo(url);
+        page.WaitForElement(".result");
+    }
+
+    private static string ReadText(IRenderedComponent<Routes> editor) => editor.FindComponent<TextEditor>().Instance.Text;
+
+    private static Task TypeAsync(IRenderedComponent<Routes> editor, string text) =>
+        editor.InvokeAsync(() => editor.FindComponent<TextEditor>().Instance.TextTyped.InvokeAsync(text));
+
     private string GetTitle(string id) => _library.Find(id)!.Lesson!.Title;
 
     private LessonLibrary CreateLibrary() =>
@@ -151,7 +245,7 @@ public sealed class LessonSavingTests : LessonPageTestBase
 
     private static async Task SaveAsync(IRenderedComponent<Routes> editor, string text)
     {
-        await editor.InvokeAsync(() => editor.FindComponent<TextEditor>().Instance.TextTyped.InvokeAsync(text));
+        await TypeAsync(editor, text);
         await ClickAsync(editor, EditorText.Save);
     }
 

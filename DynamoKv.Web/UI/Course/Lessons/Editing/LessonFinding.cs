@@ -12,9 +12,9 @@ public sealed record LessonFinding(Place At, string Text)
     /// <summary>The path of the field that has a syntax error, or an empty string.</summary>
     public string Path { get; init; } = string.Empty;
 
-    /// <summary>What the test expected, or null if the finding is not from the test.</summary>
+    /// <summary>What the test expected, or null if the text explains the whole finding.</summary>
     public string? Expected { get; init; }
 
-    /// <summary>True if the picture shows the problem only after the step's answer.</summary>
-    public bool IsAfterAnswer { get; init; }
+    /// <summary>True if the picture shows the problem only after the step's answer, or null if either fits.</summary>
+    public bool? IsAfterAnswer { get; init; }
 }
