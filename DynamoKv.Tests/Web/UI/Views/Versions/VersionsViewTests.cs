@@ -308,6 +308,7 @@ public sealed class VersionsViewTests : ViewTestBase
         var key = await CreateSiblingsAsync();
         var context = GetLatestContext(new Selection { Key = key });
         var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, context));
+        Assert.Equal(VersionsText.ReconcileChoose, view.Find(".reconcile button[disabled]").GetAttribute("title"));
         view.Find(".reconcile input").Input("milk, bread");
         view.FindAll(".reconcile button")[^1].Click();
         var (via, request) = Assert.Single(Host.Requests);
