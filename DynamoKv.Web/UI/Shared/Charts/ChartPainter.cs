@@ -60,11 +60,10 @@ internal static class ChartPainter
     private static void PaintMarkers(Drawing drawing, ChartLayout chart, Bounds area)
     {
         var space = new FreeSpace(new Extent(area.Right + Right, area.Bottom));
+        var placed = new Stack<(double X, string Text, Bounds? Label)>();
         foreach (var (at, text) in chart.Plot.Markers.Where(marker => chart.X.Holds(marker.At)))
         {
             var (x, width) = (area.X + (chart.X.ShareOf(at) * area.Width), PictureFont.SmallBold.Measure(text));
-            var marker = drawing.Group("chart-marker", text);
-            marker.Line(new Point(x, area.Y), new Point(x, area.Bottom), "stroke is-dashed");
 
             // The label goes after its line, before it, or across it if the chart is too narrow for either.
             double[] starts = [x + 6, x - 6 - width, Math.Max(area.X, Math.Min(x, area.Right + Right - width - 1))];
@@ -73,7 +72,15 @@ internal static class ChartPainter
                 where start >= area.X
                 from row in Enumerable.Range(0, MaxMarkerRows)
                 select new Bounds(start, area.Y + 2 + (row * PictureFont.LineHeight), width, PictureFont.LineHeight);
-            if (space.Take(places) is { } box)
+            placed.Push((x, text, space.Take(places)));
+        }
+
+        // A label can extend over later lines, so those are painted first.
+        foreach (var (x, text, label) in placed)
+        {
+            var marker = drawing.Group("chart-marker", text);
+            marker.Line(new Point(x, area.Y), new Point(x, area.Bottom), "stroke is-dashed");
+            if (label is { } box)
             {
                 marker.CenteredText(box.Center, text, PictureFont.SmallBold, "text-halo");
             }
