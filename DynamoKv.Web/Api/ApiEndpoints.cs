@@ -29,6 +29,7 @@ public static class ApiEndpoints
     {
         services.AddSingleton(new StreamLimits(idleTimeout));
         services.AddSingleton(spool);
+        services.AddSingleton<ApiRunSource>(provider => _ => provider.GetRequiredService<IRunRegistry>());
         services.AddOpenApi("v1", options =>
         {
             OpenApiOperationNames.Configure(options);

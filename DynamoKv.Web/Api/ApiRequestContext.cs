@@ -113,7 +113,7 @@ internal sealed class ApiRequestContext
             Preconditions.RejectConditionalWrite(http.Request);
         }
 
-        var call = new ApiRequestContext(http, http.RequestServices.GetRequiredService<IRunRegistry>());
+        var call = new ApiRequestContext(http, http.RequestServices.GetRequiredService<ApiRunSource>()(http));
         if (call.StoredRun is not null && route?.GetMetadata<SupportsStoredRuns>() is not null)
         {
             return call;
@@ -198,6 +198,9 @@ internal sealed class ApiRequestContext
             ? $"{problem} In the meantime, send requests directly to another member."
             : $"Node {viewer} is down. Use ?via= to query another node.");
 }
+
+/// <summary>Returns the runs that the sender of a request may see.</summary>
+internal delegate IRunRegistry ApiRunSource(HttpContext http);
 
 /// <summary>Marks a route that does not need an up-to-date cluster snapshot.</summary>
 internal sealed class SkipsSnapshotRefresh

@@ -273,6 +273,8 @@ public static class DynamoKvServer
         services.AddArchive();
         services.AddExperiments();
         services.AddSingleton<IRunRegistry, RunRegistry>();
+        services.AddSingleton<ApiCourseworkAccess>();
+        services.AddSingleton<ApiRunSource>(provider => provider.GetRequiredService<ApiCourseworkAccess>().GetRuns);
         services.AddSingleton<IReadinessCheck, SimulationReadinessCheck>();
         services.AddSingleton<IFaultRegistry, SimulatedFaultRegistry>();
         services.AddHostedService<MainRunInitializer>();

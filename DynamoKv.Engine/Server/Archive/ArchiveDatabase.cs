@@ -1,4 +1,5 @@
 using Dapper;
+using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Engine.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
@@ -172,6 +173,7 @@ public sealed class ArchiveDatabase : IDisposable
             connection.Execute($"{ArchiveSchema.Migrations[version]} PRAGMA user_version = {version + 1}");
         }
 
+        connection.Execute(RunTables.EnsureDetailsTable);
         connection.Execute($"PRAGMA application_id = {ArchiveSchema.ApplicationId}; COMMIT");
     }
 

@@ -19,6 +19,8 @@ namespace DynamoKv.Tests.Released;
 /// <summary>Opens archives written by released versions.</summary>
 public sealed class ReleasedArchiveTests
 {
+    private const string Password = "sixteen characters";
+
     public static TheoryData<string> Archives => ReleasedFiles.GetTieredCommitsWithFile("archive.db");
 
     [Theory]
@@ -27,8 +29,12 @@ public sealed class ReleasedArchiveTests
     {
         using var folder = new TemporaryFolder();
         ReleasedFiles.Unpack(commit, "archive.db", folder.Path);
-        await using var server = await RealServer.StartAsync($"--DynamoKv:Simulation:DataFolder={folder.Path}");
+        await using var server = await RealServer.StartAsync(
+            $"--DynamoKv:Simulation:DataFolder={folder.Path}", $"--DynamoKv:Security:TeacherPassword={Password}");
         using var client = new HttpClient { BaseAddress = new Uri($"{server.Address}/api/v1/") };
+
+        // Some archives contain an open class, during which a run without a known owner is the teacher's.
+        client.DefaultRequestHeaders.Authorization = new("Bearer", Password);
         var cancellation = TestContext.Current.CancellationToken;
         Task<JsonElement> GetAsync(string path) => client.GetFromJsonAsync<JsonElement>(path, cancellation);
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.TestClusters;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Api.Runs;
@@ -193,7 +194,7 @@ internal static class RunEndpoints
         if (action == "fork")
         {
             var number = ParseEventNumber(body, session.Current.Playback.LastEvent);
-            return BuildCreatedResponse(call, await session.ForkAsync(number, new ReplayMonitor(_ => { }, call.Http.RequestAborted)));
+            return BuildCreatedResponse(call, await ForkAsync(call, session, number));
         }
 
         var controls = session.Controls ?? throw new SimulationRequiredException(session.Restrictions.SpeedDisabledReason ?? "This run cannot be controlled.");
@@ -217,6 +218,19 @@ internal static class RunEndpoints
         }
 
         return JsonBodyResult.Create(RunDtoMapper.ToDto(call.Http.Request, session));
+    }
+
+    private static async Task<IClusterSession> ForkAsync(ApiRequestContext call, IClusterSession session, long number)
+    {
+        var fork = await session.ForkAsync(number, new ReplayMonitor(_ => { }, call.Http.RequestAborted));
+
+        // The whole class has seen a presented run, and an API client could not own a private fork of it.
+        if (session is ReservedRun && fork is SimulationSession simulation)
+        {
+            simulation.SetCoursework(null);
+        }
+
+        return fork;
     }
 
     private static async Task SeekAsync(

@@ -1,4 +1,5 @@
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.UI.Classrooms.Model;
 
@@ -14,6 +15,12 @@ internal sealed class ClassApiGuard(
         ? ProblemResults.Create(StatusCodes.Status403Forbidden, reason, time).ExecuteAsync(context)
         : next(context);
 
+    /// <summary>Returns true if the request's bearer token is the teacher password.</summary>
+    public static bool HasPassword(HttpRequest request, TeacherPassword password) =>
+        request.Headers.Authorization.ToString() is var authorization
+        && authorization.StartsWith(BearerPrefix, StringComparison.OrdinalIgnoreCase)
+        && password.Matches(authorization[BearerPrefix.Length..]);
+
     // Reading a key is a request in the simulation, so it changes the run too.
     private static bool MayChangeRun(HttpRequest request, string[] segments) =>
         !(HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
@@ -21,10 +28,7 @@ internal sealed class ClassApiGuard(
 
     private string? FindDenialReason(HttpRequest request)
     {
-        var authorization = request.Headers.Authorization.ToString();
-        if (!ApiErrorMiddleware.IsApiOrRiakPath(request.Path)
-            || (authorization.StartsWith(BearerPrefix, StringComparison.OrdinalIgnoreCase)
-                && options.TeacherPassword.Matches(authorization[BearerPrefix.Length..])))
+        if (!ApiErrorMiddleware.IsApiOrRiakPath(request.Path) || HasPassword(request, options.TeacherPassword))
         {
             return null;
         }

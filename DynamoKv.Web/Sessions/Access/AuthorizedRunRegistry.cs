@@ -10,7 +10,8 @@ namespace DynamoKv.Web.Sessions.Access;
 /// <summary>
 /// Wraps the run registry for one browser tab and enforces the same scopes as the REST API. A missing scope causes a
 /// <see cref="ScopeMissingException"/>. Opening, closing and deleting runs requires the admin scope. Unlike in the
-/// API, the read scope is enough to create a simulation, and to control and close that simulation.
+/// API, the read scope is enough to create a simulation, to control and close it, and to reopen or delete one's own
+/// coursework.
 /// </summary>
 /// <param name="owner">Identifies the browser, or null if no run counts as the visitor's own.</param>
 public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccessor visitor, RunOwner? owner = null)
@@ -47,6 +48,10 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
     /// <summary>Returns the visitor with the scopes that apply to the named run.</summary>
     public Visitor GetVisitorOf(string name) => (registry.Find(name) is { } run ? GetVisitorOf(run) : visitor).Current;
 
+    /// <summary>Returns the visitor with the scopes that apply to a stored run.</summary>
+    public Visitor GetVisitorOf(long archiveId) => new RunScopedVisitor(
+        visitor, () => StoredRuns?.Find(archiveId) is { } run && owner?.Owns(Coursework.Of(run)) == true).Current;
+
     /// <inheritdoc/>
     public IClusterSession? Find(string name) => registry.Find(name) is { } run ? Wrap(run) : null;
 
@@ -63,14 +68,26 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
     public IClusterSession CreateDemo(ulong? seed) => CreateOwn(() => registry.CreateDemo(seed));
 
     /// <inheritdoc/>
-    public IClusterSession Create(ScenarioFile file, ulong? seed) => CreateOwn(() => registry.Create(file, seed));
+    public IClusterSession Create(ScenarioFile file, ulong? seed) =>
+        MayReplaySolution(file) ? CreateCoursework(file, seed) : CreateOwn(() => registry.Create(file, seed));
 
     /// <inheritdoc/>
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        CreateOwn(() => registry.CreateAtEvent(file, eventCount, monitor));
+        MayReplaySolution(file)
+            ? CreateCourseworkAtEvent(file, eventCount, monitor)
+            : CreateOwn(() => registry.CreateAtEvent(file, eventCount, monitor));
 
     /// <inheritdoc/>
-    public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null) => OpenAsAdmin(() => registry.Open(archiveId, monitor));
+    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) =>
+        CreateOwn(() => registry.CreateCoursework(file, seed));
+
+    /// <inheritdoc/>
+    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
+        CreateOwn(() => registry.CreateCourseworkAtEvent(file, eventCount, monitor));
+
+    /// <inheritdoc/>
+    public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null) =>
+        OpenAsAdmin(GetVisitorOf(archiveId), () => registry.Open(archiveId, monitor));
 
     /// <inheritdoc/>
     public void Close(string name)
@@ -82,12 +99,17 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
     /// <inheritdoc/>
     public bool DeleteStored(long archiveId)
     {
-        visitor.Current.RequireScopes(AccessScope.Admin);
+        GetVisitorOf(archiveId).RequireScopes(AccessScope.Admin);
         return registry.DeleteStored(archiveId);
     }
 
     IClusterSession IRunRegistry.OpenRecording(RunRecording recording) =>
-        OpenAsAdmin(() => registry.OpenRecording(recording));
+        OpenAsAdmin(visitor.Current, () => registry.OpenRecording(recording));
+
+    // A link, a saved scenario and a graded submission carry a user's moves, but not the kind of run that they came
+    // from. Only the Lab's endless runs are known not to be coursework.
+    private static bool MayReplaySolution(ScenarioFile file) =>
+        !file.ManualActions.IsEmpty && !DemoFile.IsEndless(file);
 
     private RunScopedVisitor GetVisitorOf(IClusterSession run) => new(visitor, () => owner?.HasCreated(run) == true);
 
@@ -97,9 +119,9 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
         return Adopt(create());
     }
 
-    private IClusterSession OpenAsAdmin(Func<IClusterSession> open)
+    private IClusterSession OpenAsAdmin(Visitor user, Func<IClusterSession> open)
     {
-        visitor.Current.RequireScopes(AccessScope.Admin);
+        user.RequireScopes(AccessScope.Admin);
         return Wrap(open());
     }
 }

@@ -25,6 +25,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public bool IsTestCluster => run.IsTestCluster;
 
+    public Coursework? Coursework => run.Coursework;
+
     public string Name => run.Name;
 
     public SessionMode Mode => run.Mode;

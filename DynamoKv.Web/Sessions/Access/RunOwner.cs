@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Sessions.Access;
 
@@ -22,9 +23,21 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
     public void ClaimOwnership(string run) => owners.SetOwner(run, BrowserKey);
 
     /// <summary>Records that this browser created a run. See <see cref="RunScopedVisitor"/>.</summary>
-    public void RecordCreation(IClusterSession run) => owners.SetCreator(run, BrowserKey);
+    public void RecordCreation(IClusterSession run)
+    {
+        var created = AuthorizedRun.Unwrap(run);
+        owners.SetCreator(created, BrowserKey);
+        if (created is SimulationSession { Coursework: not null } simulation)
+        {
+            simulation.SetCoursework(new Coursework(KeyHash));
+        }
+    }
 
-    public bool HasCreated(IClusterSession run) => owners.IsCreator(run, BrowserKey);
+    /// <summary>Returns true if this browser created the run. Coursework keeps its creator in the archive.</summary>
+    public bool HasCreated(IClusterSession run) =>
+        owners.IsCreator(run, BrowserKey) || (run is not ReservedRun && Owns(run.Coursework));
+
+    public bool Owns(Coursework? coursework) => coursework?.Owner is { } hash && hash == KeyHash;
 
     /// <summary>The run last shown on this browser's home page, or null if none has been shown.</summary>
     public string? HomeRunName
@@ -33,7 +46,11 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
         set => owners.SetHomeRun(value ?? throw new ArgumentNullException(nameof(value)), BrowserKey);
     }
 
-    public bool IsOwnedByAnotherVisitor(string run) => owners.IsOwnedByAnotherBrowser(run, BrowserKey);
+    private string KeyHash => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(BrowserKey)));
+
+    // A student keeps control of coursework that the teacher has reopened.
+    public bool IsOwnedByAnotherVisitor(string run) =>
+        owners.IsOwnedByAnotherBrowser(run, BrowserKey) && !Owns(owners.FindCoursework(run));
 
     /// <summary>Returns the run, wrapped as read-only if another visitor owns it.</summary>
     public IClusterSession RestrictAccess(IClusterSession run) =>

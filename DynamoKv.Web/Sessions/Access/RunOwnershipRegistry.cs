@@ -33,6 +33,8 @@ public sealed class RunOwnershipRegistry(IRunRegistry registry, HostingMode host
         _ownerByRun[run] = browserKey;
     }
 
+    public Coursework? FindCoursework(string run) => registry.Find(run)?.Coursework;
+
     public string? GetHomeRun(string browserKey) => _homeRunByBrowser.GetValueOrDefault(browserKey);
 
     public void SetHomeRun(string run, string browserKey) => _homeRunByBrowser[browserKey] = run;

@@ -81,6 +81,8 @@ internal sealed class RecordedSession : IManagedRun
 
     public ArchiveStatus ArchiveStatus => new(Recording is null ? _storedRun.Id : null, null);
 
+    public Coursework? Coursework => Recording is null ? Coursework.Of(_storedRun) : null;
+
     public HashRing Ring => _placements.Latest.Current;
 
     public NodeOptions Options { get; }

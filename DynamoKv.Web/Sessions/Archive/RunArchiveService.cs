@@ -15,22 +15,23 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
 
     private const string NamePrefix = "stored-";
 
-    private readonly Lock _gate = new();
+    private Lock _gate = new();
+    private Func<StoredRun, bool>? _isVisible;
 
     public static string EngineVersion { get; } = typeof(LogEntry).Assembly.GetName().Version?.ToString(3) ?? "unknown";
 
     public RunRetention Retention => retention;
 
     /// <summary>All archived runs, newest first, including those that are currently open.</summary>
-    public IReadOnlyList<StoredRun> All => archive.All();
+    public IReadOnlyList<StoredRun> All => [.. archive.All().Where(IsVisible)];
 
-    public StoredRun? Find(long id) => archive.Find(id);
+    public StoredRun? Find(long id) => archive.Find(id) is { } run && IsVisible(run) ? run : null;
 
     /// <summary>Finds an archived run by the name that it had while open. Returns null if there is none.</summary>
-    public StoredRun? Find(string name) => archive.Find(name);
+    public StoredRun? Find(string name) => archive.Find(name) is { } run && IsVisible(run) ? run : null;
 
     /// <summary>The names that the archived runs had while they were open.</summary>
-    public IReadOnlyList<string> Names => archive.Names();
+    internal IReadOnlyList<string> Names => archive.Names();
 
     /// <summary>Returns the name that refers to an archived run, such as "stored-17".</summary>
     public static string FormatRunName(long id) => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{NamePrefix}{id}");
@@ -43,7 +44,7 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
     }
 
     /// <summary>Returns the scenario text, including user actions, or null if the run does not exist.</summary>
-    public string? GetScenarioText(long id) => archive.ScenarioOf(id);
+    public string? GetScenarioText(long id) => IsHidden(id) ? null : archive.ScenarioOf(id);
 
     /// <summary>Reads a run's recorded log from the given event.</summary>
     /// <exception cref="RunReadOnlyException">The enumeration has reached an event that cannot be read.</exception>
@@ -60,7 +61,7 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
     }
 
     /// <summary>Deletes an archived run. Returns false if the run does not exist.</summary>
-    public bool Delete(long id) => archive.Delete(id);
+    public bool Delete(long id) => !IsHidden(id) && archive.Delete(id);
 
     /// <summary>Deletes the oldest runs until the retention limits are met. Never deletes open runs.</summary>
     public int ApplyRetention(IReadOnlySet<long> openRunIds)
@@ -75,6 +76,10 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
             return 0;
         }
     }
+
+    /// <summary>Returns a view of the archive in which only the matching runs exist.</summary>
+    internal RunArchiveService Filter(Func<StoredRun, bool> isVisible) =>
+        new(archive, retention, time, log) { _gate = _gate, _isVisible = isVisible };
 
     /// <summary>
     /// Returns true if a replay behaved like the archived run. If their logs differ only in wording or in added
@@ -153,9 +158,13 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
         }
     }
 
+    private bool IsVisible(StoredRun run) => _isVisible?.Invoke(run) != false;
+
+    private bool IsHidden(long id) => _isVisible is not null && Find(id) is null;
+
     // The line of an event is null if its chunk is damaged.
     private IEnumerable<(long Number, string? Line)> ReadLines(long id, long first) =>
-        from chunk in archive.LinesOf(id, first)
+        from chunk in IsHidden(id) ? [] : archive.LinesOf(id, first)
         let lines = UnpackOrEmpty(chunk)
         from index in Enumerable.Range(0, chunk.Count)
         where chunk.First + index >= first

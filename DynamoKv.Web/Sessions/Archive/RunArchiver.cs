@@ -42,6 +42,8 @@ internal sealed class RunArchiver : IArchivableRun
     /// <summary>The run's archive status. Forks reference this holder, because they can outlive the run.</summary>
     public ArchiveStatusHolder StatusHolder { get; } = new();
 
+    private Placement LatestPlacement => _state.Run.PlacementAt(long.MaxValue);
+
     private bool HasPendingActions => _state.Run.ProcessedManualActionCount < _state.Run.Scenario.ManualActions.Length;
 
     /// <summary>
@@ -173,5 +175,9 @@ internal sealed class RunArchiver : IArchivableRun
         Figures = _evaluator.Metrics,
         Quorum = _state.Scenario.Cluster.Node.Quorum,
         Assertions = _state.Scenario.Assertions.Length,
+        LatestQuorum = LatestPlacement.Quorum,
+        LatestMembers = [.. LatestPlacement.Current.Members.Select(member => member.Id)],
+        IsCoursework = _state.Coursework is not null,
+        Owner = _state.Coursework?.Owner,
     };
 }

@@ -39,6 +39,14 @@ public interface IRunRegistry
     /// <exception cref="OperationCanceledException">The replay was canceled.</exception>
     IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor);
 
+    /// <summary>Starts a run that is marked as <see cref="Coursework"/> before any other user can find it.</summary>
+    /// <inheritdoc cref="Create(ScenarioFile, ulong?)" path="/exception"/>
+    IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) => Create(file, seed);
+
+    /// <summary>Like <see cref="CreateAtEvent"/>, for a run that is marked as <see cref="Coursework"/>.</summary>
+    IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
+        CreateAtEvent(file, eventCount, monitor);
+
     /// <summary>
     /// Replays a stored run so that it can continue, which takes about as long as the original simulation. If the
     /// replay diverges, the recorded log is opened read-only and <see cref="IRunInfo.Restrictions"/> explains why.

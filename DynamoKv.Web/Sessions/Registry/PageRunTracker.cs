@@ -20,6 +20,9 @@ public sealed class PageRunTracker(IRunRegistry registry, int maxRuns, Func<stri
     /// <summary>Closes a reserved run that this user controls. Returns false for any other run.</summary>
     public Func<string, bool>? TryCloseReservedRun { get; init; }
 
+    /// <summary>Returns true if the user is a teacher, who may close any student's coursework.</summary>
+    public Func<bool>? IsTeacher { get; init; }
+
     /// <summary>The visitor who owns this tab's runs, or null if any visitor may modify any run.</summary>
     public RunOwner? Owner { get; init; }
 
@@ -50,11 +53,17 @@ public sealed class PageRunTracker(IRunRegistry registry, int maxRuns, Func<stri
     /// <exception cref="RunReservedException">Only another user may close the run.</exception>
     public void Close(string name)
     {
-        if (TryCloseReservedRun?.Invoke(name) != true)
+        if (TryCloseReservedRun?.Invoke(name) == true)
+        {
+            return;
+        }
+
+        if (registry.Find(name)?.Coursework is null || IsTeacher?.Invoke() != true)
         {
             Owner?.EnsureCanClose(name);
-            registry.Close(name);
         }
+
+        registry.Close(name);
     }
 
     /// <exception cref="RunLimitException">The server or the class has reached its limit of runs.</exception>

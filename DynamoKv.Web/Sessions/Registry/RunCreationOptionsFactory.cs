@@ -25,7 +25,12 @@ internal static class RunCreationOptionsFactory
     /// </summary>
     public static RunCreationOptions ForRestore(
         ScenarioFile file, StoredRun stored, RunArchiveService archive, ReplayMonitor? monitor) =>
-        new(file, stored.Seed) { Replay = run => ReplayAndVerify(run, stored, archive, monitor), ArchivedRun = stored };
+        new(file, stored.Seed)
+        {
+            Replay = run => ReplayAndVerify(run, stored, archive, monitor),
+            ArchivedRun = stored,
+            Coursework = Coursework.Of(stored),
+        };
 
     /// <summary>Returns options that run a scenario for the given number of events, or to its end.</summary>
     public static RunCreationOptions ForReplayToEvent(ScenarioFile file, long events, ReplayMonitor monitor) => new(file, file.Seed)

@@ -81,17 +81,16 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
     public IClusterSession CreateDemo(ulong? seed) =>
         Add(new RunCreationOptions(DemoFile.Create(seed ?? _options.Seed, _options.Quorum), seed ?? _options.Seed));
 
-    public IClusterSession Create(ScenarioFile file, ulong? seed)
-    {
-        ThrowIfTooLarge(file);
-        return Add(new RunCreationOptions(file, seed ?? file.Seed));
-    }
+    public IClusterSession Create(ScenarioFile file, ulong? seed) => Add(Plan(file, seed));
 
-    public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor)
-    {
-        ThrowIfTooLarge(file);
-        return Add(RunCreationOptionsFactory.ForReplayToEvent(file, Math.Min(eventCount, _options.MaxLogEntries - 1), monitor));
-    }
+    public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
+        Add(PlanReplay(file, eventCount, monitor));
+
+    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) =>
+        Add(Plan(file, seed) with { Coursework = Coursework.Unowned });
+
+    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
+        Add(PlanReplay(file, eventCount, monitor) with { Coursework = Coursework.Unowned });
 
     public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null)
     {
@@ -239,6 +238,19 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
 
     private static RunCreationOptions PlanTestCluster(WorldCase worldCase, TestSuiteSession? suite) =>
         new(TestClusterScenario.ForRun(worldCase), worldCase.File.Seed) { TestCase = worldCase, TestSuite = suite };
+
+    private RunCreationOptions Plan(ScenarioFile file, ulong? seed)
+    {
+        ThrowIfTooLarge(file);
+        return new RunCreationOptions(file, seed ?? file.Seed);
+    }
+
+    private RunCreationOptions PlanReplay(ScenarioFile file, long eventCount, ReplayMonitor monitor)
+    {
+        ThrowIfTooLarge(file);
+        var events = Math.Min(eventCount, _options.MaxLogEntries - 1);
+        return RunCreationOptionsFactory.ForReplayToEvent(file, events, monitor);
+    }
 
     private List<IManagedRun> GetOpenRuns()
     {

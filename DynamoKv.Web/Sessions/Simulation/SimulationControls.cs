@@ -125,6 +125,7 @@ internal sealed class SimulationControls(
             Cancellation = monitor?.Cancellation ?? CancellationToken.None,
             ParentArchiveStatus = archiver.StatusHolder,
             ForkEvent = eventNumber,
+            Coursework = state.Coursework,
         };
         if (copy.Steps <= MaxInlineForkSteps)
         {

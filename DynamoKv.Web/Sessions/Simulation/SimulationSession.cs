@@ -98,6 +98,8 @@ public sealed class SimulationSession : IManagedRun
     public ImmutableArray<ActivePlannedFault> ActiveScenarioFaultParts =>
         _state.ReadUnderLock(() => _state.Run.ActiveScenarioFaultParts);
 
+    public Coursework? Coursework => _state.Coursework;
+
     public bool IsTestCluster => TestCluster is not null;
 
     internal TestClusterSession? TestCluster { get; }
@@ -227,6 +229,19 @@ public sealed class SimulationSession : IManagedRun
         lock (_state.Gate)
         {
             if (!_state.IsClosed && Archiver.StatusHolder.Status.ArchiveId is null)
+            {
+                Archiver.SaveInterventions();
+            }
+        }
+    }
+
+    /// <summary>Replaces the mark with which the run was created, in the archive too.</summary>
+    internal void SetCoursework(Coursework? coursework)
+    {
+        lock (_state.Gate)
+        {
+            _state.Coursework = coursework;
+            if (!_state.IsClosed && Archiver.StatusHolder.Status.ArchiveId is not null)
             {
                 Archiver.SaveInterventions();
             }

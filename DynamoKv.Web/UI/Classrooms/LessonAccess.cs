@@ -7,8 +7,8 @@ using DynamoKv.Web.UI.Shared.Interop;
 namespace DynamoKv.Web.UI.Classrooms;
 
 /// <summary>
-/// Decides what a browser may see of the lessons, and change in them, while classes are open. Each method returns a
-/// user-facing reason, or null if the action is allowed. There is one instance per circuit.
+/// Decides what a browser may see of the lessons, and change in them, while classes are open. A denial reason is
+/// user-facing, and null if the action is allowed. There is one instance per circuit.
 /// </summary>
 /// <remarks>
 /// Without a teacher password, a student can start a class too, so a teacher is trusted only if every older class is
@@ -47,6 +47,17 @@ public sealed class LessonAccess(
         GetProtectedClasses().TakeWhile(classroom => classroom.Code != asking),
         state => question.HasDemonstration && state.CurrentPrediction!.Definition.StepId == question.StepId);
 
+    /// <summary>Returns true if this browser may see other users' lesson, challenge and homework runs.</summary>
+    public bool SeesAllCoursework() => !classrooms.IsCourseworkPrivate(hosting) || IsTrusted();
+
+    /// <summary>Returns true if this browser belongs to a teacher, and not to a student who started a class.</summary>
+    public bool IsTrusted()
+    {
+        var open = classrooms.All;
+        return open.Any(memberships.IsTeacherOf) && (password.IsSet
+            || open.TakeWhile(classroom => !memberships.IsTeacherOf(classroom)).All(older => older.IsUnattended));
+    }
+
     /// <summary>
     /// Returns the classes that restrict other browsers, oldest first. A forgotten class stays open for days, so it
     /// must yield to a class that is being taught, and must not lock out a lone user.
@@ -57,13 +68,6 @@ public sealed class LessonAccess(
         IReadOnlyList<Classroom> attended = [.. open.Where(classroom => !classroom.IsUnattended)];
         var isShared = hosting.AllowsRemoteClients || visitor.Current.HasSignedIn;
         return attended.Count == 0 && isShared ? open : attended;
-    }
-
-    private bool IsTrusted()
-    {
-        var open = classrooms.All;
-        return open.Any(memberships.IsTeacherOf) && (password.IsSet
-            || open.TakeWhile(classroom => !memberships.IsTeacherOf(classroom)).All(older => older.IsUnattended));
     }
 
     /// <param name="isAffected">Called only for a class whose current prediction is open.</param>

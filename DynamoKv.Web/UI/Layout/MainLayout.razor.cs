@@ -100,7 +100,7 @@ public sealed partial class MainLayout : IAsyncDisposable
 
     private async Task LoadOwnerKeyAsync()
     {
-        if (!HostingMode.AllowsRemoteClients && !Visitor.Current.HasSignedIn)
+        if (!HostingMode.HasServer)
         {
             return;
         }

@@ -33,7 +33,12 @@ public static class PageServices
     public static IServiceCollection AddPageServices(this IServiceCollection services)
     {
         services.AddMudServices();
-        services.AddScoped<AuthorizedRunRegistry>();
+        services.AddScoped(provider => new CourseworkFilter(
+            provider.GetRequiredService<IRunRegistry>(), provider.GetRequiredService<LessonAccess>().SeesAllCoursework,
+            provider.GetRequiredService<RunOwner>()));
+        services.AddScoped(provider => new AuthorizedRunRegistry(
+            provider.GetRequiredService<CourseworkFilter>(), provider.GetRequiredService<IVisitorAccessor>(),
+            provider.GetRequiredService<RunOwner>()));
         services.AddScoped(CreatePageRunTracker);
         services.TryAddSingleton(new HostingMode(AllowsRemoteClients: false));
         services.AddSingleton<RunOwnershipRegistry>();
@@ -100,6 +105,7 @@ public static class PageServices
         return new PageRunTracker(runs, maxRuns, run => memberships.FindTeacherRun(classrooms, run) is { } taught ? runs.Wrap(taught) : null)
         {
             Owner = provider.GetRequiredService<RunOwner>(),
+            IsTeacher = provider.GetRequiredService<LessonAccess>().IsTrusted,
             TryCloseReservedRun = run => runs.GetVisitorOf(run).GetDenialReason(AccessScope.Admin) is null
                 && memberships.TryCloseRun(classrooms, run),
         };

@@ -16,24 +16,26 @@ namespace DynamoKv.Engine.Archive.Runs;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RunArchive(ArchiveDatabase database)
 {
-    private const string Columns = """
-        id, name, title, seed, engine, begun_at AS BegunAt, kept_at AS KeptAt, interventions, steps, virtual_us AS VirtualUs, events, recorded, log_hash AS LogHash,
+    private const string SelectRuns = """
+        SELECT id, name, title, seed, engine, begun_at AS BegunAt, kept_at AS KeptAt, interventions, steps, virtual_us AS VirtualUs, events, recorded, log_hash AS LogHash,
         parent, fork_event AS ForkEvent, is_over AS IsOver, stopped_because AS StoppedBecause, verdicts, figures, bytes,
-        quorum_n AS QuorumN, quorum_r AS QuorumR, quorum_w AS QuorumW, assertions
+        quorum_n AS QuorumN, quorum_r AS QuorumR, quorum_w AS QuorumW, assertions,
+        is_coursework AS IsCoursework, owner, members, latest_n AS LatestN, latest_r AS LatestR, latest_w AS LatestW
+        FROM runs LEFT JOIN run_details ON run = id
         """;
 
     private static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web) { Converters = { new JsonStringEnumConverter() } };
 
     /// <summary>Returns all runs, most recently saved first.</summary>
     public IReadOnlyList<StoredRun> All() => database.Ask<IReadOnlyList<StoredRun>>(connection =>
-        [.. connection.Query<RunRow>($"SELECT {Columns} FROM runs ORDER BY kept_at DESC, id DESC").Select(row => row.ToRun(JsonOptions))]);
+        [.. connection.Query<RunRow>($"{SelectRuns} ORDER BY kept_at DESC, id DESC").Select(row => row.ToRun(JsonOptions))]);
 
     public StoredRun? Find(long id) => database.Ask(connection =>
-        connection.QuerySingleOrDefault<RunRow>($"SELECT {Columns} FROM runs WHERE id = @id", new { id })?.ToRun(JsonOptions));
+        connection.QuerySingleOrDefault<RunRow>($"{SelectRuns} WHERE id = @id", new { id })?.ToRun(JsonOptions));
 
     /// <summary>Returns the most recently saved run with the given name, or null if there is none.</summary>
     public StoredRun? Find(string name) => database.Ask(connection => connection.QueryFirstOrDefault<RunRow>(
-        $"SELECT {Columns} FROM runs WHERE name = @name ORDER BY kept_at DESC, id DESC LIMIT 1", new { name })?.ToRun(JsonOptions));
+        $"{SelectRuns} WHERE name = @name ORDER BY kept_at DESC, id DESC LIMIT 1", new { name })?.ToRun(JsonOptions));
 
     /// <summary>Returns the distinct names of all stored runs, in no particular order.</summary>
     public IReadOnlyList<string> Names() => database.Ask<IReadOnlyList<string>>(connection =>
@@ -70,6 +72,7 @@ public sealed class RunArchive(ArchiveDatabase database)
         database.Change(connection =>
         {
             saved = run with { Id = UpsertRun(connection, run, packed) };
+            SaveDetails(connection, saved);
             if (lines is [var start, ..])
             {
                 connection.Execute(
@@ -106,6 +109,11 @@ public sealed class RunArchive(ArchiveDatabase database)
         database.Change(connection =>
         {
             exists = AdvanceProgress(connection, RunRow.FromRun(run, [], JsonOptions));
+            if (exists)
+            {
+                SaveDetails(connection, run);
+            }
+
             for (var index = 0; exists && index < acts.Count; index++)
             {
                 connection.Execute(
@@ -170,6 +178,13 @@ public sealed class RunArchive(ArchiveDatabase database)
             """,
             row);
     }
+
+    private static void SaveDetails(SqliteConnection connection, StoredRun run) => connection.Execute(
+        """
+        INSERT OR REPLACE INTO run_details (run, is_coursework, owner, members, latest_n, latest_r, latest_w)
+        SELECT @Id, @IsCoursework, @Owner, @Members, @LatestN, @LatestR, @LatestW WHERE @IsCoursework IS NOT NULL
+        """,
+        RunRow.FromRun(run, [], JsonOptions));
 
     // A full save may be older than the latest progress update, so never move progress backward.
     private static bool AdvanceProgress(SqliteConnection connection, RunRow row)

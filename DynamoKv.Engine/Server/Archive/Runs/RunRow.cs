@@ -3,7 +3,7 @@ using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Archive.Runs;
 
-/// <summary>Maps a row of the runs table for Dapper.</summary>
+/// <summary>Maps a row of the runs table, with its details, for Dapper.</summary>
 internal sealed class RunRow
 {
     public long Id { get; set; }
@@ -56,6 +56,18 @@ internal sealed class RunRow
 
     public long? Assertions { get; set; }
 
+    public bool? IsCoursework { get; set; }
+
+    public string? Owner { get; set; }
+
+    public string? Members { get; set; }
+
+    public long? LatestN { get; set; }
+
+    public long? LatestR { get; set; }
+
+    public long? LatestW { get; set; }
+
     public static RunRow FromRun(StoredRun run, byte[] scenario, JsonSerializerOptions json) => new()
     {
         Id = run.Id,
@@ -82,6 +94,14 @@ internal sealed class RunRow
         QuorumR = run.Quorum?.R,
         QuorumW = run.Quorum?.W,
         Assertions = run.Assertions,
+        IsCoursework = run.IsCoursework,
+        Owner = run.Owner,
+        Members = run.LatestMembers is { } members
+            ? JsonSerializer.Serialize(members.Select(member => member.Value), json)
+            : null,
+        LatestN = run.LatestQuorum?.N,
+        LatestR = run.LatestQuorum?.R,
+        LatestW = run.LatestQuorum?.W,
     };
 
     public StoredRun ToRun(JsonSerializerOptions json) => new()
@@ -106,7 +126,16 @@ internal sealed class RunRow
         Verdicts = JsonSerializer.Deserialize<ImmutableArray<AssertionVerdict>>(Verdicts, json),
         Figures = Figures is null ? null : JsonSerializer.Deserialize<RunMetrics>(Figures, json),
         Bytes = Bytes,
-        Quorum = QuorumN is { } n && QuorumR is { } r && QuorumW is { } w ? new Quorum((int)n, (int)r, (int)w) : null,
+        Quorum = ToQuorum(QuorumN, QuorumR, QuorumW),
         Assertions = (int?)Assertions,
+        IsCoursework = IsCoursework,
+        Owner = Owner,
+        LatestMembers = Members is null
+            ? null
+            : [.. JsonSerializer.Deserialize<string[]>(Members, json)!.Select(member => new NodeId(member))],
+        LatestQuorum = ToQuorum(LatestN, LatestR, LatestW),
     };
+
+    private static Quorum? ToQuorum(long? n, long? r, long? w) =>
+        n is null || r is null || w is null ? null : new Quorum((int)n, (int)r, (int)w);
 }

@@ -64,4 +64,20 @@ internal static class RunTables
             PRIMARY KEY (run, number)
         ) STRICT, WITHOUT ROWID;
         """;
+
+    /// <summary>
+    /// Adds each run's owner and latest cluster. This is not a migration, because a release that ignores the table can
+    /// still use the archive. The runs that such a release creates have no row here.
+    /// </summary>
+    public const string EnsureDetailsTable = """
+        CREATE TABLE IF NOT EXISTS run_details (
+            run INTEGER PRIMARY KEY REFERENCES runs (id) ON DELETE CASCADE,
+            is_coursework INTEGER NOT NULL,
+            owner TEXT,
+            members TEXT,
+            latest_n INTEGER,
+            latest_r INTEGER,
+            latest_w INTEGER
+        ) STRICT;
+        """;
 }

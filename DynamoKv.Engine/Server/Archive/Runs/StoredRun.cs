@@ -60,6 +60,18 @@ public sealed record StoredRun
     /// <summary>The scenario's N, R and W, or null if it was not stored.</summary>
     public Quorum? Quorum { get; init; }
 
+    /// <summary>The N, R and W that the run has reached, or null if they were not stored.</summary>
+    internal Quorum? LatestQuorum { get; init; }
+
+    /// <summary>The members that the run has reached, or null if they were not stored.</summary>
+    internal IReadOnlyList<NodeId>? LatestMembers { get; init; }
+
+    /// <summary>Whether the run may contain a student's work, or null if that was not stored.</summary>
+    internal bool? IsCoursework { get; init; }
+
+    /// <summary>The hash that identifies the owner of coursework, or null if the owner is unknown.</summary>
+    internal string? Owner { get; init; }
+
     /// <summary>The number of assertions in the scenario, or null if it was not stored.</summary>
     public int? Assertions { get; init; }
 

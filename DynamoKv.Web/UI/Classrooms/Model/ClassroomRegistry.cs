@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using DynamoKv.Engine.Archive.Classes;
 using DynamoKv.Engine.Lessons;
+using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Registry;
 
 namespace DynamoKv.Web.UI.Classrooms.Model;
@@ -59,6 +60,9 @@ public sealed class ClassroomRegistry : IDisposable
 
     /// <summary>Generates an unguessable secret for a student or teacher.</summary>
     public static string GenerateId() => RandomNumberGenerator.GetHexString(IdLength, lowercase: true);
+
+    /// <summary>Returns true if only its owner and the teacher may see a lesson, challenge or homework run.</summary>
+    public bool IsCourseworkPrivate(HostingMode hosting) => hosting.HasOwnClass || Count > 0;
 
     /// <summary>Starts a class. Returns null if the server has reached its class limit.</summary>
     public Classroom? Start()

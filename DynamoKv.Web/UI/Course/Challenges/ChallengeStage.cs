@@ -50,18 +50,20 @@ internal sealed class ChallengeStage : IDisposable
         && AuthorizedRun.Unwrap(open) == AuthorizedRun.Unwrap(_run.Session);
 
     /// <summary>Shows the start of a scenario. Returns false on an error.</summary>
-    public bool TryOpen(ScenarioFile scenario) => TryShow(default, () => Open(() => _registry.Create(scenario, null)));
+    public bool TryOpen(ScenarioFile scenario) =>
+        TryShow(default, () => Open(() => _registry.CreateCoursework(scenario, null)));
 
     /// <summary>Shows the end of a scenario, with a timeline from its start. Returns false on an error.</summary>
-    public bool TryReplay(ScenarioFile scenario) => TryShow(default, () => Open(
-        () => _registry.CreateAtEvent(scenario, long.MaxValue, new ReplayMonitor(_ => { }, CancellationToken.None))));
+    public bool TryReplay(ScenarioFile scenario) => TryShow(default, () => Open(() =>
+        _registry.CreateCourseworkAtEvent(
+            scenario, long.MaxValue, new ReplayMonitor(_ => { }, CancellationToken.None))));
 
     /// <summary>Shows the latest state of another run, with a timeline from the origin.</summary>
     public void Follow(ScenarioFile scenario, SimulationRun leader, PlaybackPosition origin) => TryShow(origin, () =>
     {
         if (!IsRunOpen || !LessonRunFactory.TryFollow(_run.Session, leader))
         {
-            Open(() => _registry.Create(scenario, null));
+            Open(() => _registry.CreateCoursework(scenario, null));
             if (!LessonRunFactory.TryFollow(_run.Session, leader))
             {
                 throw new InvalidOperationException(_run.State.StopReason ?? ChallengeText.NotDrawn);

@@ -21,7 +21,17 @@ public sealed record RunListItem(
     /// <summary>N, R and W, or null if they are unknown or the facts state them.</summary>
     public Quorum? Quorum { get; init; }
 
-    public string Description => Quorum is { } quorum ? $"{FormatQuorum(quorum)} · {Facts}" : Facts;
+    /// <summary>The members that the run has reached, or null if they are unknown.</summary>
+    public IReadOnlyList<NodeId>? Members { get; init; }
+
+    /// <summary>The names by which messages and links refer to the run.</summary>
+    public string Names { get; init; } = Name;
+
+    /// <summary>Why the user may not reopen or delete the run, or null if the user may.</summary>
+    public string? ChangeDeniedReason { get; init; }
+
+    public string Description =>
+        Quorum is { } quorum ? $"{FormatQuorum(quorum)} · {Facts} · {Names}" : $"{Facts} · {Names}";
 
     /// <summary>Identifies the row in the accessible names of its controls.</summary>
     public string Label => $"{Title} ({Description})";
@@ -36,6 +46,8 @@ public sealed record RunListItem(
     public static RunListItem From(IClusterSession session, StoredRun? archived)
     {
         var hasAssertions = session.Scenario?.Assertions.Length > 0;
+        var placement = session.PlacementAt(long.MaxValue);
+        var recorded = session is RecordedSession or RestoringRun ? archived : null; // Their logs may be incomplete.
         var isInconclusive =
             RecordedSession.FindRecording(session)?.Record is { Real.IsValid: false, AsExpected: not false };
         return new RunListItem(
@@ -44,7 +56,10 @@ public sealed record RunListItem(
             : CombineVerdicts(session.Verdicts.IsEmpty && archived is not null ? archived.Verdicts : session.Verdicts, hasAssertions),
             archived?.KeptAt, session.ArchiveStatus.ArchiveId, FormatStatus(session), IsOpen: true)
         {
-            Quorum = session.Options.Quorum,
+            Quorum = recorded?.LatestQuorum ?? recorded?.Quorum ?? placement.Quorum,
+            Members = recorded is null
+                ? [.. placement.Current.Members.Select(member => member.Id)]
+                : recorded.LatestMembers,
             CanBeSaved = RecordedSession.FindRecording(session) is null,
         };
     }
@@ -55,7 +70,11 @@ public sealed record RunListItem(
             RunArchiveService.FormatRunName(run.Id), run.Title, Describe(run.Seed, run.Events, run),
             CombineVerdicts(run.Verdicts, run.Assertions is null or > 0), run.KeptAt, run.Id, FormatStatus(run), IsOpen: false)
         {
-            Quorum = run.Quorum,
+            Quorum = run.LatestQuorum ?? run.Quorum,
+            Members = run.LatestMembers,
+            Names = run.Name is null
+                ? RunArchiveService.FormatRunName(run.Id)
+                : TextTemplate.Format(RunsText.FormerName, RunArchiveService.FormatRunName(run.Id), run.Name),
         };
     }
 

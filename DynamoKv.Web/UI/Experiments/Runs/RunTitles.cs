@@ -39,8 +39,8 @@ internal sealed class RunTitles(
         var session = registry.All.FirstOrDefault(open => open.Name == run.Name);
         if ((session?.SaveAsScenario() ?? session?.Scenario ?? ReadStoredScenario(run)) is { } file)
         {
-            var facts = $"{LabRunTitle.DescribeSettings(file)} · {run.Facts}";
-            return run with { Title = LabRunTitle.Create(file), Quorum = null, Facts = facts };
+            var facts = $"{LabRunTitle.DescribeSettings(file, run.Members, run.Quorum)} · {run.Facts}";
+            return run with { Title = LabRunTitle.Create(file, run.Members, run.Quorum), Quorum = null, Facts = facts };
         }
 
         return run with { Title = RunsText.TitleUnknown };

@@ -113,13 +113,19 @@ public sealed partial class RunsPage
     {
         var (open, stored) = (Registry.All, Registry.StoredRuns?.All ?? []);
         var closed = stored.Where(run => open.All(session => session.ArchiveStatus.ArchiveId != run.Id));
-        return
+        RunListItem[] rows =
         [
             .. open.Select(session =>
                 RunListItem.From(session, stored.FirstOrDefault(run => run.Id == session.ArchiveStatus.ArchiveId))),
             .. closed.Select(RunListItem.From),
         ];
+        return ChangeDeniedReason is null
+            ? rows
+            : [.. rows.Select(row => row with { ChangeDeniedReason = GetChangeDeniedReason(row) })];
     }
+
+    private string? GetChangeDeniedReason(RunListItem row) =>
+        row.ArchiveId is { } id ? Registry.GetVisitorOf(id).GetDenialReason(AccessScope.Admin) : ChangeDeniedReason;
 
     private void GroupRuns(RunListItem[] runs)
     {

@@ -94,6 +94,7 @@ internal sealed class RunForker(
         {
             var watch = new ReplayMonitor(fraction => _ = page.InvokeAsync(() => ShowProgress(fraction)), cancellation.Token);
             var fork = await runs.OpenAsync(() => session.ForkAsync(cursor, watch));
+            runs.Owner?.RecordCreation(fork);
             if (cancellation.IsCancellationRequested)
             {
                 runs.Close(fork.Name); // The cancellation came too late to stop the replay.

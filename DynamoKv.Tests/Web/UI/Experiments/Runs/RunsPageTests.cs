@@ -54,9 +54,9 @@ public sealed class RunsPageTests : ComponentTestBase
         var stored = _archiveHarness.Runs.StoredRuns!.Find(id)!;
         var page = BunitContext.Render<RunsPage>();
 
-        var row = FindRow(page, RunArchiveService.FormatRunName(id));
+        var (row, events) = (FindRow(page, "stored-1"), TextTemplate.Format("{0:N0}", stored.Events));
         Assert.Equal(
-            ["Small", TextTemplate.Format("N = 3, R = 1, W = 2 · seed 7 · {0:N0} events", stored.Events), "✓ as expected"],
+            ["Small", $"N = 3, R = 1, W = 2 · seed 7 · {events} events · stored-1, formerly run-2", "✓ as expected"],
             row.QuerySelectorAll(".run-title, .run-facts, .verdict").Select(part => part.TextContent));
         Assert.Contains(RunsText.ReplayOnOpen, row.TextContent, StringComparison.Ordinal);
 
@@ -69,14 +69,14 @@ public sealed class RunsPageTests : ComponentTestBase
     [InlineData("five-siblings", "Challenge: Five siblings")]
     [InlineData("demo-join", "Keys move to a new node")]
     [InlineData("my-own-scenario", "My own scenario")]
-    public void A_row_says_what_the_run_was_without_internal_names(string scenario, string title)
+    public void A_row_says_what_the_run_was_and_gives_the_name_that_messages_use(string scenario, string title)
     {
         var session = _archiveHarness.Runs.Create(SmallScenario with { Name = scenario }, seed: 1);
 
         var page = BunitContext.Render<RunsPage>();
 
         Assert.Equal(title, FindRow(page, session.Name).QuerySelector(".run-title")!.TextContent);
-        Assert.DoesNotMatch(@"\b(main|carts|run-\d|stored-\d)", page.Find("tbody").TextContent);
+        Assert.Equal(["main", "run-2"], page.FindAll(".run-facts").Select(facts => facts.TextContent.Split(" · ")[^1]));
     }
 
     [Theory]
@@ -102,6 +102,36 @@ public sealed class RunsPageTests : ComponentTestBase
         Assert.Empty(page.FindAll(".verdict")[1].TextContent);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [SlowData(true)]
+    public void A_row_gives_the_cluster_that_a_run_has_reached_and_ignores_rejected_requests(bool isClosed)
+    {
+        var (session, a) = (_archiveHarness.Runs.CreateDemo(seed: 1), new NodeId("A"));
+        NodeCommand[] commands =
+        [
+            new NodeCommand.StageLeave(1, new NodeId("E")), new NodeCommand.CommitPlan(2),
+            new NodeCommand.StageQuorum(3, new Quorum(3, 1, 3)), new NodeCommand.CommitPlan(4),
+            new NodeCommand.StageLeave(5, new NodeId("Z")),
+        ];
+        foreach (var command in commands)
+        {
+            session.Controls!.AdvanceTo(session.Now + TimeSpan.FromSeconds(15), TestContext.Current.CancellationToken);
+            session.Controls.Apply(new CommandAction(a, command));
+        }
+
+        if (isClosed)
+        {
+            _archiveHarness.Runs.Close(session.Name);
+        }
+
+        var row = FindRow(BunitContext.Render<RunsPage>(), isClosed ? "stored-1" : session.Name);
+
+        Assert.Equal("E leaves · Changed to N = 3, R = 1, W = 3", row.QuerySelector(".run-title")!.TextContent);
+        Assert.StartsWith(
+            "4 nodes, N = 3, R = 1, W = 3", row.QuerySelector(".run-facts")!.TextContent, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_title_lists_three_distinct_changes_and_counts_the_rest()
     {
@@ -110,13 +140,13 @@ public sealed class RunsPageTests : ComponentTestBase
         [
             new CrashAction(a, CrashLoss.Memory), new RestartAction(a), new CrashAction(a, CrashLoss.Memory),
             new PartitionAction("split", [[a], [b]]), new CommandAction(b, new NodeCommand.StageLeave(1, a)),
-            new FullDiskAction("full", b), new PauseAction(b),
+            new FullDiskAction("full", b), new PauseAction(b), new PauseAction(a),
         ];
         var lines = actions.Select(action => new ManualAction(Instant.Zero, null, action));
 
-        var title = LabRunTitle.Create(SmallScenario with { ManualActions = [.. lines] });
+        var title = LabRunTitle.Create(SmallScenario with { ManualActions = [.. lines] }, members: null, quorum: null);
 
-        Assert.Equal(["A crashes", "Partition A | B", "Request to remove A", "2 more"], title.Split(" · "));
+        Assert.Equal(["A crashes", "Partition A | B", "Disk fault on B", "2 more"], title.Split(" · "));
     }
 
     [Fact]

@@ -1,0 +1,144 @@
+using Dapper;
+using DynamoKv.Engine.Archive;
+using DynamoKv.Engine.Archive.Runs;
+using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Registry;
+
+namespace DynamoKv.Tests.Sessions.Access;
+
+/// <summary>Tests who can see and delete coursework during a class.</summary>
+public sealed class CourseworkFilterTests : IDisposable
+{
+    private static readonly ScenarioFile Homework = ScenarioReader.Require("dynamokv: 1\nname: homework\nuntil: 5s\n");
+
+    private readonly ArchiveDatabase _archive = ArchiveDatabase.InMemory();
+    private SessionTestHarness _server;
+    private RunOwnershipRegistry _owners;
+
+    public CourseworkFilterTests() => (_server, _owners) = StartServer();
+
+    public void Dispose()
+    {
+        _server.Dispose();
+        _archive.Dispose();
+    }
+
+    [Fact]
+    public void Another_student_cannot_find_or_close_an_open_run()
+    {
+        var (run, bob) = (Solve(Student("ann")), Student("bob"));
+
+        Assert.Null(bob.Find(run.Name));
+        Assert.Equal("main", Assert.Single(bob.All).Name);
+        Assert.Throws<ArgumentException>(() => Filter("bob").Close(run.Name));
+        Assert.NotNull(Student("ann").Find(run.Name));
+        Assert.NotNull(Filter("teacher").Find(run.Name));
+    }
+
+    [Fact]
+    public void After_a_restart_only_the_owner_and_the_teacher_have_the_stored_run()
+    {
+        var id = Solve(Student("ann")).ArchiveStatus.ArchiveId!.Value;
+        _server.Dispose();
+        (_server, _owners) = StartServer();
+
+        AssertHidden(Filter("bob"), id);
+        var reopened = Filter("teacher").Open(id);
+        Assert.Null(Student("bob").Find(reopened.Name));
+        Student("ann").Close(reopened.Name);
+        Assert.Equal(SessionRestrictions.None, Student("ann").Open(id).Restrictions);
+        Assert.True(Student("ann").DeleteStored(id));
+    }
+
+    [Fact]
+    public void A_run_that_was_stored_without_details_belongs_to_the_teacher()
+    {
+        var run = Solve(Student("ann"));
+        var id = run.ArchiveStatus.ArchiveId!.Value;
+        _server.Runs.Close(run.Name);
+        _archive.Change(connection => connection.Execute("DELETE FROM run_details"));
+
+        AssertHidden(Filter("ann"), id);
+        Assert.Null(Student("ann").Find(Filter("teacher").Open(id).Name));
+    }
+
+    [Fact]
+    public async Task Forks_and_copies_are_private_too()
+    {
+        var ann = Student("ann");
+        var run = Solve(ann);
+
+        string[] copies = [(await run.ForkAsync(run.LastEvent)).Name, ann.Create(run.SaveAsScenario()!, null).Name];
+
+        Assert.All(copies, name => Assert.NotNull(ann.Find(name)));
+        Assert.All(copies, name => Assert.Null(Student("bob").Find(name)));
+    }
+
+    [Fact]
+    public async Task A_presented_run_is_public_and_a_students_fork_of_it_is_not()
+    {
+        var presented = _server.Runs.CreateCoursework(Homework, null);
+        using var reservation = _server.Runs.Reserve(presented, () => SessionRestrictions.None);
+
+        var fork = await Student("ann").Find(presented.Name)!.ForkAsync(0);
+
+        Assert.NotNull(Student("ann").Find(fork.Name));
+        Assert.Equal(["main", presented.Name], Student("bob").All.Select(run => run.Name));
+    }
+
+    [Fact]
+    public void A_Lab_run_stays_public()
+    {
+        var run = Student("ann").Create(null);
+
+        Assert.NotNull(Student("bob").Find(run.Name));
+    }
+
+    [Fact]
+    public void The_teacher_can_close_a_students_run()
+    {
+        var run = Solve(Student("ann"));
+        Owner("ann").ClaimOwnership(run.Name);
+
+        new PageRunTracker(Filter("teacher"), 4) { Owner = Owner("teacher"), IsTeacher = () => true }.Close(run.Name);
+
+        Assert.Null(_server.Runs.Find(run.Name));
+    }
+
+    private static IClusterSession Solve(AuthorizedRunRegistry student)
+    {
+        var run = student.CreateCoursework(Homework, null);
+        run.Controls!.AdvanceTo(Instant.After(TimeSpan.FromSeconds(1)), TestContext.Current.CancellationToken);
+        run.Controls.Apply(new PauseAction(SessionTestHarness.NodeA));
+        return run;
+    }
+
+    private void AssertHidden(CourseworkFilter runs, long id)
+    {
+        var (stored, archive) = (_server.Runs.StoredRuns!.Find(id)!, runs.StoredRuns!);
+        Assert.DoesNotContain(archive.All, run => run.Id == id);
+        Assert.Null(archive.Find(id));
+        Assert.Null(archive.Find(stored.Name!));
+        Assert.Null(archive.GetScenarioText(id));
+        Assert.Empty(archive.ReadLog(id));
+        Assert.Throws<KeyNotFoundException>(() => runs.Open(id));
+        Assert.False(runs.DeleteStored(id));
+    }
+
+    private (SessionTestHarness, RunOwnershipRegistry) StartServer()
+    {
+        var server = new SessionTestHarness(archive: new RunArchive(_archive));
+        return (server, new RunOwnershipRegistry(server.Runs, new HostingMode(AllowsRemoteClients: true)));
+    }
+
+    private RunOwner Owner(string browser) => new(_owners) { BrowserKey = browser };
+
+    private CourseworkFilter Filter(string browser) => new(_server.Runs, () => browser == "teacher", Owner(browser));
+
+    private AuthorizedRunRegistry Student(string browser) => new(
+        Filter(browser),
+        new FakeVisitor { Scopes = AccessScope.Read },
+        Owner(browser));
+}
