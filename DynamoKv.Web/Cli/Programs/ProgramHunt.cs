@@ -141,7 +141,8 @@ internal sealed class ProgramHunt(
             var passing = Run(SuiteRun.Select(search.Plain), limit.Token);
             if (!passing.HasPassed && search.Plain.Test is { } test)
             {
-                return suite with { Reason = ProgramAdvice.DescribeDependentTest(test) };
+                var reason = ProgramAdvice.DescribeDependentTest(test);
+                return new ProgramVerdict.FailingSuite(suite.Number, suite.Run, reason);
             }
 
             if (!passing.HasPassed)

@@ -74,8 +74,8 @@ public sealed class NodeTableTests : ComponentTestBase
     public void A_broken_link_is_named_only_if_its_peer_responds()
     {
         var status = Healthy with { WarningKinds = NodeWarningKinds.BrokenLink };
-        var sent = MemberReport.FromSnapshot(status, Instant.Zero, null)
-            with { Warnings = ["text"], BrokenLinks = [NodeB, NodeC] };
+        var report = MemberReport.FromSnapshot(status, Instant.Zero, null);
+        var sent = report with { Warnings = ["text"], BrokenLinks = [NodeB, NodeC] };
         var received = LiveJson.Deserialize<MemberReport>(LiveJson.Serialize(sent)).ToSnapshot(new RingCache());
 
         Assert.Empty(NodeWarningNames.List(received, new HashSet<NodeId> { NodeB, NodeC }));
