@@ -144,7 +144,7 @@ internal static class WorkloadGrammar
             retry => retry.Policy, (retry, policy) => retry with { Policy = policy }),
         RetryFields.Define("instances",
             "Number of .NET clients, such as one per process, that take turns at the operations. Each finds failed "
-            + "nodes by itself and has its own budget. Only `dotnet_client` uses it.",
+            + "nodes separately and has its own budget. Only `dotnet_client` uses it.",
             ScalarCodecs.Integer(1, ClientRetry.MaxInstances), retry => retry.Instances,
             (retry, instances) => retry with { Instances = instances }));
 

@@ -15,7 +15,7 @@ public sealed class DotNetClientRulesTests
     [Theory]
     [InlineData(1, 2, 4)]
     [InlineData(10, 20, 20)]
-    public void Each_instance_avoids_a_frozen_node_by_itself(int instances, int least, int most)
+    public void Each_instance_avoids_a_frozen_node_separately(int instances, int least, int most)
     {
         var records = Run($"max: 3, instances: {instances}", Frozen);
 
