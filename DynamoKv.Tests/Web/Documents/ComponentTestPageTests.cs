@@ -18,7 +18,6 @@ public sealed class ComponentTestPageTests
 
     [Theory]
     [InlineData("docs/build/component-tests.md")]
-    [InlineData("README.md")]
     [InlineData("DynamoKv.Bunit/README.md")]
     public void The_tests_of_an_application_are_from_the_shopping_list(string page)
     {

@@ -19,7 +19,10 @@ public sealed class ReadmeTests
         await using var server = await RealServer.StartAsync();
         using var client = new HttpClient();
         var getBodies = new List<string>();
-        foreach (var command in CurlCommand.ExtractFromMarkdown(File.ReadAllText(Repository.GetPath(document))))
+
+        // QuickStartTests runs the commands that need a shell's variables.
+        var commands = CurlCommand.ExtractFromMarkdown(File.ReadAllText(Repository.GetPath(document)));
+        foreach (var command in commands.Where(one => !one.Line.Contains('$', StringComparison.Ordinal)))
         {
             using var request = command.ToRequest(server.Address);
             using var response = await client.SendAsync(request, TestContext.Current.CancellationToken);
