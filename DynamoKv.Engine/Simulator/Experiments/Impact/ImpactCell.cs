@@ -31,9 +31,13 @@ internal sealed record ImpactCell(ImpactRow Row, Harm Column)
         }
     }
 
-    private static string FormatLatency(ImpactValue value) => value.LongestWait is not null
-        ? value.Amount!
-        : $"{(value.Harm.IsMedian() ? "median" : "p99")} {(value.Value is { } time ? value.Format(time) : "–")}";
+    // By default, a client's link has no latency, so a request that only its entry node handles takes no time.
+    private string FormatLatency(ImpactValue value) => value switch
+    {
+        { LongestWait: not null } => value.Amount!,
+        { Value: 0 } when value.Harm.IsMedian() && !Row.Cell.File.Network.Options.Latency.IsZero => "mostly local",
+        _ => $"{(value.Harm.IsMedian() ? "median" : "p99")} {(value.Value is { } time ? value.Format(time) : "–")}",
+    };
 
     private string FormatAmount(ImpactValue value) => value switch
     {
