@@ -84,6 +84,9 @@ internal sealed class DynamoNode : INodeRoles
     internal void Step(NodeInput input, Instant now, Instant wallTime, Outbox outbox)
     {
         _scope.BeginStep(now, outbox, wallTime);
+        CoreInvariant.Assert(
+            !_coordinator.IsBatchOpen || input.What is BatchedReadResponse or RequestBatch,
+            "a request batch must follow batched read responses", input.What);
         var firstMessage = outbox.MessageSpan.Length;
         switch (input.What)
         {
@@ -100,6 +103,11 @@ internal sealed class DynamoNode : INodeRoles
             case RequestBatch batch:
                 _router.Handle(batch);
                 break;
+            case BatchedReadResponse batched:
+                _peerProber.RecordMessageFrom(input.Sender);
+                _coordinator.AllowBulkWrites(batched.KnowsBulk);
+                Handle(batched.Response, input.Sender);
+                break;
             case NodeCommand command:
                 Handle(command);
                 break;
@@ -112,6 +120,11 @@ internal sealed class DynamoNode : INodeRoles
 
         WithholdUnverifiedData(outbox, firstMessage);
     }
+
+    /// <summary>Returns true if the host should pass the message as a <see cref="BatchedReadResponse"/>.</summary>
+    internal bool ShouldBatch(Message message) =>
+        message is Message.ReplicaGetAnswered or Message.ReplicaGetMatched
+        && _coordinator.Reads.PrecedesBulkWrite(((Message.OfOperation)message).Operation);
 
     // The section numbers refer to the Dynamo paper.
     private void Handle(Message message, NodeId sender)

@@ -53,4 +53,7 @@ internal enum ProtocolFeatures
 
     /// <summary>Neither anti-entropy nor other replicas copy what a transfer is delivering (docs/adr/0011).</summary>
     SinglePathTransfers = 32768,
+
+    /// <summary>Batched deletes and puts-if-absent share messages, as batched puts do (docs/adr/0036).</summary>
+    BulkDeletes = 65536,
 }

@@ -22,7 +22,7 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
         | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass
         | ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.EntryNodeReads | ProtocolFeatures.StartupAntiEntropy
         | ProtocolFeatures.SafeHints | ProtocolFeatures.RejoinAudit | ProtocolFeatures.DiskReserve
-        | ProtocolFeatures.SinglePathTransfers);
+        | ProtocolFeatures.SinglePathTransfers | ProtocolFeatures.BulkDeletes);
 
     /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
     public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;

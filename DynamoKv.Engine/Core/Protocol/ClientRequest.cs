@@ -63,6 +63,10 @@ public abstract record ClientRequest(OperationId Operation, Key Key, RequestOpti
     {
         /// <inheritdoc/>
         public override OperationKind Kind => OperationKind.Put;
+
+        /// <summary>Narrows <see cref="OnlyIfAbsent"/> to a key that has no tombstone or expired value either.</summary>
+        /// <remarks>The wire format lacks this condition, so a node refuses such a put instead of forwarding it.</remarks>
+        internal bool OnlyIfNew { get; init; }
     }
 
     /// <summary>

@@ -14,8 +14,8 @@ internal readonly record struct NodeInput
     public static NodeInput Started => default;
 
     /// <summary>
-    /// The <see cref="Message"/>, <see cref="ClientRequest"/>, <see cref="RequestBatch"/>, <see cref="NodeCommand"/> or
-    /// <see cref="NodeTimer"/> to process, or null for startup.
+    /// The <see cref="Message"/>, <see cref="ClientRequest"/>, <see cref="RequestBatch"/>, <see cref="NodeCommand"/>,
+    /// <see cref="BatchedReadResponse"/> or <see cref="NodeTimer"/> to process, or null for startup.
     /// </summary>
     public object? What { get; }
 
@@ -23,6 +23,8 @@ internal readonly record struct NodeInput
     public NodeId Sender { get; }
 
     public static NodeInput MessageReceived(NodeId sender, Message message) => new(message, sender);
+
+    public static NodeInput ResponseReceived(NodeId sender, BatchedReadResponse response) => new(response, sender);
 
     public static NodeInput RequestReceived(ClientRequest request) => new(request);
 

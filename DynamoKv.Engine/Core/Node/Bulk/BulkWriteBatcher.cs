@@ -4,10 +4,10 @@ using DynamoKv.Engine.Node.Writes;
 
 namespace DynamoKv.Engine.Node.Bulk;
 
-/// <summary>Groups the puts of a <see cref="RequestBatch"/> into bulk writes by replica set.</summary>
+/// <summary>Groups the writes of a <see cref="RequestBatch"/> into bulk writes by replica set.</summary>
 /// <remarks>
-/// Only unconditional puts with default options are grouped, and only while all their replicas are reachable and the
-/// ring is stable.
+/// Only writes with default options are grouped, and only while all their replicas are reachable and the ring is
+/// stable. To a replica, a delete is a put of a tombstone.
 /// </remarks>
 internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector, VersionFactory versionFactory, BulkWriteCoordinator bulkWrites)
 {
@@ -22,6 +22,7 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     private readonly List<PendingBulkWrite> _openBulkWrites = [];
     // All puts must come from the same node, because a bulk message omits node IDs from its operations.
     private NodeId _entryNode;
+    private Instant _startedAt; // The puts share a timeout, so they must have started together.
     private long _valueBytes;
     private int _lastBulkWriteSize; // The initial capacity for the next bulk write.
 
@@ -30,43 +31,44 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
 
     /// <summary>
     /// Stores a put and adds it to a bulk write. Returns false, without storing it, if the put must be sent
-    /// individually.
+    /// individually or must read first.
     /// </summary>
     public bool TryAdd(
         ClientRequest.Put put, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool> supportsBulk)
     {
-        if (entry != _entryNode)
-        {
-            Send();
-            _entryNode = entry;
-        }
-
-        if (put.OnlyIfAbsent || put.Options != RequestOptions.None || GetOrCreateGroup(put, primaries, supportsBulk) is not { } group)
+        SendUnlessSameOrigin(entry, scope.Now);
+        if (put.OnlyIfAbsent || put.Options != RequestOptions.None
+            || GetOrCreateGroup(put, primaries, supportsBulk) is not { } group)
         {
             return false;
         }
 
-        var (operation, position) = (group.FirstOperation, scope.GetRingPosition(put.Key));
         if (scope.Outbox.IsTracing)
         {
-            scope.Outbox.Trace(
-                new TraceEvent.Coordinating(put.Operation, put.Kind, put.Key, primaries, operation.RequiredResponses));
+            var required = group.FirstOperation.RequiredResponses;
+            scope.Outbox.Trace(new TraceEvent.Coordinating(put.Operation, put.Kind, put.Key, primaries, required));
         }
 
-        if (versionFactory.CreateAndStore(put, operation, new WriteIntent(put.Content, put.Context?.Clock, IsTombstone: false)) is { } version)
-        {
-            group.BulkWrite.Puts.Add(new BulkWriteItem(put, group, position, version));
-            _valueBytes += version.Versions.TotalValueBytes;
-            if (++UnsentPutCount == MaxPuts || _valueBytes >= MaxBytes)
-            {
-                Send();
-            }
-        }
-
+        Add(put, group, new WriteIntent(put.Content, put.Context?.Clock, IsTombstone: false));
         return true;
     }
 
-    /// <summary>Sends the accumulated bulk writes. Must be called before the step ends.</summary>
+    /// <summary>Does the same for an operation with default options that has started, and has read if needed.</summary>
+    public bool TryAdd(CoordinatedOperation operation, WriteIntent write, Func<NodeId, bool> supportsBulk)
+    {
+        SendUnlessSameOrigin(operation.Entry, operation.StartedAt);
+
+        // The ring may have changed during the read.
+        if (GetOrCreateGroup(operation.Request, scope.GetPrimaryReplicas(operation.Key), supportsBulk) is not { } group)
+        {
+            return false;
+        }
+
+        Add(operation.Request, group, write);
+        return true;
+    }
+
+    /// <summary>Sends the accumulated bulk writes. Must be called before the batch ends.</summary>
     public void Send()
     {
         foreach (var bulk in _openBulkWrites)
@@ -80,12 +82,36 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
         (UnsentPutCount, _valueBytes) = (0, 0);
     }
 
-    private PreferenceListGroup? GetOrCreateGroup(ClientRequest.Put put, ImmutableArray<NodeId> primaries, Func<NodeId, bool> supportsBulk)
+    private void SendUnlessSameOrigin(NodeId entry, Instant startedAt)
+    {
+        if (entry != _entryNode || startedAt != _startedAt)
+        {
+            Send();
+            (_entryNode, _startedAt) = (entry, startedAt);
+        }
+    }
+
+    private void Add(ClientRequest request, PreferenceListGroup group, WriteIntent write)
+    {
+        var position = scope.GetRingPosition(request.Key);
+        if (versionFactory.CreateAndStore(request, group.FirstOperation, write) is { } version)
+        {
+            group.BulkWrite.Puts.Add(new BulkWriteItem(request, group, position, version));
+            _valueBytes += version.Versions.TotalValueBytes;
+            if (++UnsentPutCount == MaxPuts || _valueBytes >= MaxBytes)
+            {
+                Send();
+            }
+        }
+    }
+
+    private PreferenceListGroup? GetOrCreateGroup(
+        ClientRequest request, ImmutableArray<NodeId> primaries, Func<NodeId, bool> supportsBulk)
     {
         var list = ImmutableCollectionsMarshal.AsArray(primaries)!;
         if (!_groupsByPreferenceList.TryGetValue(list, out var group))
         {
-            var first = selector.CreateOperation(put, _entryNode, scope.Now);
+            var first = selector.CreateOperation(request, _entryNode, _startedAt);
             _groupsByPreferenceList.Add(list, group = IsEligibleForBulk(first, supportsBulk) ? new PreferenceListGroup(first, GetOrCreateBulkWrite(first)) : null);
         }
 

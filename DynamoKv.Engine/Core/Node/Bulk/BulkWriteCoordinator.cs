@@ -175,9 +175,8 @@ internal sealed class BulkWriteCoordinator(NodeScope scope, WriteCoordinator wri
         (InFlightCount, _stragglerCount) = (InFlightCount - bulk.Puts.Count, _stragglerCount + bulk.Puts.Count);
         foreach (ref readonly var put in CollectionsMarshal.AsSpan(bulk.Puts))
         {
-            var (id, lane) = (put.Request.Operation, put.Group);
-            var written = new ClientResponse.Written(id, scope.Self, lane.Replicas, put.Version.Versions, put.Version.Dot);
-            responses.Complete(lane.FirstOperation, written);
+            var stored = put.Version.ToResponse(put.Request, scope.Self, put.Group.Replicas);
+            responses.Complete(put.Group.FirstOperation, stored);
         }
     }
 

@@ -17,6 +17,9 @@ internal sealed record CoordinatedOperation(
     /// <inheritdoc cref="QuorumCounter.CountsEachReplicaOnce"/>
     public bool CountsEachReplicaOnce { get; init; }
 
+    /// <summary>True for a delete or put-if-absent that arrived in a batch with others (docs/adr/0036).</summary>
+    public bool MayJoinBulkWrite { get; init; }
+
     public QuorumCounter CreateWriteQuorumCounter() =>
         new(Replicas, Quorum.W, NextQuorum.W, Quorum.PrimariesWrite) { CountsEachReplicaOnce = CountsEachReplicaOnce };
 

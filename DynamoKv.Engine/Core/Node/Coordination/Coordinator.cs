@@ -29,6 +29,8 @@ internal sealed class Coordinator
     private readonly BulkWriteCoordinator _bulkWriteCoordinator;
     private readonly BulkWriteBatcher _bulkBatcher;
     private readonly ForwardedRequestDeduplicator _deduplicator;
+    private Func<NodeId, bool>? _supportsBulk; // Null outside a batch.
+    private bool _groupsDeletes; // Also applies to puts-if-absent.
 
     public Coordinator(
         NodeScope scope, LocalReplica local, HintManager hints, PeerProber peers, ResponseRouter responses,
@@ -61,7 +63,20 @@ internal sealed class Coordinator
     /// <inheritdoc cref="LocalReplica.IsDiskFull"/>
     public bool IsDiskFull => _localReplica.IsDiskFull;
 
+    /// <summary>True while writes may be waiting for <see cref="SendBulkWrites"/>.</summary>
+    public bool IsBatchOpen => _supportsBulk is not null;
+
     private bool IsOverloaded => InFlightCount >= _scope.Options.MaxPendingOperations;
+
+    /// <summary>Lets writes share messages until <see cref="SendBulkWrites"/>.</summary>
+    public void AllowBulkWrites(Func<NodeId, bool> supportsBulk) => _supportsBulk = supportsBulk;
+
+    public void BeginBatch(RequestBatch batch)
+    {
+        AllowBulkWrites(batch.KnowsBulk);
+        _groupsDeletes = _scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts | ProtocolFeatures.BulkDeletes)
+            && CountGroupable(batch) > 1;
+    }
 
     /// <summary>
     /// Queues a request for <see cref="SendBulkWrites"/>. Returns false if the request must be passed to
@@ -87,6 +102,7 @@ internal sealed class Coordinator
     {
         _bulkBatcher.Send();
         _deduplicator.EndBatch();
+        (_supportsBulk, _groupsDeletes) = (null, false);
     }
 
     /// <summary>Returns true if this replica would refuse to coordinate the delete, because it frees nothing.</summary>
@@ -143,7 +159,7 @@ internal sealed class Coordinator
             _scope.Outbox.Trace(new TraceEvent.Coordinating(operation.Id, request.Kind, request.Key, asked, operation.RequiredResponses));
         }
 
-        Execute(operation);
+        Execute(_groupsDeletes && IsGroupable(request) ? operation with { MayJoinBulkWrite = true } : operation);
     }
 
     public void Handle(NodeTimer.OperationTimeout timer)
@@ -179,7 +195,7 @@ internal sealed class Coordinator
         var (id, self, seen) = (read.Operation.Id, _scope.Self, read.Merged.Context);
         switch (read.Operation.Request)
         {
-            case ClientRequest.Put when read.Merged.HasLiveValue || HasLocalLiveValue(read.Operation.Request.Key):
+            case ClientRequest.Put put when Exists(put, read.Merged):
                 _responseRouter.Complete(read.Operation, new ClientResponse.AlreadyExists(id, self, read.Replicas, read.Context));
                 break;
             case ClientRequest.Put put:
@@ -209,6 +225,12 @@ internal sealed class Coordinator
             return;
         }
 
+        if (operation.MayJoinBulkWrite && _supportsBulk is not null
+            && _bulkBatcher.TryAdd(operation, write, _supportsBulk))
+        {
+            return;
+        }
+
         // The ring may have changed during a preceding read.
         _writeCoordinator.Start(_replicaSelector.IsOutdated(operation) ? _replicaSelector.ReselectReplicas(operation) : operation, write);
     }
@@ -219,7 +241,29 @@ internal sealed class Coordinator
             && SiblingSet.Of(held.Siblings.Where(version => !origin.IsSiblingOf(version))).IsCoveredBy(write.Context));
 
     // A concurrent put-if-absent may have stored a value during this operation's read.
-    private bool HasLocalLiveValue(Key key) => _localReplica.Read(key)?.AsOf(_scope.WallTime).HasLiveValue == true;
+    private bool Exists(ClientRequest.Put put, SiblingSet found) => put.OnlyIfNew
+        ? !found.IsEmpty || _localReplica.Read(put.Key) is { IsEmpty: false }
+        : found.HasLiveValue || _localReplica.Read(put.Key)?.AsOf(_scope.WallTime).HasLiveValue == true;
+
+    private static bool IsGroupable(ClientRequest request) =>
+        request is ClientRequest.Delete or ClientRequest.Put { OnlyIfAbsent: true }
+        && request.Options == RequestOptions.None;
+
+    private static int CountGroupable(RequestBatch batch)
+    {
+        var count = 0;
+        foreach (var request in batch.Requests)
+        {
+            count += IsGroupable(request) ? 1 : 0;
+        }
+
+        foreach (var forwarded in batch.Forwarded)
+        {
+            count += IsGroupable(forwarded.Request) ? 1 : 0;
+        }
+
+        return count;
+    }
 
     private static CausalContext? GetContext(ClientRequest request) => request switch
     {

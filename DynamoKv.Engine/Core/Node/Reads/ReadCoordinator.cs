@@ -30,6 +30,9 @@ internal sealed class ReadCoordinator(
 
     private AbsenceConfirmation Absence => field ??= new(scope, FanOut, rebuild);
 
+    public bool PrecedesBulkWrite(OperationId id) =>
+        _pendingReads.TryGetValue(id, out var read) && read.Operation.MayJoinBulkWrite;
+
     /// <summary>Requests the key's versions from the other replicas, and counts this node's own copy.</summary>
     public void Start(CoordinatedOperation operation) =>
         Start(new PendingRead(operation, scope.Environment.Profile.DoubtsFutureReplicas));

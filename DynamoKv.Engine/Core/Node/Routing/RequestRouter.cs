@@ -60,6 +60,11 @@ internal sealed class RequestRouter(
         {
             Coordinate(request, scope.Self, primaries, supportsBulk);
         }
+        else if (request is ClientRequest.Put { OnlyIfNew: true })
+        {
+            responses.RespondToClient(new ClientResponse.Refused(
+                request.Operation, scope.Self, NotAsked(primaries), "This node cannot coordinate the new key."));
+        }
         else if (selected is { } peer)
         {
             Forwarder.Forward(request, primaries, peer, isInBatch: supportsBulk is not null);
@@ -164,9 +169,10 @@ internal sealed class RequestRouter(
         Forwarder.Handle(message);
     }
 
-    /// <summary>Routes requests that arrived together, so that puts can share messages (docs/adr/0036).</summary>
+    /// <summary>Routes requests that arrived together, so that writes can share messages (docs/adr/0036).</summary>
     public void Handle(RequestBatch batch)
     {
+        coordinator.BeginBatch(batch);
         foreach (var message in batch.Forwarded)
         {
             peers.RecordMessageFrom(message.Operation.Entry);

@@ -19,6 +19,12 @@ internal readonly record struct CreatedVersion(SiblingSet Versions, Dot Dot, Rep
 
     /// <summary>True if the coordinator is a fallback node that could not store its own hint.</summary>
     public bool IsHintRefused { get; init; }
+
+    /// <summary>Creates the client's response for a write that has reached its quorum.</summary>
+    public ClientResponse ToResponse(ClientRequest request, NodeId coordinator, Participation replicas) =>
+        request is ClientRequest.Delete
+            ? new ClientResponse.Deleted(request.Operation, coordinator, replicas, Versions, Dot)
+            : new ClientResponse.Written(request.Operation, coordinator, replicas, Versions, Dot);
 }
 
 /// <summary>Creates a write's version, superseding those in its context (Dynamo paper, section 4.4).</summary>

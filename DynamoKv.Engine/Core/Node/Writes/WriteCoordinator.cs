@@ -316,13 +316,8 @@ internal sealed class WriteCoordinator(
         }
     }
 
-    private ClientResponse CreateSuccessResponse(PendingWrite write, Participation replicas)
-    {
-        var (id, (versions, dot, _)) = (write.Operation.Id, write.Version);
-        return write.Operation.Request is ClientRequest.Delete
-            ? new ClientResponse.Deleted(id, scope.Self, replicas, versions, dot)
-            : new ClientResponse.Written(id, scope.Self, replicas, versions, dot);
-    }
+    private ClientResponse CreateSuccessResponse(PendingWrite write, Participation replicas) =>
+        write.Version.ToResponse(write.Operation.Request, scope.Self, replicas);
 
     private ClientResponse.QuorumMissed CreateQuorumMissedResponse(
         CoordinatedOperation operation, Participation replicas, bool mayBeVisible) =>

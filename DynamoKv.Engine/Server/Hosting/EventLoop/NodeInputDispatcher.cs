@@ -5,8 +5,9 @@ using DynamoKv.Engine.Hosting.Supervision;
 namespace DynamoKv.Engine.Hosting.EventLoop;
 
 /// <summary>
-/// Passes due timers and queued inputs to a real node, and assigns operation IDs. Client requests are held until the
-/// end of the batch, so that puts can be combined (docs/adr/0036). Used only by the event loop.
+/// Passes due timers and queued inputs to a real node, and assigns operation IDs. Client requests, and the read
+/// responses that their writes wait for, are held until the end of the batch, so that writes can be combined
+/// (docs/adr/0036). Used only by the event loop.
 /// </summary>
 internal sealed class NodeInputDispatcher
 {
@@ -18,6 +19,8 @@ internal sealed class NodeInputDispatcher
     private readonly QueuedInput[] _batch;
     private readonly List<ClientRequest> _unstartedRequests = [];
     private readonly List<Message.ForwardedRequest> _forwardedRequests = [];
+    private readonly List<NodeInput> _readResponses = [];
+    private readonly Func<NodeId, bool> _canSendBulkPuts;
     private readonly List<IPendingInspection> _inspections = [];
     private readonly Action<Message> _stepFrameMessage; // Uses _currentFrame to avoid a closure per frame.
     private (HostedIncarnation Life, Outbox Outbox, NodeId Sender) _currentFrame;
@@ -26,11 +29,12 @@ internal sealed class NodeInputDispatcher
     {
         (_context, _clock, _inbox, _operationNumbers) = (context, context.Clock, context.Inbox, numbers);
         _transitDelayEstimator = new TransitDelayEstimator(_clock);
+        _canSendBulkPuts = CanSendBulkPuts;
         _batch = new QueuedInput[context.Options.MaxBatch];
         _stepFrameMessage = message => StepMessage(_currentFrame.Life, _currentFrame.Sender, message, _currentFrame.Outbox);
     }
 
-    public bool HasRequests => _unstartedRequests.Count + _forwardedRequests.Count > 0;
+    public bool HasRequests => _unstartedRequests.Count + _forwardedRequests.Count + _readResponses.Count > 0;
 
     /// <summary>The arrival time of the oldest queued input, or null if the queue is empty.</summary>
     public TimeSpan? OldestInputAt => _inbox.Queue.OldestArrivalTimestamp is { } first ? _clock.ElapsedAt(first) : null;
@@ -65,11 +69,17 @@ internal sealed class NodeInputDispatcher
             return;
         }
 
-        var input = _unstartedRequests is [var only] && _forwardedRequests.Count == 0
+        foreach (var response in _readResponses)
+        {
+            incarnation.Node.Step(response, _clock.Now, _clock.WallTime, outbox);
+        }
+
+        var input = _unstartedRequests is [var only] && _forwardedRequests.Count + _readResponses.Count == 0
             && _context.Options.Profile.Has(ProtocolFeatures.SingleRequestBypass)
             ? NodeInput.RequestReceived(only)
             : NodeInput.RequestsReceived(
-                new RequestBatch([.. _unstartedRequests], CanSendBulkPuts) { Forwarded = [.. _forwardedRequests] });
+                new RequestBatch([.. _unstartedRequests], _canSendBulkPuts) { Forwarded = [.. _forwardedRequests] });
+        _readResponses.Clear();
         _forwardedRequests.Clear();
         var startedBefore = incarnation.Node.Scope.StartedRequestCount;
         try
@@ -101,6 +111,7 @@ internal sealed class NodeInputDispatcher
     {
         _unstartedRequests.ForEach(request => _inbox.Pending.RemoveRequest(request.Operation)?.Fail(_inbox.CreateRejection()));
         _unstartedRequests.Clear();
+        _readResponses.Clear();
         _forwardedRequests.Clear();
         var dequeued = _batch.Select(input => input.Work).OfType<IHostWorkItem>().ToList();
         Array.Clear(_batch);
@@ -170,6 +181,10 @@ internal sealed class NodeInputDispatcher
         if (arrived is Message.ForwardedRequest forwarded && forwarded.Operation.Entry == sender)
         {
             _forwardedRequests.Add(forwarded);
+        }
+        else if (incarnation.Node.ShouldBatch(arrived))
+        {
+            _readResponses.Add(NodeInput.ResponseReceived(sender, new BatchedReadResponse(arrived, _canSendBulkPuts)));
         }
         else
         {

@@ -23,6 +23,9 @@ internal static class ProfileGrammar
             "Whether a node processes its queued requests together."),
         Define("bulk_puts", ProtocolFeatures.BulkPuts,
             "Whether batched puts with the same replicas share one message. Has no effect without `request_batching`."),
+        Define("bulk_deletes", ProtocolFeatures.BulkDeletes,
+            "Whether batched deletes and puts with `only_if_absent` also share messages. "
+            + "Has no effect without `bulk_puts`."),
         Define("single_request_bypass", ProtocolFeatures.SingleRequestBypass,
             "Whether a client request that is alone in its batch is processed as if `request_batching` were off."),
         Define("row_digests", ProtocolFeatures.RowDigests,

@@ -12,11 +12,13 @@ internal sealed class TestCluster : IDisposable
     private readonly Dictionary<NodeId, IReplicaStore> _stores = [];
     private readonly List<(Instant Due, NodeId Node, NodeTimer Timer)> _timers = [];
     private readonly NodeOptions _options;
+    private readonly NodeEnvironment _environment;
     private long _lastOperationId;
 
-    public TestCluster(int nodes = 5, NodeOptions? options = null)
+    public TestCluster(int nodes = 5, NodeOptions? options = null, ProtocolFeatures features = ProtocolFeatures.None)
     {
         _options = options ?? new NodeOptions();
+        _environment = NodeEnvironment.Plain with { Profile = new ProtocolProfile(features) };
         NodeIds = [.. Enumerable.Range(0, nodes).Select(i => new NodeId(((char)('A' + i)).ToString()))];
         Ring = HashRing.Build(NodeIds.Select(name => new RingMember(name, 8)), new RingOptions());
         foreach (var name in NodeIds)
@@ -99,6 +101,25 @@ internal sealed class TestCluster : IDisposable
         return this;
     }
 
+    /// <summary>Delivers the reads, and passes on their responses as a host does that receives them together.</summary>
+    public TestCluster DeliverReadsAsBatch()
+    {
+        Deliver((message, _) => message is Message.ReplicaGet);
+        var waiting = InFlightMessages.FindAll(sent => _nodes[sent.Receiver].ShouldBatch(sent.Message));
+        InFlightMessages.RemoveAll(waiting.Contains);
+        foreach (var responses in waiting.GroupBy(sent => sent.Receiver))
+        {
+            foreach (var (sender, receiver, message) in responses)
+            {
+                Step(receiver, NodeInput.ResponseReceived(sender, new BatchedReadResponse(message, _ => true)));
+            }
+
+            Step(responses.Key, NodeInput.RequestsReceived(new RequestBatch([], _ => true)));
+        }
+
+        return this;
+    }
+
     /// <summary>Drops the in-flight messages that match the filter. By default, drops all of them.</summary>
     public TestCluster DropMessages(Func<Message, NodeId, bool>? filter = null)
     {
@@ -176,7 +197,8 @@ internal sealed class TestCluster : IDisposable
     private void Start(NodeId node)
     {
         _stores[node] = new InstrumentedReplicaStore(_storeFactory.Open(node), () => IsDiskFull(node));
-        _nodes[node] = new DynamoNode(node, _options, new RingFactory(Ring), _stores[node], new DeterministicRandom(1));
+        _nodes[node] = new DynamoNode(
+            node, _options, new RingFactory(Ring), _stores[node], new DeterministicRandom(1), _environment);
         Step(node, NodeInput.Started);
     }
 

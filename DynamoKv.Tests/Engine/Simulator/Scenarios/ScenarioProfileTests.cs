@@ -22,7 +22,7 @@ public sealed class ScenarioProfileTests
         profile: plain,
         features: { request_batching: true, bulk_puts: true, single_request_bypass: true, row_digests: true,
           replica_rebuild: true, entry_node_reads: true, startup_anti_entropy: true, rejoin_audit: true,
-          encoded_rows: true, send_before_commit: true, scan_throttling: true, clock_checks: true,
+          encoded_rows: true, send_before_commit: true, scan_throttling: true, clock_checks: true, bulk_deletes: true,
           disconnect_detection: true, safe_hints: true, disk_reserve: true, single_path_transfers: true }
         """)]
     public void Production_profile_is_written_and_read_back(string cluster) =>

@@ -12,6 +12,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
     private readonly List<OutboxBoundary> _stepBoundaries = [];
     private readonly List<ClientRequest> _deferredRequests = [];
     private readonly List<Message.ForwardedRequest> _deferredForwardedRequests = [];
+    private readonly List<QueuedNodeInput> _deferredResponses = [];
     private readonly Func<NodeId, bool> _acceptsBulkPuts = _ => profile.Has(ProtocolFeatures.BulkPuts);
     private long _lastDeferredCause;
 
@@ -22,7 +23,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
     /// <summary>The request messages that a real node would send before the commit.</summary>
     public IEnumerable<OutgoingMessage> OutgoingRequests => _outbox.Messages.Where(outgoing => CommitFence.IsRequest(outgoing.Message));
 
-    /// <summary>Passes an input to the node, or defers a request until <see cref="StepDeferredRequests"/>.</summary>
+    /// <summary>Passes an input to the node, or defers it until <see cref="StepDeferredRequests"/>.</summary>
     public void AddInput(DynamoNode node, in QueuedNodeInput queued, Instant now)
     {
         var batchesRequests = profile.Has(ProtocolFeatures.RequestBatching);
@@ -37,6 +38,12 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
             _deferredForwardedRequests.Add(forwarded);
             _lastDeferredCause = queued.Cause;
         }
+        else if (batchesRequests && queued.Input.What is Message message && node.ShouldBatch(message))
+        {
+            var response = new BatchedReadResponse(message, _acceptsBulkPuts);
+            _deferredResponses.Add(queued with { Input = NodeInput.ResponseReceived(queued.Input.Sender, response) });
+            _lastDeferredCause = queued.Cause;
+        }
         else
         {
             Step(node, queued, now);
@@ -45,7 +52,12 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
 
     public void StepDeferredRequests(DynamoNode node, Instant now)
     {
-        var count = _deferredRequests.Count + _deferredForwardedRequests.Count;
+        foreach (var response in _deferredResponses)
+        {
+            Step(node, response, now);
+        }
+
+        var count = _deferredRequests.Count + _deferredForwardedRequests.Count + _deferredResponses.Count;
         if (count == 1 && _deferredRequests is [var only] && profile.Has(ProtocolFeatures.SingleRequestBypass))
         {
             Step(node, new QueuedNodeInput(NodeInput.RequestReceived(only), _lastDeferredCause), now);
@@ -65,6 +77,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
     {
         _stepBoundaries.Clear();
         _deferredRequests.Clear();
+        _deferredResponses.Clear();
         _deferredForwardedRequests.Clear();
         _outbox.Clear();
     }

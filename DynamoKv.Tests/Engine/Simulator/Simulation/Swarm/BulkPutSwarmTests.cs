@@ -36,6 +36,34 @@ public sealed class BulkPutSwarmTests
         Assert.Equal([RefusalReason.DiskFull, RefusalReason.StaleRing], reasons);
     }
 
+    [Slow]
+    [Fact]
+    public void Bulk_deletes_and_puts_if_absent_preserve_all_invariants()
+    {
+        var (failures, deletes, creates) = (new List<string>(), 0, 0);
+        var seeds = Enumerable.Range(1, int.MaxValue).Select(seed => (ulong)seed).Where(BulkScenarioGenerator.HasBursts);
+        foreach (var seed in seeds.Take(SeedCount))
+        {
+            var outcome = SwarmKind.BulkWrites.RunSeed(seed, SwarmProfile.Production);
+            var events = outcome.Log.Select(entry => entry.What).ToList();
+            var shared = events.OfType<WorldEvent.MessageSent>().Select(sent => sent.Message).OfType<Message.BulkPut>()
+                .SelectMany(bulk => bulk.Rows.Select(row => new OperationId(bulk.Operation.Entry, row.Number)))
+                .ToHashSet();
+            var requests = events.OfType<TraceEvent.RequestEntered>().Select(entered => entered.Request)
+                .Where(request => shared.Contains(request.Operation)).ToList();
+            deletes += requests.Count(request => request is ClientRequest.Delete { Context: null });
+            creates += requests.Count(request => request is ClientRequest.Put { OnlyIfAbsent: true });
+            if (outcome.FailureReport is { } report)
+            {
+                failures.Add(report);
+            }
+        }
+
+        ProblemAssert.None(failures);
+        Assert.True(deletes > SeedCount / 2, $"Only {deletes} deletes without a context shared a message.");
+        Assert.True(creates > SeedCount / 2, $"Only {creates} puts-if-absent shared a message.");
+    }
+
     [Theory]
     [InlineData(408UL)] // The row was written by a flush.
     [InlineData(155UL)] // The row was written along with a durable write of the same key.
