@@ -7,6 +7,10 @@ namespace DynamoKv.Web.Live;
 /// </remarks>
 internal static class CorruptKeyDelete
 {
+    /// <summary>Returns true if a delete without a context wrote nothing, and corrupt rows may be the reason.</summary>
+    public static bool MayApplyAfter(ClientResponse response) =>
+        response is ClientResponse.QuorumMissed { MayBeSeen: false, Replicas.Failed: [_, ..] };
+
     public static async Task<ClientResponse> SubmitAsync(
         LiveSession session,
         ClientRequest.Delete delete,
@@ -14,8 +18,7 @@ internal static class CorruptKeyDelete
         CancellationToken cancellation)
     {
         var response = await submit(delete, cancellation);
-        if (delete.Context is not null
-            || response is not ClientResponse.QuorumMissed { MayBeSeen: false, Replicas.Failed: [_, ..] })
+        if (delete.Context is not null || !MayApplyAfter(response))
         {
             return response;
         }

@@ -64,7 +64,7 @@ internal sealed class BatchExecutor(
 
             if (CanSubmitDirectly(line))
             {
-                pending.SubmittedAt = now;
+                PrepareDirectRequest(pending, now);
                 _pendingDirectRequests.Add(pending);
             }
             else
@@ -126,18 +126,27 @@ internal sealed class BatchExecutor(
         limiter?.AcquireImmediately(WorkLane.Stream, pending.InheritedWeight);
         if (CanSubmitDirectly(pending.Line!))
         {
-            pending.SubmittedAt = limiter?.Now;
+            PrepareDirectRequest(pending, limiter?.Now);
             localHost!.Submit([pending]);
         }
         else
         {
-            ThreadPool.UnsafeQueueUserWorkItem(static state => _ = state.Operations.SubmitAsync(state.Step, state.Step.Line!), (Operations: this, Step: pending), preferLocal: false);
+            SubmitOnThreadPool(pending);
         }
     }
 
+    private void PrepareDirectRequest(PendingBatchOperation pending, TimeSpan? now)
+    {
+        pending.SubmittedAt = now;
+        pending.Resubmit = pending.Line!.IsDeleteWithoutContext ? SubmitOnThreadPool : null;
+    }
+
+    private void SubmitOnThreadPool(PendingBatchOperation pending) => ThreadPool.UnsafeQueueUserWorkItem(
+        static state => _ = state.Executor.SubmitAsync(state.Pending, state.Pending.Line!),
+        (Executor: this, Pending: pending), preferLocal: false);
+
     private bool CanSubmitDirectly(BatchLine line) =>
-        !line.MayNeedSecondRequest && localHost is not null && !OperationTracing.IsEnabled
-        && authorizer.Allows(line);
+        line.Conditions is null && localHost is not null && !OperationTracing.IsEnabled && authorizer.Allows(line);
 
     // A started operation runs to completion even if the client disconnects, so no cancellation token is needed.
     private async Task SubmitAsync(PendingBatchOperation pending, BatchLine line)

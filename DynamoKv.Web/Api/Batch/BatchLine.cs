@@ -11,8 +11,7 @@ internal sealed record BatchLine(OperationKind Kind, Key Key, WriteContent? Cont
 
     public RequestOptions Options { get; private init; } = RequestOptions.None;
 
-    /// <summary>True for a conditional write, and for a delete that may have to replace corrupt rows.</summary>
-    public bool MayNeedSecondRequest => Conditions is not null || (Kind == OperationKind.Delete && Context is null);
+    public bool IsDeleteWithoutContext => Kind == OperationKind.Delete && Context is null;
 
     /// <summary>The warning to return if the operation succeeds, or null if there is none.</summary>
     public string? Warning => Content is null ? null : ExpiryWarning.Find(Content);

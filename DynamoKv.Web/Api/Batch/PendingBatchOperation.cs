@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Overload;
 
 namespace DynamoKv.Web.Api.Batch;
@@ -45,6 +46,9 @@ internal sealed class PendingBatchOperation : DirectRequest
     /// </summary>
     public TimeSpan? SubmittedAt { get; set; }
 
+    /// <summary>Repeats a direct delete through a client, which can replace corrupt rows. Must not block.</summary>
+    public Action<PendingBatchOperation>? Resubmit { get; set; }
+
     public bool IsCompleted => _outcome is not null;
 
     /// <inheritdoc/>
@@ -58,7 +62,14 @@ internal sealed class PendingBatchOperation : DirectRequest
     {
         if (SubmittedAt is { } submittedAt)
         {
-            Limiter?.RecordResponse(Line!.Key, submittedAt, response);
+            Limiter?.RecordResponse(Line!.Key, submittedAt, response, Line.IsDeleteWithoutContext);
+        }
+
+        if (Resubmit is { } resubmit && CorruptKeyDelete.MayApplyAfter(response))
+        {
+            (Resubmit, SubmittedAt) = (null, null);
+            resubmit(this);
+            return;
         }
 
         Complete(response);
