@@ -14,6 +14,7 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
     private long _maybeDeletedCount;
     private long _siblingCount;
     private long _withheldCount;
+    private volatile bool _expectsNewKeys; // True if the latest key that was read had no version.
 
     public ImportSummary AddCounts(ImportSummary summary) => summary with
     {
@@ -28,13 +29,21 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
 
     public async Task<ImportOutcome> ImportLineAsync(ImportLine line)
     {
-        var unexpired = line.Versions.Where(version => version.GetContentAt(target.Now) is not null).ToList();
+        var unexpired = line.Versions.Where(version => !version.IsExpiredAt(target.Now)).ToList();
         if (unexpired.Count == 0)
         {
             return ImportOutcome.Expired;
         }
 
+        // The coordinator of a conditional put reads the key anyway, so a new key needs no separate read.
+        if (_expectsNewKeys && unexpired is [var only] && !await MayPredateReapedDeleteAsync(line)
+            && only.GetContentAt(target.Now) is { } content && await target.TryCreateAsync(line.Key, content))
+        {
+            return ImportOutcome.Imported;
+        }
+
         var read = await target.ReadAsync(line.Key);
+        _expectsNewKeys = read.Versions.IsEmpty;
         var compared = unexpired.ConvertAll(version => (Version: version, Is: ImportComparison.Compare(line, version, read.Versions)));
         var toWrite = compared.FindAll(one => one.Is is ImportComparisonResult.Newer or ImportComparisonResult.Unseen);
         if (toWrite.Count == 0)
@@ -42,8 +51,7 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
             return RecordSkip(compared.Max(one => one.Is)); // Report Same only if no version has a more specific reason.
         }
 
-        var mayBeDeleted = read.Versions.IsEmpty
-            && line.MayPredateReapedDelete(ApiDtoMapper.ToSecondsOrNull(await target.GetReapedUntilAsync()));
+        var mayBeDeleted = read.Versions.IsEmpty && await MayPredateReapedDeleteAsync(line);
         if (mayBeDeleted && line.IsExported && !restoresMissingKeys)
         {
             Interlocked.Increment(ref _withheldCount);
@@ -73,6 +81,9 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
         Interlocked.Add(ref _siblingCount, addsSibling ? 1 : 0);
         return ImportOutcome.Imported;
     }
+
+    private async ValueTask<bool> MayPredateReapedDeleteAsync(ImportLine line) =>
+        line.MayPredateReapedDelete(ApiDtoMapper.ToSecondsOrNull(await target.GetReapedUntilAsync()));
 
     // Returns false if onlyIfAbsent is set and the key exists.
     private async Task<bool> PutAsync(Key key, ImportedVersion version, CausalContext context, bool onlyIfAbsent)

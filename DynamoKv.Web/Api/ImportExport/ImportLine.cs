@@ -171,6 +171,8 @@ internal readonly record struct ImportedVersion(WriteContent Content, double? Ex
     /// <summary>Returns true if the expiry is later than the longest time to live allows.</summary>
     public bool IsShortenedAt(Instant now) => ExpiresAt > ApiDtoMapper.ToSeconds(now + WriteContent.MaxTimeToLive);
 
+    public bool IsExpiredAt(Instant now) => ExpiresAt <= ApiDtoMapper.ToSeconds(now);
+
     /// <summary>Returns the content with its origin and remaining time to live, or null if it has expired.</summary>
     public WriteContent? GetContentAt(Instant now)
     {
@@ -183,6 +185,6 @@ internal readonly record struct ImportedVersion(WriteContent Content, double? Ex
         }
 
         var remainingSeconds = due - ApiDtoMapper.ToSeconds(now);
-        return remainingSeconds <= 0 ? null : content with { TimeToLive = TimeSpan.FromSeconds(Math.Min(remainingSeconds, WriteContent.MaxTimeToLive.TotalSeconds)) };
+        return IsExpiredAt(now) ? null : content with { TimeToLive = TimeSpan.FromSeconds(Math.Min(remainingSeconds, WriteContent.MaxTimeToLive.TotalSeconds)) };
     }
 }

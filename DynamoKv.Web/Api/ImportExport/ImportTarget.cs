@@ -51,12 +51,32 @@ internal sealed class ImportTarget(ApiRequestContext call)
     /// <param name="isSloppy">Whether fallback nodes may respond, or null for the cluster's setting.</param>
     public async Task<ClientResponse.Read> ReadAsync(Key key, bool? isSloppy = null)
     {
-        var quorum = Options.Quorum;
-        var overlapping = Math.Min(quorum.N - quorum.W + 1, call.Client.Ring.Members.Length);
-        var options = new RequestOptions(Read: overlapping > quorum.R ? overlapping : null, IsSloppy: isSloppy);
+        var options = new RequestOptions(Read: GetLargerReadQuorum(), IsSloppy: isSloppy);
         var response = await call.StreamClient.SubmitAsync(
             new ClientRequest.Get(default, key, options), call.CancellationToken);
         return response as ClientResponse.Read ?? throw CreateError(response);
+    }
+
+    /// <summary>
+    /// Writes a key if a read like <see cref="ReadAsync"/> finds neither a value nor a tombstone. Returns false, and
+    /// writes nothing, if the key is not new or this server cannot coordinate such a write.
+    /// </summary>
+    public async Task<bool> TryCreateAsync(Key key, WriteContent content)
+    {
+        if (IsDryRun || call.StreamNode is not { } node
+            || !node.Ring.PreferenceListOf(key, Options.Quorum.N).Contains(node.Host.Id))
+        {
+            return false;
+        }
+
+        var options = GetLargerReadQuorum() is { } read ? new RequestOptions(Read: read) : RequestOptions.None;
+        var put = new ClientRequest.Put(default, key, options, content, null, OnlyIfAbsent: true) { OnlyIfNew = true };
+        return await call.StreamClient.SubmitAsync(put, call.CancellationToken) switch
+        {
+            ClientResponse.Written => true,
+            ClientResponse.AlreadyExists or ClientResponse.Refused => false,
+            var failure => throw CreateError(failure),
+        };
     }
 
     /// <summary>Sends a write. Returns null if the key does not satisfy the write's condition.</summary>
@@ -103,6 +123,14 @@ internal sealed class ImportTarget(ApiRequestContext call)
                 _skips.Add(new ImportSkip(key.Text, reason));
             }
         }
+    }
+
+    // Returns null if the cluster's R already overlaps every write quorum.
+    private int? GetLargerReadQuorum()
+    {
+        var quorum = Options.Quorum;
+        var overlapping = Math.Min(quorum.N - quorum.W + 1, call.Client.Ring.Members.Length);
+        return overlapping > quorum.R ? overlapping : null;
     }
 
     // An import does not refresh the cached statuses, but a real node learns its peers' watermarks by gossip.

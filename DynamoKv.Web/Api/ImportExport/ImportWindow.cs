@@ -14,7 +14,7 @@ internal readonly record struct InFlightImportLine(long Number, Key? Key, int By
 internal sealed class ImportWindow(Func<InFlightImportLine, Task<ImportOutcome>, Task> recordOutcome)
 {
     /// <summary>The maximum number of lines in flight per import.</summary>
-    public const int MaxLines = 128;
+    public const int MaxLines = BatchStreamResult.MaxOperations;
 
     private readonly Queue<(InFlightImportLine Line, Task<ImportOutcome> Outcome)> _inFlight = new();
     private readonly HashSet<Key?> _keysInFlight = [];

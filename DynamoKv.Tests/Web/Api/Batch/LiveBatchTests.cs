@@ -85,6 +85,25 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
     }
 
     [Fact]
+    public async Task An_import_of_mostly_new_keys_keeps_later_values_and_deletes()
+    {
+        await SendBatchAsync("""
+            {"op":"put","key":"mixed-20","value":"later"}
+            {"op":"put","key":"mixed-70","value":"later"}
+            {"op":"delete","key":"mixed-70"}
+            """);
+        var lines = Enumerable.Range(0, 100).Select(number => $$"""{"key":"mixed-{{number}}","value":"v","timestamp":1}""");
+        var body = ServerFixture.CreateTextContent(string.Join('\n', lines), "application/x-ndjson");
+
+        var summary = JsonElement.Parse((await server.SendAsync(HttpMethod.Post, "/api/v1/import", body)).Text);
+
+        Assert.Equal(
+            """98 {"same":0,"newer":1,"deleted":1,"unknown":0}""",
+            $"{summary.GetProperty("imported")} {summary.GetProperty("skipped")}");
+        Assert.Equal(404, (await server.SendAsync(HttpMethod.Get, "/api/v1/data/mixed-70")).Status);
+    }
+
+    [Fact]
     public async Task A_failed_import_line_releases_its_capacity()
     {
         var limiter = server.Cluster[LiveClusterHarness.N2].LocalNode.Limiter;

@@ -26,12 +26,12 @@ public sealed class ImportWindowTests
     }
 
     [Theory]
-    [InlineData(100, 128)]
+    [InlineData(100, 1_024)]
     [InlineData(1 << 20, 4)]
     [InlineData(5 << 20, 1)]
-    public async Task At_most_128_lines_or_4_MiB_are_in_flight(int bytes, int expectedMaxInFlight)
+    public async Task At_most_1024_lines_or_4_MiB_are_in_flight(int bytes, int expectedMaxInFlight)
     {
-        await ImportAsync([.. Enumerable.Range(0, 1_000).Select(number => $"key-{number}")], bytes);
+        await ImportAsync([.. Enumerable.Range(0, 3_000).Select(number => $"key-{number}")], bytes);
 
         Assert.Equal((expectedMaxInFlight, 0), (_maxInFlight, _inFlight));
     }
