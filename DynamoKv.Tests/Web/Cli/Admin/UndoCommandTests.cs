@@ -186,6 +186,27 @@ public sealed class UndoCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_undo_reads_only_the_first_key_and_the_changed_keys_of_a_backup()
+    {
+        await PutAsync("kept", [.. Enumerable.Range(0, 100).Select(number => $"kept-{number}")]);
+        await _node.RunAsAdminAsync("backup", "--all", "--out", BackupPath);
+        var from = await GetNextTimeAsync();
+        await DeleteAsync("kept-50");
+        await GetNextTimeAsync();
+        var before = await CountRequestsAsync();
+
+        var summary = GetSummary((await RestoreAsync("--overwrite", "--changed-from", from, "--json")).Output);
+
+        Assert.Equal(3, await CountRequestsAsync() - before); // Two reads and a write.
+        Assert.Equal(
+            """102 1 {"same":101,"before":0,"after":0,"missing":0}""",
+            $"{summary.GetProperty("lines")} {summary.GetProperty("imported")} {summary.GetProperty("unselected")}");
+
+        Task<long> CountRequestsAsync() =>
+            _node.Host.LookAsync(node => node.Scope.StartedRequestCount, CancellationToken.None);
+    }
+
+    [Fact]
     public async Task A_second_run_changes_nothing()
     {
         var period = await BackUpAndMakeMistakeAsync("--all");

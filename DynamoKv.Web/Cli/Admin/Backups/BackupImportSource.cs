@@ -25,6 +25,9 @@ internal sealed class BackupImportSource(
 
     public long RepeatedKeyCount => 0;
 
+    /// <summary>Selects the keys that are left out, or null to read all keys.</summary>
+    public UnchangedKeyFilter? Unchanged { get; set; }
+
     public static async Task<BackupImportSource> OpenFolderAsync(
         AdminCommandContext call, string folder, UndoPeriod? period)
     {
@@ -58,6 +61,13 @@ internal sealed class BackupImportSource(
         {
             if (!versions.HasLiveValue || !key.Text.StartsWith(prefix, StringComparison.Ordinal))
             {
+                continue;
+            }
+
+            // The first line is always sent, so that the server checks the request and returns a summary.
+            if (number > 0 && Unchanged?.TrySkip(key, versions) == true)
+            {
+                number++;
                 continue;
             }
 

@@ -37,7 +37,9 @@ internal static class ClusterImport
         var needsDryRun = !serverWithholds && !mayReturn && !call.HasOption("overwrite");
         progress.IsRecovery = isOtherCluster && !call.HasOption("accept-other-cluster");
 
-        var remainder = undo is null ? null : await UndoRemainder.QueryAsync(call, undo, source.Noun);
+        // An export may be a small selection of keys, or have edited values with their old times.
+        var unchanged = undo is not null && source is BackupImportSource backup ? backup.Unchanged = new() : null;
+        var remainder = undo is null ? null : await UndoRemainder.QueryAsync(call, undo, source.Noun, unchanged);
         var report = new ImportReport(call, source, progress, isUndo: undo is not null, remainder);
         var query = CreateQuery(call, undo, remainder, mayReturn && serverWithholds);
         ImportSummary summary;
@@ -53,6 +55,7 @@ internal static class ClusterImport
             return failure is ServerUnreachableException ? ExitCodes.ServerUnreachable : ExitCodes.Failure;
         }
 
+        summary = unchanged?.AddSkipped(summary) ?? summary;
         var refused = source.RefusedKeys.Count;
         var isIncomplete = summary.Withheld > 0 || summary.Unselected?.Missing > 0;
         await report.PrintSummaryAsync(summary with

@@ -1,5 +1,6 @@
 // The keys that an undo leaves, and how they are found.
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.ImportExport;
 
@@ -23,15 +24,25 @@ internal sealed class UndoRemainder
         .Select(one => new RemainingKey(one.Change, one.Reason!));
 
     /// <summary>Lists the changed keys. If the server cannot list them, prints a warning and returns null.</summary>
-    public static async Task<UndoRemainder?> QueryAsync(AdminCommandContext call, UndoPeriod period, string noun)
+    /// <param name="unchanged">Receives the keys that were last written before the period, if it is not null.</param>
+    public static async Task<UndoRemainder?> QueryAsync(
+        AdminCommandContext call, UndoPeriod period, string noun, UnchangedKeyFilter? unchanged)
     {
         var remainder = new UndoRemainder();
-        var query = new ChangedKeyQuery(call.Client, new ChangePeriod(period.From, period.Until), call.GetOption("prefix"));
+        var listed = new ChangePeriod(unchanged is null ? period.From : Instant.Zero, period.Until);
+        var query = new ChangedKeyQuery(call.Client, listed, call.GetOption("prefix"));
         try
         {
             await foreach (var change in query.ReadAsync())
             {
-                remainder._keys[change.Key] = (change, NotInBackup);
+                if (change.ChangedAt is not { } time || time >= ApiDtoMapper.ToSeconds(period.From))
+                {
+                    remainder._keys[change.Key] = (change, NotInBackup);
+                }
+                else if (change.Change == "written")
+                {
+                    unchanged?.Add(change.Key, time);
+                }
             }
 
             return remainder;
