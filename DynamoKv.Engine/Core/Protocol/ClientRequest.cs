@@ -64,8 +64,8 @@ public abstract record ClientRequest(OperationId Operation, Key Key, RequestOpti
         /// <inheritdoc/>
         public override OperationKind Kind => OperationKind.Put;
 
-        /// <summary>Narrows <see cref="OnlyIfAbsent"/> to a key that has no tombstone or expired value either.</summary>
-        /// <remarks>The wire format lacks this condition, so a node refuses such a put instead of forwarding it.</remarks>
+        /// <summary>Narrows <see cref="OnlyIfAbsent"/> to a key without even a tombstone or expired value.</summary>
+        /// <remarks>The wire format lacks this condition, so such a put is refused instead of forwarded.</remarks>
         internal bool OnlyIfNew { get; init; }
     }
 

@@ -92,7 +92,8 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
             {"op":"put","key":"mixed-70","value":"later"}
             {"op":"delete","key":"mixed-70"}
             """);
-        var lines = Enumerable.Range(0, 100).Select(number => $$"""{"key":"mixed-{{number}}","value":"v","timestamp":1}""");
+        var lines = Enumerable.Range(0, 100)
+            .Select(number => $$"""{"key":"mixed-{{number}}","value":"v","timestamp":1}""");
         var body = ServerFixture.CreateTextContent(string.Join('\n', lines), "application/x-ndjson");
 
         var summary = JsonElement.Parse((await server.SendAsync(HttpMethod.Post, "/api/v1/import", body)).Text);

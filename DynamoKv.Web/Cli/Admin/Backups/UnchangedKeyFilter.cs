@@ -5,7 +5,7 @@ using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
-/// <summary>Finds the keys of a backup that an undo need not send, because the cluster still has their values.</summary>
+/// <summary>Finds the keys of a backup that an undo need not send, because they have not changed.</summary>
 /// <remarks>
 /// A key that has no version from the period could still be missing, which the undo must report. So a key is left out
 /// only if the cluster lists it with the write time that it has in the backup.

@@ -109,7 +109,8 @@ public sealed class BulkDeleteTests
 
     /// <summary>Runs the writes and returns the client responses and the final contents of every node.</summary>
     private static List<string> RunAndDescribe(
-        TestCluster cluster, (int Dead, int AlsoDead, int Full) faults, (int Key, int Kind)[] operations, bool isBatched)
+        TestCluster cluster, (int Dead, int AlsoDead, int Full) faults, (int Key, int Kind)[] operations,
+        bool isBatched)
     {
         using var _ = cluster;
         var saved = Enumerable.Range(0, 8).Select(number => cluster.Put(A, $"k{number}", "old")).ToList();

@@ -41,7 +41,8 @@ public sealed class BulkPutSwarmTests
     public void Bulk_deletes_and_puts_if_absent_preserve_all_invariants()
     {
         var (failures, deletes, creates) = (new List<string>(), 0, 0);
-        var seeds = Enumerable.Range(1, int.MaxValue).Select(seed => (ulong)seed).Where(BulkScenarioGenerator.HasBursts);
+        var seeds = Enumerable.Range(1, int.MaxValue).Select(seed => (ulong)seed)
+            .Where(BulkScenarioGenerator.HasBursts);
         foreach (var seed in seeds.Take(SeedCount))
         {
             var outcome = SwarmKind.BulkWrites.RunSeed(seed, SwarmProfile.Production);
