@@ -4,7 +4,10 @@ using DynamoKv.Benchmarks.Processes;
 
 namespace DynamoKv.Benchmarks.Serving.Overload;
 
-/// <summary>The workloads of the overload benchmark. Gets have their own keys, so puts add no siblings.</summary>
+/// <summary>
+/// The workloads of the overload benchmark. Gets have their own keys, so puts add no siblings. Keys in URLs need no
+/// escaping, because builds before 0.11.0 serve escaped keys more slowly, which could hide a regression.
+/// </summary>
 internal static class ClusterLoads
 {
     private const int LargeValueBytes = 1_000_000;
@@ -21,8 +24,7 @@ internal static class ClusterLoads
         OperationsPerRequest = Workload.Batches.OperationsPerRequest,
     };
 
-    public static ClusterLoad Puts { get; } =
-        new("puts", () => LoadRequests.CreatePutFactory(WrittenKeys)) { InitialConnections = 40 };
+    public static ClusterLoad Puts { get; } = new("puts", () => BuildPut) { InitialConnections = 40 };
 
     public static ClusterLoad Gets { get; } = new("gets", () => CreateGetFactory("small", SmallReadKeys, ""))
     {
@@ -42,13 +44,17 @@ internal static class ClusterLoads
     /// <summary>Large puts are last, because they leave the most background work.</summary>
     public static IReadOnlyList<ClusterLoad> All { get; } = [Batches, Puts, Gets, LargeGets, LargePuts];
 
+    private static ReadOnlyMemory<byte> BuildPut(long number) => LoadRequests.BuildJsonRequest(
+        "PUT " + LoadRequests.FormatPath($"put-{WrittenKeys.GetIndex(number):D8}"),
+        $"{{\"value\":\"{LoadRequests.FormatValue(number)}\"}}");
+
     private static LoadRequestFactory CreateGetFactory(string prefix, KeySequence keys, string query) =>
-        number => LoadRequests.BuildBareGet(LoadRequests.FormatPath($"{prefix}:{keys.GetIndex(number):D8}") + query);
+        number => LoadRequests.BuildBareGet(LoadRequests.FormatPath($"{prefix}-{keys.GetIndex(number):D8}") + query);
 
     // Overwrites one buffer, because allocating a megabyte per request would take CPU time from the nodes.
     private static LoadRequestFactory CreateReusingPutFactory(string prefix, KeySequence keys, int bytes)
     {
-        var start = "PUT " + LoadRequests.FormatPath($"{prefix}:");
+        var start = "PUT " + LoadRequests.FormatPath($"{prefix}-");
         var request = LoadRequests.BuildRequest($"{start}{0:D8}", "text/plain", new string('.', bytes));
         return number =>
         {
