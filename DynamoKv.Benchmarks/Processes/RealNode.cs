@@ -79,9 +79,8 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     {
         // Pin the process at launch, because the runtime reads the CPU count only once.
         string[] pinning = PinnedCpu is { } cpu ? ["taskset", "--cpu-list", $"{cpu}"] : [];
-        string[] host = AssemblyPath.EndsWith(".dll", StringComparison.OrdinalIgnoreCase) ? ["dotnet"] : [];
         var listen = ClientAddress.IsLoopback ? $"--port={ClientAddress.Port}" : $"--listen=http://{ClientAddress.Authority}";
-        string[] command = [.. pinning, .. host, AssemblyPath, "node", $"--id={id}", listen, .. Arguments];
+        string[] command = [.. pinning, .. GetCommand(AssemblyPath), "node", $"--id={id}", listen, .. Arguments];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardInput = true,
@@ -135,6 +134,10 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
         _process?.Dispose();
         _process = null;
     }
+
+    /// <summary>Returns the start of the command line that runs a DynamoKv.Web.dll or an executable.</summary>
+    internal static string[] GetCommand(string program) =>
+        program.EndsWith(".dll", StringComparison.OrdinalIgnoreCase) ? ["dotnet", program] : [program];
 
     private static Uri BuildAddress(int port) =>
         new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"));

@@ -30,12 +30,12 @@ internal sealed class ComparisonTable(TextWriter writer, int rounds, TimeSpan ro
     private bool _hasRows;
 
     /// <summary>Writes the machine description, the rounds and the load average.</summary>
-    public void WriteIntroduction()
+    public void WriteIntroduction(bool hasRounds)
     {
         writer.WriteLine(BenchmarkReport.DescribeMachine());
         var seconds = $"{roundDuration.TotalSeconds:0.#} s";
-        writer.WriteLine($"{rounds} alternating rounds of {seconds} per system or load."
-            + $" Initial load average: {ReadLoadAverage()}");
+        writer.WriteLine((hasRounds ? $"{rounds} alternating rounds of {seconds} per system or load. " : "")
+            + $"Initial load average: {ReadLoadAverage()}");
     }
 
     /// <summary>Repeats the header before the next row, because other output has interrupted the table.</summary>

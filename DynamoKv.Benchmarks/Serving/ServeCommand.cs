@@ -1,4 +1,5 @@
 using DynamoKv.Benchmarks.Processes;
+using DynamoKv.Benchmarks.Serving.Bulk;
 using DynamoKv.Benchmarks.Serving.Overload;
 using DynamoKv.Benchmarks.Serving.Soak;
 using DynamoKv.Web.RealRuns.Processes;
@@ -53,7 +54,7 @@ internal static class ServeCommand
                 : RunPartsAsync(options);
             return await run ? 0 : 1;
         }
-        catch (InvalidOperationException error)
+        catch (Exception error) when (error is InvalidOperationException or HttpRequestException)
         {
             await Console.Error.WriteLineAsync(error.Message);
             return 1;
@@ -65,7 +66,7 @@ internal static class ServeCommand
         // Warm-ups are reported on standard error, because they would interrupt the tables.
         var warmUp = new ClusterWarmUp(Console.Error, options.WarmUp);
         var table = new ComparisonTable(Console.Out, options.Rounds, options.RoundDuration, warmUp);
-        table.WriteIntroduction();
+        table.WriteIntroduction(options.HasRounds);
         var folder = Directory.CreateTempSubdirectory("dynamokv-serve-");
         try
         {
@@ -85,6 +86,7 @@ internal static class ServeCommand
                     "hints" => HintedHandoffBenchmark.RunAsync(table, folder.FullName),
                     "values" => LargeValueBenchmark.RunAsync(table, folder.FullName),
                     "forms" => RequestFormBenchmark.RunAsync(table, folder.FullName),
+                    BulkBenchmark.Name => BulkBenchmark.RunAsync(table, options, folder.FullName),
                     "pinned" => CpuScalingBenchmark.RunAsync(table, folder.FullName),
                     "tail" => LatencyBreakdownBenchmark.RunAsync(warmUp, folder.FullName),
                     _ => NodeFootprintBenchmark.RunAsync(table, options, warmUp, folder.FullName),

@@ -1,3 +1,4 @@
+using DynamoKv.Benchmarks.Serving.Bulk;
 using DynamoKv.Benchmarks.Serving.Overload;
 
 namespace DynamoKv.Benchmarks.Serving;
@@ -18,7 +19,7 @@ public sealed record ServeOptions
     private static readonly string[] PartNames =
     [
         "large", "memory", "durable", "batch", "trouble", "latency", "hints", "values", "size", "pinned", "tail",
-        "expiry", "overload", "cpu", "forms",
+        "expiry", "overload", "cpu", "forms", BulkBenchmark.Name,
     ];
 
     public static string Usage { get; } = $"""
@@ -30,14 +31,18 @@ public sealed record ServeOptions
           --seconds N      Seconds per round (default: 5)
           --quick          Changes the defaults to 3 rounds of 2 seconds
           --warm-up N      Seconds of warm-up per system and workload (default: until compilation takes less than
-                           {100 * ClusterWarmUp.MaxShare}% of the nodes' CPU time, but at most {ClusterWarmUp.MaxSeconds})
-          --keys N         Number of keys for large, size and expiry (default: 1000000)
+                           {100 * ClusterWarmUp.MaxShare}% of the nodes' CPU time, but at most
+                           {ClusterWarmUp.MaxSeconds}, and {BulkBenchmark.DefaultWarmUpSeconds} per cluster for bulk)
+          --keys N         Number of keys for large, size and expiry (default: 1000000), and for bulk
+          --value-size N   Bytes per value for bulk. Without this option and --keys, bulk measures
+                           {string.Join(", and then ", BulkDataSet.Defaults)}.
           --workloads A,B  Workloads (default: all). For cpu: puts, gets. For large, also batches.
                            For size, also {Workload.BatchedGets.Name}.
                            For overload: {string.Join(", ", OverloadBenchmark.WorkloadNames)}
+                           For bulk: {string.Join(", ", GetWorkloadNames(BulkBenchmark.Name))}
           --against A,B    Baselines for large: valkey, etcd, none, or the path of another build of DynamoKv, which is
                            a .dll, an executable or a script that ends with exec (default: valkey and etcd, if they
-                           are on the PATH). Another build also applies to trouble, latency and overload.
+                           are on the PATH). Another build also applies to trouble, latency, overload and bulk.
           --cores A,B      Cores that the nodes share in overload: 1, 2 or both (default: 2,1)
           --connections N  Connections at 1x for overload (default: found by doubling), and in total for cpu
                            (default: {CpuPerOperationBenchmark.DefaultConnections})
@@ -57,7 +62,10 @@ public sealed record ServeOptions
     /// <summary>The duration of each warm-up, or null to warm up until the nodes have compiled their code.</summary>
     public TimeSpan? WarmUp { get; private init; }
 
-    public int Keys { get; private init; } = 1_000_000;
+    public int Keys => KeyCount ?? 1_000_000;
+
+    public IReadOnlyList<BulkDataSet> BulkDataSets =>
+        KeyCount is null && ValueBytes is null ? BulkDataSet.Defaults : [BulkDataSet.Create(KeyCount, ValueBytes)];
 
     public IReadOnlyList<Workload> Workloads => Select(Workload.All, workload => workload.Name);
 
@@ -81,6 +89,13 @@ public sealed record ServeOptions
     public IReadOnlyList<int> ClusterSizes { get; private init; } = [3, 5, 9];
 
     public int SoakMinutes { get; private init; } = DefaultSoakMinutes;
+
+    /// <summary>False if the only part is bulk, which times each operation once.</summary>
+    internal bool HasRounds => Parts is not [BulkBenchmark.Name];
+
+    private int? KeyCount { get; init; }
+
+    private int? ValueBytes { get; init; }
 
     private IReadOnlyList<string>? WorkloadNames { get; init; }
 
@@ -106,9 +121,10 @@ public sealed record ServeOptions
         }
 
         options = parts.Count == 0 ? options : options with { Parts = [.. parts.Distinct().OrderBy(IsNotLarge)] };
-        options.RequirePart(arguments, "--against", "large", "trouble", "latency", "overload");
-        options.RequirePart(arguments, "--keys", "large", "size", "expiry");
-        options.RequirePart(arguments, "--workloads", "large", "size", "overload", "cpu");
+        options.RequirePart(arguments, "--against", "large", "trouble", "latency", "overload", BulkBenchmark.Name);
+        options.RequirePart(arguments, "--keys", "large", "size", "expiry", BulkBenchmark.Name);
+        options.RequirePart(arguments, "--value-size", BulkBenchmark.Name);
+        options.RequirePart(arguments, "--workloads", "large", "size", "overload", "cpu", BulkBenchmark.Name);
         options.RequirePart(arguments, "--connections", "overload", "cpu");
         options.RequirePart(arguments, "--per-node", "cpu");
         options.RequirePart(arguments, "--cores", "overload");
@@ -119,6 +135,11 @@ public sealed record ServeOptions
             && arguments.Any(argument => argument is not (SoakPart or "--minutes") && !argument.All(char.IsDigit)))
         {
             throw new FormatException("soak runs without other parts, and its only option is --minutes.");
+        }
+
+        if (!options.HasRounds && arguments.Intersect(["--rounds", "--seconds", "--quick"]).Any())
+        {
+            throw new FormatException("bulk times each operation once, so it has no rounds. Shorten it with --keys.");
         }
 
         if (options.FindConflict() is { } conflict)
@@ -143,7 +164,8 @@ public sealed record ServeOptions
             "--rounds" => this with { Rounds = TakeNumber(1, MaxRounds) },
             "--seconds" => this with { RoundDuration = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
             "--warm-up" => this with { WarmUp = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
-            "--keys" => this with { Keys = TakeNumber(MinKeys, KeySequence.MaxCount) },
+            "--keys" => this with { KeyCount = TakeNumber(MinKeys, KeySequence.MaxCount) },
+            "--value-size" => this with { ValueBytes = TakeNumber(1, BulkDataSet.MaxValueBytes) },
             "--workloads" => this with { WorkloadNames = [.. TakeList().Distinct()] },
             "--against" => this with { Baselines = [.. TakeList().Where(name => name != "none")] },
             "--cores" => this with { Cores = [.. TakeList().SelectMany(ParseCores).Distinct()] },
@@ -211,6 +233,7 @@ public sealed record ServeOptions
         "size" => [.. NodeFootprintBenchmark.Workloads.Select(workload => workload.Name)],
         "overload" => OverloadBenchmark.WorkloadNames,
         "cpu" => [.. CpuPerOperationBenchmark.Loads.Select(load => load.Name)],
+        BulkBenchmark.Name => [.. BulkOperation.All.Select(operation => operation.Name)],
         _ => [],
     };
 

@@ -1,4 +1,5 @@
 using DynamoKv.Benchmarks.Serving;
+using DynamoKv.Benchmarks.Serving.Bulk;
 
 namespace DynamoKv.Tests.Benchmarks;
 
@@ -50,6 +51,14 @@ public sealed class ServeOptionsTests
     }
 
     [Fact]
+    public void Bulk_measures_small_and_large_values_unless_a_size_is_given()
+    {
+        Assert.Equal([250, 100_000], Parse("bulk").BulkDataSets.Select(data => data.ValueBytes));
+        Assert.Equal([new BulkDataSet(5_000, 250)], Parse("bulk --keys 5000").BulkDataSets);
+        Assert.Equal([new BulkDataSet(2_000, 100_000)], Parse("bulk --value-size 100000").BulkDataSets);
+    }
+
+    [Fact]
     public void Cluster_sizes_keep_their_order() => Assert.Equal([9, 3], Parse("cpu --nodes 9,3").ClusterSizes);
 
     [Fact]
@@ -85,6 +94,8 @@ public sealed class ServeOptionsTests
     [InlineData("cpu --workloads batches", "Unknown workload 'batches'")]
     [InlineData("cpu --connections 90 --per-node 240", "not both")]
     [InlineData("overload --per-node 240", "--per-node applies only to cpu")]
+    [InlineData("large --value-size 100", "--value-size applies only to bulk")]
+    [InlineData("bulk --rounds 3", "it has no rounds")]
     [InlineData("cpu --nodes 2", "--nodes requires a whole number")]
     [InlineData("cpu --chart load.svg", "--chart applies only to overload")]
     [InlineData("overload --cores 3", "--cores requires a whole number")]
