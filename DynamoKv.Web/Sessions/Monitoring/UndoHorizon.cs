@@ -21,13 +21,17 @@ internal sealed record UndoHorizon(IReadOnlyList<NodeSnapshot> Statuses)
         }
 
         var horizon = ReapedUntil is { } time
-            ? $"Deletes after {UtcTimeText.ToSecond(time)} ({DurationText.Coarse(now - time)} ago) can be undone."
+            ? $"Deletes after {FormatRoundedUp(time)} ({DurationText.Coarse(now - time)} ago) can be undone."
             : "All deletes can be undone, because none has been reaped.";
         var notes = Statuses.GroupBy(status => DescribeShortening(status.Retention), status => status.Self)
             .Where(nodes => nodes.Key is not null)
             .Select(nodes => $"On {string.Join(", ", nodes)}, deletes are kept for only {nodes.Key}.");
         return string.Join(' ', notes.Prepend(horizon));
     }
+
+    // A script deletes thousands of keys per second, so an earlier time would promise too much.
+    private static string FormatRoundedUp(Instant time) =>
+        UtcTimeText.ToSecond(time + (TimeSpan.FromSeconds(1) - TimeSpan.FromMicroseconds(1)));
 
     private static string? DescribeShortening(RetentionStatus? retention) => retention switch
     {

@@ -30,5 +30,17 @@ public sealed class UndoHorizonTests
             horizon.Describe(AtHour(41)));
     }
 
+    [Fact]
+    public void Rounds_the_watermark_up_so_that_no_reaped_delete_is_after_it()
+    {
+        using var run = SimulationTestHelpers.StartRun(SimulationTestHelpers.FiveNodeScenario);
+        run.RunFor(10);
+        var reapedUntil = AtHour(5) + TimeSpan.FromMilliseconds(300);
+        var retention = new RetentionStatus(reapedUntil, ThreeDays, ThreeDays, IsShortOfSpace: false);
+        var horizon = new UndoHorizon([run.Inspect(run.Nodes[0])! with { Retention = retention }]);
+
+        Assert.Equal("Deletes after 1970-01-01T05:00:01Z (36 h ago) can be undone.", horizon.Describe(AtHour(41)));
+    }
+
     private static Instant AtHour(int hour) => Instant.After(TimeSpan.FromHours(hour));
 }
