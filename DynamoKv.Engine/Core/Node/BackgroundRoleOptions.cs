@@ -135,6 +135,6 @@ public sealed record ReapingOptions
     /// </summary>
     internal TimeSpan? Retention { get; init; }
 
-    /// <summary>The number of tombstones past the grace period above which a node shortens its retention.</summary>
-    internal long MaxRetainedTombstones { get; init; } = 250_000;
+    /// <summary>The number of tombstones past the grace period above which a node reaps the oldest early.</summary>
+    internal long MaxRetainedTombstones { get; init; } = 2_000_000;
 }

@@ -19,7 +19,6 @@ internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local, Tomb
     private Key? _cursor;
     private long _fastRows; // The number of rows that may be scanned at the higher speed.
     private long _countedTemporaryRows;
-    private long _retainedCount; // The rows of the current pass that only the retention keeps.
 
     /// <summary>True if enough keys have been collected to propose them before the next regular round.</summary>
     public bool HasBacklog => scope.ScanThrottle.IsThrottled && _candidates.Count > 0 && (_candidates.Count >= PageLimits.Rows || !HasCapacity);
@@ -68,14 +67,18 @@ internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local, Tomb
     {
         var page = local.Scan(_cursor, PageLimits);
         var (retainedBytes, backlog) = (page.Bytes, local.TemporaryRowCount - _countedTemporaryRows);
-        var (keepFor, isShortened) = (retention.Current, retention.IsShortened);
+        var (cutoff, isShortened) = (retention.Cutoff, retention.IsShortened);
         foreach (var (key, versions) in page.Rows.Where(row => IsPastGracePeriod(row.Value)))
         {
             var deletedAt = GetNewestDelete(versions);
-            if (scope.WallTime - deletedAt < keepFor)
+            if (deletedAt is { } time)
             {
-                _retainedCount++;
-                continue;
+                var delete = DeleteRank.Create(key, time);
+                retention.Count(delete);
+                if (delete.IsAfter(cutoff))
+                {
+                    continue;
+                }
             }
 
             // The key's usual proposer may have room, and would then keep the delete for longer.
@@ -92,8 +95,7 @@ internal sealed class TombstoneScanner(NodeScope scope, LocalReplica local, Tomb
 
         if (page.IsLast)
         {
-            retention.EndPass(_retainedCount);
-            _retainedCount = 0;
+            retention.EndPass();
         }
 
         (_cursor, _countedTemporaryRows) = (page.ResumeAfter, local.TemporaryRowCount);
