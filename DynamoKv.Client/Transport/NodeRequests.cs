@@ -12,6 +12,7 @@ internal static class NodeRequests
 
     private const string ApiPath = "/api/v1";
     private const string ShortPagesHeader = "X-Dynamo-Short-Pages";
+    private const string LargePagesHeader = "X-Dynamo-Large-Pages";
 
     // Canonicalization would remove the keys "." and "..".
     private static readonly UriCreationOptions ExactPath = new()
@@ -69,6 +70,7 @@ internal static class NodeRequests
 
         // Otherwise, a long run of deleted or expired keys could outlast the attempt.
         request.Headers.Add(ShortPagesHeader, "true");
+        request.Headers.Add(LargePagesHeader, "true");
         return request;
     }
 

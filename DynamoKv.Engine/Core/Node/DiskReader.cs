@@ -18,6 +18,9 @@ internal readonly struct DiskReader
     /// <inheritdoc cref="IReplicaStore.DamagedKeys"/>
     internal IReadOnlyList<Key> CorruptKeys => _store.DamagedKeys;
 
+    /// <inheritdoc cref="IReplicaStore.TombstoneRuns"/>
+    internal TombstoneRuns? TombstoneRuns => _store.TombstoneRuns;
+
     internal bool IsCorrupt(Key key) => _store.Read(key).State == RowState.Damaged;
 
     /// <summary>

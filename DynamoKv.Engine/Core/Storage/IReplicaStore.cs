@@ -77,6 +77,9 @@ public interface IReplicaStore : IDisposable
     IReadOnlyList<KeyValuePair<Key, SiblingSet>>? ScanAudited(object owner, Key? after, int limit, long bytes) =>
         Scan(after, limit, bytes);
 
+    /// <summary>The known ranges without a live row, or null if the store does not keep them up to date.</summary>
+    internal TombstoneRuns? TombstoneRuns => null;
+
     /// <summary>
     /// The sorted keys of damaged rows that were found since the store was opened and have not been rewritten.
     /// Unreadable keys are omitted. This property is cheap when no rows are damaged.

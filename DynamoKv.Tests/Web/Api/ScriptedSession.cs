@@ -25,7 +25,7 @@ internal sealed class ScriptedSession(IClusterSession inner, Func<ClientRequest,
 
     public HashRing Ring => inner.Ring;
 
-    public NodeOptions Options => inner.Options;
+    public NodeOptions Options { get => field ?? inner.Options; set; }
 
     public SessionTick Current => inner.Current;
 

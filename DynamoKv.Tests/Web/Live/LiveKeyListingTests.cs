@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using DynamoKv.Tests.Hosting.Startup;
 
 namespace DynamoKv.Tests.Live;
@@ -59,6 +60,48 @@ public sealed class LiveKeyListingTests : IAsyncDisposable
             await AssertListingAsync($"&prefix={key}", $"[\"{key}\"]", "node-2");
         }
     }
+
+    [Fact]
+    public async Task A_skipped_tombstone_hides_a_stale_value_and_a_newer_value_beats_it()
+    {
+        await _nodes.StartClusterAsync(
+            "a", [0, 1], "--DynamoKv:Quorum:N=2", "--DynamoKv:Quorum:R=2", "--DynamoKv:Quorum:W=2");
+        string[] keys = [.. Enumerable.Range(100, 300).Select(number => $"k{number}")];
+        await Task.WhenAll(keys.Select(key => _nodes.SucceedAsync(0, "PUT", $"data/{key}")));
+        var stale = await _nodes.InspectAsync(0, node => node.Disk.Read(Key.Of("k200")));
+        await Task.WhenAll(keys.Select(key => _nodes.SucceedAsync(0, "DELETE", $"data/{key}")));
+        await AssertListingAsync("&limit=1000", "[]", "");
+        Assert.Equal(Key.Of("k399"), await _nodes.InspectAsync(1, node => node.Disk.TombstoneRuns!.Skip(null)));
+
+        await _nodes.InspectAsync(0, node =>
+        {
+            var disk = node.Disk;
+            GetStore(ref disk).Write(Key.Of("k200"), stale);
+            return true;
+        });
+        await AssertListingAsync("", "[]", "");
+
+        await _nodes.SucceedAsync(0, "PUT", "data/k300");
+        await AssertListingAsync("", """["k300"]""", "");
+    }
+
+    [Fact]
+    public async Task A_large_page_ignores_the_limit()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1, 2]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.SucceedAsync(0, "PUT", "data/list");
+        using var http = new HttpClient { DefaultRequestHeaders = { { "X-Dynamo-Large-Pages", "true" } } };
+
+        var body = await http.GetStringAsync(
+            new Uri(_nodes.Url(0) + "/api/v1/keys?limit=1"), TestContext.Current.CancellationToken);
+
+        Assert.Contains("""["cart","list"]""", body, StringComparison.Ordinal);
+    }
+
+    // A write that bypasses the node is not in its Merkle trees, so anti-entropy cannot repair it during the test.
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_store")]
+    private static extern ref IReplicaStore GetStore(ref DiskReader disk);
 
     private async Task AssertListingAsync(string query, string keys, string coverage)
     {

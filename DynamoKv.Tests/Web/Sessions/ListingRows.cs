@@ -1,13 +1,20 @@
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Tests.Sessions;
 
-/// <summary>Serves prepared rows to a key listing, and counts the rows that it reads.</summary>
+/// <summary>Serves prepared rows to a key listing, and records the pages that it receives.</summary>
 /// <param name="rowsOf">Returns a node's rows in key order, or null if the node is down.</param>
 internal sealed class ListingRows(Func<NodeId, NodeRow[]?> rowsOf)
 {
-    public Dictionary<NodeId, int> RowsRead { get; } = [];
+    public List<RowPage> Pages { get; } = [];
+
+    /// <summary>Returns true for a node that ignores filters, like a member of 0.11.0.</summary>
+    public Func<NodeId, bool> IgnoresFilters { get; init; } = _ => false;
+
+    /// <summary>Returns the number of rows after which the next page ends early.</summary>
+    public Func<int> NextScanLength { get; init; } = () => int.MaxValue;
 
     public static SiblingSet CreateExpired(int bytes = 1) => SiblingSet.Of([new Sibling(
         new Dot(new VersionActor(TestRows.NodeA, 1), 1), VectorClock.Empty, new byte[bytes],
@@ -38,12 +45,19 @@ internal sealed class ListingRows(Func<NodeId, NodeRow[]?> rowsOf)
             return null;
         }
 
-        ImmutableArray<NodeRow> page =
-        [
-            .. rows.SkipWhile(row => query.After is { } after && Utf8KeyOrder.Instance.Compare(row.Key, after) <= 0)
-                .Where(row => row.Key.Text.StartsWith(query.Prefix, StringComparison.Ordinal)).Take(query.Limit),
-        ];
-        RowsRead[node] = RowsRead.GetValueOrDefault(node) + page.Length;
-        return new RowPage(page, IsLast: page.Length < query.Limit);
+        query = IgnoresFilters(node) ? query with { Filter = null, Keys = null } : query;
+        var stored = rows.ToDictionary(row => row.Key, row => row.Versions);
+        var found = query.Keys?.Select(key => new NodeRow(key, stored.GetValueOrDefault(key, SiblingSet.Empty))) ?? rows
+            .SkipWhile(row => query.After is { } after && Utf8KeyOrder.Instance.Compare(row.Key, after) <= 0)
+            .Where(row => row.Key.Text.StartsWith(query.Prefix, StringComparison.Ordinal));
+        var (page, remaining) = (new RowPageBuilder(query), NextScanLength());
+        foreach (var (key, versions) in found.TakeWhile(_ => !page.IsFull && remaining > 0))
+        {
+            page.Add(key, versions);
+            remaining--;
+        }
+
+        Pages.Add(page.Build(isLast: !page.IsFull && remaining > 0));
+        return Pages[^1];
     }
 }

@@ -35,6 +35,7 @@ internal static class KeyPlacementEndpoints
         var cursor = PageCursor.Parse(call.Query);
         var prefix = call.Query.GetText(ApiQueryParameters.Prefix.Name) ?? cursor?.Filter ?? "";
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
+        limit = LargePagesHeader.ParseLimit(call.Http.Request) ?? limit;
         var budget = ShortPagesHeader.ParseBudget(call.Http.Request);
         var period = ChangePeriodParameters.Parse(call.Query, cursor);
         var allowsPartial = call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name);

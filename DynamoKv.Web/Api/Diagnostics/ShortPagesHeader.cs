@@ -13,15 +13,11 @@ internal sealed class ShortPagesHeader
 
     public static ShortPagesHeader Instance { get; } = new();
 
-    public static ListingBudget ParseBudget(HttpRequest request)
-    {
-        if (!request.Headers.TryGetValue(Name, out var text))
-        {
-            return ListingBudget.Unlimited;
-        }
+    public static ListingBudget ParseBudget(HttpRequest request) =>
+        ParseFlag(request, Name) ? ListingBudget.Bounded : ListingBudget.Unlimited;
 
-        return bool.TryParse(text, out var isBounded)
-            ? isBounded ? ListingBudget.Bounded : ListingBudget.Unlimited
-            : throw ApiException.BadRequest($"The {Name} header is not valid. Use true or false.");
-    }
+    public static bool ParseFlag(HttpRequest request, string name) => request.Headers.TryGetValue(name, out var text)
+        && (bool.TryParse(text, out var isSet)
+            ? isSet
+            : throw ApiException.BadRequest($"The {name} header is not valid. Use true or false."));
 }

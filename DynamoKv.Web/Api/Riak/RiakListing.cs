@@ -74,7 +74,7 @@ internal static class RiakListing
         for (KeyListPage? page = null; page is not { NextAfter: null };)
         {
             page = await KeyListing.ListAsync(
-                session, session.Current.Head, prefix, page?.NextAfter, PageRows, ListingBudget.Unlimited,
+                session, session.Current.Head, prefix, period: null, page?.NextAfter, PageRows, ListingBudget.Unlimited,
                 call.Cancellation);
             if (!page.IsComplete)
             {

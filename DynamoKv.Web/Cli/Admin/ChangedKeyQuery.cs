@@ -65,7 +65,8 @@ internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, s
             [ApiQueryParameters.Limit.Name] = ApiQueryParameters.MaxPageSize.ToString(CultureInfo.InvariantCulture),
         };
         var query = QueryString.Create(parameters.Where(parameter => parameter.Value is not null));
-        var page = await client.GetAsync("/api/v1/keys" + query.Value, (ShortPagesHeader.Name, "true"));
+        var page = await client.GetAsync(
+            "/api/v1/keys" + query.Value, (ShortPagesHeader.Name, "true"), (LargePagesHeader.Name, "true"));
         return page.Deserialize(ApiJson.Default.KeysAnswer)!;
     }
 }

@@ -25,8 +25,32 @@ internal sealed record DataCommandContext(
 
     public ValueTask PrintLineAsync(string line) => Output.WriteAsync(Encoding.UTF8.GetBytes(line + "\n"));
 
-    public ValueTask PrintJsonAsync(JsonObject json) =>
-        PrintLineAsync(TerminalText.Escape(json.ToJsonString(JsonOptions)));
+    public ValueTask PrintJsonAsync(JsonObject json) => PrintLineAsync(FormatJson(json));
+
+    public static string FormatJson(JsonObject json) => TerminalText.Escape(json.ToJsonString(JsonOptions));
+
+    /// <summary>Prints a line for each item. The lines are written together whenever the source has to wait.</summary>
+    public async Task PrintLinesAsync<T>(IAsyncEnumerable<T> source, Func<T, string> format)
+    {
+        var lines = new StringBuilder();
+        await using var items = source.GetAsyncEnumerator();
+        for (var hasItem = true; hasItem;)
+        {
+            var next = items.MoveNextAsync().AsTask();
+            if (!next.IsCompletedSuccessfully || !await next)
+            {
+                // A running enumerator cannot be disposed, so wait for it even if the write fails.
+                await Task.WhenAll(Output.WriteAsync(Encoding.UTF8.GetBytes(lines.ToString())).AsTask(), next);
+                lines.Clear();
+            }
+
+            hasItem = await next;
+            if (hasItem)
+            {
+                lines.Append(format(items.Current)).Append('\n');
+            }
+        }
+    }
 
     public async Task<int> ReportMissingKeyAsync()
     {

@@ -1,5 +1,6 @@
 using System.Net;
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Sessions.Hosting;
 
@@ -36,13 +37,9 @@ internal sealed class KeysCommand() : DataCommand(
         }
 
         var isJson = context.IsJsonOutput;
-        await foreach (var key in context.Client.ListKeysAsync(prefix, cancellationToken))
-        {
-            await (isJson
-                ? context.PrintJsonAsync(new() { ["key"] = key })
-                : context.PrintLineAsync(DataText.FormatLine(key)));
-        }
-
+        await context.PrintLinesAsync(
+            context.Client.ListKeysAsync(prefix, cancellationToken),
+            key => isJson ? DataCommandContext.FormatJson(new() { ["key"] = key }) : DataText.FormatLine(key));
         return DataExitCodes.Success;
     }
 
@@ -52,13 +49,8 @@ internal sealed class KeysCommand() : DataCommand(
         var query = new ChangedKeyQuery(client, period, prefix);
         try
         {
-            await foreach (var (key, change, changedAt) in query.ReadAsync())
-            {
-                await (context.IsJsonOutput
-                    ? context.PrintJsonAsync(new() { ["key"] = key, ["change"] = change, ["changed_at"] = changedAt })
-                    : context.PrintLineAsync(
-                        $"{ChangedKeyQuery.FormatColumns(changedAt, change)}  {DataText.FormatLine(key)}"));
-            }
+            await context.PrintLinesAsync<KeyChange>(
+                query.ReadAsync(), context.IsJsonOutput ? FormatJson : FormatLine);
         }
         catch (Exception failure) when (failure is RequestRejectedException or ServerUnreachableException)
         {
@@ -80,4 +72,10 @@ internal sealed class KeysCommand() : DataCommand(
 
         return DataExitCodes.Success;
     }
+
+    private static string FormatJson(KeyChange change) => DataCommandContext.FormatJson(
+        new() { ["key"] = change.Key, ["change"] = change.Change, ["changed_at"] = change.ChangedAt });
+
+    private static string FormatLine(KeyChange change) =>
+        $"{ChangedKeyQuery.FormatColumns(change.ChangedAt, change.Change)}  {DataText.FormatLine(change.Key)}";
 }

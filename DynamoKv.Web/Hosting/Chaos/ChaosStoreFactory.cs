@@ -19,6 +19,8 @@ internal sealed class ChaosStore(IReplicaStore inner, ICommitInterceptor disk) :
 
     public long Incarnation => inner.Incarnation;
 
+    TombstoneRuns? IReplicaStore.TombstoneRuns => inner.TombstoneRuns;
+
     public IReadOnlyList<Key> DamagedKeys => inner.DamagedKeys;
 
     public int CorruptRowCount => inner.CorruptRowCount;

@@ -2,6 +2,7 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Web.Live.Faults;
 using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Live.Members;
 
@@ -19,7 +20,6 @@ internal sealed class LocalMemberClient(
     /// </summary>
     private const int RowsPerScan = 250;
 
-    private const int TargetPageBytes = 512 * 1024;
     private const int MaxBytesForMergedClock = 16 << 20;
 
     private static readonly TimeSpan ClockCacheDuration = TimeSpan.FromSeconds(2);
@@ -67,7 +67,12 @@ internal sealed class LocalMemberClient(
 
     public async Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation)
     {
-        var rows = ImmutableArray.CreateBuilder<NodeRow>();
+        if (query.Keys is not null)
+        {
+            return await host.LookAsync(node => KeyListingScan.ReadKeys(node, query), cancellation);
+        }
+
+        var page = new RowPageBuilder(query);
         var after = query.After;
         if (Key.TryCreate(query.Prefix, out var prefix, out _) && (after is not { } known || Utf8KeyOrder.Instance.Compare(known, prefix) < 0))
         {
@@ -76,39 +81,39 @@ internal sealed class LocalMemberClient(
                 node => query.IsKeyListing ? KeyListingScan.Read(node, prefix) : node.Disk.Read(prefix), cancellation);
             if (prefixVersions is not null && (query.IsKeyListing || !prefixVersions.IsEmpty))
             {
-                rows.Add(new NodeRow(prefix, prefixVersions));
+                page.Add(prefix, prefixVersions);
             }
 
             after = prefix;
         }
 
-        for (var bytes = 0L; rows.Count < query.Limit && bytes < TargetPageBytes;)
+        for (; !page.IsFull; after = page.LastKey)
         {
-            var (from, count, remainingBytes) = (after, Math.Min(RowsPerScan, query.Limit - rows.Count), TargetPageBytes - bytes);
-            var found = await host.LookAsync(
+            var (from, bytes) = (after, page.RemainingBytes);
+            var count = page.HasOmittedRows ? RowsPerScan : Math.Min(RowsPerScan, page.RemainingRows);
+            var (found, hasSkipped) = await host.LookAsync(
                 node => query.IsKeyListing
-                    ? KeyListingScan.Scan(node, from, count, remainingBytes)
-                    : node.Disk.Scan(from, count, remainingBytes),
+                    ? KeyListingScan.Scan(node, query.Filter, from, count, bytes)
+                    : (node.Disk.Scan(from, count, bytes), false),
                 cancellation);
-            foreach (var (key, versions) in found)
+            page.HasOmittedRows |= hasSkipped;
+            foreach (var (key, versions) in found.TakeWhile(_ => !page.IsFull))
             {
                 if (!key.Text.StartsWith(query.Prefix, StringComparison.Ordinal))
                 {
-                    return new RowPage(rows.ToImmutable(), IsLast: true);
+                    return page.Build(isLast: true);
                 }
 
-                rows.Add(new NodeRow(key, versions));
-                bytes += EstimateRowBytes(key, versions);
-                after = key;
+                page.Add(key, versions);
             }
 
             if (found.Count == 0)
             {
-                return new RowPage(rows.ToImmutable(), IsLast: true);
+                return page.Build(isLast: true);
             }
         }
 
-        return new RowPage(rows.ToImmutable(), IsLast: false);
+        return page.Build(isLast: false);
     }
 
     public Task<NodeKeyState> GetKeyStateAsync(Key key, CancellationToken cancellation) => host.LookAsync(
@@ -192,17 +197,6 @@ internal sealed class LocalMemberClient(
         while (!page.IsLast && after is not null);
         _cachedClock = new CachedClock(clock, time.GetTimestamp());
         return clock;
-    }
-
-    private static long EstimateRowBytes(Key key, SiblingSet versions)
-    {
-        var bytes = 64L + Encoding.UTF8.GetByteCount(key.Text);
-        foreach (var sibling in versions.Siblings)
-        {
-            bytes += sibling.Value.Length + 64;
-        }
-
-        return bytes;
     }
 
     private sealed record CachedClock(VectorClock Clock, long Timestamp);

@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Sessions.Queries;
 /// <summary>One page of keys, in UTF-8 byte order.</summary>
 /// <param name="Rows">
 /// The selected keys, with versions merged across the responding nodes. A key whose copies are all
-/// corrupt has no versions.
+/// corrupt has no versions. Only <see cref="KeyListing.ListWithValuesAsync"/> guarantees their content.
 /// </param>
 /// <param name="NextAfter">The live or deleted key after which the next page starts, or null on the last page.</param>
 /// <param name="UnresponsiveNodes">The nodes that did not respond, or that withhold their rows.</param>
@@ -20,77 +20,82 @@ public sealed record KeyListPage(
     public bool IsComplete { get; init; }
 }
 
-/// <summary>The work after which a page of keys ends, even if it is short or empty.</summary>
-/// <param name="Keys">The number of keys to examine, including deleted and expired ones.</param>
-/// <param name="Bytes">The size of the values to read, counting the largest copy of each key.</param>
+/// <summary>The work of one node after which a page of keys ends, even if the page is short or empty.</summary>
+/// <param name="Keys">The number of rows to read, including deleted and expired ones.</param>
+/// <param name="Bytes">The size of their values.</param>
 public sealed record ListingBudget(long Keys, long Bytes)
 {
     public static ListingBudget Unlimited { get; } = new(long.MaxValue, long.MaxValue);
 
+    /// <summary>The budget of a short page, which also bounds a node's work for one request.</summary>
     public static ListingBudget Bounded { get; } = new(Keys: 5_000, Bytes: 16 << 20);
+
+    public bool IsSpent(long keys, long bytes) => keys >= Keys || bytes >= Bytes;
 }
 
 /// <summary>Lists the live or the changed keys of a cluster, one page at a time.</summary>
 public static class KeyListing
 {
-    /// <summary>
-    /// Returns a page of live keys. Versions are merged across nodes first, because a tombstone on one node may
-    /// supersede a value on another.
-    /// </summary>
-    /// <remarks>This node enforces the budget as it merges, so its peers need no support for it.</remarks>
+    private const int MaxValueBytes = 16 << 20;
+
+    /// <summary>Returns a page of live keys and their values. Only large values make the page short.</summary>
     /// <param name="head">The latest snapshot, which determines the nodes to query.</param>
     /// <param name="after">The exclusive start key, or null to start at the first key.</param>
-    public static Task<KeyListPage> ListAsync(
-        IReadOnlyCluster session, ClusterSnapshot head, string prefix, Key? after, int limit, ListingBudget budget,
-        CancellationToken cancellation) =>
-        ListAsync(session, head, prefix, period: null, after, limit, budget, cancellation);
+    public static Task<KeyListPage> ListWithValuesAsync(
+        IReadOnlyCluster session, ClusterSnapshot head, string prefix, Key? after, int limit,
+        CancellationToken cancellation) => ReadPageAsync(
+            session, head, prefix, new RowFilter(session.Now, null, null, KeepsValues: true), after, limit,
+            ListingBudget.Unlimited, cancellation);
 
     /// <summary>
     /// Returns a page of the keys that have a version or a tombstone from a period, or of the live keys if the period
     /// is null. With a period, expired values are not replaced by tombstones.
     /// </summary>
-    internal static async Task<KeyListPage> ListAsync(
+    internal static Task<KeyListPage> ListAsync(
         IReadOnlyCluster session, ClusterSnapshot head, string prefix, ChangePeriod? period, Key? after, int limit,
         ListingBudget budget, CancellationToken cancellation)
     {
-        var up = head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id)
-            .Where(node => session.GetNodeStatus(node) is not { Audit: not null }).ToList();
-        var unresponsive = new List<NodeId>();
-        var selected = ImmutableArray.CreateBuilder<NodeRow>();
-        var rules = VersionRules.For(session.Options.VersionMode);
-        var query = new RowQuery(after, prefix, limit + 1) { IsKeyListing = true };
-        var rows = RowScanner.ScanWithSizesAsync(
-            session.Rows, up, rules, period is null ? session.Now : Instant.Zero, query, unresponsive, cancellation);
-        var (keys, bytes) = (0L, 0L);
-        Key? nextAfter = null;
-        await foreach (var (row, storedBytes) in rows)
-        {
-            var isSelected = period is null ? row.Versions.HasLiveValue : period.FindLatest(row.Versions) is not null;
-            if (isSelected || row.Versions.IsEmpty)
-            {
-                if (selected.Count == limit)
-                {
-                    nextAfter = selected[^1].Key;
-                    break;
-                }
+        var now = period is null ? session.Now : Instant.Zero;
+        var filter = new RowFilter(now, period?.From, period?.Until, KeepsValues: false);
+        return ReadPageAsync(session, head, prefix, filter, after, limit, budget, cancellation);
+    }
 
-                selected.Add(row);
+    private static async Task<KeyListPage> ReadPageAsync(
+        IReadOnlyCluster session, ClusterSnapshot head, string prefix, RowFilter filter, Key? after, int limit,
+        ListingBudget budget, CancellationToken cancellation)
+    {
+        var up = head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up).Select(node => node.Id)
+            .Where(node => session.GetNodeStatus(node) is not { Audit: not null });
+        var query = new RowQuery(after, prefix, limit + 1) { IsKeyListing = true, Filter = filter };
+        var merge = new KeyListingMerge(session.Rows, up, VersionRules.For(session.Options.VersionMode), query, budget);
+        var selected = ImmutableArray.CreateBuilder<NodeRow>();
+        var bytes = 0L;
+        Key? nextAfter = null;
+        await foreach (var (key, versions) in merge.ReadAsync(cancellation))
+        {
+            // A tombstone on one node may supersede the value that another node selected.
+            if (!filter.Selects(versions))
+            {
+                continue;
             }
 
-            (keys, bytes) = (keys + 1, bytes + storedBytes);
-            if (keys >= budget.Keys || bytes >= budget.Bytes)
+            if (selected.Count == limit || (filter.KeepsValues && bytes >= MaxValueBytes))
             {
-                nextAfter = row.Key;
+                nextAfter = selected[^1].Key;
                 break;
             }
+
+            selected.Add(new NodeRow(key, versions.AsOf(filter.Now)));
+            bytes += versions.TotalValueBytes;
         }
 
-        up.RemoveAll(unresponsive.Contains);
-        ImmutableArray<NodeId> missing = [.. head.Nodes.Keys.Except(up).Order()];
-        return new KeyListPage(selected.ToImmutable(), nextAfter, up.Count, missing, head.Nodes.Count)
+        NodeId[] responding = [.. merge.RespondingNodes];
+        ImmutableArray<NodeId> missing = [.. head.Nodes.Keys.Except(responding).Order()];
+        return new(selected.ToImmutable(), nextAfter ?? merge.StoppedAt, responding.Length, missing, head.Nodes.Count)
         {
             IsComplete = missing.IsEmpty || KeyListingCoverage.OverlapsWriteQuorums(
-                session.Ring, session.Options.Quorum, [.. up.Select(session.GetNodeStatus).OfType<NodeSnapshot>()]),
+                session.Ring, session.Options.Quorum,
+                [.. responding.Select(session.GetNodeStatus).OfType<NodeSnapshot>()]),
         };
     }
 }

@@ -49,16 +49,7 @@ public static class RowScanner
     /// </summary>
     /// <param name="unresponsive">Collects the nodes that stop responding. If null, the scan throws instead.</param>
     /// <exception cref="NodeUnresponsiveException">A node stopped responding and no collection was given.</exception>
-    public static IAsyncEnumerable<NodeRow> ScanMergedAsync(
-        IClusterRowReader rows, IReadOnlyCollection<NodeId> nodes, VersionRules rules, Instant now, RowQuery query,
-        ICollection<NodeId>? unresponsive, CancellationToken cancellation) =>
-        ScanWithSizesAsync(rows, nodes, rules, now, query, unresponsive, cancellation).Select(one => one.Row);
-
-    /// <summary>
-    /// Like <see cref="ScanMergedAsync"/>, but adds the size of each key's largest copy. That size includes the expired
-    /// and superseded values, which the nodes had to read although the merged row omits them.
-    /// </summary>
-    internal static async IAsyncEnumerable<(NodeRow Row, long StoredBytes)> ScanWithSizesAsync(
+    public static async IAsyncEnumerable<NodeRow> ScanMergedAsync(
         IClusterRowReader rows, IReadOnlyCollection<NodeId> nodes, VersionRules rules, Instant now, RowQuery query,
         ICollection<NodeId>? unresponsive, [EnumeratorCancellation] CancellationToken cancellation)
     {
@@ -73,19 +64,17 @@ public static class RowScanner
             while (scans.Count > 0)
             {
                 var key = scans.Select(one => one.Rows.Current.Key).Min(Utf8KeyOrder.Instance);
-                var (versions, storedBytes) = (SiblingSet.Empty, 0L);
+                var versions = SiblingSet.Empty;
                 for (var index = scans.Count - 1; index >= 0; index--)
                 {
                     if (scans[index].Rows.Current.Key == key)
                     {
-                        var copy = scans[index].Rows.Current.Versions;
-                        versions = rules.Merge(versions, copy);
-                        storedBytes = Math.Max(storedBytes, copy.TotalValueBytes);
+                        versions = rules.Merge(versions, scans[index].Rows.Current.Versions);
                         await AdvanceAsync(scans, index, unresponsive);
                     }
                 }
 
-                yield return (new NodeRow(key, versions.AsOf(now)), storedBytes);
+                yield return new NodeRow(key, versions.AsOf(now));
             }
         }
         finally

@@ -147,6 +147,8 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         }
     }
 
+    TombstoneRuns IReplicaStore.TombstoneRuns => _rows.TombstoneRuns;
+
     public IReadOnlyList<Key> DamagedKeys => _rows.CorruptRows.UnrepairedKeys;
 
     public int CorruptRowCount => _rows.CorruptRows.UnrepairedCount;

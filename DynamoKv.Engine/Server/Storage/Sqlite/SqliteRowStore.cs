@@ -70,6 +70,8 @@ internal sealed class SqliteRowStore : IDisposable
 
     public ScanAudit Scans => field ??= new(ReadPage, () => !_corruptRows.IsEmpty, RequireAllRows);
 
+    public TombstoneRuns TombstoneRuns { get; } = new();
+
     public FlushedRowWriter Writer => _writer;
 
     /// <summary>True to write all rows directly to the table, so that a transaction can exceed the memory.</summary>
@@ -125,6 +127,11 @@ internal sealed class SqliteRowStore : IDisposable
             return;
         }
 
+        if (after.Keys > after.Tombstones)
+        {
+            TombstoneRuns.Forget(key);
+        }
+
         if (versions.IsEmpty && _isDiskFull)
         {
             RemoveInPlace(rowKey);
@@ -168,6 +175,7 @@ internal sealed class SqliteRowStore : IDisposable
         _memtables.Rollback();
         _flusher.Rollback();
         Scans.Rollback();
+        TombstoneRuns.Clear();
     }
 
     /// <summary>Restores the state that is derived from the database. Call after SQLite has rolled back.</summary>

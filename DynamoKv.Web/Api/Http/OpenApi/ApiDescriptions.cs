@@ -15,6 +15,7 @@ internal static class ApiDescriptions
         - `Transfer-Encoding`: Anything except `chunked` returns 501.
         - `X-Dynamo-Details`: `true` adds operation details to the response.
         - `X-Dynamo-Short-Pages`: `true` bounds the work for a page of keys, which can then be short or empty.
+        - `X-Dynamo-Large-Pages`: `true` raises the size of a page of keys to 5,000.
 
         ## Text encodings
 

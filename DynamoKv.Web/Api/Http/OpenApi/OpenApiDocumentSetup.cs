@@ -98,6 +98,7 @@ internal static partial class OpenApiDocumentSetup
         if (metadata.OfType<ShortPagesHeader>().Any())
         {
             operation.Parameters.Add(CreateHeaderParameter(ShortPagesHeader.Name, ShortPagesHeader.Description));
+            operation.Parameters.Add(CreateHeaderParameter(LargePagesHeader.Name, LargePagesHeader.Description));
         }
 
         if (metadata.OfType<BackupConfirmationHeader>().Any())

@@ -21,7 +21,7 @@ public sealed partial class KeyList : IDisposable
     private string _prefix = "";
     private string _appliedPrefix = "";
     private string? _problem;
-    private int _latestLoad;
+    private Action? _cancelLoad;
     private bool _isLoading;
     private bool _isNamingKey;
 
@@ -66,31 +66,38 @@ public sealed partial class KeyList : IDisposable
         _lifetime.Dispose();
     }
 
-    /// <summary>Reads the current page again. If loads overlap, the last one to start wins.</summary>
+    /// <summary>Reads the current page again. A load that is still in progress is canceled.</summary>
     public async Task RefreshAsync()
     {
-        var load = ++_latestLoad;
+        using var load = CancellationTokenSource.CreateLinkedTokenSource(_lifetime.Token);
+        _cancelLoad?.Invoke();
+        Action cancel = load.Cancel;
+        _cancelLoad = cancel;
         var (prefix, after) = Position;
         KeyListPage? page = null;
         string? problem = null;
         _isLoading = true;
         try
         {
-            await Session.RefreshAsync(_lifetime.Token);
+            await Session.RefreshAsync(load.Token);
             _askedNodes = [.. UpNodes];
-            page = await KeyListing.ListAsync(
-                Session, Session.Current.Head, prefix, after, PageSize, ListingBudget.Bounded, _lifetime.Token);
+            page = await KeyListing.ListWithValuesAsync(
+                Session, Session.Current.Head, prefix, after, PageSize, load.Token);
         }
         catch (OperationCanceledException)
         {
-            // The user left the page.
+            // The user left the page, or started another load.
         }
         catch (Exception exception) when (UserFacingErrors.IsExpected(exception))
         {
             problem = TextTemplate.Format(KeyText.Failed, exception.Message);
         }
+        finally
+        {
+            _cancelLoad = _cancelLoad == cancel ? null : _cancelLoad;
+        }
 
-        if (load == _latestLoad)
+        if (!load.IsCancellationRequested)
         {
             (_page, _problem, _isLoading) = (page, problem, false);
             RememberPage();

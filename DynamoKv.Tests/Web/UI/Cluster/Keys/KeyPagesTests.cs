@@ -32,26 +32,17 @@ public sealed class KeyPagesTests : ComponentTestBase
     }
 
     [Fact]
-    public void A_short_or_empty_page_is_not_shown_as_the_end_of_the_list()
+    public void The_first_page_has_the_live_keys_behind_a_long_run_of_dead_keys()
     {
         var session = Sessions.ListingRows.CreateAroundExpired(2 * ListingBudget.Bounded.Keys).Attach(Harness.Main);
         var address = new KeyAddress(session.Name);
         var list = BunitContext.Render<KeyList>(
             parameters => parameters.Add(it => it.Session, session).Add(it => it.Address, address));
 
-        foreach (var (note, end) in new[] { (KeyText.ShortPage, "m004998"), (KeyText.SkippedPage, "m009998") })
-        {
-            list.WaitForAssertion(() => Assert.Equal(note, Assert.Single(list.FindAll(".no-keys")).TextContent));
-            Assert.DoesNotContain(KeyText.ListComplete, list.Markup, StringComparison.Ordinal);
-            address = address with { After = Key.Of(end) };
-            Assert.Equal(address.ToUrl(), list.Find("[rel=next]").GetAttribute("href"));
-            list.Render(parameters => parameters.Add(it => it.Address, address));
-        }
-
-        list.WaitForAssertion(() => Assert.Equal("z", list.Find("tbody th a").TextContent));
+        list.WaitForAssertion(() => Assert.Equal(["a", "z"], list.FindAll("tbody th a").Select(it => it.TextContent)));
+        Assert.Contains(KeyText.ListComplete, list.Markup, StringComparison.Ordinal);
         Assert.Empty(list.FindAll(".no-keys"));
         Assert.False(list.Find("[rel=next]").HasAttribute("href"));
-        Assert.EndsWith("after=m004998", list.Find("[rel=prev]").GetAttribute("href"), StringComparison.Ordinal);
     }
 
     [Fact]
