@@ -7,6 +7,10 @@ internal sealed class ClusterLoadConnection : IDisposable
 {
     // Much longer than a node's own timeout, so that the node decides the outcome.
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(60);
+
+    // A round starts with a jump in load. The limit can take one timeout of 1 s to see it, and the requests that have
+    // started by then end within another.
+    private static readonly TimeSpan AdaptedAfter = TimeSpan.FromSeconds(2);
     private static readonly byte[] HealthCheck = LoadRequests.BuildBareGet("/health/ready");
 
     private readonly LoadConnection _connection;
@@ -19,6 +23,9 @@ internal sealed class ClusterLoadConnection : IDisposable
         (_connection, _load, _buildRequest) = (new LoadConnection(port, Read), load, load.CreateFactory());
 
     public OutcomeCounts Counts { get; private set; }
+
+    /// <summary>The outcomes that arrived after the work limit had time to adapt to the load.</summary>
+    public OutcomeCounts AdaptedCounts { get; private set; }
 
     public List<int> LatenciesMicroseconds { get; } = [];
 
@@ -36,6 +43,7 @@ internal sealed class ClusterLoadConnection : IDisposable
         var sentAt = watch.Elapsed;
         await _connection.SendAsync(request, RequestTimeout);
         (LastResponseAt, Counts) = (watch.Elapsed, Counts.Add(_outcome.Counts));
+        AdaptedCounts = LastResponseAt > AdaptedAfter ? AdaptedCounts.Add(_outcome.Counts) : AdaptedCounts;
         LatenciesMicroseconds.Add((int)(LastResponseAt - sentAt).TotalMicroseconds);
         return _outcome.RetryAfter;
     }

@@ -2,8 +2,9 @@ namespace DynamoKv.Benchmarks.Serving.Overload;
 
 /// <summary>The outcome of every request that started during a measurement.</summary>
 /// <param name="Counts">The operations by outcome.</param>
+/// <param name="AdaptedCounts">The part of the counts from after the work limit had time to adapt.</param>
 /// <param name="Round">The rate, and the latencies of all requests, including those that failed.</param>
-internal sealed record ClusterLoadResult(OutcomeCounts Counts, LoadRoundResult Round)
+internal sealed record ClusterLoadResult(OutcomeCounts Counts, OutcomeCounts AdaptedCounts, LoadRoundResult Round)
 {
     public double Throughput => Round.Throughput;
 
@@ -13,7 +14,7 @@ internal sealed record ClusterLoadResult(OutcomeCounts Counts, LoadRoundResult R
     public ClusterLoadResult Add(ClusterLoadResult other)
     {
         var counts = Counts.Add(other.Counts);
-        return new(counts, new LoadRoundResult(
+        return new(counts, AdaptedCounts.Add(other.AdaptedCounts), new LoadRoundResult(
             counts.Succeeded, counts.Failed, Round.DurationSeconds + other.Round.DurationSeconds,
             [.. Round.LatenciesMicroseconds.Concat(other.Round.LatenciesMicroseconds).Order()]));
     }
@@ -26,7 +27,8 @@ internal sealed record ClusterLoadResult(OutcomeCounts Counts, LoadRoundResult R
     {
         var counts = connections.Aggregate(default(OutcomeCounts), (sum, one) => sum.Add(one.Counts));
         var elapsed = connections.Select(one => one.LastResponseAt).Append(duration).Max();
-        return new(counts, new LoadRoundResult(
+        var adapted = connections.Aggregate(default(OutcomeCounts), (sum, one) => sum.Add(one.AdaptedCounts));
+        return new(counts, adapted, new LoadRoundResult(
             counts.Succeeded, counts.Failed, elapsed.TotalSeconds,
             [.. connections.SelectMany(one => one.LatenciesMicroseconds).Order()]));
     }

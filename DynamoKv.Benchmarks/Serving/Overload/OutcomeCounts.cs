@@ -11,7 +11,8 @@ internal readonly record struct OutcomeCounts(long Succeeded, long TimedOut, lon
 
     public long Total => Succeeded + Failed;
 
-    public double TimeoutShare => (double)TimedOut / Total;
+    /// <summary>The share of timeouts among the operations that were not refused.</summary>
+    public double TimeoutShare => (double)TimedOut / (Total - Refused);
 
     /// <summary>Counts a response. A request with several operations is a batch, which has a status per line.</summary>
     public static OutcomeCounts Of(HttpReply reply, int operations) => reply.Status switch
