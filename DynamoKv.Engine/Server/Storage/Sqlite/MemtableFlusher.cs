@@ -9,8 +9,8 @@ namespace DynamoKv.Engine.Storage.Sqlite;
 /// same rows after a crash at any point.
 /// <para>
 /// Deletes add few bytes to a memtable but can free many. When a flush would free much space, it therefore starts early
-/// and runs faster. If the log is a large part of the store, such a flush follows the order of the log instead, so that
-/// the table can reuse the log's pages at once.
+/// and runs faster. If the log is a large part of the store, and its rows are not tiny, such a flush follows the order
+/// of the log instead, so that the table can reuse the log's pages at once.
 /// </para>
 /// </remarks>
 internal sealed class MemtableFlusher(
@@ -31,6 +31,9 @@ internal sealed class MemtableFlusher(
 
     // While a flush is due, each logged row pays for flushing this many.
     private const int FlushedRowsPerLoggedRow = 4;
+
+    // In the order of the log, each row writes a whole page of the table, which is too costly for smaller rows.
+    private const int MinLogOrderRowBytes = 512;
 
     private (long Rows, long Bytes) _sinceCommit;
     private FlushProgress _progress, _committedProgress;
@@ -81,8 +84,17 @@ internal sealed class MemtableFlusher(
         if (IsHoldingSpace)
         {
             // The second term finishes the flush before the active memtable has added or freed half of its limit.
-            FlushChunkInPlace((FlushedRowsPerLoggedRow * _sinceCommit.Rows)
-                + (long)Math.Ceiling(frozen.LogRowCount * 2.0 * _sinceCommit.Bytes / MaxMemtableBytes));
+            var limit = (FlushedRowsPerLoggedRow * _sinceCommit.Rows)
+                + (long)Math.Ceiling(frozen.LogRowCount * 2.0 * _sinceCommit.Bytes / MaxMemtableBytes);
+            if (frozen.WrittenBytes < frozen.LogRowCount * MinLogOrderRowBytes)
+            {
+                FlushChunk(limit);
+            }
+            else
+            {
+                FlushChunkInPlace(limit);
+            }
+
             return;
         }
 
