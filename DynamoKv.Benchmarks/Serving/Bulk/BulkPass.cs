@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Text.Json;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving.Overload;
@@ -68,7 +69,7 @@ public sealed class BulkPass(string program, BulkDataSet data, string folder, Ac
             {
                 await client.PutAsync(indexes);
                 await client.GetAsync(indexes);
-                await client.ListAsync(limit: 1_000);
+                await WarmUpListingAsync(client);
                 await client.DeleteAsync(indexes);
             }
 
@@ -79,6 +80,18 @@ public sealed class BulkPass(string program, BulkDataSet data, string folder, Ac
         {
             cluster.Dispose();
             throw;
+        }
+    }
+
+    private static async Task WarmUpListingAsync(BatchClient client)
+    {
+        try
+        {
+            await client.ListAsync(limit: 1_000);
+        }
+        catch (HttpRequestException error) when (error.StatusCode == HttpStatusCode.ServiceUnavailable)
+        {
+            // A member that is still compiling its code can miss a listing's deadline.
         }
     }
 
