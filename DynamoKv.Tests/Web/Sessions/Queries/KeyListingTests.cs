@@ -115,14 +115,14 @@ public sealed class KeyListingTests : IDisposable
     private static string Describe(NodeRow row) => $"{row.Key}: " + string.Join(
         ", ", row.Versions.Siblings.Select(one => $"{one} {one.WrittenAt} {one.IsTombstone} {one.ExpiresAt}"));
 
-    private static async Task<KeyListPage> ListAsync(IClusterSession session, string prefix, ListingBudget budget)
+    private static async Task<KeyListPage> ListAsync(ScriptedSession session, string prefix, ListingBudget budget)
     {
         await session.RefreshAsync(Token); // Starts the nodes.
         return await KeyListing.ListAsync(session, session.Current.Head, prefix, null, null, 1_000, budget, Token);
     }
 
     private static async Task<List<KeyListPage>> ListAllAsync(
-        IClusterSession session, string prefix, ChangePeriod? period, int limit, ListingBudget budget)
+        ScriptedSession session, string prefix, ChangePeriod? period, int limit, ListingBudget budget)
     {
         var (pages, after) = (new List<KeyListPage>(), (Key?)null);
         do
