@@ -1,4 +1,5 @@
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Queries;
 
