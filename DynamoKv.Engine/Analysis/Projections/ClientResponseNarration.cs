@@ -9,18 +9,20 @@ internal static class ClientResponseNarration
     private const string ResponseLost = "{0} responds, but the response never reaches the client.";
 
     /// <summary>Corrects the caption of a response that turns out to be lost. Returns other captions as is.</summary>
-    public static Caption MarkLost(Caption caption)
+    public static Caption MarkLost(Caption caption, string? client = null)
     {
         if (caption is not { IsResponse: true, Operation: { } operation })
         {
             return caption;
         }
 
-        var text = FillTemplate(ResponseLost, operation.Entry);
+        var text = FillTemplate(NameClient(ResponseLost, client), operation.Entry);
         return caption with { Tone = CaptionTone.Trouble, Text = text, MarkedText = text };
     }
 
-    public static Narration.CaptionDraft? Describe(LogEntry entry, ClientResponse response, ClusterSnapshot before)
+    /// <param name="client">The name to use instead of "the client", or null.</param>
+    public static Narration.CaptionDraft? Describe(
+        LogEntry entry, ClientResponse response, ClusterSnapshot before, string? client)
     {
         if (FindOperation(before, response.Operation) is not { } operation)
         {
@@ -29,19 +31,19 @@ internal static class ClientResponseNarration
 
         if (operation.IsAbandoned)
         {
-            return new(CaptionTone.Trouble, FillTemplate(ResponseLost, operation.Id.Entry), operation.Id);
+            return new(CaptionTone.Trouble, Fill(ResponseLost, operation.Id.Entry), operation.Id);
         }
 
         var key = operation.Key;
         var (tone, text) = response switch
         {
-            ClientResponse.Read read => (CaptionTone.Success, FormatRead(key, read.Versions)),
+            ClientResponse.Read read => (CaptionTone.Success, FormatRead(key, read.Versions, client)),
             ClientResponse.Written => (
-                CaptionTone.Success, FillTemplate(WriteSucceeded, key, DurationText.Rounded(entry.HappenedAt - operation.StartedAt))),
-            ClientResponse.Deleted => (CaptionTone.Success, FillTemplate(DeleteSucceeded, key)),
+                CaptionTone.Success, Fill(WriteSucceeded, key, DurationText.Rounded(entry.HappenedAt - operation.StartedAt))),
+            ClientResponse.Deleted => (CaptionTone.Success, Fill(DeleteSucceeded, key)),
             ClientResponse.NothingToDelete => (CaptionTone.Success, FillTemplate(NothingToDelete, key)),
             ClientResponse.AlreadyExists => (CaptionTone.Trouble, FillTemplate(AlreadyExists, key)),
-            ClientResponse.Changed => (CaptionTone.Trouble, FillTemplate(KeyChangedSinceRead, key)),
+            ClientResponse.Changed => (CaptionTone.Trouble, Fill(KeyChangedSinceRead, key)),
             ClientResponse.TooManySiblings many => (
                 CaptionTone.Trouble, FillTemplate(TooManySiblings, key, many.Count, many.Limit)),
             ClientResponse.QuorumMissed missed when missed.HasNoReachableReplica() => (
@@ -51,19 +53,31 @@ internal static class ClientResponseNarration
                 CaptionTone.Trouble, FillTemplate(QuorumUnreachable, key, replicas.Asked.Length - replicas.Silent.Length, replicas.Required)),
             ClientResponse.QuorumMissed missed => (CaptionTone.Trouble, FormatWithCounts(GetQuorumFailureTemplate(missed), key, missed)),
             ClientResponse.TimedOut timedOut => (CaptionTone.Trouble, FormatWithCounts(GetTimeoutTemplate(timedOut), key, timedOut)),
-            ClientResponse.Overloaded busy => (CaptionTone.Trouble, FillTemplate(NodeOverloaded, busy.Coordinator, busy.Limit)),
+            ClientResponse.Overloaded busy => (CaptionTone.Trouble, Fill(NodeOverloaded, busy.Coordinator, busy.Limit)),
             ClientResponse.Refused refused => (CaptionTone.Trouble, FillTemplate(RequestRejected, refused.Reason)),
             _ => throw new InvalidOperationException($"No caption is known for {response.GetType().Name}."),
         };
         return new(tone, text, response.Operation);
+
+        string Fill(string template, params object?[] parts) => FillTemplate(NameClient(template, client), parts);
     }
 
-    private static string FormatRead(Key key, SiblingSet versions) => versions switch
+    // This changes a template instead of a caption, whose keys and values may contain the same words.
+    private static string NameClient(string template, string? client) => client is null
+        ? template
+        : template.Replace(
+            "the client",
+            client.Replace("{", "{{", StringComparison.Ordinal).Replace("}", "}}", StringComparison.Ordinal),
+            StringComparison.OrdinalIgnoreCase);
+
+    private static string FormatRead(Key key, SiblingSet versions, string? client) => versions switch
     {
-        { IsEmpty: true } => FillTemplate(ReadNotFound, key),
-        { HasLiveValue: false } => FillTemplate(ReadFoundTombstone, key),
-        { Siblings.Length: 1 } => FillTemplate(ReadSucceeded, key, FormatValue(versions.Siblings[0])),
-        _ => FillTemplate(ReadReturnedSiblings, key, versions.Siblings.Length, JoinWithAnd(versions.Siblings.Select(FormatValue))),
+        { IsEmpty: true } => FillTemplate(NameClient(ReadNotFound, client), key),
+        { HasLiveValue: false } => FillTemplate(NameClient(ReadFoundTombstone, client), key),
+        { Siblings: [var only] } => FillTemplate(NameClient(ReadSucceeded, client), key, FormatValue(only)),
+        _ => FillTemplate(
+            NameClient(ReadReturnedSiblings, client), key, versions.Siblings.Length,
+            JoinWithAnd(versions.Siblings.Select(FormatValue))),
     };
 
     private static string GetQuorumFailureTemplate(ClientResponse.QuorumMissed missed) => missed switch

@@ -7,7 +7,8 @@ namespace DynamoKv.Engine.Projections;
 internal static class Narration
 {
     /// <summary>Returns the caption for a log entry, or null if the entry needs no caption.</summary>
-    public static Caption? Of(LogEntry entry, ClusterSnapshot before)
+    /// <param name="client">The name of the client that receives a response, or null for "the client".</param>
+    public static Caption? Of(LogEntry entry, ClusterSnapshot before, string? client = null)
     {
         var line = entry.What switch
         {
@@ -16,7 +17,8 @@ internal static class Narration
             TraceEvent.Coordinating coordinating => DescribeCoordination(entry, coordinating),
             TraceEvent.VersionsStored stored => DescribeStoredVersions(entry, stored, before),
             TraceEvent.AnswerCounted counted => ReplicaResponseNarration.Describe(entry, counted, before),
-            TraceEvent.ClientAnswered answered => ClientResponseNarration.Describe(entry, answered.Response, before),
+            TraceEvent.ClientAnswered answered =>
+                ClientResponseNarration.Describe(entry, answered.Response, before, client),
             TraceEvent.PeerSuspected suspected => new CaptionDraft(
                 CaptionTone.Fault, FillTemplate(PeerUnreachable, entry.Node, suspected.Peer), null),
             TraceEvent.PeerHeardAgain recovered => new CaptionDraft(

@@ -62,7 +62,6 @@ internal static class ReplayHtmlRenderer
     /// <summary>Renders a run in which an application's test failed. Each story line links to its event.</summary>
     /// <param name="failure">The exception that the test threw, as text.</param>
     /// <param name="reproduction">The C# statement that repeats the run.</param>
-    /// <param name="unheard">The requests whose responses never reached their clients.</param>
     public static string RenderFailedTest(
         string summary,
         string failure,
@@ -70,7 +69,7 @@ internal static class ReplayHtmlRenderer
         string reproduction,
         IReadOnlyCollection<NodeId> nodes,
         IReadOnlyList<LogEntry> log,
-        IEnumerable<OperationId> unheard)
+        IEnumerable<ReplayRequest> requests)
     {
         const string Preformatted = "<pre style=\"white-space:pre-wrap\">";
         var page = BeginPage("Failed test", summary);
@@ -80,7 +79,7 @@ internal static class ReplayHtmlRenderer
         page.Append(Preformatted).Append(HtmlEncode(reproduction)).Append("</pre>\n");
         var clientFaults = story.Zip(events).Where(one => one.First is { IsFault: true, Event: null }).Select(one =>
             new Caption(one.Second, Instant.After(one.First.At), CaptionTone.Fault, one.First.Text, null));
-        var timeline = ReplayTimeline.FromLog(nodes, log, events, unheard: unheard).Insert(clientFaults, nodes);
+        var timeline = ReplayTimeline.FromLog(nodes, log, events, requests: requests).Insert(clientFaults, nodes);
         return EndPage(page, nodes, timeline);
     }
 

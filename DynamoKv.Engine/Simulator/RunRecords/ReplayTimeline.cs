@@ -24,15 +24,17 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
         nodes, log, outcome.Verdicts.SelectMany(one => one.Lines).Concat(outcome.Faults.Select(one => one.Line)));
 
     /// <param name="importantEvents">The numbers of the events that a long log must keep.</param>
-    /// <param name="unheard">Requests whose responses never arrive, even if the log does not say so.</param>
+    /// <param name="requests">The requests of a test, or null for the run of a scenario.</param>
     public static ReplayTimeline FromLog(
         IReadOnlyCollection<NodeId> nodes, IReadOnlyList<LogEntry> log, IEnumerable<long> importantEvents,
-        int maxFrames = MaxFrames, IEnumerable<OperationId>? unheard = null)
+        int maxFrames = MaxFrames, IEnumerable<ReplayRequest>? requests = null)
     {
+        var known = (requests ?? []).DistinctBy(one => one.Operation).ToDictionary(one => one.Operation);
+
         // A node logs its response whether or not the client will receive it.
         HashSet<OperationId> lost =
         [
-            .. unheard ?? [],
+            .. known.Values.Where(one => one.IsUnheard).Select(one => one.Operation),
             .. log.Select(entry => (entry.What as WorldEvent.ClientLeft)?.Operation).OfType<OperationId>(),
         ];
         var maxContextFrames = maxFrames * 3 / 4;
@@ -52,7 +54,7 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
                 return MergeFrames(leadingFrames, contextFrames, maxFrames, isComplete: false);
             }
 
-            var caption = Narrate(entry, snapshot, lost);
+            var caption = Narrate(entry, snapshot, known, lost);
             snapshot = snapshot.Apply(entry);
             isStartup &= caption?.Tone is not (CaptionTone.Request or CaptionTone.Fault);
             if (caption is null || (isStartup && entry.What is TraceEvent.Started or TraceEvent.OfAntiEntropy))
@@ -89,10 +91,16 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
         return this with { Frames = frames };
     }
 
-    private static Caption? Narrate(LogEntry entry, ClusterSnapshot before, HashSet<OperationId> lost)
+    private static Caption? Narrate(
+        LogEntry entry, ClusterSnapshot before, Dictionary<OperationId, ReplayRequest> known, HashSet<OperationId> lost)
     {
-        var caption = Narration.Of(entry, before);
-        return caption?.Operation is { } id && lost.Contains(id) ? ClientResponseNarration.MarkLost(caption) : caption;
+        var client = entry.What is TraceEvent.ClientAnswered answered
+            ? known.GetValueOrDefault(answered.Response.Operation)?.Client
+            : null;
+        var caption = Narration.Of(entry, before, client);
+        return caption?.Operation is { } id && lost.Contains(id)
+            ? ClientResponseNarration.MarkLost(caption, client)
+            : caption;
     }
 
     private static ReplayTimeline MergeFrames(

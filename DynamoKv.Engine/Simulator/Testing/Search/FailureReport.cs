@@ -3,6 +3,7 @@ using DynamoKv.Client;
 using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Testing.Hosted;
 
 namespace DynamoKv.Engine.Testing.Search;
 
@@ -58,8 +59,10 @@ internal static class FailureReport
             reproduction,
             result.Run.Nodes,
             result.Log,
-            result.Attempts.Where(one => one.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned)
-                .Select(one => one.Request!.Operation));
+            result.Attempts.Select(one => new ReplayRequest(
+                one.Request!.Operation,
+                one.Client == TestCluster.UnnamedUser ? null : one.Client,
+                IsUnheard: one.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned)));
 
     /// <summary>Returns the test's own failure, followed by the reason that the run could not finish.</summary>
     public static string DescribeCause(WorldRunResult result)

@@ -233,6 +233,25 @@ public sealed class ProgramSuiteTests : IDisposable
         Assert.Contains("a case of the test 'renamed'", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0, "The replay passes.")]
+    [InlineData(1, "The replay fails")]
+    public async Task A_replay_says_where_the_program_left_the_recorded_order(int exitCode, string verdict)
+    {
+        var recorded = new WorldSearch(TestClusterScenario.Parse(null)).Plain with { Order = ["ann", "bob"] };
+
+        var (code, text) = await RunAsync(start: hunt => hunt.Replay(recorded), program: async () =>
+        {
+            _url += "/as/ann";
+            await PutAsync();
+            return new ProgramExit(exitCode);
+        });
+
+        Assert.Equal(exitCode, code);
+        Assert.Contains(verdict, text, StringComparison.Ordinal);
+        Assert.Contains("after 1 of 2 requests: the next request belongs to 'bob'", text, StringComparison.Ordinal);
+    }
+
     private async Task<ProgramExit> PassAsync(params string[] tests)
     {
         foreach (var name in tests)

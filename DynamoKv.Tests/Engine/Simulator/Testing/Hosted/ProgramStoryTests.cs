@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Testing;
+using DynamoKv.Engine.Testing.Hosted;
 using DynamoKv.Engine.Testing.Search;
 using static DynamoKv.Tests.Testing.WorldTestRuns;
 
@@ -44,10 +45,27 @@ public sealed class ProgramStoryTests
 
         Assert.Matches("data-fault>[^<]*</a> ann writes two", page);
         Assert.Contains("\"tone\":\"fault\",\"text\":\"ann writes two", page, StringComparison.Ordinal);
-        Assert.Equal(missed, page.Split("never reaches the client").Length - 1);
+        Assert.Equal(missed, page.Split("never reaches ann").Length - 1);
 
         // Only the first write is acknowledged.
-        Assert.Equal(1, page.Split("is acknowledged to the client").Length - 1);
+        Assert.Equal(1, page.Split("is acknowledged to ann").Length - 1);
+    }
+
+    [Theory]
+    [InlineData("bob", "bob")]
+    [InlineData("user {0}", "user {0}")]
+    [InlineData(TestCluster.UnnamedUser, "The client")]
+    public void The_page_names_the_user_that_receives_a_response(string user, string expected)
+    {
+        var page = Render(Run(null, program =>
+        {
+            program.Write("the client", "one", null);
+            program.User = user;
+            program.Read("the client");
+        }));
+
+        Assert.Contains("The write to the client is acknowledged to ann", page, StringComparison.Ordinal);
+        Assert.Contains($"\"{expected} reads the client and gets", page, StringComparison.Ordinal);
     }
 
     [Fact]
