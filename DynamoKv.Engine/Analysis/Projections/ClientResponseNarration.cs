@@ -39,7 +39,8 @@ internal static class ClientResponseNarration
         {
             ClientResponse.Read read => (CaptionTone.Success, FormatRead(key, read.Versions, client)),
             ClientResponse.Written => (
-                CaptionTone.Success, Fill(WriteSucceeded, key, DurationText.Rounded(entry.HappenedAt - operation.StartedAt))),
+                CaptionTone.Success,
+                Fill(WriteSucceeded, key, DurationText.Rounded(entry.HappenedAt - operation.StartedAt))),
             ClientResponse.Deleted => (CaptionTone.Success, Fill(DeleteSucceeded, key)),
             ClientResponse.NothingToDelete => (CaptionTone.Success, FillTemplate(NothingToDelete, key)),
             ClientResponse.AlreadyExists => (CaptionTone.Trouble, FillTemplate(AlreadyExists, key)),

@@ -70,11 +70,12 @@ internal static class AssignmentGrammar
 
     private static ConvertingCodec<ItemDraft, AssignmentItem> CreateItemCodec(AssignmentSources sources)
     {
-        var challenge = new LibraryOrInlineCodec<Challenge>("challenge", "write it inline", sources.FindChallenge, node =>
-        {
-            var (inline, problems) = ChallengeReader.Read(node);
-            return (inline, problems);
-        });
+        var challenge = new LibraryOrInlineCodec<Challenge>(
+            "challenge", "write it inline", sources.FindChallenge, node =>
+            {
+                var (inline, problems) = ChallengeReader.Read(node);
+                return (inline, problems);
+            });
         var lesson = new LibraryOrInlineCodec<Lesson>("lesson", LessonRemedy, sources.FindLesson, node =>
         {
             var (inline, problems) = LessonReader.Read(node, sources.FindScenario);

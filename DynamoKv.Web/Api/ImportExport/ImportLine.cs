@@ -184,7 +184,7 @@ internal readonly record struct ImportedVersion(WriteContent Content, double? Ex
             return content;
         }
 
-        var remainingSeconds = due - ApiDtoMapper.ToSeconds(now);
-        return IsExpiredAt(now) ? null : content with { TimeToLive = TimeSpan.FromSeconds(Math.Min(remainingSeconds, WriteContent.MaxTimeToLive.TotalSeconds)) };
+        var seconds = Math.Min(due - ApiDtoMapper.ToSeconds(now), WriteContent.MaxTimeToLive.TotalSeconds);
+        return IsExpiredAt(now) ? null : content with { TimeToLive = TimeSpan.FromSeconds(seconds) };
     }
 }

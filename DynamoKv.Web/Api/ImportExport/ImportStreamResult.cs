@@ -53,7 +53,8 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             var (status, error) = ApiErrorMiddleware.MapException(problem);
             throw new ApiException(status,
                 $"{error} The import stopped at line {_pendingLineNumber:N0} of this request ({_importedCount:N0} "
-                + $"imported, {_failedCount:N0} failed). Up to {ImportWindow.MaxLines:N0} more lines may also have been written. Run the import again.");
+                + $"imported, {_failedCount:N0} failed). Up to {ImportWindow.MaxLines:N0} more lines may also have "
+                + "been written. Run the import again.");
         }
         finally
         {

@@ -19,7 +19,7 @@ public static partial class Glossary
     /// <summary>All entries, in document order.</summary>
     public static IReadOnlyList<GlossaryEntry> All => LazyEntries.Value;
 
-    /// <summary>Returns the entries that best match a text. A match in the term ranks above one in a definition.</summary>
+    /// <summary>Returns the best matches for a text. A match in the term ranks above one in a definition.</summary>
     public static IReadOnlyList<GlossaryEntry> Search(string text)
     {
         bool Matches(string field) => field.Contains(text.Trim(), StringComparison.OrdinalIgnoreCase);

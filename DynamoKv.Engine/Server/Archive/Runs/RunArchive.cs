@@ -17,7 +17,8 @@ namespace DynamoKv.Engine.Archive.Runs;
 public sealed class RunArchive(ArchiveDatabase database)
 {
     private const string SelectRuns = """
-        SELECT id, name, title, seed, engine, begun_at AS BegunAt, kept_at AS KeptAt, interventions, steps, virtual_us AS VirtualUs, events, recorded, log_hash AS LogHash,
+        SELECT id, name, title, seed, engine, begun_at AS BegunAt, kept_at AS KeptAt, interventions, steps,
+        virtual_us AS VirtualUs, events, recorded, log_hash AS LogHash,
         parent, fork_event AS ForkEvent, is_over AS IsOver, stopped_because AS StoppedBecause, verdicts, figures, bytes,
         quorum_n AS QuorumN, quorum_r AS QuorumR, quorum_w AS QuorumW, assertions,
         is_coursework AS IsCoursework, owner, members, latest_n AS LatestN, latest_r AS LatestR, latest_w AS LatestW
@@ -28,7 +29,10 @@ public sealed class RunArchive(ArchiveDatabase database)
 
     /// <summary>Returns all runs, most recently saved first.</summary>
     public IReadOnlyList<StoredRun> All() => database.Ask<IReadOnlyList<StoredRun>>(connection =>
-        [.. connection.Query<RunRow>($"{SelectRuns} ORDER BY kept_at DESC, id DESC").Select(row => row.ToRun(JsonOptions))]);
+    [
+        .. connection.Query<RunRow>($"{SelectRuns} ORDER BY kept_at DESC, id DESC")
+            .Select(row => row.ToRun(JsonOptions)),
+    ]);
 
     public StoredRun? Find(long id) => database.Ask(connection =>
         connection.QuerySingleOrDefault<RunRow>($"{SelectRuns} WHERE id = @id", new { id })?.ToRun(JsonOptions));

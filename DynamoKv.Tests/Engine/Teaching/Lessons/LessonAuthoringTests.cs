@@ -54,7 +54,8 @@ public sealed class LessonAuthoringTests
     [InlineData("holds", "reveal",
         "kind: bet, question: Where, options: [ { text: Here, right: true }, { text: There } ]")]
     [InlineData("check", "good", "kind: do, allow: [get]")]
-    public void A_check_that_is_true_too_early_is_reported_with_what_to_change(string field, string actions, string step)
+    public void A_check_that_is_true_too_early_is_reported_with_what_to_change(
+        string field, string actions, string step)
     {
         var problems = Test(Head + $$"""
               - { kind: hook, id: sell, title: Sell, play: [ { put: { key: seat, value: Ines } }, { wait: 1s } ] }

@@ -55,9 +55,11 @@ public sealed class WorldCaseTextTests
 
         var parsed = WorldCaseText.Parse(text);
 
-        Assert.Equal((test, users, order), (parsed.Test, string.Join(',', parsed.Users), string.Join(',', parsed.Order)));
+        Assert.Equal(
+            (test, users, order), (parsed.Test, string.Join(',', parsed.Users), string.Join(',', parsed.Order)));
         Assert.True(parsed.IsFromProgram);
-        var error = await Assert.ThrowsAsync<FormatException>(() => Simulate.ReplayAsync(text, HuntedPrograms.UnionCart));
+        var error = await Assert.ThrowsAsync<FormatException>(
+            () => Simulate.ReplayAsync(text, HuntedPrograms.UnionCart));
         Assert.Contains("dynamokv test --replay", error.Message, StringComparison.Ordinal);
     }
 

@@ -229,7 +229,8 @@ public sealed class LessonSavingTests : LessonPageTestBase
         page.WaitForElement(".result");
     }
 
-    private static string ReadText(IRenderedComponent<Routes> editor) => editor.FindComponent<TextEditor>().Instance.Text;
+    private static string ReadText(IRenderedComponent<Routes> editor) =>
+        editor.FindComponent<TextEditor>().Instance.Text;
 
     private static Task TypeAsync(IRenderedComponent<Routes> editor, string text) =>
         editor.InvokeAsync(() => editor.FindComponent<TextEditor>().Instance.TextTyped.InvokeAsync(text));

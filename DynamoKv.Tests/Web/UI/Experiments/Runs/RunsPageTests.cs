@@ -56,7 +56,9 @@ public sealed class RunsPageTests : ComponentTestBase
 
         var (row, events) = (FindRow(page, "stored-1"), TextTemplate.Format("{0:N0}", stored.Events));
         Assert.Equal(
-            ["Small", $"N = 3, R = 1, W = 2 · seed 7 · {events} events · stored-1, formerly run-2", "✓ as expected"],
+            [
+                "Small", $"N = 3, R = 1, W = 2 · seed 7 · {events} events · stored-1, formerly run-2", "✓ as expected",
+            ],
             row.QuerySelectorAll(".run-title, .run-facts, .verdict").Select(part => part.TextContent));
         Assert.Contains(RunsText.ReplayOnOpen, row.TextContent, StringComparison.Ordinal);
 
@@ -76,7 +78,8 @@ public sealed class RunsPageTests : ComponentTestBase
         var page = BunitContext.Render<RunsPage>();
 
         Assert.Equal(title, FindRow(page, session.Name).QuerySelector(".run-title")!.TextContent);
-        Assert.Equal(["main", "run-2"], page.FindAll(".run-facts").Select(facts => facts.TextContent.Split(" · ")[^1]));
+        Assert.Equal(
+            ["main", "run-2"], page.FindAll(".run-facts").Select(facts => facts.TextContent.Split(" · ")[^1]));
     }
 
     [Theory]
