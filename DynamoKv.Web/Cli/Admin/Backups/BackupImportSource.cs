@@ -120,13 +120,21 @@ internal sealed class BackupImportSource(
 
     private sealed class FirstWriteInPeriod(UndoPeriod? period)
     {
+        private readonly Lock _lock = new();
+
         public Instant? Time { get; private set; }
 
         public Action<SiblingSet>? Inspect => period is null ? null : versions =>
         {
             foreach (var time in versions.Siblings.Select(version => version.WrittenAt))
             {
-                Time = time >= period.From && time <= period.Until && !(Time < time) ? time : Time;
+                if (time >= period.From && time <= period.Until)
+                {
+                    lock (_lock)
+                    {
+                        Time = Time < time ? Time : time;
+                    }
+                }
             }
         };
     }

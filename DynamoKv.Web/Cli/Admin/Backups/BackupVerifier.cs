@@ -62,17 +62,23 @@ internal static class BackupVerifier
     }
 
     /// <summary>Verifies the files that a manifest lists, and returns their contents in the same order.</summary>
+    /// <param name="inspectRow">Must be thread-safe, because the files are read concurrently.</param>
     /// <exception cref="RequestRejectedException">A file is damaged, or writes may be missing.</exception>
     public static async Task<List<BackupContents>> VerifyFolderAsync(
         AdminCommandContext call, string folder, BackupManifest manifest, Action<SiblingSet>? inspectRow = null)
     {
         PackedBackup.RefuseCompressedFiles(folder, manifest.Members.Select(part => part.GetPath(folder)));
         var (files, problems, incomplete) = (new List<BackupContents>(), new List<string>(), new List<string>());
-        foreach (var part in manifest.Members)
+
+        // A reader blocks until the thread pool has read the next part of its file, so it needs its own thread.
+        var checks = manifest.Members.Select(part => Task.Factory.StartNew(
+            () => ReadListedFile(call, part.GetPath(folder), part.Sha256, inspectRow),
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)).ToList();
+        foreach (var (part, check) in manifest.Members.Zip(checks))
         {
             try
             {
-                var contents = Verify(call, part.GetPath(folder), part.Sha256, inspectRow);
+                var contents = PrintWarnings(call, await check);
                 files.Add(contents);
                 if (contents.MayLackWrites)
                 {
@@ -120,17 +126,31 @@ internal static class BackupVerifier
         return await ClusterBackup.PrintSummaryAsync(call, "readable", [lines.Count], input.Name);
     }
 
-    private static BackupContents Verify(
-        AdminCommandContext call, string file, string sha256, Action<SiblingSet>? inspectRow) =>
-        !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
-        : BackupManifestEntry.ComputeSha256(file) == sha256
-            ? Verify(call, file, LineFile.Read(BackupFileReader.Open(file), file), inspectRow)
-        : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
-
     /// <summary>Verifies a node's backup, and warns if it is incomplete.</summary>
     /// <exception cref="RequestRejectedException">The file is damaged, or lacks rows.</exception>
     public static BackupContents Verify(
-        AdminCommandContext call, string file, IEnumerable<string> lines, Action<SiblingSet>? inspectRow = null)
+        AdminCommandContext call, string file, IEnumerable<string> lines, Action<SiblingSet>? inspectRow = null) =>
+        PrintWarnings(call, Read(call, file, lines, inspectRow));
+
+    private static BackupContents PrintWarnings(AdminCommandContext call, VerifiedFile file)
+    {
+        foreach (var warning in file.Warnings.OfType<string>())
+        {
+            call.ErrorOutput.WriteLine(warning);
+        }
+
+        return file.Contents;
+    }
+
+    private static VerifiedFile ReadListedFile(
+        AdminCommandContext call, string file, string sha256, Action<SiblingSet>? inspectRow) =>
+        !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
+        : BackupManifestEntry.ComputeSha256(file) == sha256
+            ? Read(call, file, LineFile.Read(BackupFileReader.Open(file), file), inspectRow)
+        : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
+
+    private static VerifiedFile Read(
+        AdminCommandContext call, string file, IEnumerable<string> lines, Action<SiblingSet>? inspectRow)
     {
         try
         {
@@ -142,19 +162,14 @@ internal static class BackupVerifier
                 rows++;
             }
 
-            if (RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows) is { } shortfall)
-            {
-                var message = $"{Path.GetFileName(file)}: {shortfall}";
-                var isRejected = BackupContents.HasSkippedRows(reader, rows) && !call.HasOption("partial");
-                call.ErrorOutput.WriteLine(isRejected ? throw new RequestRejectedException(message) : message);
-            }
-
-            if (RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, file) is { } warning)
-            {
-                call.ErrorOutput.WriteLine(warning);
-            }
-
-            return BackupContents.From(reader, rows);
+            var shortfall = RestoreMessages.FormatShortfall(rows, reader.MissingRows, reader.CorruptRows) is { } text
+                ? $"{Path.GetFileName(file)}: {text}"
+                : null;
+            return shortfall is not null && BackupContents.HasSkippedRows(reader, rows) && !call.HasOption("partial")
+                ? throw new RequestRejectedException(shortfall)
+                : new VerifiedFile(
+                    BackupContents.From(reader, rows),
+                    [shortfall, RestoreMessages.FormatRebuildWarning(reader.WasRebuilding, file)]);
         }
         catch (BackupRefusedException error)
         {
@@ -162,4 +177,6 @@ internal static class BackupVerifier
                 $"The backup {Path.GetFileName(file)} cannot be restored. Line {error.Line}: {error.Reason}.");
         }
     }
+
+    private sealed record VerifiedFile(BackupContents Contents, IReadOnlyList<string?> Warnings);
 }
