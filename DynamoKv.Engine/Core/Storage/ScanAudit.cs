@@ -95,6 +95,7 @@ internal sealed class ScanAudit(RowPageReader readPage, Func<bool> hasCorruptRow
         // The keys after the checkpoint, up to and including the position.
         private readonly List<Key> _recentKeys = [];
         private (Key? Key, long Rows) _checkpoint;
+        private int _changesSincePage; // Counts only the changes among the recent keys.
 
         public WeakReference? Owner => owner;
 
@@ -109,6 +110,7 @@ internal sealed class ScanAudit(RowPageReader readPage, Func<bool> hasCorruptRow
         /// <summary>Moves back to a key. Returns false if rows before that key still have to be counted.</summary>
         public bool TryRewind(Key? key)
         {
+            _changesSincePage = 0;
             if (!IsAtOrBefore(_checkpoint.Key, key))
             {
                 (_checkpoint, Position) = (default, null);
@@ -152,6 +154,13 @@ internal sealed class ScanAudit(RowPageReader readPage, Func<bool> hasCorruptRow
                 else if (change < 0 && index >= 0)
                 {
                     _recentKeys.RemoveAt(index);
+                }
+
+                // Most listings never continue, and their recent keys would slow down every later write among them.
+                if (owner is null && ++_changesSincePage == MinRecentKeys)
+                {
+                    _checkpoint = (Position, Rows);
+                    _recentKeys.Clear();
                 }
             }
         }
