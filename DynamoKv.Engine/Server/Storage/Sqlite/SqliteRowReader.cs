@@ -15,10 +15,10 @@ internal sealed class SqliteRowReader(SqliteConnection connection, CorruptRowTra
 
     private readonly SqliteStatement _preceding = new(connection, "SELECT key FROM rows WHERE key <= ?1 ORDER BY key DESC");
 
-    private readonly List<byte> _previousKey = [];
+    private readonly List<byte> _currentKey = [];
 
     /// <summary>The key at the scan's current position. Valid until the next step.</summary>
-    public ReadOnlySpan<byte> CurrentKey => _scan.GetBlob(KeyColumn);
+    public ReadOnlySpan<byte> CurrentKey => CollectionsMarshal.AsSpan(_currentKey);
 
     public StoredRow Read(ReadOnlySpan<byte> key, out RowWeight weight)
     {
@@ -66,8 +66,8 @@ internal sealed class SqliteRowReader(SqliteConnection connection, CorruptRowTra
         }
 
         _scan.Bind(1, after);
-        _previousKey.Clear();
-        _previousKey.AddRange(after);
+        _currentKey.Clear();
+        _currentKey.AddRange(after);
     }
 
     public bool StepScan()
@@ -83,9 +83,10 @@ internal sealed class SqliteRowReader(SqliteConnection connection, CorruptRowTra
             throw SqliteErrors.Corrupt("a key has the wrong type");
         }
 
-        RequireAscending(CollectionsMarshal.AsSpan(_previousKey), CurrentKey);
-        _previousKey.Clear();
-        _previousKey.AddRange(CurrentKey);
+        var key = _scan.GetBlob(KeyColumn);
+        RequireAscending(CurrentKey, key);
+        _currentKey.Clear();
+        _currentKey.AddRange(key);
         return true;
     }
 
