@@ -43,6 +43,8 @@ internal sealed class ClassPredictionRunner
             return;
         }
 
+        // Without this claim, the sidebar's next tick could replace the scene with the question.
+        classroom.TryClaimPreparation(prediction);
         if (_subjects.FindLocation(prediction.Definition) is not { } location)
         {
             if (scene == PredictionScene.Outcome)
@@ -58,7 +60,7 @@ internal sealed class ClassPredictionRunner
         if (classroom.State.PredictionRun is { } opened && opened.PredictionNumber == prediction.Number
             && _run.IsOpen && !_tasks.PageClosedToken.IsCancellationRequested)
         {
-            Show(new Cue(classroom, opened, scene), location);
+            Show(new Cue(classroom, opened, location, scene));
         }
     }
 
@@ -67,7 +69,7 @@ internal sealed class ClassPredictionRunner
     {
         if (_waitingForRun is { } cue && _run.IsOpen && _run.Session.Name == cue.Run.RunName)
         {
-            Start(cue);
+            Show(cue);
         }
     }
 
@@ -96,8 +98,9 @@ internal sealed class ClassPredictionRunner
         }
     }
 
-    private void Show(Cue cue, PredictionLocation location)
+    private void Show(Cue cue)
     {
+        var location = cue.Location;
         cue.Classroom.Apply(state => state.SetExhibit(null));
         var isQuestion = cue.Scene == PredictionScene.Question;
         var selection = Selection.None.WithStepFocus(location.Focus, isAnswered: !isQuestion);
@@ -110,19 +113,25 @@ internal sealed class ClassPredictionRunner
 
         if (_run.Session.Name == cue.Run.RunName)
         {
+            _waitingForRun = null;
             _views.Select(selection);
             Start(cue);
         }
         else
         {
+            // A second navigation would arrive after the scene has started, and pause it at its first event.
+            var isNavigating = _waitingForRun?.Run.RunName == cue.Run.RunName;
             _waitingForRun = cue;
-            _showRun(cue.Run.RunName, cue.FirstEvent, selection);
+            if (!isNavigating)
+            {
+                _showRun(cue.Run.RunName, cue.FirstEvent, selection);
+            }
         }
     }
 
     private void Start(Cue cue)
     {
-        (_waitingForRun, _playing) = (null, null);
+        _playing = null;
         if (_obsoleteRunName is { } obsolete)
         {
             _obsoleteRunName = null;
@@ -154,7 +163,8 @@ internal sealed class ClassPredictionRunner
             : new(state, ClassroomError.None));
 
     /// <summary>A request to show one scene of a prediction.</summary>
-    private sealed record Cue(Classroom Classroom, PredictionRun Run, PredictionScene Scene)
+    private sealed record Cue(
+        Classroom Classroom, PredictionRun Run, PredictionLocation Location, PredictionScene Scene)
     {
         public long FirstEvent => Scene == PredictionScene.Outcome ? Run.OutcomeEvent : Run.QuestionEvent;
     }

@@ -3,6 +3,7 @@ using Bunit;
 using DynamoKv.Engine.Lessons;
 using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Tests.UI.Player.Runs;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Classrooms;
 using DynamoKv.Web.UI.Classrooms.Model;
@@ -19,6 +20,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
     private const int MaxTicks = 300;
 
     private readonly TemporaryFolder _folder = new();
+    private readonly DeferredNavigationManager _navigation = new("http://localhost/") { IsDeferring = false };
     private Lesson _lesson = null!;
     private Classroom _classroom = null!;
 
@@ -35,6 +37,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         var lessons = LessonLibrary.Create(_folder.Path);
         _lesson = lessons.Save(ClassLesson.Text, null).Lesson!;
         BunitContext.Services.AddSingleton(lessons);
+        BunitContext.Services.AddSingleton<NavigationManager>(_navigation);
         (_classroom, _) = StartClassWithTeacherRun();
         _classroom.Apply(now => now.OpenPrediction(Subject.Predictions[0]));
         SetUpBrowserIdentity(_classroom.TeacherKey, null, _classroom);
@@ -77,6 +80,60 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         AdvanceTicks(30);
         page.Render();
         Assert.Equal(outcome, Cursor);
+        Assert.True(_classroom.State.CurrentPrediction!.IsDemonstrated);
+    }
+
+    [Slow]
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, false)]
+    [InlineData(0, true)]
+    [InlineData(1, true)]
+    public void Scenes_that_are_selected_before_a_slow_browser_opens_the_run_end_at_the_outcome(
+        int demonstrations, bool reveals)
+    {
+        var page = OpenLabWithClosedVoting();
+        _navigation.IsDeferring = true;
+        _classroom.Apply(now => now.OpenPrediction(Subject.Predictions[0]));
+        AdvanceUntil(page, () => _navigation.RequestedUrls.Count > 0);
+
+        Click(page, ClassroomText.CloseVoting);
+        for (var count = 0; count < demonstrations; count++)
+        {
+            Click(page, ClassroomText.Demonstrate);
+        }
+
+        if (reveals)
+        {
+            Click(page, ClassroomText.RevealAnswer);
+        }
+
+        // Playback advances between the navigations, which can request further ones.
+        for (var index = 0; index < _navigation.RequestedUrls.Count; index++)
+        {
+            AdvanceTicks(3);
+            page.Interact(_ => _navigation.CompleteNavigation(_navigation.RequestedUrls[index]));
+        }
+
+        AdvanceUntilPausedAt(page, step: 2);
+        Assert.Equal("versions", Cursor.Views);
+        Assert.True(Selection is { IsKeyHiddenForPrediction: false, Key.Text: "cart" });
+        Assert.True(_classroom.State.CurrentPrediction!.IsDemonstrated);
+    }
+
+    [Slow]
+    [Fact]
+    public void A_demonstration_that_starts_before_its_question_was_shown_plays_to_the_outcome()
+    {
+        var page = OpenLabWithClosedVoting();
+        AdvanceUntilOffered(page, ClassroomText.Demonstrate);
+
+        // The page receives no tick between these changes.
+        _classroom.Apply(now => now.OpenPrediction(Subject.Predictions[0]));
+        _classroom.Apply(now => now.ClosePrediction());
+        ClickAtOnce(page, ClassroomText.Demonstrate);
+
+        AdvanceUntilPausedAt(page, step: 2);
         Assert.True(_classroom.State.CurrentPrediction!.IsDemonstrated);
     }
 
@@ -167,8 +224,7 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
         Click(page, ClassroomText.Demonstrate);
 
         var next = _classroom.Runs.StartTeacherRun(() => Harness.Runs.Create(null));
-        BunitContext.Services.GetRequiredService<NavigationManager>()
-            .NavigateTo($"/lab/{next.Name}?class={_classroom.Code}");
+        page.Interact(_ => _navigation.NavigateTo($"/lab/{next.Name}?class={_classroom.Code}"));
 
         AdvanceUntil(page, () => Cursor.RunName == next.Name && Cursor.IsPlaying && Cursor.EventNumber > outcomeEvent);
         Assert.False(_classroom.State.CurrentPrediction!.IsDemonstrated);
@@ -232,7 +288,13 @@ public sealed class PredictionDemonstrationTests : ClassroomPageTestBase
 
     private void Click(IRenderedComponent<Routes> page, string text)
     {
-        AdvanceUntil(page, () => page.FindAll(".bet-desk button").Any(button => button.TextContent == text));
-        page.Interact(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == text).Click());
+        AdvanceUntilOffered(page, text);
+        ClickAtOnce(page, text);
     }
+
+    private void AdvanceUntilOffered(IRenderedComponent<Routes> page, string text) =>
+        AdvanceUntil(page, () => page.FindAll(".bet-desk button").Any(button => button.TextContent == text));
+
+    private static void ClickAtOnce(IRenderedComponent<Routes> page, string text) =>
+        page.Interact(it => it.FindAll(".bet-desk button").Single(button => button.TextContent == text).Click());
 }

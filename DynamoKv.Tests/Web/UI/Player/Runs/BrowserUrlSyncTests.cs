@@ -1,6 +1,5 @@
 // Tests that a delayed URL update does not undo a more recent navigation by the user.
 using DynamoKv.Web.UI.Player.Runs;
-using Microsoft.AspNetCore.Components;
 
 namespace DynamoKv.Tests.UI.Player.Runs;
 
@@ -68,21 +67,5 @@ public sealed class BrowserUrlSyncTests : IDisposable
         Assert.False(_urlSync.IsOwnUpdate);
         _navigation.CompleteNavigation("/lab/main?v=flow"); // Simulates the browser's Back button.
         Assert.False(_urlSync.IsOwnUpdate);
-    }
-
-    /// <summary>A fake navigation manager that defers each navigation until the test completes it.</summary>
-    private sealed class DeferredNavigationManager : NavigationManager
-    {
-        public DeferredNavigationManager(string address) => Initialize("http://localhost/", address);
-
-        public List<string> RequestedUrls { get; } = [];
-
-        public void CompleteNavigation(string address, bool isLink = false)
-        {
-            Uri = ToAbsoluteUri(address).AbsoluteUri;
-            NotifyLocationChanged(isLink);
-        }
-
-        protected override void NavigateToCore(string uri, NavigationOptions options) => RequestedUrls.Add(uri);
     }
 }
