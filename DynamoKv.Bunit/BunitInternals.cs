@@ -31,7 +31,7 @@ internal sealed class BunitInternals
             ? field
             : throw new NotSupportedException(
                 $"DynamoKv.Bunit cannot run bUnit {owner.Assembly.GetName().Version?.ToString(3)} in the simulator, "
-                + $"because {owner.Name} has no field '{name}' of the expected type. Use bUnit 2.15, or a newer "
+                + $"because {owner.Name} has no field '{name}' of the expected type. Use bUnit 2.16, or a newer "
                 + "DynamoKv.Bunit.");
 
     /// <summary>Sets the flag that makes the renderer ignore the exceptions of its components.</summary>

@@ -1,7 +1,7 @@
 # Builds DynamoKv with the .NET SDK image and runs it on the ASP.NET Core runtime image as an unprivileged user.
 # Run from the repository root: docker build --file deploy/Dockerfile --tag dynamokv .
-ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:10.0
-ARG RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:10.0
+ARG SDK_IMAGE=mcr.microsoft.com/dotnet/sdk:11.0
+ARG RUNTIME_IMAGE=mcr.microsoft.com/dotnet/aspnet:11.0
 
 FROM $SDK_IMAGE AS build
 WORKDIR /source

@@ -13,7 +13,7 @@ namespace DynamoKv.Web.Cli;
 /// </remarks>
 internal static class SimulationRuntime
 {
-    private const int TargetRuntimeMajorVersion = 10;
+    private const int TargetRuntimeMajorVersion = 11;
     private const int MaxHeaps = 16;
     private const long MemoryPerHeap = 2L << 30;
     private const string Generation0Bytes = "8000000"; // 128 MiB per heap. The runtime reads hexadecimal numbers.

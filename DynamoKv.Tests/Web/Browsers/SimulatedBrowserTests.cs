@@ -289,7 +289,7 @@ public sealed class SimulatedBrowserTests : IDisposable
 
     [Fact]
     public void A_renderer_with_other_internals_is_refused_with_advice() => Assert.Contains(
-        "Use bUnit 2.15", Assert.Throws<NotSupportedException>(() => new BunitInternals(typeof(Probe))).Message,
+        "Use bUnit 2.16", Assert.Throws<NotSupportedException>(() => new BunitInternals(typeof(Probe))).Message,
         StringComparison.Ordinal);
 
     [Fact]

@@ -16,7 +16,7 @@ internal sealed class ExercisesCommand : OfflineCommand
         Add(_folderArgument);
 
     public override string HelpNotes => """
-        Run 'dotnet test' in the new folder. This requires the .NET 10 SDK, and downloads xunit from NuGet.
+        Run 'dotnet test' in the new folder. This requires the .NET 11 SDK, and downloads xunit from NuGet.
         Each exercise starts with a wrong answer, so six tests fail at first. README.md in the folder has the rules.
 
         Exit codes:
@@ -40,13 +40,14 @@ internal sealed class ExercisesCommand : OfflineCommand
         var folder = Path.GetFullPath(path);
         if (TryCreate(folder) is { } problem)
         {
-            await context.Error.WriteLineAsync(problem);
+            await context.Error.WriteLineAsync(problem, CancellationToken.None);
             return ExitCodes.Failure;
         }
 
         await context.Output.WriteLineAsync(
             $"Created six exercises in {folder}. Read README.md there, and run 'dotnet test' in that folder. "
-            + "Six tests fail until you solve the exercises.");
+            + "Six tests fail until you solve the exercises.",
+            CancellationToken.None);
         return ExitCodes.Success;
     }
 

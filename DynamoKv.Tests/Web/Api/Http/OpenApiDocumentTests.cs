@@ -25,6 +25,10 @@ public sealed class OpenApiDocumentTests(SharedServer server)
     private static string? _document;
 
     [Fact]
+    public async Task The_document_keeps_the_released_version_of_the_specification() =>
+        Assert.StartsWith("3.1.", (string?)(await GetDocumentAsync())["openapi"], StringComparison.Ordinal);
+
+    [Fact]
     public async Task The_server_is_the_origin_of_the_document()
     {
         var servers = (await GetDocumentAsync())["servers"]!.AsArray();

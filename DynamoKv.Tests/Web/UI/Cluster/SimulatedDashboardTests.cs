@@ -237,10 +237,10 @@ public sealed class SimulatedDashboardTests : ComponentTestBase
     }
 
     [Theory]
-    [InlineData("/tools/dynamokv", "/tools/.store/dynamokv/tools/net10.0/any/", "dynamokv")]
+    [InlineData("/tools/dynamokv", "/tools/.store/dynamokv/tools/net11.0/any/", "dynamokv")]
     [InlineData("/usr/bin/dotnet", "/src/", "dotnet DynamoKv.Web.dll")]
     [InlineData("/my apps/dynamokv", "/my apps/", "\"/my apps/dynamokv\"")]
-    [InlineData("DynamoKv.Web", "/src/DynamoKv.Web/bin/Release/net10.0/", "dotnet run --project DynamoKv.Web --")]
+    [InlineData("DynamoKv.Web", "/src/DynamoKv.Web/bin/Release/net11.0/", "dotnet run --project DynamoKv.Web --")]
     public void Commands_start_the_program_in_the_way_that_it_was_started(
         string executable, string folder, string command) =>
         Assert.Equal(command, LaunchCommand.Find(executable, folder, "/src"));

@@ -30,6 +30,8 @@ internal static partial class OpenApiDocumentSetup
 
     public static void Configure(OpenApiOptions options, int maxConnections, int maxWebSocketReaders)
     {
+        // Clients are generated from this document, and their generators may not read the default version, 3.2.
+        options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
         options.AddDocumentTransformer((document, _, _) =>
         {
             document.Info.Title = "DynamoKv";
@@ -175,7 +177,7 @@ internal static partial class OpenApiDocumentSetup
 
         foreach (var schemaType in metadata.OfType<AlternativeResponseSchemas>().SelectMany(others => others.SchemaTypes))
         {
-            var described = responses["200"].Content!.Values.First();
+            var described = (OpenApiMediaType)responses["200"].Content!.Values.First();
             described.Schema = new OpenApiSchema { AnyOf = [described.Schema!, await context.GetOrCreateSchemaAsync(schemaType, cancellationToken: cancellation)] };
         }
 
@@ -259,9 +261,9 @@ internal static partial class OpenApiDocumentSetup
     {
         var name = $"{char.ToUpperInvariant(id[0])}{id[1..]}Request";
         document.AddComponent<IOpenApiSchema>(name, body.CreateSchema());
-        var content = new Dictionary<string, OpenApiMediaType>
+        var content = new Dictionary<string, IOpenApiMediaType>
         {
-            [body.ContentType] = new() { Schema = new OpenApiSchemaReference(name, document) },
+            [body.ContentType] = new OpenApiMediaType { Schema = new OpenApiSchemaReference(name, document) },
         };
         if (body.AlternativeContentType is { } type)
         {
