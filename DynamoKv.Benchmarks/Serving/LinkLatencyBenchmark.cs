@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using DynamoKv.Benchmarks.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
 

@@ -30,7 +30,7 @@ internal readonly struct JsonValueCodec<T>
             options.MakeReadOnly(populateMissingResolver: true); // The serializer does the same on first use.
         }
 
-        _type = (JsonTypeInfo<T>)(options ?? DynamoKvJson.DefaultOptions).GetTypeInfo(typeof(T));
+        _type = (options ?? DynamoKvJson.DefaultOptions).GetTypeInfo<T>();
     }
 
     private JsonDocumentOptions DocumentOptions => new()
@@ -137,7 +137,7 @@ internal readonly struct JsonValueCodec<T>
         {
             NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
         };
-        return JsonDifferences.Flatten(JsonSerializer.SerializeToElement(value, options.GetTypeInfo(typeof(T))))
+        return JsonDifferences.Flatten(JsonSerializer.SerializeToElement(value, options.GetTypeInfo<T>()))
             .FirstOrDefault(one => one.Value.ValueKind == JsonValueKind.String
                 && one.Value.GetString() is "NaN" or "Infinity" or "-Infinity").Key;
     }

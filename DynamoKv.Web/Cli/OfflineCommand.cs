@@ -29,7 +29,8 @@ internal abstract class OfflineCommand(string name, string description) : CliCom
         {
             await context.Error.WriteLineAsync(
                 $"The '{Name}' command failed: {failure.Message} Completed results were kept. "
-                + "Use 'run --resume' to continue an interrupted run.");
+                + "Use 'run --resume' to continue an interrupted run.",
+                CancellationToken.None);
             return ExitCodes.Inconclusive;
         }
     }

@@ -51,7 +51,8 @@ internal sealed partial class StartupMessageService(
         if (options.Class is { } mode && services.GetRequiredService<ClassroomRegistry>().All is [.., var classroom])
         {
             // The password must not reach the logs.
-            await (output.Writer ?? Console.Error).WriteAsync(mode.Describe(new Uri(address).Port, classroom.Code));
+            await (output.Writer ?? Console.Error).WriteAsync(
+                mode.Describe(new Uri(address).Port, classroom.Code), CancellationToken.None);
         }
         else if (output.Writer is null)
         {
@@ -62,7 +63,7 @@ internal sealed partial class StartupMessageService(
         else if (log.IsEnabled(LogLevel.Information))
         {
             // Write the message in one call so that log records cannot appear between its lines.
-            await output.Writer.WriteAsync(FormatPlainMessage(address, addresses));
+            await output.Writer.WriteAsync(FormatPlainMessage(address, addresses), CancellationToken.None);
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Web.Cli.Admin;

@@ -1,6 +1,5 @@
 // Test collections and the shared cluster fixture for tests that run real node processes.
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Tests.Api;

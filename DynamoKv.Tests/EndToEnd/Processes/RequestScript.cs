@@ -74,7 +74,7 @@ internal sealed class RequestScript(IReadOnlyList<ScriptStep> steps)
     {
         if (reply.MediaType == "application/x-ndjson")
         {
-            return $"{reply.Status} " + string.Join(", ", reply.Text.TrimEnd().Split('\n').Select(line => JsonDocument.Parse(line).RootElement.GetProperty("status")));
+            return $"{reply.Status} " + string.Join(", ", reply.Text.TrimEnd().Split('\n').Select(line => JsonElement.Parse(line).GetProperty("status")));
         }
 
         if (reply.Body.Length == 0 || reply.MediaType is not { } type || !type.EndsWith("json", StringComparison.Ordinal))

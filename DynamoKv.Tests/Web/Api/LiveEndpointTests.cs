@@ -194,7 +194,7 @@ public sealed class LiveEndpointTests(LiveServerFixture server) : IClassFixture<
                 length += part.Count;
             }
             while (!part.EndOfMessage);
-            var frame = JsonDocument.Parse(Encoding.UTF8.GetString(buffer, 0, length)).RootElement;
+            var frame = JsonElement.Parse(Encoding.UTF8.GetString(buffer, 0, length));
             if (frame.GetProperty("type").GetString() == type)
             {
                 return frame;

@@ -1,5 +1,4 @@
 // The in-memory test server and helpers for inspecting its responses.
-using System.Net.Http.Json;
 using System.Text.Json;
 using DynamoKv.Tests.Api.Http;
 using DynamoKv.Web.Sessions.Registry;

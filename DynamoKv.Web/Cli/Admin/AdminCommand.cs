@@ -81,7 +81,7 @@ internal sealed class AdminCommand : CliCommand
             or RestoreRefusedException or BackupRefusedException or StoreRefusedException or StoreFailedException
             or StoreFullException or IOException or UnauthorizedAccessException)
         {
-            await context.Error.WriteLineAsync(failure.Message);
+            await context.Error.WriteLineAsync(failure.Message, CancellationToken.None);
             return failure is ServerUnreachableException ? ExitCodes.ServerUnreachable : ExitCodes.Failure;
         }
     }

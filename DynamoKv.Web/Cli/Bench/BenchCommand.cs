@@ -51,7 +51,7 @@ internal sealed class BenchCommand : OfflineCommand
         ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
         var (rounds, slice, until) = result.GetValue(_quickOption) ? (1, 0.1, 2) : (3, 10, 60);
-        await context.Output.WriteLineAsync(MachineInfo.Description);
+        await context.Output.WriteLineAsync(MachineInfo.Description, CancellationToken.None);
         var (events, writes) = MeasureThroughput(TimeSpan.FromSeconds(slice), rounds);
         await PrintAsync("Events (one core, no event log)", $"{events:N0} per second");
         await PrintAsync("Full quorum writes (N=3, R=2, W=2, one core, no event log)", $"{writes:N0} per second");
@@ -66,7 +66,8 @@ internal sealed class BenchCommand : OfflineCommand
         return ExitCodes.Success;
 
         Task PrintAsync(string label, FormattableString value) =>
-            context.Output.WriteLineAsync($"  {label + ":",-62} {value.ToString(CultureInfo.InvariantCulture)}");
+            context.Output.WriteLineAsync(
+                $"  {label + ":",-62} {value.ToString(CultureInfo.InvariantCulture)}", CancellationToken.None);
     }
 
     private static (double Events, double Writes) MeasureThroughput(TimeSpan slice, int rounds)

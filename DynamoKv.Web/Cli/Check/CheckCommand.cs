@@ -97,10 +97,12 @@ internal sealed class CheckCommand : OfflineCommand
         catch (Exception error) when (error.GetBaseException() is OutOfMemoryException)
         {
             // Only the failed call referred to the history, so its memory is available again.
-            await context.Error.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"{file}: The history is too large to check in {MemoryBudget.AvailableBytes >> 20:N0} MiB of memory. "
-                + $"{SplitAdvice} You can also give the command more memory or, if the file is small, lower --steps."));
+            await context.Error.WriteLineAsync(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{file}: The history is too large to check in {MemoryBudget.AvailableBytes >> 20:N0} MiB of memory. "
+                    + $"{SplitAdvice} You can also give the command more memory or, if the file is small, lower --steps."),
+                CancellationToken.None);
             return ExitCodes.Inconclusive;
         }
     }

@@ -71,14 +71,16 @@ internal sealed class CompareCommand : OfflineCommand
             if (reportPath is not null)
             {
                 AtomicFile.Write(reportPath, ComparisonHtmlRenderer.Render(report));
-                await context.Error.WriteLineAsync($"The report with the plots was saved as {reportPath}.");
+                await context.Error.WriteLineAsync(
+                    $"The report with the plots was saved as {reportPath}.", CancellationToken.None);
             }
 
             return report.ExitCode;
         }
         catch (Exception failure) when (failure is RealRunException or IOException or UnauthorizedAccessException)
         {
-            await context.Error.WriteLineAsync($"The 'compare' command failed: {failure.Message}");
+            await context.Error.WriteLineAsync(
+                $"The 'compare' command failed: {failure.Message}", CancellationToken.None);
             return ExitCodes.Inconclusive;
         }
     }

@@ -82,7 +82,8 @@ internal sealed class ComparisonBuilder(string simulatedPath, string realFolder,
         foreach (var source in sources)
         {
             var calibrated = Calibrate is null ? null : await CalibrateAsync(source, names.Count, cancellationToken);
-            await progress.WriteLineAsync($"Simulating '{source.File.Name}' with the production profile.");
+            await progress.WriteLineAsync(
+                $"Simulating '{source.File.Name}' with the production profile.", CancellationToken.None);
             simulated.AddRange(MatchingSimulation.Run(source.File, calibrated, real, cancellationToken));
         }
 
@@ -113,7 +114,7 @@ internal sealed class ComparisonBuilder(string simulatedPath, string realFolder,
         }
 
         WritableFolder.EnsureWritable(realFolder, "--calibrate");
-        await progress.WriteLineAsync(LatencyCalibrator.DescribeStart(source.File));
+        await progress.WriteLineAsync(LatencyCalibrator.DescribeStart(source.File), CancellationToken.None);
         var calibrated = await Calibrate!(source.File, cancellationToken);
         AtomicFile.Write(path, calibrated.ToYaml());
         _notes.AddRange([.. calibrated.Report, $"The calibrated scenario was saved as {path}."]);

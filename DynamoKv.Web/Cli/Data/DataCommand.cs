@@ -61,12 +61,13 @@ internal abstract class DataCommand : CliCommand
         }
         catch (DynamoKvException failure)
         {
-            await context.Error.WriteLineAsync(connection.Describe(failure));
+            await context.Error.WriteLineAsync(connection.Describe(failure), CancellationToken.None);
             return DataExitCodes.FromError(failure.Error);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            await context.Error.WriteLineAsync($"Cannot use standard input or output: {failure.Message}");
+            await context.Error.WriteLineAsync(
+                $"Cannot use standard input or output: {failure.Message}", CancellationToken.None);
             return DataExitCodes.Rejected;
         }
     }

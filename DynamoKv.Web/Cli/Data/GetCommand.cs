@@ -75,7 +75,8 @@ internal sealed class GetCommand : DataCommand
         {
             await context.PrintLineAsync(DataText.FormatLine(value));
             await context.Errors.WriteLineAsync(
-                "The value is shown escaped because it is not printable. For the exact bytes, redirect the output.");
+                "The value is shown escaped because it is not printable. For the exact bytes, redirect the output.",
+                CancellationToken.None);
         }
     }
 

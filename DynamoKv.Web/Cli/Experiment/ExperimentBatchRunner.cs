@@ -46,27 +46,32 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
             if (experiment is SweepExperiment sweep)
             {
                 var assumptions = ScenarioAssumptions.Describe([.. sweep.SweptCells.Select(cell => cell.File)]);
-                await output.WriteLineAsync($"\n{string.Join('\n', assumptions)}");
+                await output.WriteLineAsync($"\n{string.Join('\n', assumptions)}", CancellationToken.None);
             }
 
             var verdict = report.AssertsNothing
                 ? ReportText.NothingAsserted
                 : $"Agrees with expected results: {ReportText.Word(report.Agrees)}";
-            await output.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"\n{verdict} (seeds {report.Seeds}; {report.Parts:N0} parts; {watch.Elapsed.TotalSeconds:0.0} s)\n"));
+            await output.WriteLineAsync(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"\n{verdict} (seeds {report.Seeds}; {report.Parts:N0} parts; {watch.Elapsed.TotalSeconds:0.0} s)\n"),
+                CancellationToken.None);
         }
 
         manifest?.Complete();
         if (arguments.Metrics is not null && !experiments.OfType<SweepExperiment>().Any())
         {
             await errors.WriteLineAsync(
-                "--figure was ignored because it applies only to the sweep of a scenario file.");
+                "--figure was ignored because it applies only to the sweep of a scenario file.",
+                CancellationToken.None);
         }
 
-        await errors.WriteLineAsync(arguments.OutputFolder is null
-            ? "Add '--out results' to save all metrics as CSV files and generate plots."
-            : $"Tables and plots were written to '{arguments.OutputFolder}'.");
+        await errors.WriteLineAsync(
+            arguments.OutputFolder is null
+                ? "Add '--out results' to save all metrics as CSV files and generate plots."
+                : $"Tables and plots were written to '{arguments.OutputFolder}'.",
+            CancellationToken.None);
         return reports.Any(report => report.Agrees == Agreement.No) ? ExitCodes.Failure
             : reports.All(report => report.Agrees == Agreement.Yes) ? ExitCodes.Success
             : ExitCodes.Inconclusive;
@@ -122,7 +127,7 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
         var lines = folder?.LoadCompletedParts(experiment) ?? [];
         if (experiment is SweepExperiment && lines.Values.Select(SweepRun.FromLine).Any(SweepRunUpgrade.NeedsNotice))
         {
-            await context.Error.WriteLineAsync(SweepRunUpgrade.Notice);
+            await context.Error.WriteLineAsync(SweepRunUpgrade.Notice, CancellationToken.None);
         }
 
         var (resumed, watch, reportedAt) = (lines.Count, Stopwatch.StartNew(), TimeSpan.Zero);

@@ -101,7 +101,8 @@ internal sealed class GradeCommand : OfflineCommand
         }
         catch (OperationCanceledException) when (stop.Token.IsCancellationRequested)
         {
-            await context.Error.WriteLineAsync("Grading was interrupted before the first submission.");
+            await context.Error.WriteLineAsync(
+                "Grading was interrupted before the first submission.", CancellationToken.None);
             return ExitCodes.Inconclusive;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -230,10 +231,12 @@ internal sealed class GradeCommand : OfflineCommand
         var roster = OpenRoster(result, grader, output);
         if (output.Prepare() is { } previous)
         {
-            await context.Error.WriteLineAsync($"Moved the earlier results to {TerminalText.Escape(previous)}.");
+            await context.Error.WriteLineAsync(
+                $"Moved the earlier results to {TerminalText.Escape(previous)}.", CancellationToken.None);
         }
 
-        await context.Error.WriteLineAsync($"Grading {FormatCount(files.Count, "file", "files")}...");
+        await context.Error.WriteLineAsync(
+            $"Grading {FormatCount(files.Count, "file", "files")}...", CancellationToken.None);
         var parallelism = result.GetValue(_parallelismOption) ?? Math.Min(Environment.ProcessorCount, MaxParallelism);
         var rows = await new GradingBatch(grader, output, timeLimit).RunAsync(files, parallelism, cancellationToken);
         var sheet = new GradeSheet(grader, rows);
@@ -241,8 +244,10 @@ internal sealed class GradeCommand : OfflineCommand
         var sheetPath = output.WriteSheet(sheet.ToCsv(), isComplete);
         if (!isComplete)
         {
-            await context.Error.WriteLineAsync(TerminalText.Escape(FormatInvariant(
-                $"Grading was interrupted after {rows.Length:N0} of {files.Count:N0} files. See {sheetPath}.")));
+            await context.Error.WriteLineAsync(
+                TerminalText.Escape(FormatInvariant(
+                    $"Grading was interrupted after {rows.Length:N0} of {files.Count:N0} files. See {sheetPath}.")),
+                CancellationToken.None);
             return ExitCodes.Inconclusive;
         }
 
@@ -252,7 +257,7 @@ internal sealed class GradeCommand : OfflineCommand
         notes = notes.AddRange(roster?.Write(sheet, output) ?? []);
         if (result.GetValue(_jsonOption))
         {
-            await context.Output.WriteAsync(sheet.ToJson(notes));
+            await context.Output.WriteAsync(sheet.ToJson(notes), CancellationToken.None);
             return ExitCodes.Success;
         }
 

@@ -105,7 +105,8 @@ internal sealed class HuntCommand : OfflineCommand
         if (folder.PreviousResults is { } previous)
         {
             await context.Error.WriteLineAsync(
-                $"Moved the results of an earlier hunt to {TerminalText.Escape(previous)}.");
+                $"Moved the results of an earlier hunt to {TerminalText.Escape(previous)}.",
+                CancellationToken.None);
         }
 
         using var stop = new StopSignals(cancellationToken);

@@ -44,7 +44,8 @@ internal sealed class SecretsCommand : OfflineCommand
         }
 
         var (code, message) = CreateOrUpgrade(Path.GetFullPath(path), ECDsa.Create);
-        await (code == ExitCodes.Success ? context.Output : context.Error).WriteLineAsync(message);
+        await (code == ExitCodes.Success ? context.Output : context.Error).WriteLineAsync(
+            message, CancellationToken.None);
         return code;
     }
 

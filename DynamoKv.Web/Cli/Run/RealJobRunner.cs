@@ -24,15 +24,19 @@ internal sealed class RealJobRunner(TextWriter errors, bool isTerminal, int? fir
         foreach (var (index, job) in jobs.Index())
         {
             var cell = job.Cell.Title.Length == 0 ? "" : $" ({job.Cell.Title})";
-            await errors.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"Real run {index + 1:N0} of {jobs.Count:N0}: {job.File.Name}{cell}, seed {job.Seed}, "
-                + $"{ScenarioRunner.GetDuration(job.Cell.File).TotalSeconds:0.###} s."));
+            await errors.WriteLineAsync(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Real run {index + 1:N0} of {jobs.Count:N0}: {job.File.Name}{cell}, seed {job.Seed}, "
+                    + $"{ScenarioRunner.GetDuration(job.Cell.File).TotalSeconds:0.###} s."),
+                CancellationToken.None);
             if (await TryRunAsync(job, folder, records, stop.Token) is { } reason)
             {
-                await errors.WriteLineAsync(folder is null || records.Records.Count == 0
-                    ? reason
-                    : $"{reason} The results so far were kept. Add --resume to continue.");
+                await errors.WriteLineAsync(
+                    folder is null || records.Records.Count == 0
+                        ? reason
+                        : $"{reason} The results so far were kept. Add --resume to continue.",
+                    CancellationToken.None);
                 return false;
             }
         }
@@ -73,7 +77,7 @@ internal sealed class RealJobRunner(TextWriter errors, bool isTerminal, int? fir
         folder?.AddRealRun(record, file, result);
         if (record.Real is { OverloadedBecause: { } overload })
         {
-            await errors.WriteLineAsync($"  Overloaded: {overload}");
+            await errors.WriteLineAsync($"  Overloaded: {overload}", CancellationToken.None);
         }
 
         return record.Real is { Interrupted: true } ? record.StoppedBecause : null;

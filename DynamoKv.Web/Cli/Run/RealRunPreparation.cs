@@ -52,13 +52,14 @@ internal sealed class RealRunPreparation(RunArguments arguments, TextWriter erro
         using var stop = new StopSignals(cancellationToken);
         try
         {
-            await errors.WriteLineAsync(LatencyCalibrator.DescribeStart(source.File));
+            await errors.WriteLineAsync(LatencyCalibrator.DescribeStart(source.File), CancellationToken.None);
             return Save(source, await LatencyCalibrator.CalibrateAsync(source.File, arguments.FirstPort, stop.Token));
         }
         catch (Exception failure) when (failure is RealRunException or OperationCanceledException)
         {
             await errors.WriteLineAsync(
-                stop.Token.IsCancellationRequested ? "The calibration was interrupted." : failure.Message);
+                stop.Token.IsCancellationRequested ? "The calibration was interrupted." : failure.Message,
+                CancellationToken.None);
             return null;
         }
     }

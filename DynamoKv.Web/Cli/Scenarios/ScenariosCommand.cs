@@ -28,7 +28,8 @@ internal sealed class ScenariosCommand() : CliCommand("scenarios", "List the bun
                 topic.Max(scenario => scenario.Name.Length)));
         var text = string.Join("\n\n", topics.Append(
             $"To run a scenario, use 'dynamokv run <name>'. The files are in {BuiltInScenarios.DefaultRoot}"));
-        await context.Output.WriteLineAsync(HelpLayout.Fit(text, context.Streams.GetOutputWidth() ?? int.MaxValue));
+        await context.Output.WriteLineAsync(
+            HelpLayout.Fit(text, context.Streams.GetOutputWidth() ?? int.MaxValue), CancellationToken.None);
         return ExitCodes.Success;
     }
 

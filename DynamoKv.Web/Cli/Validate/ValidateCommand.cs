@@ -59,7 +59,7 @@ internal sealed class ValidateCommand : OfflineCommand
                 : await CheckChallengeAsync(content, cancellationToken);
             foreach (var line in problems.DefaultIfEmpty(success).Concat(notes))
             {
-                await context.Output.WriteLineAsync(TerminalText.Escape($"{file}: {line}"));
+                await context.Output.WriteLineAsync(TerminalText.Escape($"{file}: {line}"), CancellationToken.None);
             }
 
             exitCode = problems.IsEmpty ? exitCode : ExitCodes.Failure;

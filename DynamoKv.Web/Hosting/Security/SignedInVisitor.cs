@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Security.Claims;
 using DynamoKv.Web.Api.Http.Authorization;
@@ -10,6 +11,7 @@ namespace DynamoKv.Web.Hosting.Security;
 /// Provides the signed-in user for a Blazor circuit. The user is fixed when the circuit opens, has the token's current
 /// scopes, and loses all permissions when the session ends.
 /// </summary>
+[SuppressMessage("Usage", "BL0013", Justification = "A circuit keeps its user. SignOutToken reports the sign-out.")]
 internal sealed class SignedInVisitor(AccessTokens tokens, SignInSessions sessions, AuthenticationStateProvider circuit) : IVisitorAccessor
 {
     private (string Name, SignIn? SignIn)? _cachedUser;

@@ -229,7 +229,7 @@ public sealed class BatchEndpointTests(SharedServer server)
 
     private static async Task WriteTextAsync(Pipe pipe, string text) => await pipe.Writer.WriteAsync(Encoding.UTF8.GetBytes(text));
 
-    private static JsonElement ParseJson(string? line) => JsonDocument.Parse(line!).RootElement;
+    private static JsonElement ParseJson(string? line) => JsonElement.Parse(line!);
 
     private static int GetStatus(JsonElement line) => line.GetProperty("status").GetInt32();
 

@@ -39,7 +39,7 @@ public sealed class FaultRequestParserTests
     [InlineData("""{"id": "-x", "cut": {"from": "A", "to": "B"}}""", "'id' must")]
     [InlineData("""{"for": "1 hour", "cut": {"from": "A", "to": "B"}}""", "'for' must be a duration")]
     public void An_invalid_fault_body_is_rejected_with_an_explanation(string fault, string expectedError) =>
-        Assert.Contains(expectedError, Assert.Throws<ApiException>(() => FaultRequestParser.Parse(JsonDocument.Parse(fault).RootElement)).Message, StringComparison.Ordinal);
+        Assert.Contains(expectedError, Assert.Throws<ApiException>(() => FaultRequestParser.Parse(JsonElement.Parse(fault))).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("""{"crash": {"node": "a"}}""")]
@@ -48,6 +48,6 @@ public sealed class FaultRequestParserTests
         Assert.Contains(
             "kill -STOP",
             Assert.Throws<FaultRejectedException>(
-                () => FaultRequestParser.Parse(JsonDocument.Parse(fault).RootElement)).Message,
+                () => FaultRequestParser.Parse(JsonElement.Parse(fault))).Message,
             StringComparison.Ordinal);
 }

@@ -308,7 +308,7 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
             : [.. read["siblings"].EnumerateArray().Select(sibling => sibling.GetProperty("value").GetString()).Order()];
     }
 
-    private static JsonElement ParseLastLine(BufferedResponse reply) => JsonDocument.Parse(reply.Text.TrimEnd('\n').Split('\n')[^1]).RootElement;
+    private static JsonElement ParseLastLine(BufferedResponse reply) => JsonElement.Parse(reply.Text.TrimEnd('\n').Split('\n')[^1]);
 
     private static long GetCount(JsonElement line, string name) => line.GetProperty(name).GetInt64();
 }

@@ -253,7 +253,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         server.SendAsync(HttpMethod.Post, run + "/import?overwrite=true", ServerFixture.CreateTextContent(lines, "application/x-ndjson"));
 
     private static JsonElement[] ParseLines(BufferedResponse reply) =>
-        [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonDocument.Parse(line).RootElement)];
+        [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line))];
 
     private static long GetCount(JsonElement line, string name) => line.GetProperty(name).GetInt64();
 }

@@ -62,7 +62,7 @@ internal static class RiakResponseTestExtensions
 
     /// <summary>Splits a JSON stream after each closing brace, as the Python client does.</summary>
     public static JsonElement[] ParseJsonStream(this BufferedResponse reply) =>
-        [.. reply.Text.Split('}', StringSplitOptions.RemoveEmptyEntries).Select(part => JsonDocument.Parse(part + "}").RootElement)];
+        [.. reply.Text.Split('}', StringSplitOptions.RemoveEmptyEntries).Select(part => JsonElement.Parse(part + "}"))];
 
     /// <summary>Splits a multipart body into its parts, as the Python client does.</summary>
     public static (string Head, string Body)[] ParseMultipart(this BufferedResponse reply)

@@ -100,7 +100,7 @@ public sealed class ScenarioRunEndpointTests(ServerFixture server) : IClassFixtu
         Assert.Equal("application/x-ndjson", whole.MediaType);
         Assert.Equal(count, SplitLines(whole).Length);
         Assert.Equal(SplitLines(whole)[4..7], SplitLines(part));
-        Assert.Equal(["n", "at"], JsonDocument.Parse(SplitLines(part)[0]).RootElement.GetPropertyNames()[..2]);
+        Assert.Equal(["n", "at"], JsonElement.Parse(SplitLines(part)[0]).GetPropertyNames()[..2]);
         (await server.GetAsync(run + "/log?from=7&to=5")).AssertProblem(400, "'to' (5)", "'from' (7)");
         (await server.GetAsync(run + "/log?from=0")).AssertProblem(400, "from");
     }

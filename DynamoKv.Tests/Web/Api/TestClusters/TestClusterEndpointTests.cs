@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Sessions.Simulation;
 using DynamoKv.Web.UI.Player.Runs;

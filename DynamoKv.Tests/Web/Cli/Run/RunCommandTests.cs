@@ -136,7 +136,7 @@ public sealed class RunCommandTests : IDisposable
             ["history.csv", "latency.svg", "log.jsonl", "operations.csv", "replay.html", "rest.csv", "shiviz.log", "throughput.svg", "verdicts.json"],
             files.Keys.Where(name => name.StartsWith("runs", StringComparison.Ordinal)).Select(Path.GetFileName));
         Assert.Equal((record.LogLines, record.Hash), (log.Count(c => c == '\n'), Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(log)))));
-        Assert.Equal("pass", JsonDocument.Parse(files["runs/tiny-seed-42/verdicts.json"]).RootElement[0].GetProperty("outcome").GetString());
+        Assert.Equal("pass", JsonElement.Parse(files["runs/tiny-seed-42/verdicts.json"])[0].GetProperty("outcome").GetString());
         Assert.Equal(2, files["runs/tiny-seed-42/history.csv"].Split("put,k,milk", StringSplitOptions.None).Length);
         Assert.Equal(2, files["results.csv"].Trim().Split('\n').Length);
         Assert.Contains("tiny", files["summary.txt"], StringComparison.Ordinal);

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net.Http.Json;
 using DynamoKv.Tests.Api;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;

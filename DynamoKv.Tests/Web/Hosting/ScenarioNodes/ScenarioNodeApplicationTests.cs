@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Hosting.Security;

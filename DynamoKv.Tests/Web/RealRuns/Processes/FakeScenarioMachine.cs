@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Http.Json;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.RealRuns.Processes;

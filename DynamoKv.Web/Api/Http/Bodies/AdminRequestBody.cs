@@ -5,7 +5,7 @@ namespace DynamoKv.Web.Api.Http.Bodies;
 /// <summary>Reads the JSON body of an admin POST request. A missing body is treated as an empty object.</summary>
 internal static class AdminRequestBody
 {
-    private static readonly JsonElement EmptyObject = JsonDocument.Parse("{}").RootElement;
+    private static readonly JsonElement EmptyObject = JsonElement.Parse("{}");
 
     public static Task<JsonElement> ReadAsync(ApiRequestContext call, params string[] allowed)
     {

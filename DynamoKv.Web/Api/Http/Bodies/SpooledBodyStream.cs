@@ -60,7 +60,7 @@ internal sealed partial class SpooledBodyStream(Stream body, SpoolSpace space, I
         return _chunkBuffer.AsMemory(0, await body.ReadAsync(_chunkBuffer, cancellation));
     }
 
-    private async ValueTask<bool> TryAppendAsync(Memory<byte> chunk)
+    private async ValueTask<bool> TryAppendAsync(ReadOnlyMemory<byte> chunk)
     {
         if (!space.TryReserve(chunk.Length))
         {
