@@ -30,6 +30,9 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .node-version
       - run: .ci/run ${{ matrix.stage }}
       - if: failure()
         uses: actions/upload-artifact@v7
