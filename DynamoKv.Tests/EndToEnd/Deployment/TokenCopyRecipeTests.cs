@@ -49,8 +49,7 @@ public sealed class TokenCopyRecipeTests : IDisposable
 
         await RunAsync("rm source/*Tokens__1__Sha256; DYNAMOKV_SECRETS=source; " + ReadLocalRecipe());
 
-        await Eventually.AssertAsync(
-            async () => await GetStatusAsync(node, Token) == HttpStatusCode.Unauthorized, "the token is revoked");
+        await Eventually.AssertAsync(() => IsRefusedAsync(node, Token), "the token is revoked");
         Assert.True(File.Exists(GetPath("secrets/ignore.local")), "The command deleted a file that is not a token's.");
         await node.TerminateAsync();
         await node.StartAsync();
@@ -67,6 +66,18 @@ public sealed class TokenCopyRecipeTests : IDisposable
         Assert.EndsWith(Destination, command, StringComparison.Ordinal);
         return command.Replace(Destination, "secrets/", StringComparison.Ordinal)
             .Replace("dynamokv:dynamokv", $"{User}:{User}", StringComparison.Ordinal);
+    }
+
+    private static async Task<bool> IsRefusedAsync(RealNode node, string token)
+    {
+        try
+        {
+            return await GetStatusAsync(node, token) == HttpStatusCode.Unauthorized;
+        }
+        catch (HttpRequestException)
+        {
+            return false; // The node aborts a request that is in progress when its token is revoked.
+        }
     }
 
     private static async Task<HttpStatusCode> GetStatusAsync(RealNode node, string token)
