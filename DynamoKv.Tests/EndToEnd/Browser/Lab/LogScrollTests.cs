@@ -2,6 +2,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace DynamoKv.Tests.Browser.Lab;
 
+/// <summary>Tests the virtualized log while its run is playing.</summary>
 [Collection(LabBrowserCollection.Name)]
 public sealed class LogScrollTests(BrowserFixture fixture) : BrowserTest
 {
