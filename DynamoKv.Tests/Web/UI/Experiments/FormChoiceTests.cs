@@ -84,7 +84,7 @@ public sealed class FormChoiceTests
         var failed = results.Reports[0].Timeline.Intervals
             .Select(slice => slice[Harm.FailedWrites.GetMetric()]?.Value).ToArray();
         Assert.InRange(failed[10..18].Average()!.Value, 0.2, 1);
-        Assert.Equal(0, failed.TakeLast(3).Max());
+        Assert.Equal(0, Enumerable.Max(failed[^3..]));
         Assert.NotNull(results.Conclude().Table.Rows[0][Harm.Recovery].Value);
     }
 
