@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Testing.Hosted;
+using DynamoKv.Engine.Testing.Search;
 
 namespace DynamoKv.Engine.Testing;
 
@@ -32,11 +33,18 @@ internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> 
     /// <summary>True if a program's user continues until it is quiet, so that the run avoids races.</summary>
     public bool AvoidsRaces { get; init; }
 
+    /// <summary>True if a user must be quiet for longer before the first time that another user follows it.</summary>
+    public bool WaitsForSlowUsers { get; init; }
+
     /// <summary>True if the case has a part that only a program's run can apply.</summary>
     public bool RequiresProgram => Test is not null || !Users.IsEmpty || !Order.IsEmpty;
 
     /// <summary>False if the case must come from a C# test, because its faults name that test's clients.</summary>
     public bool IsFromProgram => RequiresProgram || ClientFaults.All(fault => fault.Client == TestCluster.UnnamedUser);
+
+    /// <summary>True if the order has a named user's request between two requests of another named user.</summary>
+    public bool HasInterleavedUsers => Order.RemoveAll(user => user == TestCluster.UnnamedUser) is [_, ..] named
+        && OrderSimplifier.CountSwitches(named) >= named.Distinct().Count();
 
     /// <summary>Returns the case that repeats a run of this case, with the order that its users had.</summary>
     public WorldCase WithOrderOf(WorldRunResult result) =>

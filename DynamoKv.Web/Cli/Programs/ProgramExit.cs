@@ -14,6 +14,9 @@ internal sealed record ProgramExit(int? Code, string Output = "", string Errors 
     /// <summary>The beginning of each stream that was too long to keep. A run that fails early ends there.</summary>
     public string Beginning { get; init; } = "";
 
+    /// <summary>True if <see cref="Without"/> has compared the output with that of a passing run.</summary>
+    public bool IsCompared { get; private init; }
+
     private bool HasNothingNew { get; init; }
 
     /// <summary>Removes the lines that a passing run also printed, unless no other line would remain.</summary>
@@ -23,7 +26,9 @@ internal sealed record ProgramExit(int? Code, string Output = "", string Errors 
             .Select(ErrorLine.RemoveValues)
             .ToHashSet();
         var (output, errors) = (KeepNew(Output), KeepNew(Errors));
-        return output.Length + errors.Length > 0 ? new(Code, output, errors) : this with { HasNothingNew = true };
+        return output.Length + errors.Length > 0
+            ? new(Code, output, errors) { IsCompared = true }
+            : this with { IsCompared = true, HasNothingNew = true };
 
         string KeepNew(string text) =>
             string.Join('\n', ErrorLine.Split(text).Where(line => !known.Contains(ErrorLine.RemoveValues(line))));

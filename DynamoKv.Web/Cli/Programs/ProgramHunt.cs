@@ -29,7 +29,7 @@ internal sealed class ProgramHunt(
         var search = new SuiteSearch(file);
         try
         {
-            if (FindVerdict(search, runs) is { } verdict)
+            if (FindVerdict(file, search, runs) is { } verdict)
             {
                 return verdict;
             }
@@ -77,7 +77,7 @@ internal sealed class ProgramHunt(
     };
 
     /// <summary>Returns null if every run passes.</summary>
-    private ProgramVerdict? FindVerdict(SuiteSearch search, int runs)
+    private ProgramVerdict? FindVerdict(ScenarioFile file, SuiteSearch search, int runs)
     {
         ProgramRun? first = null;
         for (var number = 1; number <= runs; number++)
@@ -97,15 +97,37 @@ internal sealed class ProgramHunt(
 
             if (!run.HasPassed)
             {
-                return first is not null ? Explain(search, number, run, first)
-                    : run.Suite.HasNamedTests && run.Result.Problem is null ? new ProgramVerdict.FailingSuite(1, run)
-                    : new ProgramVerdict.Failing(run.ToFailure(1));
+                return first is null ? ExplainFirstRun(file, run) : Explain(search, number, run, first);
             }
 
             first ??= run;
         }
 
         return null;
+    }
+
+    private ProgramVerdict ExplainFirstRun(ScenarioFile file, ProgramRun failed)
+    {
+        // The first search has learned the failing order as that of its run without faults.
+        var search = new SuiteSearch(file);
+        return RunUsersApart(search, failed) is { HasPassed: true, HasRequests: true, Misuse: null } passing
+            ? Explain(search, 1, failed, passing)
+            : failed.Suite.HasNamedTests && failed.Result.Problem is null ? new ProgramVerdict.FailingSuite(1, failed)
+            : new ProgramVerdict.Failing(failed.ToFailure(1));
+    }
+
+    // The first run avoids races, but a user that pauses is overtaken. Returns null if no user was.
+    private ProgramRun? RunUsersApart(SuiteSearch search, ProgramRun failed)
+    {
+        var raced = failed.Suite.Cases.Where(one => one.HasInterleavedUsers).Select(one => one.Test).ToHashSet();
+        try
+        {
+            return raced.Count > 0 ? Run(search.PlanFirstRun(raced), stop) : null;
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return null;
+        }
     }
 
     private ProgramVerdict Explain(SuiteSearch search, int number, ProgramRun failed, ProgramRun first)
@@ -128,7 +150,7 @@ internal sealed class ProgramHunt(
     }
 
     /// <param name="alone">A failing run in which only the test of <paramref name="search"/> had faults.</param>
-    /// <param name="first">The first run, which stands in for a passing run of this test until there is one.</param>
+    /// <param name="first">The first passing run, which is used until this test has passed alone.</param>
     private ProgramVerdict Shrink(
         WorldSearch search, ProgramRun alone, ProgramRun first, ProgramVerdict.FailingSuite suite)
     {

@@ -84,8 +84,8 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
             : "without generated faults";
         var headline = $"{subject} fails{test} {faults}";
 
-        // The first run and a replay have no passing run to compare with, so they show the end of all output.
-        var wholeExit = failure.Run == 1 ? (result.Exception as ProgramFailedException)?.Exit : null;
+        // Without a passing run to compare with, the report shows the end of all output.
+        var wholeExit = result.Exception is ProgramFailedException { Exit: { IsCompared: false } exit } ? exit : null;
         var programOutput = DescribeOutput(wholeExit).ToList();
         var cause = result.Problem?.Message
             ?? (wholeExit is null ? result.Exception!.Message : DescribeEnding(wholeExit));

@@ -10,6 +10,9 @@ internal sealed class UserOrder(WorldCase worldCase)
     /// <summary>How long after its last response a user is expected to send another request.</summary>
     public static readonly TimeSpan QuietTime = TimeSpan.FromMilliseconds(20);
 
+    /// <summary>The quiet time for <see cref="WorldCase.WaitsForSlowUsers"/>.</summary>
+    public static readonly TimeSpan SlowQuietTime = TimeSpan.FromSeconds(1);
+
     /// <summary>How long a test waits, in total, for the users that have not started.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromMilliseconds(150);
 
@@ -22,6 +25,7 @@ internal sealed class UserOrder(WorldCase worldCase)
     private readonly DeterministicRandom _random = new(worldCase.File.Seed);
     private readonly HashSet<string> _named = [.. worldCase.Users.Concat(worldCase.Order).Where(IsNamed)];
     private readonly Dictionary<string, TimeSpan> _lastActive = [];
+    private readonly HashSet<string> _followed = [];
     private readonly List<string> _recorded = [];
     private ImmutableArray<string>? _usersUntilSettling;
     private bool _isInSetup = worldCase.HasSetup;
@@ -49,6 +53,7 @@ internal sealed class UserOrder(WorldCase worldCase)
     public void StartFaults()
     {
         _lastActive.Clear();
+        _followed.Clear();
         (_isInSetup, _usersUntilSettling, _startDeadline, _steps, _ranking) = (false, null, null, 0, 0);
     }
 
@@ -108,6 +113,11 @@ internal sealed class UserOrder(WorldCase worldCase)
 
     private (string?, TimeSpan) Take(string user)
     {
+        if (_recorded is [.., var previous] && previous != user && _lastActive.ContainsKey(previous))
+        {
+            _followed.Add(previous);
+        }
+
         _recorded.Add(user);
         _replayDeadline = null;
         if (HasSeveralUsers)
@@ -132,9 +142,13 @@ internal sealed class UserOrder(WorldCase worldCase)
         _random.Stream(FormattableString.Invariant($"rank {_ranking} {user}")).NextUInt64();
 
     private TimeSpan GetDeadline(string user, TimeSpan now) =>
-        _lastActive.TryGetValue(user, out var last) ? last + QuietTime
+        _lastActive.TryGetValue(user, out var last) ? last + GetQuietTime(user)
         : worldCase.Users.Contains(user) && _usersUntilSettling is null ? _startDeadline ??= now + StartTime
         : now;
+
+    // Each user gets the long wait only once, because users that wait for each other would need it at every request.
+    private TimeSpan GetQuietTime(string user) =>
+        worldCase.WaitsForSlowUsers && !_followed.Contains(user) ? SlowQuietTime : QuietTime;
 
     private void Diverge(string reason)
     {

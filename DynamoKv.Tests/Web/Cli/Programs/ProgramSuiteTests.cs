@@ -14,6 +14,7 @@ public sealed class ProgramSuiteTests : IDisposable
     private readonly TemporaryFolder _folder = new();
     private readonly List<string?> _selections = [];
     private readonly List<(string? Test, string Case)> _cases = [];
+    private readonly List<string?> _patientTests = [];
     private string _url = "";
     private ProgramRun? _lastRun;
 
@@ -109,6 +110,49 @@ public sealed class ProgramSuiteTests : IDisposable
         Assert.Equal((1, 1), (code, Runs));
         Assert.Contains("a is broken", text, StringComparison.Ordinal);
         Assert.DoesNotContain("last", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, "Run 1 fails in the test 'likes' without generated faults: A like is lost.")]
+    [InlineData(false, "Run 1 fails without generated faults: A like is lost.")]
+    public async Task A_race_in_the_first_run_is_named_and_replays(bool namesTests, string headline)
+    {
+        async Task<ProgramExit> Suite()
+        {
+            await PassAsync(namesTests ? ["first", "likes"] : []);
+
+            // The first run lets Bob overtake Ann, and the second does not. Later runs follow the order of their case.
+            var isLost = Runs switch
+            {
+                1 => await LikeAsync("ann", whileLiking: "bob"),
+                2 => await LikeAsync("ann") | await LikeAsync("bob"),
+                _ => (await Task.WhenAll(LikeAsync("ann"), LikeAsync("bob"))).Contains(true),
+            };
+            await PassAsync(namesTests ? ["last"] : []);
+            return isLost ? new(1, "Started.\nA like is lost.") : new(0, "Started.");
+        }
+
+        var (code, text) = await SearchAsync(Suite);
+
+        Assert.Equal((1, headline), (code, text.Split('\n')[0]));
+        Assert.Equal([namesTests ? "likes" : null], _patientTests);
+        var reported = WorldCaseText.Parse(Regex.Match(text, "--replay '(.*)'").Groups[1].Value);
+        Assert.Equal(1, (await RunAsync(Suite, hunt => hunt.Replay(reported))).Code);
+    }
+
+    [Fact]
+    public async Task A_first_run_that_also_fails_without_a_race_shows_its_own_output()
+    {
+        var (code, text) = await SearchAsync(async () =>
+        {
+            await BeginAsync("likes");
+            await LikeAsync("ann", whileLiking: Runs == 1 ? "bob" : null);
+            return new ProgramExit(1, $"Launch {Runs} is broken.");
+        });
+
+        Assert.Equal((1, 2), (code, Runs));
+        Assert.Contains("Launch 1 is broken.", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("--replay", text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -281,6 +325,22 @@ public sealed class ProgramSuiteTests : IDisposable
         }
     }
 
+    // Returns true if another user wrote between this user's read and its write.
+    private async Task<bool> LikeAsync(string user, string? whileLiking = null)
+    {
+        var url = $"{_url}/as/{user}/api/v1/data/likes";
+        using var read = await _http.GetAsync(url);
+        if (whileLiking is not null)
+        {
+            await LikeAsync(whileLiking);
+        }
+
+        using var put = new HttpRequestMessage(HttpMethod.Put, url) { Content = new StringContent(user) };
+        put.Headers.Add(read.Headers.ETag is null ? "If-None-Match" : "If-Match", read.Headers.ETag?.Tag ?? "*");
+        using var written = await _http.SendAsync(put);
+        return written.StatusCode == HttpStatusCode.PreconditionFailed;
+    }
+
     private Task<(int Code, string Text)> SearchAsync(Func<Task<ProgramExit>> program, int runs = 10) =>
         RunAsync(program, hunt => hunt.Search(TestClusterScenario.Parse(null), runs));
 
@@ -303,6 +363,7 @@ public sealed class ProgramSuiteTests : IDisposable
         {
             _lastRun = host.Execute(suite, cancellation);
             _cases.AddRange(suite.Cases.Select(one => (one.Test, WorldCaseText.Format(one with { Test = null }))));
+            _patientTests.AddRange(suite.Cases.Where(one => one.WaitsForSlowUsers).Select(one => one.Test));
             return _lastRun;
         }
     }

@@ -51,6 +51,47 @@ public sealed class UserTurnsTests
             ("ab", "", false), (string.Concat(later.Users), string.Concat(later.Order), later.AvoidsRaces)));
     }
 
+    [Theory]
+    [InlineData(false, 60, "abab")]
+    [InlineData(true, 60, "aabb")]
+    [InlineData(true, 900, "aabb")]
+    public async Task A_run_that_waits_for_slow_users_keeps_them_apart(bool waits, int pause, string expected)
+    {
+        var worldCase = Plain with { AvoidsRaces = true, WaitsForSlowUsers = waits };
+
+        var (order, _) = await RunAsync(worldCase, new("a", 0, 2, pause), new("b", 1, 2, pause));
+
+        Assert.Equal(expected, order);
+    }
+
+    [Fact]
+    public async Task Users_that_wait_for_each_other_get_the_long_wait_only_once()
+    {
+        var turns = new UserTurns(Plain with { AvoidsRaces = true, WaitsForSlowUsers = true }, _time);
+        var (slow, usual) = (UserOrder.SlowQuietTime, UserOrder.QuietTime);
+        (await Request(turns, "a")).Dispose();
+
+        foreach (var (user, wait) in new[] { ("b", slow), ("a", slow), ("b", usual), ("a", usual) })
+        {
+            var (request, before) = (Request(turns, user), GetOrder(turns));
+            _time.Advance(wait - Millisecond);
+            Assert.Equal(before, GetOrder(turns));
+            _time.Advance(Millisecond);
+            Assert.Equal(before + user, GetOrder(turns));
+            (await request).Dispose();
+        }
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("ann ann bob bob", false)]
+    [InlineData("client ann client ann bob client", false)]
+    [InlineData("ann bob ann", true)]
+    [InlineData("ann bob cy client bob", true)]
+    public void Only_named_users_interleave(string order, bool expected) => Assert.Equal(
+        expected,
+        (Plain with { Order = [.. order.Split(' ', StringSplitOptions.RemoveEmptyEntries)] }).HasInterleavedUsers);
+
     [Fact]
     public async Task A_user_that_never_starts_delays_a_test_only_once()
     {
