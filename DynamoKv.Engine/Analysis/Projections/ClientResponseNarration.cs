@@ -22,14 +22,15 @@ internal static class ClientResponseNarration
 
     /// <param name="client">The name to use instead of "the client", or null.</param>
     public static Narration.CaptionDraft? Describe(
-        LogEntry entry, ClientResponse response, ClusterSnapshot before, string? client)
+        LogEntry entry, TraceEvent.ClientAnswered answered, ClusterSnapshot before, string? client)
     {
+        var response = answered.Response;
         if (FindOperation(before, response.Operation) is not { } operation)
         {
             return null;
         }
 
-        if (operation.IsAbandoned)
+        if (operation.IsAbandoned || answered.IsDropped)
         {
             return new(CaptionTone.Trouble, Fill(ResponseLost, operation.Id.Entry), operation.Id);
         }

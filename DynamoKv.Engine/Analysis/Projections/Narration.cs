@@ -17,8 +17,7 @@ internal static class Narration
             TraceEvent.Coordinating coordinating => DescribeCoordination(entry, coordinating),
             TraceEvent.VersionsStored stored => DescribeStoredVersions(entry, stored, before),
             TraceEvent.AnswerCounted counted => ReplicaResponseNarration.Describe(entry, counted, before),
-            TraceEvent.ClientAnswered answered =>
-                ClientResponseNarration.Describe(entry, answered.Response, before, client),
+            TraceEvent.ClientAnswered answered => ClientResponseNarration.Describe(entry, answered, before, client),
             TraceEvent.PeerSuspected suspected => new CaptionDraft(
                 CaptionTone.Fault, FillTemplate(PeerUnreachable, entry.Node, suspected.Peer), null),
             TraceEvent.PeerHeardAgain recovered => new CaptionDraft(

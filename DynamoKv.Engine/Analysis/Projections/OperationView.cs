@@ -56,4 +56,7 @@ public sealed record OperationView(
         ClientResponse.TimedOut { Kind: not OperationKind.Get } => OperationState.Unknown,
         _ => OperationState.Failed,
     };
+
+    internal static OperationState StateOf(TraceEvent.ClientAnswered answered) =>
+        answered.IsDropped ? OperationState.Unknown : StateOf(answered.Response);
 }

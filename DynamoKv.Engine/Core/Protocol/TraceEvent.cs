@@ -43,7 +43,11 @@ public abstract partial record TraceEvent
         internal Sibling? Discarded { get; init; }
     }
 
-    public sealed record ClientAnswered(ClientResponse Response) : TraceEvent;
+    public sealed record ClientAnswered(ClientResponse Response) : TraceEvent
+    {
+        /// <summary>True if a simulated network cut drops the response. It is not hashed or serialized.</summary>
+        internal bool IsDropped { get; init; }
+    }
 
     public sealed record RepairSent(OperationId Operation, Key Key, NodeId Replica) : TraceEvent;
 

@@ -55,7 +55,8 @@ internal sealed class RequestTracker
                 break;
             case TraceEvent.ClientAnswered answered when attempt is { Answered: null }:
                 (attempt.Answered, attempt.IsUntraced) = (now, false);
-                EndAtNode(attempt, OperationView.StateOf(answered.Response), now);
+                EndAtNode(attempt, OperationView.StateOf(answered), now);
+                attempt.StateAtNode = OperationView.StateOf(answered.Response); // A cut does not change this one.
                 break;
             case WorldEvent.OfClient ended when attempt is not null:
                 (attempt.Client, attempt.End) = (ended.Client, (GetState(ended), now));

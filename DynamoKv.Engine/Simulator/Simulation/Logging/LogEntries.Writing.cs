@@ -67,7 +67,8 @@ internal sealed partial class LogEntries
         TraceEvent.VersionsStored stored => Write(header, stored),
         TraceEvent.OperationSettled { Discarded: null } settled =>
             WritePayloadEntry(EntryKind.OperationSettled, header, settled.Response),
-        TraceEvent.ClientAnswered answered => WritePayloadEntry(EntryKind.ClientAnswered, header, answered.Response),
+        TraceEvent.ClientAnswered { IsDropped: false } answered =>
+            WritePayloadEntry(EntryKind.ClientAnswered, header, answered.Response),
         TraceEvent.RequestEntered entered => WritePayloadEntry(EntryKind.RequestEntered, header, entered.Request),
         TraceEvent.Coordinating coordinating => Write(header, coordinating),
         TraceEvent.RequestForwarded forwarded => Write(header, forwarded),

@@ -1,4 +1,5 @@
 using Bunit;
+using DynamoKv.Engine.Projections;
 using DynamoKv.Tests.Sessions;
 using DynamoKv.Web.UI.Views.Flow;
 using DynamoKv.Web.UI.Views.Log;
@@ -24,6 +25,40 @@ public sealed class LostResponseTests : ComponentTestBase
         cluster.Advance(1);
 
         AssertNoResponse(cluster, lostResponses: 1);
+    }
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("ann", false)]
+    [InlineData("ann", true)]
+    public void A_response_that_a_cut_drops_is_drawn_as_lost_before_the_client_notices(string? client, bool isRead)
+    {
+        var cluster = StartCluster(nodes: 5);
+        cluster.Put("cart", "jam", via: "A");
+        cluster.Apply(new ClientCutAction("cut", [], [Entry], IsOfAnswers: true));
+        var request = isRead ? SessionTestHarness.CreateGet("cart") : SessionTestHarness.CreatePut("cart", "milk");
+        Send(cluster, request, client);
+        cluster.Advance(1);
+
+        AssertNoResponse(cluster, lostResponses: 1);
+        Assert.Equal(OperationState.Unknown, cluster.Session.Current.Head.Operations[^1].State);
+
+        cluster.Apply(new HealAction("cut"));
+        AssertNoResponse(cluster, lostResponses: 1);
+    }
+
+    [Theory]
+    [InlineData("bob", "D")]
+    [InlineData("ann", "A")]
+    public void A_cut_of_another_client_or_node_loses_no_response(string client, string node)
+    {
+        var cluster = StartCluster(nodes: 5);
+        cluster.Apply(new ClientCutAction("cut", [client], [new NodeId(node)], IsOfAnswers: true));
+        Send(cluster, SessionTestHarness.CreatePut("cart", "milk"));
+        cluster.Advance(1);
+
+        Assert.Empty(RenderView<RingView>(cluster, "cart").FindAll(".lost-response"));
+        Assert.Contains("succeeded", RenderView<FlowView>(cluster, "cart").Summary(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -74,8 +109,9 @@ public sealed class LostResponseTests : ComponentTestBase
         return cluster;
     }
 
-    private static void Send(SimulatedCluster cluster, ClientRequest request) => cluster.Session.Controls!.Apply(
-        new RequestAction(Entry, request with { Operation = new OperationId(Entry, 1) }, "ann"));
+    private static void Send(SimulatedCluster cluster, ClientRequest request, string? client = "ann") =>
+        cluster.Session.Controls!.Apply(
+            new RequestAction(Entry, request with { Operation = new OperationId(Entry, 1) }, client));
 
     private void AssertNoResponse(SimulatedCluster cluster, int lostResponses)
     {

@@ -14,7 +14,7 @@ public static class AnomalyFinder
 
     public static bool IsAnomaly(TraceEvent traceEvent) => traceEvent switch
     {
-        TraceEvent.ClientAnswered { Response: var response } => OperationView.StateOf(response) != OperationState.Succeeded,
+        TraceEvent.ClientAnswered answered => OperationView.StateOf(answered) != OperationState.Succeeded,
         WorldEvent.ClientLeft or TraceEvent.WriteRefused or TraceEvent.RowDamaged or TraceEvent.HintDropped or WorldEvent.NodeCrashed => true,
         _ => false,
     };

@@ -43,7 +43,7 @@ internal sealed class FlowOperationBarBuilder
             QuorumReplicas = outcome.Replicas.Succeeded,
             State = bar.State == OperationState.Running ? OperationView.StateOf(outcome) : bar.State,
         },
-        TraceEvent.ClientAnswered answered => bar with { State = OperationView.StateOf(answered.Response) },
+        TraceEvent.ClientAnswered answered => bar with { State = OperationView.StateOf(answered) },
         _ => bar,
     };
 

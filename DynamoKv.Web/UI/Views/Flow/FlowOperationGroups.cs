@@ -60,7 +60,7 @@ public sealed class FlowOperationGroups
         TraceEvent.Coordinating coordinating => string.Join(' ', coordinating.Replicas.Order()),
         TraceEvent.AnswerCounted counted => (counted.Replica, counted.IsSuccess),
         TraceEvent.OperationSettled settled => settled.Response.GetType(),
-        TraceEvent.ClientAnswered answered => answered.Response.GetType(),
+        TraceEvent.ClientAnswered answered => (answered.Response.GetType(), answered.IsDropped),
         _ => null,
     };
 

@@ -80,7 +80,7 @@ internal sealed class TracedRequest(ClientRequest request)
     public Instant? WrittenValueExpiresAt =>
         ((Response ?? LostResponse) as ClientResponse.Stored)?.NewVersion?.ExpiresAt;
 
-    /// <summary>True if the client stopped waiting or lost its connection.</summary>
+    /// <summary>True if the client stopped waiting, or lost its connection or the response.</summary>
     public bool IsAbandoned { get; private set; }
 
     /// <summary>True once the coordinator's timeout has passed, whether or not the quorum was reached before.</summary>
@@ -146,8 +146,8 @@ internal sealed class TracedRequest(ClientRequest request)
             case TraceEvent.OperationSettled settled:
                 Decision ??= settled.Response;
                 break;
-            case TraceEvent.ClientAnswered late when IsAbandoned:
-                LostResponse = late.Response;
+            case TraceEvent.ClientAnswered lost when IsAbandoned || lost.IsDropped:
+                (IsAbandoned, LostResponse) = (true, lost.Response);
                 break;
             case TraceEvent.ClientAnswered answered:
                 Response = answered.Response;

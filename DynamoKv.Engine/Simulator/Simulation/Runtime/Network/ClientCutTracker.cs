@@ -25,21 +25,36 @@ internal sealed class ClientCutTracker(ClientRouter router)
     /// <summary>Returns true and records the loss if a fault drops the operation's request or response.</summary>
     public bool TryDrop(OperationId operation, bool isResponse)
     {
-        foreach (var (cut, lost) in _activeCuts)
+        if (FindLosses(operation, isResponse) is not { } lost)
         {
-            if (cut.IsOfAnswers == isResponse && cut.Nodes.Contains(operation.Entry) && (cut.Clients.IsEmpty || (router.FindClientName(operation) is { } client && cut.Clients.Contains(client))))
-            {
-                RecordLoss(operation, isResponse, lost);
-                return true;
-            }
+            return false;
         }
 
-        return false;
+        RecordLoss(operation, isResponse, lost);
+        return true;
     }
+
+    /// <summary>Returns true if a fault drops a response to the operation that is sent now.</summary>
+    public bool DropsResponse(OperationId operation) => FindLosses(operation, isResponse: true) is not null;
 
     /// <summary>Returns and forgets what a fault dropped for an external caller, or null if nothing.</summary>
     public MissingResponse? TakeLoss(OperationId operation) =>
         _callerLosses.Remove(operation, out var loss) ? loss : null;
+
+    // Returns the lost operations of the fault that drops the message, or null if no fault does.
+    private List<OperationId>? FindLosses(OperationId operation, bool isResponse)
+    {
+        foreach (var (cut, lost) in _activeCuts)
+        {
+            if (cut.IsOfAnswers == isResponse && cut.Nodes.Contains(operation.Entry) && (cut.Clients.IsEmpty
+                || (router.FindClientName(operation) is { } client && cut.Clients.Contains(client))))
+            {
+                return lost;
+            }
+        }
+
+        return null;
+    }
 
     // An external caller's timeout is not simulated, so the log shows its loss at once instead of at the heal.
     private void RecordLoss(OperationId operation, bool isResponse, List<OperationId> lost)

@@ -185,6 +185,12 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>Logs an event for this node and returns its number, or 0 if the run has no log.</summary>
     public long Log(long cause, TraceEvent traceEvent)
     {
+        // The client notices such a loss much later, and an unnamed client logs nothing.
+        if (traceEvent is TraceEvent.ClientAnswered sent && world.Clients.Cuts.DropsResponse(sent.Response.Operation))
+        {
+            traceEvent = sent with { IsDropped = true };
+        }
+
         _requests.CountEvent(traceEvent, world.Now);
         world.ReplicaRequests?.OnEvent(traceEvent);
         var number = world.Log.Add(world.Now, id, cause, traceEvent);
