@@ -1,7 +1,6 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Course.Homework;
-using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Scenarios;
 using DynamoKv.Web.UI.Shared.Preferences;
@@ -63,7 +62,7 @@ internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage 
         var isLesson = text.Split('\n').Any(line => line.StartsWith(LessonHeaderKey, StringComparison.Ordinal));
         if (isLesson)
         {
-            await storage.WriteAsync(LessonEditPage.DraftStorageKeyPrefix, text);
+            await storage.WriteAsync(LessonDraftKeys.Prefix, text);
         }
         else
         {

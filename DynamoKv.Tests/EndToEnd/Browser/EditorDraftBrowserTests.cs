@@ -1,6 +1,9 @@
 // Tests that every editor keeps unsaved text when the page loses its server session.
 using System.Text.RegularExpressions;
+using DynamoKv.Tests.Deployment;
+using DynamoKv.Tests.Hosting;
 using DynamoKv.Web.UI.Experiments.Editing;
+using DynamoKv.Web.UI.Layout;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -81,6 +84,43 @@ public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTes
         await page.ReloadAndWaitAsync();
 
         await Expect(await OpenEditorAsync(page)).ToHaveValueAsync(text);
+    }
+
+    [Fact]
+    public async Task Signing_out_asks_before_it_erases_an_unsaved_lesson()
+    {
+        await using var server = await RealServer.StartAsync(NginxTests.TokenSettings);
+        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture.Browser, server.Address, "/lessons/edit");
+        var (page, questions) = (watched.Page, new List<string>());
+        page.Dialog += async (_, dialog) =>
+        {
+            questions.Add(dialog.Message);
+            await (questions.Count == 1 ? dialog.DismissAsync() : dialog.AcceptAsync());
+        };
+        var editor = await SignInAsync();
+        var original = await editor.InputValueAsync();
+        await editor.FillAsync(Unfinished);
+        await page.WaitForFunctionAsync("text => Object.values(localStorage).includes(text)", Unfinished);
+
+        await page.GetByLabel(ShellText.SignOut).ClickAsync();
+        await page.ReloadAndWaitAsync();
+        await Expect(editor).ToHaveValueAsync(Unfinished);
+
+        await page.GetByLabel(ShellText.SignOut).ClickAsync();
+        await Expect(page.GetByLabel("Access token")).ToBeVisibleAsync();
+        await page.GotoAsync($"{server.Address}/lessons/edit");
+        await Expect(await SignInAsync()).ToHaveValueAsync(original);
+
+        await page.GetByLabel(ShellText.SignOut).ClickAsync();
+        await Expect(page.GetByLabel("Access token")).ToBeVisibleAsync();
+        Assert.Equal([ShellText.SignOutErasesLessons, ShellText.SignOutErasesLessons], questions);
+
+        async Task<ILocator> SignInAsync()
+        {
+            await page.GetByLabel("Access token").FillAsync(NginxTests.Token);
+            await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+            return await OpenEditorAsync(page);
+        }
     }
 
     private static async Task<ILocator> OpenEditorAsync(IPage page)

@@ -16,8 +16,6 @@ namespace DynamoKv.Web.UI.Course.Lessons;
 /// </summary>
 public sealed partial class LessonEditPage : IDisposable
 {
-    internal const string DraftStorageKeyPrefix = "dynamokv-own-lesson";
-
     private TextEditor? _editor;
     private LessonDraft _draft = null!;
     private int _revision;
@@ -65,10 +63,10 @@ public sealed partial class LessonEditPage : IDisposable
     private HostingMode Hosting { get; set; } = null!;
 
     /// <summary>The storage key for the current draft. A separate draft is kept for each source lesson.</summary>
-    private string DraftStorageKey => From is null ? DraftStorageKeyPrefix : $"{DraftStorageKeyPrefix}-{From}";
+    private string DraftStorageKey => From is null ? LessonDraftKeys.Prefix : $"{LessonDraftKeys.Prefix}-{From}";
 
     /// <summary>The storage key for the draft's base, which a later visit may replace.</summary>
-    private string BaseStorageKey => $"{DraftStorageKey}:saved";
+    private string BaseStorageKey => DraftStorageKey + LessonDraftKeys.BaseSuffix;
 
     private string? SourceText => From is null ? null : Library.Find(From)?.Text;
 

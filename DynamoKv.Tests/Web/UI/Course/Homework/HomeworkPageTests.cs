@@ -6,6 +6,7 @@ using DynamoKv.Tests.Lessons;
 using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Course.Lessons;
 using DynamoKv.Web.UI.Layout;
+using DynamoKv.Web.UI.Shared.Preferences;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
@@ -301,7 +302,7 @@ public sealed class HomeworkPageTests : LessonPageTestBase
     [Fact]
     public void The_editor_plays_its_draft()
     {
-        _browser.Entries[LessonEditPage.DraftStorageKeyPrefix] = SampleLesson.Text;
+        _browser.Entries[LessonDraftKeys.Prefix] = SampleLesson.Text;
         _page = Open("/lessons/edit", ".lesson-pane");
         _page.WaitForAssertion(() =>
             Assert.Contains("The cluster is empty.", _page.Find(".lesson-pane").TextContent, StringComparison.Ordinal));
