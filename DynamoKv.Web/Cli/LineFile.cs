@@ -31,23 +31,34 @@ internal static class LineFile
 
     /// <inheritdoc cref="Read(Stream, string, int?)"/>
     public static IEnumerable<(long Number, string Text)> ReadNumbered(
-        Stream stream, string name, int? maxLineBytes = null)
+        Stream stream, string name, int? maxLineBytes = null) =>
+        ReadBytes(stream, name, maxLineBytes).Select(line => (line.Number, Encoding.UTF8.GetString(line.Bytes.Span)));
+
+    /// <summary>Reads a stream once, and closes it. A line is valid only until the next line is requested.</summary>
+    /// <inheritdoc cref="Read(Stream, string, int?)"/>
+    public static IEnumerable<ReadOnlyMemory<byte>> ReadUtf8(Stream stream, string name) =>
+        ReadBytes(stream, name, maxLineBytes: null).Select(line => line.Bytes);
+
+    private static IEnumerable<(long Number, ReadOnlyMemory<byte> Bytes)> ReadBytes(
+        Stream stream, string name, int? maxLineBytes)
     {
         using var source = stream;
         var limit = maxLineBytes ?? MaxLineBytes;
         var reader = new NdjsonLineReader(source, limit) { ReportsLongLineAtOnce = true };
-        foreach (var line in reader.ReadAsync(CancellationToken.None).ToBlockingEnumerable())
+        while (reader.FillBufferAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult())
         {
-            var bytes = line ?? throw new LineTooLongException(
-                $"Line {reader.LineNumber} of {name} exceeds the {limit >> 20} MiB limit. Check that this is the right "
-                + "file, and that it is not damaged."
-                + (maxLineBytes is null && limit >> 20 < MaxLineMebibytes
-                    ? $" With more memory, the limit rises to {MaxLineMebibytes} MiB."
-                    : ""));
-            var text = Encoding.UTF8.GetString(bytes.Span.TrimEnd((byte)'\r'));
-            if (!string.IsNullOrWhiteSpace(text))
+            while (reader.TryTake(out var line))
             {
-                yield return (reader.LineNumber, text);
+                var bytes = line?.TrimEnd((byte)'\r') ?? throw new LineTooLongException(
+                    $"Line {reader.LineNumber} of {name} exceeds the {limit >> 20} MiB limit. Check that this is the "
+                    + "right file, and that it is not damaged."
+                    + (maxLineBytes is null && limit >> 20 < MaxLineMebibytes
+                        ? $" With more memory, the limit rises to {MaxLineMebibytes} MiB."
+                        : ""));
+                if (bytes.Span is [(byte)'{', ..] || !string.IsNullOrWhiteSpace(Encoding.UTF8.GetString(bytes.Span)))
+                {
+                    yield return (reader.LineNumber, bytes);
+                }
             }
         }
     }

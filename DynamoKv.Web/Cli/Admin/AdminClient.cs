@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Sessions.Hosting;
 
@@ -94,10 +95,15 @@ internal sealed class AdminClient : IDisposable
     public AdminClient WithUrl(string url) => new(url, _token, _options);
 
     public Task<JsonElement> GetAsync(string path, params (string Name, string Value)[] headers) =>
-        SendAsync(HttpMethod.Get, path, null, headers);
+        SendAsync(HttpMethod.Get, path, null, json => JsonElement.Parse(json), headers);
+
+    public Task<T?> GetAsync<T>(string path, JsonTypeInfo<T> type, params (string Name, string Value)[] headers) =>
+        SendAsync(HttpMethod.Get, path, null, json => JsonSerializer.Deserialize(json, type), headers);
 
     public Task<JsonElement> PostAsync(string path, object? body) => SendAsync(
-        HttpMethod.Post, path, body is null ? null : new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json"));
+        HttpMethod.Post, path,
+        body is null ? null : new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json"),
+        json => JsonElement.Parse(json));
 
     /// <summary>Sends a request without buffering the response body. The caller must dispose the response.</summary>
     public async Task<HttpResponseMessage> SendStreamingAsync(
@@ -194,8 +200,9 @@ internal sealed class AdminClient : IDisposable
         return (responding, errors);
     }
 
-    private async Task<JsonElement> SendAsync(
-        HttpMethod method, string path, HttpContent? body, params (string Name, string Value)[] headers)
+    private async Task<T> SendAsync<T>(
+        HttpMethod method, string path, HttpContent? body, Func<byte[], T> parse,
+        params (string Name, string Value)[] headers)
     {
         await SelectServerAsync();
         using var timeout = new CancellationTokenSource(_options.Timeout);
@@ -210,8 +217,7 @@ internal sealed class AdminClient : IDisposable
 
         try
         {
-            using var document = JsonDocument.Parse(await TranslateNetworkErrorsAsync(() => response.Content.ReadAsByteArrayAsync(timeout.Token)));
-            return document.RootElement.Clone();
+            return parse(await TranslateNetworkErrorsAsync(() => response.Content.ReadAsByteArrayAsync(timeout.Token)));
         }
         catch (JsonException)
         {

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Diagnostics;
@@ -65,8 +64,8 @@ internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, s
             [ApiQueryParameters.Limit.Name] = ApiQueryParameters.MaxPageSize.ToString(CultureInfo.InvariantCulture),
         };
         var query = QueryString.Create(parameters.Where(parameter => parameter.Value is not null));
-        var page = await client.GetAsync(
-            "/api/v1/keys" + query.Value, (ShortPagesHeader.Name, "true"), (LargePagesHeader.Name, "true"));
-        return page.Deserialize(ApiJson.Default.KeysAnswer)!;
+        return (await client.GetAsync(
+            "/api/v1/keys" + query.Value, ApiJson.Default.KeysAnswer,
+            (ShortPagesHeader.Name, "true"), (LargePagesHeader.Name, "true")))!;
     }
 }

@@ -114,14 +114,19 @@ internal sealed class BackupLineFormatter
     public static string ComputeChecksum(Key key, ReadOnlySpan<byte> versions)
     {
         var keyHash = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(key.Text));
-        return XxHash3.HashToUInt64(versions, (long)keyHash).ToString("x16", CultureInfo.InvariantCulture);
+        return Convert.ToHexStringLower(XxHash3.Hash(versions, (long)keyHash));
     }
 
     public string AddToDigest(string line)
     {
-        _digest.Append(Encoding.UTF8.GetBytes(line));
-        _digest.Append("\n"u8);
+        AddToDigest(Encoding.UTF8.GetBytes(line));
         return line;
+    }
+
+    public void AddToDigest(ReadOnlySpan<byte> line)
+    {
+        _digest.Append(line);
+        _digest.Append("\n"u8);
     }
 
     private static string FormatJsonObject(Action<Utf8JsonWriter> write)

@@ -45,12 +45,18 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
     /// <summary>True if the footer reports that the ring or N changed after the header was written.</summary>
     public bool HasRingChanged { get; private set; }
 
+    public static IEnumerable<ReadOnlyMemory<byte>> ToUtf8(IEnumerable<string> lines) =>
+        lines.Select(line => new ReadOnlyMemory<byte>(Encoding.UTF8.GetBytes(line)));
+
     /// <summary>Enumerates the rows in order. The backup is fully verified only when enumeration completes.</summary>
     /// <exception cref="BackupRefusedException">A line is invalid or missing.</exception>
-    public IEnumerable<KeyValuePair<Key, SiblingSet>> ReadRows(IEnumerable<string> lines)
+    public IEnumerable<KeyValuePair<Key, SiblingSet>> ReadRows(IEnumerable<string> lines) => ReadRows(ToUtf8(lines));
+
+    /// <inheritdoc cref="ReadRows(IEnumerable{string})"/>
+    public IEnumerable<KeyValuePair<Key, SiblingSet>> ReadRows(IEnumerable<ReadOnlyMemory<byte>> lines)
     {
         var (rows, hasFooter) = (0L, false);
-        foreach (var text in lines)
+        foreach (var line in lines)
         {
             _lineNumber++;
             if (hasFooter)
@@ -58,28 +64,23 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
                 throw CreateLineError("there is unexpected data after the backup's footer");
             }
 
-            using var line = ParseLine(text);
             if (_lineNumber == 1)
             {
-                ReadHeader(line.RootElement);
+                ReadHeader(ParseLine(line.Span));
             }
-            else if (line.RootElement.TryGetProperty(BackupLineFormatter.RowsField, out _))
+            else if (BackupRowFields.Parse(line.Span) is { } fields)
             {
-                ValidateFooter(line.RootElement, rows);
-                var isCounted = line.RootElement.TryGetProperty(BackupLineFormatter.CorruptRowsField, out _);
-                CorruptRows = isCounted ? ReadNumberField(line.RootElement, BackupLineFormatter.CorruptRowsField) : 0;
-                MissingRows = isCounted ? 0 : Math.Max(0, _expectedRows - rows);
-                HasRingChanged = line.RootElement.TryGetProperty(BackupLineFormatter.RingChangedField, out _);
-                hasFooter = true;
-                continue;
+                rows++;
+                yield return ReadRow(fields);
             }
             else
             {
-                rows++;
-                yield return ReadRow(line.RootElement);
+                ReadFooter(ParseLine(line.Span), rows);
+                hasFooter = true;
+                continue;
             }
 
-            _formatter.AddToDigest(text);
+            _formatter.AddToDigest(line.Span);
         }
 
         if (!hasFooter)
@@ -88,19 +89,19 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         }
     }
 
-    private JsonDocument ParseLine(string text)
+    private JsonElement ParseLine(ReadOnlySpan<byte> text)
     {
-        JsonDocument line;
+        JsonElement line;
         try
         {
-            line = JsonDocument.Parse(text);
+            line = JsonElement.Parse(text);
         }
         catch (JsonException)
         {
             throw CreateLineError("the line is not valid JSON");
         }
 
-        return line.RootElement.ValueKind == JsonValueKind.Object ? line : throw CreateLineError("the line is not a JSON object");
+        return line.ValueKind == JsonValueKind.Object ? line : throw CreateLineError("the line is not a JSON object");
     }
 
     private void ReadHeader(JsonElement header)
@@ -169,9 +170,9 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         }
     }
 
-    private KeyValuePair<Key, SiblingSet> ReadRow(JsonElement row)
+    private KeyValuePair<Key, SiblingSet> ReadRow(BackupRowFields row)
     {
-        if (!Key.TryCreate(ReadStringField(row, BackupLineFormatter.KeyField), out var key, out var error))
+        if (!Key.TryCreate(row.Key ?? throw CreateStringError(BackupLineFormatter.KeyField), out var key, out var error))
         {
             throw CreateLineError(error.TrimEnd('.'));
         }
@@ -182,13 +183,13 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         }
 
         _lastKey = key;
-        if (!row.TryGetProperty(BackupLineFormatter.VersionsField, out var encoded) || encoded.ValueKind != JsonValueKind.String
-            || !encoded.TryGetBytesFromBase64(out var versions))
+        if (row.Versions is not { } versions)
         {
             throw CreateLineError($"the versions of key '{key}' are missing or are not valid Base64");
         }
 
-        if (BackupLineFormatter.ComputeChecksum(key, versions) != ReadStringField(row, BackupLineFormatter.ChecksumField))
+        var checksum = row.Checksum ?? throw CreateStringError(BackupLineFormatter.ChecksumField);
+        if (BackupLineFormatter.ComputeChecksum(key, versions) != checksum)
         {
             throw CreateLineError($"the row for key '{key}' is corrupt (checksum mismatch)");
         }
@@ -203,7 +204,7 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         }
     }
 
-    private void ValidateFooter(JsonElement footer, long rows)
+    private void ReadFooter(JsonElement footer, long rows)
     {
         if (ReadNumberField(footer, BackupLineFormatter.RowsField) is var declaredRows && declaredRows != rows)
         {
@@ -214,6 +215,11 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         {
             throw CreateLineError("the backup's digest does not match its contents, so at least one line has been modified");
         }
+
+        var isCounted = footer.TryGetProperty(BackupLineFormatter.CorruptRowsField, out _);
+        CorruptRows = isCounted ? ReadNumberField(footer, BackupLineFormatter.CorruptRowsField) : 0;
+        MissingRows = isCounted ? 0 : Math.Max(0, _expectedRows - rows);
+        HasRingChanged = footer.TryGetProperty(BackupLineFormatter.RingChangedField, out _);
     }
 
     private long ReadNumberField(JsonElement line, string name) =>
@@ -236,8 +242,11 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
             // JSON can encode an unpaired surrogate, which GetString rejects.
         }
 
-        throw CreateLineError($"the field '{name}' is missing or is not a valid string");
+        throw CreateStringError(name);
     }
+
+    private BackupRefusedException CreateStringError(string field) =>
+        CreateLineError($"the field '{field}' is missing or is not a valid string");
 
     private BackupRefusedException CreateLineError(string reason) => new(_lineNumber, reason);
 }

@@ -42,7 +42,7 @@ internal sealed class BackupImportSource(
     public static BackupImportSource OpenFile(AdminCommandContext call, BackupInput input, UndoPeriod? period)
     {
         var writes = new FirstWriteInPeriod(period);
-        var file = BackupVerifier.Verify(call, input.Name, input.ReadLines(), writes.Inspect);
+        var file = BackupVerifier.Verify(call, input, writes.Inspect);
         EnsureImportable(input.Name, [file], period, writes.Time);
         return !call.HasOption("partial") && DescribeMissingWrites(file) is { } reason
             ? throw new RestoreRefusedException(
@@ -54,7 +54,7 @@ internal sealed class BackupImportSource(
     public IEnumerable<SourceLine> ReadLines(string prefix)
     {
         var backups = paths.Select(path =>
-            new BackupReader(node: null).ReadRows(LineFile.Read(BackupFileReader.Open(path), path)));
+            new BackupReader(node: null).ReadRows(LineFile.ReadUtf8(BackupFileReader.Open(path), path)));
         var takenAt = TakenAt;
         var number = 0L;
         foreach (var (key, versions) in BackupMerger.Merge(backups, VersionRules.For(NodeOptions.AllFeatures.VersionMode)))

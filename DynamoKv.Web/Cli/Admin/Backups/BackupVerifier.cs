@@ -48,7 +48,7 @@ internal static class BackupVerifier
 
     private static async Task<int> CheckMemberFileAsync(AdminCommandContext call, BackupInput input)
     {
-        var file = Verify(call, input.Name, input.ReadLines());
+        var file = Verify(call, input);
         await call.WarnAsync(BackupContents.DescribeShare(file.Ring, file.ReplicationFactor) is { } share
             ? $"{share} To save every key, use 'backup --all'."
             : null);
@@ -129,8 +129,8 @@ internal static class BackupVerifier
     /// <summary>Verifies a node's backup, and warns if it is incomplete.</summary>
     /// <exception cref="RequestRejectedException">The file is damaged, or lacks rows.</exception>
     public static BackupContents Verify(
-        AdminCommandContext call, string file, IEnumerable<string> lines, Action<SiblingSet>? inspectRow = null) =>
-        PrintWarnings(call, Read(call, file, lines, inspectRow));
+        AdminCommandContext call, BackupInput input, Action<SiblingSet>? inspectRow = null) =>
+        PrintWarnings(call, Read(call, input.Name, input.ReadLines(), inspectRow));
 
     private static BackupContents PrintWarnings(AdminCommandContext call, VerifiedFile file)
     {
@@ -146,11 +146,11 @@ internal static class BackupVerifier
         AdminCommandContext call, string file, string sha256, Action<SiblingSet>? inspectRow) =>
         !File.Exists(file) ? throw new RequestRejectedException($"The file {file} is listed in the manifest but is missing.")
         : BackupManifestEntry.ComputeSha256(file) == sha256
-            ? Read(call, file, LineFile.Read(BackupFileReader.Open(file), file), inspectRow)
+            ? Read(call, file, LineFile.ReadUtf8(BackupFileReader.Open(file), file), inspectRow)
         : throw new RequestRejectedException($"The SHA-256 checksum of {file} does not match the manifest.");
 
     private static VerifiedFile Read(
-        AdminCommandContext call, string file, IEnumerable<string> lines, Action<SiblingSet>? inspectRow)
+        AdminCommandContext call, string file, IEnumerable<ReadOnlyMemory<byte>> lines, Action<SiblingSet>? inspectRow)
     {
         try
         {

@@ -180,6 +180,11 @@ public sealed class NodeBackupTests : IDisposable
     [InlineData(2, "{\"key\":\"\\ud800\",\"versions\":\"\",\"checksum\":\"\"}", 3, "field 'key'")]
     [InlineData(2, "{\"key\":\"zz\",\"versions\":\"?\",\"checksum\":\"\"}", 3, "Base64")]
     [InlineData(2, "{\"key\":\"zz\",\"versions\":\"AQA=\",\"checksum\":\"0000000000000000\"}", 3, "checksum mismatch")]
+    [InlineData(2, "{\"key\":\"zz\",\"versions\":\"\\ud800\",\"checksum\":\"\"}", 3, "Base64")]
+    [InlineData(2, "{\"checksum\":7,\"versions\":\"AQA=\",\"key\":\"zz\"}", 3, "field 'checksum'")]
+    [InlineData(2, "{\"other\":{\"key\":\"zz\",\"rows\":1},\"key\":[\"zz\"]}", 3, "field 'key'")]
+    [InlineData(2, "{\"key\":\"zz\",\"versions\":\"AQA=\"", 3, "not valid JSON")]
+    [InlineData(2, "{\"key\":\"zz\"}{}", 3, "not valid JSON")]
     [InlineData(4, "{\"rows\":2,\"digest\":\"\"}", 5, "2 rows, but the backup contains 3")]
     [InlineData(4, "{\"rows\":3,\"digest\":\"00\"}", 5, "digest does not match")]
     public void Corrupted_backup_is_rejected_with_the_line_number(int index, string line, long number, string reason)
