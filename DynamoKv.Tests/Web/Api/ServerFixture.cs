@@ -91,6 +91,9 @@ public sealed record BufferedResponse(int Status, string? MediaType, byte[] Body
 
     public string Text => Encoding.UTF8.GetString(Body);
 
+    public JsonElement[] JsonLines =>
+        [.. Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line))];
+
     public string[] PropertyNames => Json.GetPropertyNames();
 
     public JsonElement this[string name] => Json.GetProperty(name);

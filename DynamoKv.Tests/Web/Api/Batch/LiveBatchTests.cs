@@ -133,6 +133,6 @@ public sealed class LiveBatchTests(LiveServerFixture server) : IClassFixture<Liv
     {
         var reply = await server.SendAsync(HttpMethod.Post, "/api/v1/data:batch", ServerFixture.CreateTextContent(lines, "application/x-ndjson"));
         Assert.Equal(200, reply.Status);
-        return [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line))];
+        return reply.JsonLines;
     }
 }

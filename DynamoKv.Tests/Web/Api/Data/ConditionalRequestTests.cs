@@ -199,7 +199,7 @@ public sealed class ConditionalRequestTests(ServerFixture server) : IClassFixtur
             {"op":"get","key":"a"}
             """, "application/x-ndjson"));
 
-        var lines = reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line)).ToList();
+        var lines = reply.JsonLines;
         Assert.Equal([412, 412, 412, 200, 200, 200, 400, 400, 200], lines.Select(line => line.GetProperty("status").GetInt32()));
         Assert.Equal(("two", tag), (lines[3].GetProperty("value").GetString(), lines[3].GetProperty("etag").GetString()));
         Assert.Equal("three", lines[8].GetProperty("value").GetString());

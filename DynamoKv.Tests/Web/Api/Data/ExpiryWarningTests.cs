@@ -85,7 +85,7 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
 
         var response = await server.SendAsync(HttpMethod.Post, $"{root}/data:batch", body);
 
-        var lines = response.Text.TrimEnd().Split('\n').Select(line => JsonElement.Parse(line)).ToList();
+        var lines = response.JsonLines;
         Assert.Equal([200, 200, 200, 400, 412], lines.Select(line => line.GetProperty("status").GetInt32()));
         Assert.StartsWith(Empty, GetMessage(lines[0]), StringComparison.Ordinal);
         Assert.All(lines.Skip(1), line => Assert.Null(GetMessage(line)));

@@ -88,8 +88,8 @@ public sealed class RequestBodyDecoderTests(ServerFixture server) : IClassFixtur
 
         var reply = await SendAsync("POST", server.CreateIsolatedRun() + "/data:batch", whole[..(whole.Length / 2)], "application/x-ndjson", "gzip");
 
-        var results = reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line)).ToList();
-        Assert.InRange(results.Count, 500, 3_999);
+        var results = reply.JsonLines;
+        Assert.InRange(results.Length, 500, 3_999);
         Assert.All(results[..^1], result => Assert.Equal(404, result.GetProperty("status").GetInt32()));
         Assert.Contains("truncated", results[^1].GetProperty("error").GetString(), StringComparison.Ordinal);
     }

@@ -16,9 +16,9 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         var import = await ImportAsync(target, export.Text);
 
         Assert.Equal("application/x-ndjson", export.MediaType);
-        Assert.Equal(["my/bytes", "my/plain", "my/twice"], ParseLines(export).Select(line => line.GetProperty("key").GetString()));
-        Assert.Equal(["done", "lines", "imported", "expired", "failed", "errors_left_out", "timestamp", "replaced"], ParseLines(import)[^1].GetPropertyNames());
-        Assert.Equal(3, ParseLines(import)[^1].GetProperty("imported").GetInt64());
+        Assert.Equal(["my/bytes", "my/plain", "my/twice"], export.JsonLines.Select(line => line.GetProperty("key").GetString()));
+        Assert.Equal(["done", "lines", "imported", "expired", "failed", "errors_left_out", "timestamp", "replaced"], import.JsonLines[^1].GetPropertyNames());
+        Assert.Equal(3, import.JsonLines[^1].GetProperty("imported").GetInt64());
         Assert.Equal("v", (await server.GetAsync(target + "/data/my/plain"))["value"].GetString());
         Assert.Equal([0, 255], (await server.GetAsync(target + "/data/my/bytes?raw=true")).Body);
         var twice = await server.GetAsync(target + "/data/my/twice");
@@ -43,8 +43,8 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         var export = await server.GetAsync(source + "/export?prefix=zeros");
         var import = await ImportAsync(target, export.Text);
 
-        Assert.Equal((true, 1), (export.Body.Length > 4 << 20, GetCount(ParseLines(import)[^1], "imported")));
-        Assert.Equal(encoding, ParseLines(export)[0].GetProperty("siblings")[0].GetProperty("encoding").GetString());
+        Assert.Equal((true, 1), (export.Body.Length > 4 << 20, GetCount(import.JsonLines[^1], "imported")));
+        Assert.Equal(encoding, export.JsonLines[0].GetProperty("siblings")[0].GetProperty("encoding").GetString());
         var read = (await server.GetAsync(target + "/data/zeros"))["siblings"].EnumerateArray().Select(sibling => sibling.GetProperty("value").GetString());
         Assert.Equal(values.Select(Encoding.UTF8.GetString), read.Order(StringComparer.Ordinal));
     }
@@ -54,7 +54,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     [Limit("Import line (all siblings of one key)")]
     public async Task Import_reports_a_line_over_16_MiB_and_continues()
     {
-        var import = ParseLines(await ImportAsync(server.CreateIsolatedRun(), new string('x', (16 << 20) + 1) + "\n{\"key\":\"tea\",\"value\":\"green\"}"));
+        var import = (await ImportAsync(server.CreateIsolatedRun(), new string('x', (16 << 20) + 1) + "\n{\"key\":\"tea\",\"value\":\"green\"}")).JsonLines;
 
         Assert.Equal((1, 413, 1), (GetCount(import[0], "line"), GetCount(import[0], "status"), GetCount(import[1], "imported")));
     }
@@ -78,7 +78,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         await server.PutAsync(run + "/data/mortal?w=3", new { value = "v", ttl_seconds = 200 });
         var export = await server.GetAsync(run + "/export?prefix=mortal");
         var now = session.Now.SinceStart.TotalSeconds;
-        Assert.InRange(ParseLines(export)[0].GetProperty("siblings")[0].GetProperty("expires_at").GetDouble(), now, now + 200);
+        Assert.InRange(export.JsonLines[0].GetProperty("siblings")[0].GetProperty("expires_at").GetDouble(), now, now + 200);
 
         var due = session.Now + TimeSpan.FromSeconds(201);
         await session.WaitUntilAsync(tick => tick.Playback.Now > due);
@@ -91,7 +91,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         Assert.Empty((await server.GetAsync(run + "/export?prefix=mortal")).Body);
         var replicas = (await server.GetAsync(run + "/keys/mortal/replicas"))["replicas"].EnumerateArray().SelectMany(one => one.GetProperty("siblings").EnumerateArray());
         Assert.All(replicas, sibling => Assert.True(sibling.GetProperty("deleted").GetBoolean()));
-        var late = ParseLines(await ImportAsync(run, export.Text))[^1];
+        var late = (await ImportAsync(run, export.Text)).JsonLines[^1];
         Assert.Equal((0, 1, 0), (GetCount(late, "imported"), GetCount(late, "expired"), GetCount(late, "failed")));
         Assert.Equal(404, (await server.GetAsync(run + "/data/mortal")).Status);
     }
@@ -103,8 +103,8 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     {
         var run = server.CreateIsolatedRun();
 
-        var results = ParseLines(
-            await ImportAsync(run, line + "\n" + """{"key":"limit","value":"v","expires_at":99999999999}"""));
+        var results =
+            (await ImportAsync(run, line + "\n" + """{"key":"limit","value":"v","expires_at":99999999999}""")).JsonLines;
 
         Assert.Equal((400, 1), (GetCount(results[0], "status"), GetCount(results[1], "imported")));
         Assert.Contains("milliseconds", results[0].GetRawText(), StringComparison.Ordinal);
@@ -120,7 +120,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         await ImportAsync(target, (await server.GetAsync(source + "/export?prefix=mortal")).Text);
         await ImportAsync(target, "{\"key\":\"short\",\"value\":\"v\",\"ttl_seconds\":500}");
 
-        var again = ParseLines(await server.GetAsync(target + "/export"));
+        var again = (await server.GetAsync(target + "/export")).JsonLines;
         Assert.Equal(["mortal", "short"], again.Select(line => line.GetProperty("key").GetString()).Where(key => key is "mortal" or "short"));
         Assert.All(
             again.Where(line => line.GetProperty("key").GetString() is "mortal" or "short"),
@@ -156,7 +156,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
 
         var export = await server.GetAsync(run + "/export?prefix=hinted&partial=true");
 
-        Assert.Equal("hinted", Assert.Single(ParseLines(export)).GetProperty("key").GetString());
+        Assert.Equal("hinted", Assert.Single(export.JsonLines).GetProperty("key").GetString());
     }
 
     [Fact]
@@ -168,7 +168,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
             + "{\"key\":\"x\",\"value\":\"1\",\"siblings\":[{\"value\":\"2\"}]}\n{\"key\":\"y\",\"value\":\"1\",\"valeu\":\"2\"}\n"
             + "{\"key\":\"c\",\"siblings\":[]}\n{\"key\":\"d\",\"value\":\"!\",\"encoding\":\"base64\"}\n{\"key\":\"e\",\"value\":\"2\"}");
 
-        var lines = ParseLines(import);
+        var lines = import.JsonLines;
         Assert.Equal([3, 4, 5, 6, 7, 8, 9], lines[..^1].Select(line => line.GetProperty("line").GetInt64()));
         Assert.All(lines[..^1], line => Assert.Equal(400, line.GetProperty("status").GetInt32()));
         Assert.Contains("such as {\"key\":", lines[0].GetProperty("error").GetString(), StringComparison.Ordinal);
@@ -182,11 +182,11 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         var run = server.CreateIsolatedRun();
         var text = Enumerable.Range(1, 60).Select(line => line % 20 == 0 ? "bad" : $$"""{"key":"mine-{{line % 7}}","value":"{{line}}"}""");
 
-        var lines = ParseLines(await ImportAsync(run, string.Join('\n', text)));
+        var lines = (await ImportAsync(run, string.Join('\n', text))).JsonLines;
 
         Assert.Equal([20, 40, 60], lines[..^1].Select(line => line.GetProperty("line").GetInt64()));
         Assert.Equal(57, GetCount(lines[^1], "imported"));
-        var exported = ParseLines(await server.SendAsync(HttpMethod.Get, run + "/export?prefix=mine-"));
+        var exported = (await server.SendAsync(HttpMethod.Get, run + "/export?prefix=mine-")).JsonLines;
         Assert.Equal(
             ["56", "57", "58", "59", "53", "54", "55"],
             exported.Select(line => line.GetProperty("siblings").EnumerateArray().Single().GetProperty("value").GetString()));
@@ -198,8 +198,8 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         var import = await ImportAsync(
             server.CreateIsolatedRun(), "{\"key\":\"a\",\"value\":\"" + new string('x', 5 * 1024 * 1024) + "\"}\n{\"key\":\"b\",\"value\":\"2\"}\n");
 
-        Assert.Equal(413, ParseLines(import)[0].GetProperty("status").GetInt32());
-        Assert.Equal(1, GetCount(ParseLines(import)[^1], "imported"));
+        Assert.Equal(413, import.JsonLines[0].GetProperty("status").GetInt32());
+        Assert.Equal(1, GetCount(import.JsonLines[^1], "imported"));
     }
 
     [Fact]
@@ -223,7 +223,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
             controls.Apply(new CrashAction(new NodeId(node), CrashLoss.Memory));
         }
 
-        var line = ParseLines(await ImportAsync(run, "{\"key\":\"a\",\"value\":\"1\"}"))[0];
+        var line = (await ImportAsync(run, "{\"key\":\"a\",\"value\":\"1\"}")).JsonLines[0];
 
         Assert.Contains(line.GetProperty("status").GetInt32(), new[] { 503, 504 });
     }
@@ -233,7 +233,7 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     [Limit("Failed lines listed")]
     public async Task Import_lists_the_first_1000_errors_and_counts_the_rest()
     {
-        var results = ParseLines(await ImportAsync(server.CreateIsolatedRun(), string.Concat(Enumerable.Repeat("{}\n", 1_003))));
+        var results = (await ImportAsync(server.CreateIsolatedRun(), string.Concat(Enumerable.Repeat("{}\n", 1_003)))).JsonLines;
 
         Assert.Equal(1_000, results[^2].GetProperty("line").GetInt32());
         Assert.Equal((1_003, 3), (results[^1].GetProperty("failed").GetInt32(), results[^1].GetProperty("errors_left_out").GetInt32()));
@@ -251,9 +251,6 @@ public sealed class ImportExportEndpointTests(SharedServer server)
 
     private Task<BufferedResponse> ImportAsync(string run, string lines) =>
         server.SendAsync(HttpMethod.Post, run + "/import?overwrite=true", ServerFixture.CreateTextContent(lines, "application/x-ndjson"));
-
-    private static JsonElement[] ParseLines(BufferedResponse reply) =>
-        [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonElement.Parse(line))];
 
     private static long GetCount(JsonElement line, string name) => line.GetProperty(name).GetInt64();
 }
