@@ -31,9 +31,11 @@ internal static class OperationViewReducer
                 UpdateOperation(operations, settled.Response.Operation, view => view.State == OperationState.Running ? Complete(view, settled.Response, entry.HappenedAt) : view);
                 break;
             case TraceEvent.ClientAnswered answered:
-                UpdateOperation(operations, answered.Response.Operation, view =>
-                    Complete(answered.IsDropped ? Abandon(view) : view, answered.Response, entry.HappenedAt)
-                        with { IsHeard = true });
+                UpdateOperation(operations, answered.Response.Operation, view => Complete(
+                    answered.IsDropped ? Abandon(view) : view, answered.Response, entry.HappenedAt) with
+                {
+                    IsHeard = true,
+                });
                 break;
             case WorldEvent.ClientLeft { Reason: not ClientLoss.NotTaken, Operation: { } lost }:
                 abandoned = (abandoned.Count < MaxAbandoned ? abandoned : abandoned.RemoveAt(0)).Add(lost);

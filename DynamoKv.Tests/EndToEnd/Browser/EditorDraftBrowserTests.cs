@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using DynamoKv.Tests.Deployment;
 using DynamoKv.Tests.Hosting;
 using DynamoKv.Web.UI.Experiments.Editing;
-using DynamoKv.Web.UI.Layout;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
