@@ -122,7 +122,7 @@ public sealed class ProgramSuiteTests : IDisposable
             await PassAsync(namesTests ? ["first", "likes"] : []);
 
             // The first run lets Bob overtake Ann, and the second does not. Later runs follow the order of their case.
-            var isLost = Runs switch
+            var isLost = _selections[^1] is null or "likes" && Runs switch
             {
                 1 => await LikeAsync("ann", whileLiking: "bob"),
                 2 => await LikeAsync("ann") | await LikeAsync("bob"),
