@@ -89,7 +89,8 @@ public sealed class EditorDraftBrowserTests(BrowserFixture fixture) : BrowserTes
     public async Task Signing_out_asks_before_it_erases_an_unsaved_lesson()
     {
         await using var server = await RealServer.StartAsync(NginxTests.TokenSettings);
-        await using var watched = await MonitoredBrowserPage.OpenAsync(fixture.Browser, server.Address, "/lessons/edit");
+        await using var watched =
+            await MonitoredBrowserPage.OpenAsync(fixture.Browser, server.Address, "/lessons/edit");
         var (page, questions) = (watched.Page, new List<string>());
         page.Dialog += async (_, dialog) =>
         {

@@ -56,7 +56,7 @@ internal sealed class RequestTracker
             case TraceEvent.ClientAnswered answered when attempt is { Answered: null }:
                 (attempt.Answered, attempt.IsUntraced) = (now, false);
                 EndAtNode(attempt, OperationView.StateOf(answered), now);
-                attempt.StateAtNode = OperationView.StateOf(answered.Response); // A cut does not change this one.
+                attempt.StateAtNode = OperationView.StateOf(answered.Response); // The node does not notice a cut.
                 break;
             case WorldEvent.OfClient ended when attempt is not null:
                 (attempt.Client, attempt.End) = (ended.Client, (GetState(ended), now));

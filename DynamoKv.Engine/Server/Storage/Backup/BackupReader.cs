@@ -172,7 +172,8 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
 
     private KeyValuePair<Key, SiblingSet> ReadRow(BackupRowFields row)
     {
-        if (!Key.TryCreate(row.Key ?? throw CreateStringError(BackupLineFormatter.KeyField), out var key, out var error))
+        var text = row.Key ?? throw CreateStringError(BackupLineFormatter.KeyField);
+        if (!Key.TryCreate(text, out var key, out var error))
         {
             throw CreateLineError(error.TrimEnd('.'));
         }

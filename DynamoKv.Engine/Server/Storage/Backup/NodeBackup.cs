@@ -67,11 +67,14 @@ internal static class NodeBackup
     /// <exception cref="BackupRefusedException">The backup is invalid or from another node or cluster.</exception>
     /// <exception cref="StoreRefusedException">The store cannot be opened or is in use.</exception>
     /// <exception cref="StoreFullException">The backup does not fit on the disk.</exception>
-    public static RestoreReport Restore(IStoreFactory disks, NodeId node, IEnumerable<string> lines, VersionRules rules, RestoreTerms terms) =>
+    public static RestoreReport Restore(
+        IStoreFactory disks, NodeId node, IEnumerable<string> lines, VersionRules rules, RestoreTerms terms) =>
         Restore(disks, node, BackupReader.ToUtf8(lines), rules, terms);
 
-    internal static RestoreReport Restore(
-        IStoreFactory disks, NodeId node, IEnumerable<ReadOnlyMemory<byte>> lines, VersionRules rules, RestoreTerms terms)
+    /// <inheritdoc cref="Restore(IStoreFactory, NodeId, IEnumerable{string}, VersionRules, RestoreTerms)"/>
+    public static RestoreReport Restore(
+        IStoreFactory disks, NodeId node, IEnumerable<ReadOnlyMemory<byte>> lines, VersionRules rules,
+        RestoreTerms terms)
     {
         ArgumentNullException.ThrowIfNull(terms);
         using var store = disks.Open(node); // An exception disposes the store without committing.

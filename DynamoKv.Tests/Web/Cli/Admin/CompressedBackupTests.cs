@@ -86,7 +86,8 @@ public sealed class CompressedBackupTests(AdminCommandFixture fixture) : IClassF
         using var input = await BackupInput.OpenAsync(call, "-");
 
         Assert.Equal(options is [] ? BackupKind.Node : BackupKind.Export, input.Kind);
-        Assert.Equal(File.ReadLines(_path), input.ReadLines().Select(line => Encoding.UTF8.GetString(line.Span)).ToList());
+        var lines = input.ReadLines().Select(line => Encoding.UTF8.GetString(line.Span)).ToList();
+        Assert.Equal(File.ReadLines(_path), lines);
     }
 
     [Fact]

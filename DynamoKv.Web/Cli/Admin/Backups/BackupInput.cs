@@ -44,7 +44,8 @@ internal sealed class BackupInput(string name, string path, Stream? pipe, Tempor
     }
 
     /// <summary>Returns the lines that are not blank. Enumerate them only once.</summary>
-    public IEnumerable<ReadOnlyMemory<byte>> ReadLines() => LineFile.ReadUtf8(pipe ?? BackupFileReader.Open(path), name);
+    public IEnumerable<ReadOnlyMemory<byte>> ReadLines() =>
+        LineFile.ReadUtf8(pipe ?? BackupFileReader.Open(path), name);
 
     public void Dispose()
     {

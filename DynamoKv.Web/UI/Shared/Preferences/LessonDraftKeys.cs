@@ -1,6 +1,6 @@
 namespace DynamoKv.Web.UI.Shared.Preferences;
 
-/// <summary>The keys under which <see cref="BrowserStorage"/> keeps the lesson editor's drafts until sign-out.</summary>
+/// <summary>The keys of the lesson editor's drafts in <see cref="BrowserStorage"/>.</summary>
 internal static class LessonDraftKeys
 {
     /// <summary>The key of a new lesson's draft, and the start of every other key.</summary>

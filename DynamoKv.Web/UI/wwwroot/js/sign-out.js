@@ -19,5 +19,6 @@ document.addEventListener('submit', event => {
   }
 
   // An open editor can store its draft again until the page is gone.
-  addEventListener('pagehide', () => findKeys(draftPrefix).forEach(key => localStorage.removeItem(key)), { once: true });
+  const erase = () => findKeys(draftPrefix).forEach(key => localStorage.removeItem(key));
+  addEventListener('pagehide', erase, { once: true });
 });
