@@ -45,20 +45,17 @@ internal static class LineFile
         using var source = stream;
         var limit = maxLineBytes ?? MaxLineBytes;
         var reader = new NdjsonLineReader(source, limit) { ReportsLongLineAtOnce = true };
-        while (reader.FillBufferAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult())
+        foreach (var line in reader.ReadAsync(CancellationToken.None).ToBlockingEnumerable())
         {
-            while (reader.TryTake(out var line))
+            var bytes = line?.TrimEnd((byte)'\r') ?? throw new LineTooLongException(
+                $"Line {reader.LineNumber} of {name} exceeds the {limit >> 20} MiB limit. Check that this is the right "
+                + "file, and that it is not damaged."
+                + (maxLineBytes is null && limit >> 20 < MaxLineMebibytes
+                    ? $" With more memory, the limit rises to {MaxLineMebibytes} MiB."
+                    : ""));
+            if (bytes.Span is [(byte)'{', ..] || !string.IsNullOrWhiteSpace(Encoding.UTF8.GetString(bytes.Span)))
             {
-                var bytes = line?.TrimEnd((byte)'\r') ?? throw new LineTooLongException(
-                    $"Line {reader.LineNumber} of {name} exceeds the {limit >> 20} MiB limit. Check that this is the "
-                    + "right file, and that it is not damaged."
-                    + (maxLineBytes is null && limit >> 20 < MaxLineMebibytes
-                        ? $" With more memory, the limit rises to {MaxLineMebibytes} MiB."
-                        : ""));
-                if (bytes.Span is [(byte)'{', ..] || !string.IsNullOrWhiteSpace(Encoding.UTF8.GetString(bytes.Span)))
-                {
-                    yield return (reader.LineNumber, bytes);
-                }
+                yield return (reader.LineNumber, bytes);
             }
         }
     }
