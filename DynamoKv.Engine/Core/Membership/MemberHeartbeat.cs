@@ -9,9 +9,6 @@ namespace DynamoKv.Engine.Membership;
 /// </param>
 public readonly record struct MemberHeartbeat(long Life, long Heartbeat, ulong ReadyFor)
 {
-    /// <summary>Set in every heartbeat, because 0.11.0 changes N, R and W only if every member sends it.</summary>
-    public bool KnowsNumbers { get; init; }
-
     /// <summary>True while the member may hold restored rows that their replicas lack.</summary>
     internal bool HasRestoredRows { get; init; }
 

@@ -1,6 +1,4 @@
 // Types that preview a membership change, including ring ownership and data movement.
-using System.Text.Json.Serialization;
-
 namespace DynamoKv.Engine.Membership;
 
 /// <summary>Describes the effect that committing the staged membership changes would have.</summary>
@@ -25,10 +23,6 @@ public sealed record MembershipPlan(
 
     /// <summary>The leaving members whose data the commit may not give up, if the plan previews a commit.</summary>
     internal ImmutableArray<NodeId> WithoutConsent { get; init; } = [];
-
-    /// <summary>Always sent, because 0.11.0 otherwise refuses to forward a commit while a leaving member is silent.</summary>
-    [JsonInclude]
-    internal bool ChecksConsent { get; init; }
 
     /// <inheritdoc cref="MembershipPlanId"/>
     internal string Id => MembershipPlanId.Compute(this);

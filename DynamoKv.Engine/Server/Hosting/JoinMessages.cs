@@ -10,9 +10,6 @@ namespace DynamoKv.Engine.Hosting;
 /// <param name="Rack">The node's failure domain, or null if unknown.</param>
 internal sealed record JoinRequest(string Node, string Address, int Tokens, string? Rack = null)
 {
-    /// <summary>Without this flag, a seed of 0.11.0 refuses the join once N, R or W has been changed.</summary>
-    public bool KnowsNumbers { get; init; } = true;
-
     /// <summary>The subject that routes a peer request to the join handler.</summary>
     public const string Subject = "join";
 

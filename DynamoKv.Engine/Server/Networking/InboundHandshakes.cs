@@ -36,13 +36,6 @@ internal sealed class InboundHandshakes(
             context.Identity.Guard?.Admit(peer.Hello.Sender, peer.Credentials, isInbound: true);
             await CheckIdentityAsync(peer, timeout.Token).ConfigureAwait(false);
             RecordAddresses(peer);
-            if (peer.Hello is { ConnectionPurpose: ConnectionPurpose.Messages } hello)
-            {
-                var address = addresses.Find(hello.Sender) ?? "";
-                await dialer.Releases.AdmitAsync(hello.Sender, hello.Versions, hello.Process, address, timeout.Token)
-                    .ConfigureAwait(false);
-            }
-
             await responder.SendWelcomeAsync(peer, output, addresses.All, timeout.Token).ConfigureAwait(false);
             return peer.Hello;
         }

@@ -235,7 +235,6 @@ internal sealed class MembershipRole
         var incarnation = _localReplica.DotGenerator.Incarnation;
         View = View.With(_scope.Self, new MemberHeartbeat(incarnation, _heartbeatCounter, readyFor)
         {
-            KnowsNumbers = true,
             HasRestoredRows = _scope.HasRestoredRows,
         });
     }

@@ -57,7 +57,7 @@ internal sealed class MembershipPlanner(
         var shares = PlannedShare.Of(now.Current, now.Quorum.N, next, placement.NextQuorum.N);
         var moves = RangeMoves.Of(placement)
             .Select(move => new PlannedMove(move.Source, move.Target, (double)move.Length / RingPosition.Count));
-        return new MembershipPlan([.. records], shares, [.. moves]) { Quorum = Staged.Quorum, ChecksConsent = true };
+        return new MembershipPlan([.. records], shares, [.. moves]) { Quorum = Staged.Quorum };
     }
 
     /// <summary>Returns the view from which the nodes will derive their transfers after the commit.</summary>

@@ -19,7 +19,7 @@ internal sealed class AuthenticatedPeerStream : IDisposable
     /// <summary>Performs the client side of the handshake and takes ownership of the call.</summary>
     /// <param name="receiver">The expected peer, or null to accept any peer.</param>
     /// <exception cref="HandshakeException">The peer is incompatible, unexpected or not authentic.</exception>
-    /// <exception cref="RpcException">The peer is unreachable or rejected this node.</exception>
+    /// <exception cref="RpcException">The peer is unreachable or too old, or rejected this node.</exception>
     public static async Task<AuthenticatedPeerStream> HandshakeAsync(
         AsyncDuplexStreamingCall<WireFrame, WireFrame> call, LocalNodeIdentity self, ConnectionPurpose purpose, NodeId? receiver,
         Func<ImmutableArray<KnownAddress>> getKnownAddresses, CancellationToken lifetime)
@@ -29,7 +29,7 @@ internal sealed class AuthenticatedPeerStream : IDisposable
             var hello = self.CreateHello(purpose, receiver).Encode();
             await WriteOrThrowRejectionAsync(call, WireFrame.Create(FrameField.Hello, hello), lifetime).ConfigureAwait(false);
             var greeting = await ReadNextAsync(call, FrameField.Challenge, lifetime).ConfigureAwait(false);
-            var challenge = ValidateChallenge(HandshakeChallenge.Decode(greeting), receiver);
+            var challenge = ValidateChallenge(HandshakeChallenge.Decode(greeting), self.Self, receiver);
             var proof = self.EncodeCredentials(self.Secrets.CreateProofs(HandshakeRole.Caller, hello, greeting), getKnownAddresses());
             await WriteOrThrowRejectionAsync(call, WireFrame.Create(FrameField.Proof, proof), lifetime).ConfigureAwait(false);
             var welcome = HandshakeCredentials.Decode(await ReadNextAsync(call, FrameField.Welcome, lifetime).ConfigureAwait(false));
@@ -115,8 +115,10 @@ internal sealed class AuthenticatedPeerStream : IDisposable
         return new WireReader(frame.Bytes, new WireSkipCounters()).ReadByteArray(field);
     }
 
-    private static HandshakeChallenge ValidateChallenge(HandshakeChallenge challenge, NodeId? receiver) =>
-        !challenge.Versions.Overlaps(WireVersions.Supported)
+    private static HandshakeChallenge ValidateChallenge(HandshakeChallenge challenge, NodeId self, NodeId? receiver) =>
+        challenge.Versions.IsTooOld
+            ? throw new UnsupportedReleaseException(challenge.Receiver, self)
+        : !challenge.Versions.Overlaps(WireVersions.Supported)
             ? throw new HandshakeException($"{challenge.Receiver} and this node have no wire protocol version in common.")
         : receiver is { } expected && expected != challenge.Receiver
             ? throw new HandshakeException($"This node tried to connect to {expected} but reached {challenge.Receiver} instead.")

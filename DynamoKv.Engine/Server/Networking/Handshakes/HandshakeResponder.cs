@@ -84,7 +84,7 @@ internal sealed class HandshakeResponder(LocalNodeIdentity self)
     }
 
     private Hello ValidateHello(Hello caller) =>
-        caller.Versions.Newest < WireVersions.Supported.Oldest
+        caller.Versions.IsTooOld
             ? throw new UnsupportedReleaseException(caller.Sender, self.Self)
         : !caller.Versions.Overlaps(WireVersions.Supported)
             ? throw CreateRejection(StatusCode.FailedPrecondition, $"{self.Self} and {caller.Sender} have no wire protocol version in common.")

@@ -15,7 +15,9 @@ internal enum ConnectionPurpose
 /// <summary>The range of wire.proto versions that a node supports.</summary>
 internal readonly record struct WireVersions(int Newest, int Oldest)
 {
-    public static WireVersions Supported => new(3, 2);
+    public static WireVersions Supported => new(3, 3);
+
+    public bool IsTooOld => Newest < Supported.Oldest;
 
     public bool Overlaps(WireVersions other) => Newest >= other.Oldest && other.Newest >= Oldest;
 }

@@ -27,8 +27,11 @@ internal sealed class LocalNodeIdentity(NodeId self, string cluster, long starte
 
     public void SetAdvertisedAddress(string address) => _process = _process with { Address = address };
 
-    public Hello CreateHello(ConnectionPurpose purpose, NodeId? receiver) =>
-        new(Versions, purpose, cluster, self, receiver, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
+    // The hello has no lower limit, so that an older peer replies with its versions instead of refusing the call. This
+    // node then refuses that peer, because only the newer node knows how to upgrade.
+    public Hello CreateHello(ConnectionPurpose purpose, NodeId? receiver) => new(
+        Versions with { Oldest = 1 }, purpose, cluster, self, receiver,
+        RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);
 
     public HandshakeChallenge CreateChallenge() =>
         new(Versions, self, RandomNumberGenerator.GetBytes(Handshakes.Hello.NonceBytes), _process);

@@ -9,15 +9,11 @@ namespace DynamoKv.Engine.Networking.Links;
 /// <summary>Opens authenticated connections to peers and records the addresses that they report.</summary>
 internal sealed class PeerConnector(TransportContext context, AddressBook addressBook)
 {
-    private ReleaseGate? _releases;
-
-    public ReleaseGate Releases => LazyInitializer.EnsureInitialized(ref _releases, () => new ReleaseGate(context, this));
-
     /// <summary>Connects to a node address and performs the handshake.</summary>
     /// <param name="receiver">The expected peer, or null to accept any peer.</param>
     /// <param name="cancellation">Closes the connection, even after this method returns.</param>
     /// <exception cref="HandshakeException">The address is not allowed or the peer is not accepted.</exception>
-    /// <exception cref="RpcException">The peer is unreachable or rejected this node.</exception>
+    /// <exception cref="RpcException">The peer is unreachable or too old, or rejected this node.</exception>
     /// <exception cref="TimeoutException">The connect timeout expired.</exception>
     public async Task<OutgoingPeerConnection> ConnectAsync(string address, ConnectionPurpose purpose, NodeId? receiver, CancellationToken cancellation)
     {
@@ -39,15 +35,6 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
                 NodeGrpcService.ConverseMethod, null, new CallOptions(cancellationToken: lifetime.Token));
             var stream = await AuthenticatedPeerStream
                 .HandshakeAsync(call, self, purpose, receiver, () => addressBook.All, lifetime.Token).ConfigureAwait(false);
-
-            // A node that is known only by its address is about to join this one, or to be joined.
-            if (purpose == ConnectionPurpose.Messages || receiver is null)
-            {
-                var callee = stream.ServerChallenge;
-                await Releases.AdmitAsync(callee.Receiver, callee.Versions, callee.Process, normalized, lifetime.Token)
-                    .ConfigureAwait(false);
-            }
-
             if (purpose != ConnectionPurpose.Probe)
             {
                 RecordAddresses(stream, normalized);

@@ -90,7 +90,6 @@ internal static class MembershipMessageCodec
         writer.WriteInt64(1, pulse.Life);
         writer.WriteInt64(2, pulse.Heartbeat);
         writer.WriteFixed64(3, pulse.ReadyFor);
-        writer.WriteBool(4, pulse.KnowsNumbers);
         writer.WriteBool(5, pulse.HasRestoredRows);
         writer.EndMessage(mark);
     }
@@ -100,7 +99,6 @@ internal static class MembershipMessageCodec
         var records = MembershipFormat.Decode(reader.ReadBytes(1));
         var pulses = reader.ReadRepeated(2, (ref WireReader entry) => new MemberHeartbeat(entry.ReadInt64(1), entry.ReadInt64(2), entry.ReadFixed64(3))
         {
-            KnowsNumbers = entry.ReadBool(4),
             HasRestoredRows = entry.ReadBool(5),
         });
         var quorumRecord = reader.TrySeekField(3) ? QuorumFormat.Decode(reader.ReadBytes(3)) : null;

@@ -35,7 +35,7 @@ internal static class MessageSamples
         .Of([MemberRecord.Founder(new RingMember(A)), new MemberRecord(
             B, "http://10.0.0.2:8082", 64, "rack 1/ä", 2, MemberPhase.Leaving, new Instant(12),
             [new MembershipPeriod(new Instant(1), new Instant(3)), new MembershipPeriod(new Instant(4), null)])])
-        .With(A, new MemberHeartbeat(4, 5, 0xFEED) { KnowsNumbers = true })
+        .With(A, new MemberHeartbeat(4, 5, 0xFEED) { HasRestoredRows = true })
         .With(new QuorumRecord(Quorum.Default, new Quorum(5, 3, 3, 1, 2), 3, new Instant(77)));
 
     /// <summary>At least one sample per message type. Optional fields appear both set and unset.</summary>
