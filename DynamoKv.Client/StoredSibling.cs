@@ -7,7 +7,6 @@ namespace DynamoKv.Client;
 public sealed record StoredSibling(BinaryData Value)
 {
     /// <summary>The time of the write on its coordinator's clock.</summary>
-    /// <remarks>In a batch, a server of 0.11.0 reports both times only if the key has several versions.</remarks>
     public DateTimeOffset? WrittenAt { get; init; }
 
     /// <summary>The time at which the value expires, or null if it has no TTL.</summary>

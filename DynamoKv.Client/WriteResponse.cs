@@ -7,9 +7,7 @@ public sealed record WriteResponse(WriteOutcome Outcome)
     /// <summary>The context for the next write to the key. Null unless the write was applied.</summary>
     public KeyContext? Context { get; init; }
 
-    /// <summary>
-    /// The tag of the value that a put stored. Null if the key has siblings, and in a batch on a server of 0.11.0.
-    /// </summary>
+    /// <summary>The tag of the value that a put stored. Null if the key has siblings.</summary>
     public string? ETag { get; init; }
 
     /// <summary>The error that made the outcome unknown. Null for other outcomes.</summary>

@@ -2,9 +2,7 @@ using System.Text.RegularExpressions;
 using DynamoKv.Tests.Cli.Admin;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Cli.Admin;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace DynamoKv.Tests.Cli;
 
@@ -28,10 +26,7 @@ public sealed partial class TerminalEscapeTests(AdminCommandFixture node) : ICla
     public async Task Text_from_a_server_is_escaped(string command)
     {
         using var client = new AdminClient(node.Url, AdminCommandFixture.AdminToken);
-        var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
-        builder.Logging.ClearProviders();
-        await using var proxy = builder.Build();
-        proxy.Run(async http =>
+        await using var proxy = await ScriptedServer.StartAsync(async http =>
         {
             var json = http.Request.Method == "GET"
                 ? (await client.GetAsync(http.Request.Path + http.Request.QueryString)).GetRawText()
@@ -40,7 +35,6 @@ public sealed partial class TerminalEscapeTests(AdminCommandFixture node) : ICla
             http.Response.StatusCode = hostile == json ? StatusCodes.Status409Conflict : StatusCodes.Status200OK;
             await http.Response.WriteAsync(hostile == json ? $$"""{"error":"{{Escaped}}"}""" : hostile);
         });
-        await proxy.StartAsync(TestContext.Current.CancellationToken);
 
         AssertEscaped(await AdminCommandFixture.RunAsync(null, [.. command.Split(' '), "--url", proxy.Urls.First()]));
     }

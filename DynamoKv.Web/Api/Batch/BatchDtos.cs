@@ -42,7 +42,6 @@ internal sealed record BatchAnswer(
     public string? Etag { get; init; }
 
     /// <summary>The ETag returned by a put, for use with if_match.</summary>
-    /// <remarks>The .NET client of 0.11.0 rejects a successful line that has etag but no value.</remarks>
     public string? NewEtag { get; init; }
 
     public string? Error { get; init; }

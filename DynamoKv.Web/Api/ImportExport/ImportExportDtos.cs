@@ -97,7 +97,7 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportSkips? Skipped { get; init; }
 
-    /// <summary>The part of <see cref="ImportSkips.Deleted"/> that has no tombstone. 0.11.0 omits it.</summary>
+    /// <summary>The part of <see cref="ImportSkips.Deleted"/> that has no tombstone.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [Description(
         "The number of exported keys that were not written because the cluster has no record of them, and has reaped "

@@ -74,7 +74,6 @@ internal static class AdminChangeCommands
                 $"Invalid value '{giveUp}' for --give-up. Use the node names that 'admin plan' prints.");
         }
 
-        planId ??= await FindRealPlanIdAsync(call);
         string?[] parameters = [planId is null ? null : $"plan={planId}", giveUp is null ? null : $"give_up={giveUp}"];
         var query = string.Join('&', parameters.OfType<string>());
         var response = await call.Client.PostAsync($"/api/v1/cluster/commit?{query}".TrimEnd('?'), null);
@@ -129,15 +128,6 @@ internal static class AdminChangeCommands
         }
 
         return ExitCodes.Success;
-    }
-
-    // A server of 0.11.0 gives up every silent member unless the commit has an ID. Only real plans list disks.
-    private static async Task<string?> FindRealPlanIdAsync(AdminCommandContext call)
-    {
-        var plan = (await call.Client.PostAsync("/api/v1/cluster/plan", null)).GetProperty("plan");
-        return plan.ValueKind == JsonValueKind.Object && plan.TryGetProperty("disks", out _)
-            ? plan.GetProperty("id").GetString()
-            : null;
     }
 
     public static Dictionary<string, object> BuildJoinRequest(AdminCommandContext call, string id, string address)

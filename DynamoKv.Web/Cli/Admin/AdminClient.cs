@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Sessions.Hosting;
 
@@ -25,7 +26,7 @@ internal sealed class RequestRejectedException(string message) : Exception(messa
 
 /// <summary>
 /// The HTTP client that the admin commands use to call a server's API. The access token is sent only in a header, and
-/// redirects are not followed, so the token cannot leak to another host.
+/// redirects are not followed, so the token cannot leak to another host. It posts only to a supported release.
 /// </summary>
 internal sealed class AdminClient : IDisposable
 {
@@ -42,6 +43,7 @@ internal sealed class AdminClient : IDisposable
     private readonly HttpClient _httpClient;
     private string[] _candidates;
     private bool _hasResponded;
+    private bool _isReleaseSupported;
 
     public AdminClient(string? url, string? token, AdminConnectionOptions? options = null)
     {
@@ -100,17 +102,55 @@ internal sealed class AdminClient : IDisposable
     public Task<T?> GetAsync<T>(string path, JsonTypeInfo<T> type, params (string Name, string Value)[] headers) =>
         SendAsync(HttpMethod.Get, path, null, json => JsonSerializer.Deserialize(json, type), headers);
 
-    public Task<JsonElement> PostAsync(string path, object? body) => SendAsync(
+    public async Task<JsonElement> PostAsync(string path, object? body)
+    {
+        await RequireSupportedReleaseAsync();
+        return await PostToAnyReleaseAsync(path, body);
+    }
+
+    /// <summary>Posts a request that changes neither keys nor members, and so is safe on an older server.</summary>
+    public Task<JsonElement> PostToAnyReleaseAsync(string path, object? body) => SendAsync(
         HttpMethod.Post, path,
         body is null ? null : new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json"),
         json => JsonElement.Parse(json));
 
-    /// <summary>Sends a request without buffering the response body. The caller must dispose the response.</summary>
-    public async Task<HttpResponseMessage> SendStreamingAsync(
-        HttpMethod method, string path, HttpContent? body, params (string Name, string Value)[] headers)
+    /// <summary>
+    /// Refuses a server that is too old. It would accept the same requests, but bring back deleted keys in an import,
+    /// and give up the data of silent members in a commit.
+    /// </summary>
+    /// <exception cref="RequestRejectedException">The server is too old, or does not report its version.</exception>
+    public async Task RequireSupportedReleaseAsync()
+    {
+        if (_isReleaseSupported)
+        {
+            return;
+        }
+
+        var info = await GetAsync("/api/v1/info");
+        if (info.ValueKind != JsonValueKind.Object || !info.TryGetProperty("version", out var version)
+            || !Version.TryParse(version.ToString().Split('-')[0], out var release))
+        {
+            throw new RequestRejectedException(
+                $"{Url} does not report its version, so nothing was changed. Check that the URL points to a "
+                + "DynamoKv server.");
+        }
+
+        if (release < UnsupportedReleaseException.OldestRelease)
+        {
+            throw new RequestRejectedException(
+                $"{Url} runs DynamoKv {release}, but this command needs {UnsupportedReleaseException.OldestRelease} "
+                + "or later. Nothing was changed. Upgrade the cluster first, or run the command with the server's "
+                + $"version. See '{UnsupportedReleaseException.ManualSection}' in the manual.");
+        }
+
+        _isReleaseSupported = true;
+    }
+
+    /// <summary>Gets a response without buffering its body. The caller must dispose the response.</summary>
+    public async Task<HttpResponseMessage> GetStreamingAsync(string path, params (string Name, string Value)[] headers)
     {
         await SelectServerAsync();
-        using var request = new HttpRequestMessage(method, BuildUri(path)) { Content = body };
+        using var request = new HttpRequestMessage(HttpMethod.Get, BuildUri(path));
         Array.ForEach(headers, header => request.Headers.Add(header.Name, header.Value));
         var response = await TranslateNetworkErrorsAsync(() => _httpClient.SendAsync(request, HttpCompletionOption.ResponseHeadersRead));
         if (response.IsSuccessStatusCode)
@@ -127,7 +167,7 @@ internal sealed class AdminClient : IDisposable
     /// <summary>Posts a body, and returns the response's text. Only an explicit timeout limits the wait.</summary>
     public async Task<string> UploadAsync(string path, HttpContent body)
     {
-        await SelectServerAsync();
+        await RequireSupportedReleaseAsync();
         using var timeout = _options.IsTimeoutExplicit ? new CancellationTokenSource(Timeout) : null;
         using var response = await TranslateNetworkErrorsAsync(
             () => _httpClient.PostAsync(BuildUri(path), body, timeout?.Token ?? CancellationToken.None));

@@ -85,7 +85,7 @@ internal sealed class AdminCommandGroup : Command
         new("members", "List the cluster members known to the node.",
             call => call.GetAndPrintAsync("/gossip/members", AdminTables.WriteMembers)),
         new("ring", "Show each node's tokens, its rack, and the share of the keys for which it is a replica.",
-            call => call.GetAndPrintAsync("/api/v1/ring", AdminTables.WriteRing)),
+            ShowRingAsync),
         new("where", "Show which nodes store a key.", call => call.GetAndPrintAsync(
             Key.TryCreate(call.Arguments[0], out var key, out var error)
                 ? $"/api/v1/keys/{Uri.EscapeDataString(key.Text)}/preference-list"
@@ -147,6 +147,12 @@ internal sealed class AdminCommandGroup : Command
             CliOptions.CreateFlag("--dry-run", "Report differences without repairing them."),
             CreateTextOption("--with", "Name of the member to compare with. Default: all other members.")),
     ];
+
+    private static async Task<int> ShowRingAsync(AdminCommandContext call)
+    {
+        await call.Client.RequireSupportedReleaseAsync(); // Older servers report no shares.
+        return await call.GetAndPrintAsync("/api/v1/ring", AdminTables.WriteRing);
+    }
 
     private static Option<string> CreateTokensOption(string fallback) => CreateTextOption(
         "--tokens", $"Number of ring tokens for the new node. Default: the node's own setting, or else {fallback}.");

@@ -82,16 +82,14 @@ internal static class AdminTables
     {
         var tokens = response.GetProperty("ring").GetProperty("ring").EnumerateArray()
             .ToLookup(token => GetText(token, "node_id"));
-        var shares = response.TryGetProperty("shares", out var list) // A server of 0.11.0 reports none.
-            ? list.EnumerateArray().ToDictionary(member => GetText(member, "node_id"))
-            : [];
+        var shares = response.GetProperty("shares").EnumerateArray().ToDictionary(member => GetText(member, "node_id"));
         var table = new TextTable("NODE", "STATUS", "TOKENS", "SHARE", "ADDRESS", "RACK");
         foreach (var node in response.GetProperty("nodes").EnumerateArray())
         {
             var id = GetText(node, "id");
             var (share, rack) = shares.TryGetValue(id, out var member)
                 ? (FormatPercent(member, "share"), GetText(member, "rack"))
-                : (tokens.Contains(id) ? BuildInfo.Unknown : "0.00%", "");
+                : ("0.00%", "");
             table.Add(id, GetText(node, "status"), tokens[id].Count(), share, GetText(node, "address"), rack);
         }
 

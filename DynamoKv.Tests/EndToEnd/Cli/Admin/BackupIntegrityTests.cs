@@ -101,7 +101,8 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
     public async Task A_repair_fails_if_a_full_disk_rejected_rows()
     {
         await using var server = WebApplication.CreateSlimBuilder([$"--urls={_nodes.Url(0)}"]).Build();
-        server.Run(Results.Json(new { current_node = "node-1", storage = new { }, rejected = 2 }).ExecuteAsync);
+        var response = new { version = "0.12.0", current_node = "node-1", storage = new { }, rejected = 2 };
+        server.Run(Results.Json(response).ExecuteAsync);
         await server.StartAsync(TestContext.Current.CancellationToken);
 
         await AssertExitAsync(1, "a full disk rejected 2 rows", "admin", "repair", "--with", "node-2", "--json");

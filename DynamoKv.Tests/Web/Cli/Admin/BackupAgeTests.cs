@@ -57,7 +57,7 @@ public sealed class BackupAgeTests(AdminCommandFixture fixture) : IClassFixture<
         using var client = new AdminClient(fixture.Url, AdminCommandFixture.AdminToken);
         var before = LastBackup;
 
-        using var response = await client.SendStreamingAsync(HttpMethod.Get, "/api/v1/backup", null);
+        using var response = await client.GetStreamingAsync("/api/v1/backup");
         await response.Content.LoadIntoBufferAsync(TestContext.Current.CancellationToken);
 
         Assert.NotEqual(before, LastBackup);
@@ -70,7 +70,7 @@ public sealed class BackupAgeTests(AdminCommandFixture fixture) : IClassFixture<
         using var client = new AdminClient(fixture.Url, AdminCommandFixture.AdminToken);
 
         var error = await Assert.ThrowsAsync<RequestRejectedException>(() =>
-            client.SendStreamingAsync(HttpMethod.Get, "/api/v1/backup", null, (BackupConfirmationHeader.Name, "yes")));
+            client.GetStreamingAsync("/api/v1/backup", (BackupConfirmationHeader.Name, "yes")));
 
         Assert.Equal(HttpStatusCode.BadRequest, error.Status);
     }

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Tests.Storage;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace DynamoKv.Tests.Cli.Admin;
 
@@ -20,17 +18,13 @@ public sealed class InterruptedImportTests : IDisposable
     public async Task The_message_counts_the_confirmed_keys_and_says_to_repeat(string failure, int code, string cause)
     {
         var confirmed = 0;
-        var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
-        builder.Logging.ClearProviders();
-        await using var server = builder.Build();
-        server.Run(async http =>
+        await using var server = await ScriptedServer.StartAsync(async http =>
         {
             using var body = new StreamReader(http.Request.Body);
             var lines = (await body.ReadToEndAsync(http.RequestAborted)).Count(character => character == '\n');
             var isFirst = Interlocked.CompareExchange(ref confirmed, lines, 0) == 0;
             await (isFirst ? http.Response.WriteAsJsonAsync(new { done = true, lines, imported = lines - 1 }) : FailAsync(http, failure));
         });
-        await server.StartAsync(TestContext.Current.CancellationToken);
 
         var result = await RestoreAsync(server.Urls.First(), "--timeout", "2", "--json");
 

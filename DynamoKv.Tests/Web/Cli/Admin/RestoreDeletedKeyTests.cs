@@ -2,13 +2,11 @@ using System.Text.Json;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Hosting;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace DynamoKv.Tests.Cli.Admin;
 
-/// <summary>Tests what 'restore' sends to an empty server of 0.11.0 that has reaped a recent delete.</summary>
+/// <summary>Tests what 'restore' sends to an empty server that has reaped a recent delete.</summary>
 public sealed class RestoreDeletedKeyTests : IDisposable
 {
     private const string OwnCluster = "00aa", OtherCluster = "00ff";
@@ -36,24 +34,6 @@ public sealed class RestoreDeletedKeyTests : IDisposable
     }
 
     [Fact]
-    public async Task Handwritten_lines_and_later_exports_are_written()
-    {
-        await File.WriteAllLinesAsync(
-            FilePath,
-            [
-                """{"key":"old","value":"v","exported_at":10}""",
-                """{"key":"handwritten","value":"v","timestamp":10}""",
-                """{"key":"later","value":"v","exported_at":2000}""",
-            ],
-            TestContext.Current.CancellationToken);
-
-        var result = await RestoreAsync(RespondAsync, "--json");
-
-        Assert.Equal(["handwritten", "later"], _written);
-        Assert.Equal((4, 1), (result.Code, JsonElement.Parse(result.Output).GetProperty("withheld").GetInt32()));
-    }
-
-    [Fact]
     public async Task An_interrupted_recovery_prints_the_command_that_continues_it()
     {
         WriteBackup(OtherCluster);
@@ -75,25 +55,19 @@ public sealed class RestoreDeletedKeyTests : IDisposable
     private async Task RespondAsync(HttpContext http)
     {
         Assert.Equal("false", http.Request.Query["overwrite"].ToString());
-        Assert.False(http.Request.Query.ContainsKey("deleted_keys_may_return"));
         using var body = new StreamReader(http.Request.Body);
         var keys = (await body.ReadToEndAsync(http.RequestAborted)).Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonElement.Parse(line).GetProperty("key").GetString()!).ToList();
-        var isDryRun = http.Request.Query.ContainsKey("dry_run");
-        _written.AddRange(isDryRun ? [] : keys);
-        var changes = keys.Where(_ => isDryRun).Select(key => JsonSerializer.Serialize(new { key, state = "missing" }));
-        var summary = JsonSerializer.Serialize(
-            new { done = true, lines = keys.Count, imported = keys.Count, cluster = OwnCluster, has_keys = false, reaped_until = 1000 });
-        await http.Response.WriteAsync(string.Join('\n', changes.Append(summary)), http.RequestAborted);
+        var withheld = http.Request.Query.ContainsKey("deleted_keys_may_return") ? 0 : keys.Count;
+        _written.AddRange(keys.Skip(withheld));
+        var (lines, imported) = (keys.Count, keys.Count - withheld);
+        await http.Response.WriteAsJsonAsync(
+            new { lines, imported, withheld, cluster = OwnCluster, has_keys = false }, http.RequestAborted);
     }
 
     private async Task<(int Code, string Output, string Errors)> RestoreAsync(RequestDelegate respond, params string[] options)
     {
-        var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
-        builder.Logging.ClearProviders();
-        await using var server = builder.Build();
-        server.Run(respond);
-        await server.StartAsync(TestContext.Current.CancellationToken);
+        await using var server = await ScriptedServer.StartAsync(respond);
         return await AdminCommandFixture.RunAsync(null, ["restore", "--file", FilePath, "--url", server.Urls.First(), .. options]);
     }
 }

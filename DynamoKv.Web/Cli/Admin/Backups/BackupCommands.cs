@@ -69,8 +69,8 @@ internal static class BackupCommands
         bool isPartial, NodeId? expectedNode = null)
     {
         var query = isPartial ? $"?{ExportStreamResult.AllowPartialQuery}" : "";
-        using var response = await client.SendStreamingAsync(
-            HttpMethod.Get, "/api/v1/backup" + query, null, (BackupConfirmationHeader.Name, "true"));
+        using var response = await client.GetStreamingAsync(
+            "/api/v1/backup" + query, (BackupConfirmationHeader.Name, "true"));
         var reader = new BackupReader(expectedNode);
         var rows = await output.SaveAsync(
             call, client, response, lines => reader.ReadRows(lines).LongCount(),

@@ -17,7 +17,7 @@ internal sealed record BackupConfirmation(string Url, string Node)
         try
         {
             using var client = call.Client.WithUrl(Url);
-            await client.PostAsync($"/api/v1/backup/confirm?node={Uri.EscapeDataString(Node)}", null);
+            await client.PostToAnyReleaseAsync($"/api/v1/backup/confirm?node={Uri.EscapeDataString(Node)}", null);
         }
         catch (Exception error) when (error is RequestRejectedException or ServerUnreachableException)
         {

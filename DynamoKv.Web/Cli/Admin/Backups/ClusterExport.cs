@@ -32,7 +32,7 @@ internal static class ClusterExport
         var query = new QueryString(isPartial ? PartialQueryString : null);
         var prefix = call.GetOption("prefix");
         query = prefix is null ? query : query.Add(ApiQueryParameters.Prefix.Name, prefix);
-        using var response = await call.Client.SendStreamingAsync(HttpMethod.Get, ExportPath + query.Value, null);
+        using var response = await call.Client.GetStreamingAsync(ExportPath + query.Value);
         var rows = await output.SaveAsync(
             call, call.Client, response, lines => Verify(lines, prefix, output),
             isPartial ? lines => RestorableLineFilter.Apply(lines, call.ErrorOutput) : null);

@@ -33,19 +33,17 @@ internal static class ClusterImport
         // This cluster's deletes say nothing about the keys of a copy or a recovery.
         var isOtherCluster = ClusterIdentityCheck.FindOtherCluster(source, server) is not null;
         var mayReturn = call.HasOption("deleted-keys-may-return") || (isOtherCluster && undo is null);
-        var serverWithholds = undo is not null || server.Withheld is not null;
-        var needsDryRun = !serverWithholds && !mayReturn && !call.HasOption("overwrite");
         progress.IsRecovery = isOtherCluster && !call.HasOption("accept-other-cluster");
 
         // An export may be a small selection of keys, or have edited values with their old times.
         var unchanged = undo is not null && source is BackupImportSource backup ? backup.Unchanged = new() : null;
         var remainder = undo is null ? null : await UndoRemainder.QueryAsync(call, undo, source.Noun, unchanged);
         var report = new ImportReport(call, source, progress, isUndo: undo is not null, remainder);
-        var query = CreateQuery(call, undo, remainder, mayReturn && serverWithholds);
+        var query = CreateQuery(call, undo, remainder, mayReturn);
         ImportSummary summary;
         try
         {
-            summary = await new ImportSender(call, report, progress, needsDryRun).SendAsync(source, query);
+            summary = await new ImportSender(call, report, progress).SendAsync(source, query);
         }
         catch (Exception failure) when (progress.HasSentLines
             && failure is ServerUnreachableException or RequestRejectedException or RestoreRefusedException)
@@ -70,8 +68,12 @@ internal static class ClusterImport
     }
 
     // An empty dry run reports the server's time and cluster.
-    private static async Task<ImportSummary> QueryServerAsync(AdminCommandContext call) =>
-        (await ImportRequest.SendAsync(call.Client, ImportRequest.DryRunQuery, [])).Summary;
+    private static async Task<ImportSummary> QueryServerAsync(AdminCommandContext call)
+    {
+        var query = QueryString.Create(ImportParameters.Overwrite.Name, "false")
+            .Add(ImportParameters.DryRun.Name, "true");
+        return (await ImportRequest.SendAsync(call.Client, query, [])).Summary;
+    }
 
     private static QueryString CreateQuery(
         AdminCommandContext call, UndoPeriod? period, UndoRemainder? remainder, bool deletedKeysMayReturn)

@@ -9,10 +9,6 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 /// <summary>Sends one request of an import.</summary>
 internal static class ImportRequest
 {
-    /// <summary>The query for a dry run of an import that does not overwrite.</summary>
-    public static readonly QueryString DryRunQuery =
-        QueryString.Create(ImportParameters.Overwrite.Name, "false").Add(ImportParameters.DryRun.Name, "true");
-
     /// <summary>Returns the response's summary, and the errors and keys that precede it.</summary>
     public static async Task<(ImportSummary Summary, string[] Details)> SendAsync(
         AdminClient client, QueryString query, IReadOnlyList<SourceLine> lines)

@@ -4,9 +4,7 @@ using DynamoKv.Web.Api.ImportExport;
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>Sends the lines of an import in consecutive requests.</summary>
-/// <param name="needsDryRun">True to apply the <see cref="DeletedKeyFilter"/> to each request.</param>
-internal sealed class ImportSender(
-    AdminCommandContext call, ImportReport report, ImportProgress progress, bool needsDryRun)
+internal sealed class ImportSender(AdminCommandContext call, ImportReport report, ImportProgress progress)
 {
     // Leaves room for a request that is much slower than the one before it.
     private const int RequestsPerTimeout = 8;
@@ -42,15 +40,14 @@ internal sealed class ImportSender(
                 + "The prefix is matched literally and does not support wildcards.");
     }
 
-    private async Task SendBatchAsync(QueryString query, List<SourceLine> batch)
+    private async Task SendBatchAsync(QueryString query, List<SourceLine> lines)
     {
-        var lines = needsDryRun ? await DeletedKeyFilter.FilterAsync(call.Client, batch) : batch;
         var isFirst = !progress.HasSentLines;
         progress.HasSentLines = true;
         try
         {
             var (summary, details) = await ImportRequest.SendAsync(call.Client, query, lines);
-            progress.Add(needsDryRun ? DeletedKeyFilter.AddWithheld(summary, batch.Count - lines.Count) : summary);
+            progress.Add(summary);
             await report.PrintLinesAsync(details, lines);
             if (summary.Lines != lines.Count)
             {
