@@ -226,6 +226,23 @@ public sealed class LiveSessionTests : IAsyncDisposable
         Assert.Null(cluster[N1].GetBuildInfo(N3));
     }
 
+    [Theory]
+    [InlineData("0.13.0", "Members run different versions: 0.12.0 on n1, n3; 0.13.0 on n2.")]
+    [InlineData("0.12.0", null)]
+    [InlineData(null, null)]
+    public async Task The_status_says_when_members_run_different_versions(string? second, string? expected)
+    {
+        await using var cluster = new LiveClusterHarness(
+            id => (id == N2 ? second : "0.12.0") is { } version ? new BuildInfo(version, id.Value) : null);
+        await cluster.WaitUntilAsync(
+            N1, tick => tick.Head.Nodes.Values.Count(node => node.Condition == NodeCondition.Up) == 3);
+
+        var line = ClusterStatusText.GetLines(cluster[N1], cluster[N1].Current.Head, N1)
+            .SingleOrDefault(text => text.Contains("different versions", StringComparison.Ordinal));
+
+        Assert.Equal(expected, line?.Split(" Finish")[0]);
+    }
+
     [Fact]
     public async Task A_third_member_can_compare_two_replicas()
     {

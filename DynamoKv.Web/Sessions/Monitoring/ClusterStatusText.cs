@@ -43,10 +43,21 @@ internal static class ClusterStatusText
             ClockWarnings.Describe(own),
             .. statuses.Select(status => status.SeedWarning),
             .. statuses.Select(status => status.RackWarning),
+            DescribeMixedVersions(session, statuses),
         ];
 
         // Names and messages from other members must not start a line of their own.
         return lines.OfType<string>().Distinct().Select(TerminalText.Escape);
+    }
+
+    private static string? DescribeMixedVersions(IClusterMembers session, NodeSnapshot[] statuses)
+    {
+        var versions = statuses.Select(status => status.Self).Order()
+            .GroupBy(node => session.GetBuildInfo(node)?.Version).Where(nodes => nodes.Key is not null)
+            .Select(nodes => $"{nodes.Key} on {string.Join(", ", nodes)}").ToList();
+        return versions.Count < 2
+            ? null
+            : $"Members run different versions: {string.Join("; ", versions)}. Finish the upgrade or the rollback.";
     }
 
     private static string? DescribeOverdueHints(NodeSnapshot[] statuses)
