@@ -53,9 +53,6 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     public void ChangePort(int newPort, params string[] extraArguments) =>
         (ClientAddress, Arguments) = (BuildAddress(newPort), [.. Arguments, .. extraArguments]);
 
-    /// <summary>Listens on another address of this machine instead of 127.0.0.1, from the next start.</summary>
-    public void ChangeHost(string host) => ClientAddress = new UriBuilder(ClientAddress) { Host = host }.Uri;
-
     /// <summary>Starts the process and waits until the node is ready.</summary>
     /// <exception cref="InvalidOperationException">
     /// The node did not become ready. The message includes its recent output.
@@ -79,7 +76,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     {
         // Pin the process at launch, because the runtime reads the CPU count only once.
         string[] pinning = PinnedCpu is { } cpu ? ["taskset", "--cpu-list", $"{cpu}"] : [];
-        var listen = ClientAddress.IsLoopback ? $"--port={ClientAddress.Port}" : $"--listen=http://{ClientAddress.Authority}";
+        var listen = $"--port={ClientAddress.Port}";
         string[] command = [.. pinning, .. GetCommand(AssemblyPath), "node", $"--id={id}", listen, .. Arguments];
         var start = new ProcessStartInfo(command[0], command[1..])
         {

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
-using System.Security.Cryptography;
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Client;
 using DynamoKv.Tests.Api;
@@ -86,6 +85,7 @@ public sealed class UpgradeTests : IDisposable
                 node.AssemblyPath = program;
                 await node.StartAsync();
                 await WriteKeysAsync($"{name}-{node.Id}", "");
+                await AssertStatusReportsMixedVersionsAsync();
             }
         }
 
@@ -94,45 +94,6 @@ public sealed class UpgradeTests : IDisposable
 
         await AssertNoWriteIsLostAsync();
         Assert.All(_nodes, node => Assert.DoesNotContain("old copy", node.RecentOutput, StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public async Task A_cluster_without_TLS_beyond_loopback_is_upgraded_with_the_option_and_rolled_back_without_it()
-    {
-        const string Option = "DynamoKv__Security__AllowPlaintext";
-        Requires.Signals();
-        Requires.OldProgram(_oldProgramPath);
-        CreateNodes(host: Requires.LoopbackAlias());
-        RequireToken();
-        foreach (var node in _nodes)
-        {
-            node.AssemblyPath = _oldProgramPath;
-            await StartAndWaitForJoinAsync(node);
-        }
-
-        foreach (var node in _nodes)
-        {
-            await AssertRefusesAsync(node, RealNode.DefaultAssemblyPath, "set that option on each node as you upgrade it");
-            node.EnvironmentVariables[Option] = "true";
-            await node.StartAsync();
-            await WriteKeysAsync($"new-{node.Id}", "?w=3");
-        }
-
-        foreach (var node in _nodes)
-        {
-            await AssertRefusesAsync(node, _oldProgramPath, "Unknown setting DynamoKv:Security:AllowPlaintext");
-            node.EnvironmentVariables.Remove(Option);
-            await node.StartAsync();
-            await WriteKeysAsync($"old-{node.Id}", "?w=3");
-        }
-
-        await AssertNoWriteIsLostAsync();
-
-        // The first node has no seeds, which matters only once its disk is empty.
-        await _nodes[0].KillAsync();
-        Directory.Delete(Path.Combine(_folder.Path, _nodes[0].Id), recursive: true);
-        _nodes[0].EnvironmentVariables[Option] = "true";
-        await AssertRefusesAsync(_nodes[0], RealNode.DefaultAssemblyPath, "--seeds or --founders is required");
     }
 
     [Fact]
@@ -212,6 +173,10 @@ public sealed class UpgradeTests : IDisposable
         await _nodes[0].StartAsync();
         await StartAndWaitForJoinAsync(_nodes[1]);
         await WriteBatchAsync(_nodes[0], "before");
+        await BackUpAsync(_nodes[0]);
+        var leave = await RunCommandAsync(_nodes[0], "admin", "plan", "leave", _nodes[1].Id);
+        Assert.Equal(1, leave.Code);
+        Assert.Contains("this command needs 0.12.0 or later", leave.Text, StringComparison.Ordinal);
 
         await _nodes[1].TerminateAsync();
         _nodes[1].AssemblyPath = RealNode.DefaultAssemblyPath;
@@ -227,37 +192,20 @@ public sealed class UpgradeTests : IDisposable
     }
 
     private static Task AssertLogsRefusalAsync(RealNode node, RealNode old) => Eventually.AssertAsync(
-        () => Task.FromResult(node.RecentOutput.Contains($"{old.Id} runs a release older than 0.11.0", StringComparison.Ordinal)),
+        () => Task.FromResult(node.RecentOutput.Contains($"{old.Id} runs a release older than 0.12.0", StringComparison.Ordinal)),
         $"{node.Id} logs the refusal");
 
-    private static async Task AssertRefusesAsync(RealNode node, string program, string reason)
+    private static async Task<(int Code, string Text)> RunCommandAsync(RealNode node, params string[] arguments)
     {
-        if (node.IsUp)
-        {
-            Assert.Equal(0, await node.TerminateAsync());
-        }
-
-        node.AssemblyPath = program;
-        Assert.Equal(2, await node.RunUntilExitAsync());
-        await Eventually.AssertAsync(
-            () => Task.FromResult(node.RecentOutput.Contains(reason, StringComparison.Ordinal)), $"{node.Id} prints '{reason}'");
+        using var output = new StringWriter();
+        var code = await CliRunner.RunAsync([.. arguments, "--url", node.ClientAddress.ToString()], output, output);
+        return (code, output.ToString());
     }
 
-    private void RequireToken()
-    {
-        _http.DefaultRequestHeaders.Authorization = new("Bearer", "token");
-        foreach (var variables in _nodes.Select(node => node.EnvironmentVariables))
-        {
-            variables["DynamoKv__Security__ClusterSecret"] = "a secret of some length";
-            variables["DynamoKv__Security__Tokens__0__Sha256"] = Convert.ToHexStringLower(SHA256.HashData("token"u8));
-            variables["DynamoKv__Security__Tokens__0__Scopes"] = "read,write,admin";
-        }
-    }
-
-    private void CreateNodes(bool areFounders = false, string host = "127.0.0.1")
+    private void CreateNodes(bool areFounders = false)
     {
         var ports = FreePorts.FindConsecutive(6);
-        string[] addresses = [.. ports[..3].Select(port => string.Create(CultureInfo.InvariantCulture, $"http://{host}:{port}"))];
+        string[] addresses = [.. ports[..3].Select(port => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"))];
         for (var index = 0; index < 3; index++)
         {
             string[] seeds = areFounders ? [$"--founders={string.Join(',', addresses.Select((address, at) => $"node-{at + 1}={address}"))}"]
@@ -265,7 +213,18 @@ public sealed class UpgradeTests : IDisposable
                 : [$"--seeds={string.Join(',', addresses[..index])}"];
             _nodes.Add(new RealNode($"node-{index + 1}", ports[index], [
                 $"--node-port={ports[3 + index].ToString(CultureInfo.InvariantCulture)}", $"--data={_folder.Path}", "--Logging:LogLevel:Default=Information", .. seeds]));
-            _nodes[index].ChangeHost(host);
+        }
+    }
+
+    private async Task AssertStatusReportsMixedVersionsAsync()
+    {
+        var isMixed = _nodes.Exists(node => node.AssemblyPath == _oldProgramPath);
+        if (_nodes.Find(node => node.AssemblyPath == RealNode.DefaultAssemblyPath) is { } upgraded)
+        {
+            await Eventually.AssertAsync(
+                async () => isMixed == (await RunCommandAsync(upgraded, "admin", "status")).Text
+                    .Contains("Members run different versions", StringComparison.Ordinal),
+                $"the status reports {(isMixed ? "two versions" : "one version")}");
         }
     }
 
@@ -286,9 +245,9 @@ public sealed class UpgradeTests : IDisposable
 
     private async Task BackUpAsync(RealNode old)
     {
-        using var output = new StringWriter();
-        var code = await CliRunner.RunAsync(["backup", "--all", "--out", Path.Combine(_folder.Path, "backup"), "--url", old.ClientAddress.ToString()], output, output);
-        Assert.True(code == 0, output.ToString());
+        var (code, text) = await RunCommandAsync(old, "backup", "--all", "--out", Path.Combine(_folder.Path, "backup"));
+        Assert.True(code == 0, text);
+        Assert.DoesNotContain("did not record it", text, StringComparison.Ordinal);
     }
 
     private async Task StartAndWaitForJoinAsync(RealNode newcomer)

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net.NetworkInformation;
 
 namespace DynamoKv.Tests;
 
@@ -66,17 +65,6 @@ internal static class Requires
             probe.WaitForExit();
             return probe.ExitCode == 0;
         }
-    }
-
-    /// <summary>Returns an address that does not count as loopback, but belongs to the loopback device.</summary>
-    public static string LoopbackAlias()
-    {
-        const string Alias = "192.0.2.1";
-        var addresses = NetworkInterface.GetAllNetworkInterfaces()
-            .Where(device => device.NetworkInterfaceType == NetworkInterfaceType.Loopback)
-            .SelectMany(device => device.GetIPProperties().UnicastAddresses, (_, one) => one.Address.ToString());
-        Assert.SkipUnless(addresses.Contains(Alias), $"Needs {Alias} on the loopback device (docs/contributing/testing.md).");
-        return Alias;
     }
 
     public static void NoDisplay(bool hasDisplay) =>
