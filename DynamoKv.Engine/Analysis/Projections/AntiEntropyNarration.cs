@@ -1,4 +1,5 @@
 using static DynamoKv.Engine.Projections.CaptionFormat;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Projections;
 

@@ -10,9 +10,10 @@ internal static class BackgroundWorkNarration
         TraceEvent.RowsFlushed { Waiting: > 0 } flushed => new(
             CaptionTone.Fault, FillTemplate(
                 "{0} flushes {1} to disk but cannot flush {2} more because the disk is full.",
-                entry.Node, FormatRowCount(flushed.Keys.Length), flushed.Waiting), null),
+                entry.Node, CountedNoun.Format(flushed.Keys.Length, "row"), flushed.Waiting), null),
         TraceEvent.RowsFlushed flushed => new(
-            CaptionTone.Progress, FillTemplate("{0} flushes {1} from memory to disk.", entry.Node, FormatRowCount(flushed.Keys.Length)), null),
+            CaptionTone.Progress, FillTemplate("{0} flushes {1} from memory to disk.", entry.Node,
+                CountedNoun.Format(flushed.Keys.Length, "row")), null),
         TraceEvent.BackgroundPaced paced when paced.P99 > paced.Threshold => new(
             CaptionTone.Fault, FillTemplate(
                 "The p99 latency at {0} is {1}, so {0} throttles background work to {2:0.#} time slices per second.",
@@ -27,8 +28,7 @@ internal static class BackgroundWorkNarration
     /// <summary>Describes the buffered rows lost in a crash. Returns an empty string if there are none.</summary>
     public static string FormatLostRows(ClusterSnapshot before, WorldEvent.NodeCrashed crashed) =>
         before.Nodes.TryGetValue(crashed.Node, out var node) && node.Buffered.Count > 0
-            ? FillTemplate(" {0} buffered in memory {1} lost.", FormatRowCount(node.Buffered.Count), node.Buffered.Count == 1 ? "is" : "are")
+            ? FillTemplate(" {0} buffered in memory {1} lost.",
+                CountedNoun.Format(node.Buffered.Count, "row"), node.Buffered.Count == 1 ? "is" : "are")
             : "";
-
-    private static string FormatRowCount(int count) => count == 1 ? "1 row" : FillTemplate("{0} rows", count);
 }

@@ -18,8 +18,6 @@ internal static class CaptionFormat
             : string.Join(", ", texts[..^1]) + CaptionTemplates.AndConjunction + texts[^1];
     }
 
-    public static string FormatCount(long count, string singular, string plural) => FillTemplate("{0:N0} {1}", count, count == 1 ? singular : plural);
-
     public static string FormatKeyCount(long count) => count switch
     {
         0 => CaptionTemplates.NoKeys,

@@ -1,5 +1,6 @@
 // Builds captions for membership and connectivity changes observed in a live cluster.
 using static DynamoKv.Engine.Projections.CaptionFormat;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Projections;
 

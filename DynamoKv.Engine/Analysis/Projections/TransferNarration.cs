@@ -15,15 +15,15 @@ internal static class TransferNarration
         "{0} removes {1} that it no longer replicates, now that all current replicas have confirmed that they hold the data.";
     private const string AllTransfersPaused = "{0} pauses its transfers.";
     private const string AllTransfersResumed = "{0} resumes its transfers.";
-    private const string OneRange = "1 range";
-    private const string ManyRanges = "{0} ranges";
 
     public static Narration.CaptionDraft? Describe(LogEntry entry, TraceEvent.OfTransfer transferEvent) => transferEvent switch
     {
         TraceEvent.TransferOffered transfer => CreateProgressCaption(
-            FillTemplate(TransferOffered, transfer.Reason, entry.Node, transfer.Target, FormatRangeCount(transfer.Ranges), FormatKeyEstimate(transfer.Keys))),
+            FillTemplate(TransferOffered, transfer.Reason, entry.Node, transfer.Target,
+                CountedNoun.Format(transfer.Ranges, "range"), FormatKeyEstimate(transfer.Keys))),
         TraceEvent.TransferStarted transfer => CreateProgressCaption(
-            FillTemplate(TransferStarted, transfer.Reason, entry.Node, FormatRangeCount(transfer.Ranges), transfer.Source)),
+            FillTemplate(TransferStarted, transfer.Reason, entry.Node,
+                CountedNoun.Format(transfer.Ranges, "range"), transfer.Source)),
         TraceEvent.TransferResumed transfer => CreateRecoveryCaption(
             FillTemplate(TransferResumed, entry.Node, transfer.Source, FormatKeyCount(transfer.KeysDone))),
         TraceEvent.TransferBatchStored transfer => CreateProgressCaption(
@@ -42,6 +42,4 @@ internal static class TransferNarration
     private static Narration.CaptionDraft CreateRecoveryCaption(string text) => new(CaptionTone.Mended, text, null);
 
     private static string FormatKeyEstimate(long keys) => keys == 0 ? "probably empty" : "about " + FormatKeyCount(keys);
-
-    private static string FormatRangeCount(int count) => count == 1 ? OneRange : FillTemplate(ManyRanges, count);
 }

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Hunting.Shrinking;
 using DynamoKv.Engine.Scenarios;
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Hunting;
 
@@ -13,7 +13,7 @@ internal static class HuntSummary
 
     public static string Headline(HuntResult result)
     {
-        var runs = FormatRuns(result.Coverage.Runs);
+        var runs = FormatCount(result.Coverage.Runs, "run");
         if (result.Minimal is { Verdict: var verdict, Scenario: var scenario })
         {
             var assertion = $"Assertion {verdict.Id} ({verdict.Kind})";
@@ -40,10 +40,10 @@ internal static class HuntSummary
         var gaps = coverage.Assertions.Where(assertion => assertion.UnknownRuns > 0).Select(assertion =>
             assertion.UnknownRuns == coverage.Runs
                 ? $" Assertion {assertion.Id} was never checked, because its verdict was always unknown."
-                : $" The verdict of {assertion.Id} was unknown in {FormatRuns(assertion.UnknownRuns)}.");
+                : $" The verdict of {assertion.Id} was unknown in {FormatCount(assertion.UnknownRuns, "run")}.");
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"Tried {FormatRuns(coverage.Runs)} with seed {coverage.Seed} in {coverage.Elapsed.TotalSeconds:#,0.0} s: "
+            $"Tried {FormatCount(coverage.Runs, "run")} with seed {coverage.Seed} in {coverage.Elapsed.TotalSeconds:#,0.0} s: "
             + $"{FormatCount(coverage.Operations, "operation", "operations")}, "
             + $"{(faults.Length == 0 ? "no faults" : string.Join(", ", faults))}. "
             + $"Assertions: {string.Join(", ", assertions)}.{string.Concat(gaps)}");
@@ -55,7 +55,7 @@ internal static class HuntSummary
         : string.Create(
             CultureInfo.InvariantCulture,
             $"Found in run {result.Coverage.Runs:N0} with {DescribeSize(original.Scenario)}, "
-            + $"and shrunk to {DescribeSize(minimal.Scenario)} in {FormatRuns(result.ShrinkRuns)}.");
+            + $"and shrunk to {DescribeSize(minimal.Scenario)} in {FormatCount(result.ShrinkRuns, "run")}.");
 
     public static string DescribeRemedy(RemedyResult remedy) =>
         $"{remedy.Name} ({remedy.Settings}): {DescribeTrial(remedy)}.";
@@ -72,7 +72,7 @@ internal static class HuntSummary
     /// <summary>Describes only the outcome of a trial, such as "survived 1,000 runs".</summary>
     public static string DescribeTrial(RemedyResult remedy)
     {
-        var runs = FormatRuns(remedy.Runs);
+        var runs = FormatCount(remedy.Runs, "run");
         var unknown = remedy.UnknownRuns.ToString("N0", CultureInfo.InvariantCulture);
         return remedy switch
         {
@@ -88,8 +88,6 @@ internal static class HuntSummary
     }
 
     private static string DescribeSize(ScenarioFile scenario) => ScenarioSize.Describe(scenario, " and ");
-
-    private static string FormatRuns(long count) => FormatCount(count, "run", "runs");
 
     private static string FormatFaults(KeyValuePair<HuntFaultKind, long> faults) => faults.Key switch
     {

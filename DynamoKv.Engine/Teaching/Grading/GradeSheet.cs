@@ -1,6 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Engine.Assignments;
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Grading;
 
@@ -50,7 +50,7 @@ internal sealed class GradeSheet
     /// <summary>The notes on the assignment, and warnings about rows to review.</summary>
     public ImmutableArray<string> Notes { get; }
 
-    public static string FormatPoints(decimal points) => points.ToString("0.##", CultureInfo.InvariantCulture);
+    public static string FormatPoints(decimal points) => NumberText.FormatDecimal(points, 2);
 
     /// <summary>
     /// Formats the rows. Excel needs a byte order mark to read non-ASCII names, but many CSV libraries treat the mark

@@ -2,7 +2,8 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Grading;
 
@@ -114,7 +115,7 @@ internal sealed class MergedScenario
     {
         HashSet<string> taken = [.. given, .. added];
         var newIds = added.Intersect(given).ToDictionary(id => id, id => Enumerable.Range(2, taken.Count + 1)
-            .Select(number => FormatInvariant($"{id[..Math.Min(id.Length, MaxRenamedIdLength)]}-{number}"))
+            .Select(number => Invariant($"{id[..Math.Min(id.Length, MaxRenamedIdLength)]}-{number}"))
             .First(taken.Add));
         if (newIds.Count > 0)
         {

@@ -4,7 +4,8 @@ using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Grading;
 
@@ -44,7 +45,7 @@ internal sealed class ScenarioGrader : ISubmissionGrader
                from offset in Enumerable.Range(0, assignment.Repeat)
                let seed = unchecked(assignment.Seed + (ulong)offset)
                select new Start(
-                   FormatInvariant($"seed {seed}{(cell.Title.Length == 0 ? "" : $", {cell.Title}")}"),
+                   Invariant($"seed {seed}{(cell.Title.Length == 0 ? "" : $", {cell.Title}")}"),
                    cell.File with { Seed = seed, Repeat = 1 }),
         ];
 
@@ -97,7 +98,7 @@ internal sealed class ScenarioGrader : ISubmissionGrader
 
         if ((long)cells * assignment.Repeat is > MaxRuns and var runs)
         {
-            throw new GradingException(FormatInvariant($"Each submission would run {runs:N0} times, ")
+            throw new GradingException(Invariant($"Each submission would run {runs:N0} times, ")
                 + $"but the limit is {MaxRuns}. Reduce 'repeat' or 'sweep'.");
         }
     }
@@ -165,7 +166,7 @@ internal sealed class ScenarioGrader : ISubmissionGrader
         if (merged.Added.Count > MaxAddedMoves)
         {
             throw new GradingException(
-                FormatInvariant($"Rejected: The file has {added}. The limit is {MaxAddedMoves:N0}."));
+                Invariant($"Rejected: The file has {added}. The limit is {MaxAddedMoves:N0}."));
         }
 
         // A teacher who removes only the faults from a sample solution hands out its requests, such as a read with R=N.

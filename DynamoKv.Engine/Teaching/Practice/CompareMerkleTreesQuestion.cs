@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Projections.Merkle;
 using static DynamoKv.Engine.Projections.CaptionFormat;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Practice;
 

@@ -2,6 +2,8 @@ using System.Text.Json;
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Recorded;
 using DynamoKv.Engine.Checking.Histories.Registers;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Web.Cli.Check;
 
@@ -51,10 +53,10 @@ internal sealed record CheckReport(string File, string Summary, IReadOnlyList<st
     public string? StalenessSummary => StaleReads is not { Stale.Length: > 0 } stale ? null : string.Create(
         CultureInfo.InvariantCulture,
         $"Stale reads by number of missed writes: "
-        + $"{string.Join(", ", stale.ByVersions.Take(8).Select(pair => FormatInvariant($"{pair.Versions} missed: {pair.Reads:N0}")))}"
-        + $"{(stale.ByVersions.Length > 8 ? FormatInvariant($", more: {stale.ByVersions.Skip(8).Sum(pair => pair.Reads):N0}") : "")}.\n"
+        + $"{string.Join(", ", stale.ByVersions.Take(8).Select(pair => Invariant($"{pair.Versions} missed: {pair.Reads:N0}")))}"
+        + $"{(stale.ByVersions.Length > 8 ? Invariant($", more: {stale.ByVersions.Skip(8).Sum(pair => pair.Reads):N0}") : "")}.\n"
         + $"Stale reads by how long the value had been out of date: "
-        + $"{string.Join(", ", stale.ByAge.Select(pair => FormatInvariant($"under {pair.Below.TotalMilliseconds:0.###} ms: {pair.Reads:N0}")))}.");
+        + $"{string.Join(", ", stale.ByAge.Select(pair => Invariant($"under {pair.Below.TotalMilliseconds:0.###} ms: {pair.Reads:N0}")))}.");
 
     /// <summary>Formats the report as JSON. The manual documents its fields.</summary>
     public string ToJson()
@@ -136,8 +138,4 @@ internal sealed record CheckReport(string File, string Summary, IReadOnlyList<st
         json.WriteEndArray();
         json.WriteEndObject();
     }
-
-    private static string FormatCount(int count, string noun) => FormatInvariant($"{count:N0} {noun}{(count == 1 ? "" : "s")}");
-
-    private static string FormatInvariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Recorded;
 
 namespace DynamoKv.Web.Cli.Check;
@@ -10,7 +9,7 @@ internal static class ReadingReportFormatter
     {
         // Excludes initial values, which have no line in the file.
         var count = recorded.ClientHistory.Rows.Count(row => row.BeginLine > 0);
-        var operations = VerdictFormatter.FormatCount(count, "operation", "operations");
+        var operations = NumberText.FormatCount(count, "operation");
         return FormatLine($"Read {file} as {recorded.FormatName}: {operations}.")
             + string.Concat(recorded.ReadingReport.Select(line => FormatLine($"  {line}")));
     }

@@ -5,7 +5,8 @@ using DynamoKv.Engine.Grading;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Library;
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Web.Cli.Grade;
 
@@ -245,7 +246,7 @@ internal sealed class GradeCommand : OfflineCommand
         if (!isComplete)
         {
             await context.Error.WriteLineAsync(
-                TerminalText.Escape(FormatInvariant(
+                TerminalText.Escape(Invariant(
                     $"Grading was interrupted after {rows.Length:N0} of {files.Count:N0} files. See {sheetPath}.")),
                 CancellationToken.None);
             return ExitCodes.Inconclusive;
@@ -261,7 +262,7 @@ internal sealed class GradeCommand : OfflineCommand
             return ExitCodes.Success;
         }
 
-        var summary = FormatInvariant($"Solved: {rows.Count(row => row.IsSolved):N0} of {rows.Length:N0}. ")
+        var summary = Invariant($"Solved: {rows.Count(row => row.IsSolved):N0} of {rows.Length:N0}. ")
             + $"The full reasons and the paths of the replays are in {sheetPath}.";
         PrintTable(sheet, [summary, .. notes], context.Output);
         return ExitCodes.Success;

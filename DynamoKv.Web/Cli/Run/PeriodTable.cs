@@ -47,7 +47,7 @@ internal static class PeriodTable
             : FormatNumber(value.Value);
 
         string FormatNumber(double number) => metric.Unit == MetricUnit.Share
-            ? RunTable.FormatPercent(number)
+            ? NumberText.FormatPercent(number, 2)
             : number.ToString("0.0", CultureInfo.InvariantCulture);
     }
 }

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Web.Cli.Admin;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -81,6 +82,6 @@ internal static class RealRunTable
 
     private static string FormatRate(Proportion failed) => failed.Trials == 0
         ? ""
-        : $"{RunTable.FormatPercent(failed.Share)} ({RunTable.FormatPercent(failed.Wilson().Low)} to "
-            + $"{RunTable.FormatPercent(failed.Wilson().High)})";
+        : $"{FormatPercent(failed.Share, 2)} ({FormatPercent(failed.Wilson().Low, 2)} to "
+            + $"{FormatPercent(failed.Wilson().High, 2)})";
 }

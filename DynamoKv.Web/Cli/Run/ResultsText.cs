@@ -28,7 +28,7 @@ internal static class ResultsText
         var cells = RunTable.GroupByCell(sweeps.Records, sweeps);
         var withImpact = sweeps.Conclude().Select(one => one.Scenario).ToHashSet();
         CellRuns[] withoutImpact = [.. cells.Where(cell => !withImpact.Contains(cell.Runs[0].Scenario))];
-        return $"{FormatRunCount(sweeps.Records.Count)}. Add --details to see all tables.\n"
+        return $"{NumberText.FormatCount(sweeps.Records.Count, "run")}. Add --details to see all tables.\n"
             + (withoutImpact.Length == 0 ? "" : $"\n{FormatMetrics(withoutImpact, maxWidth)}")
             + FormatBriefAssertions(cells, maxWidth)
             + RealRunTable.Format(cells, maxWidth)
@@ -36,9 +36,6 @@ internal static class ResultsText
             + AssumptionsText.Format(sweeps)
             + FormatImpact(sweeps, maxWidth);
     }
-
-    private static string FormatRunCount(int runs) =>
-        string.Create(CultureInfo.InvariantCulture, $"{runs:N0} {(runs == 1 ? "run" : "runs")}");
 
     /// <summary>Returns the caveat for the latencies of these cells, or an empty string if none is needed.</summary>
     private static string FormatLatencyNote(IEnumerable<CellRuns> cells) =>

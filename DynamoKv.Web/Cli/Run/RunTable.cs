@@ -3,6 +3,7 @@ using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Web.Cli.Admin;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Web.Cli.Run;
 
@@ -89,24 +90,21 @@ internal static class RunTable
         var interval = ClusteredShare.Of([.. runs.Select(run => new Proportion(run.Figures.Stale, run.Figures.Reads))]);
         return
         [
-            title, FormatCount(runs.Length), .. FormatOutcomeCounts(runs),
-            requests == 0 ? "-" : FormatPercent(runs.Sum(run => (long)run.Figures.Done) / (double)requests),
-            stale.Trials == 0 ? "-" : $"{FormatPercent(stale.Share)} ({FormatPercent(interval.Low)} to {FormatPercent(interval.High)})",
+            title, FormatInteger(runs.Length), .. FormatOutcomeCounts(runs),
+            requests == 0 ? "-" : FormatPercent(runs.Sum(run => (long)run.Figures.Done) / (double)requests, 2),
+            stale.Trials == 0 ? "-"
+                : $"{FormatPercent(stale.Share, 2)} "
+                    + $"({FormatPercent(interval.Low, 2)} to {FormatPercent(interval.High, 2)})",
             FormatLatency(cell.Find("get p99, ms")), FormatLatency(cell.Find("put p99, ms")),
         ];
     }
 
     private static string[] FormatOutcomeCounts(RunRecord[] runs) => runs.All(run => run.AsExpected == true && run.Verdicts.Count == 0)
         ? [ReportText.NothingAsserted, "-", "-"]
-        : [.. new bool?[] { true, false, null }.Select(outcome => FormatCount(runs.Count(run => run.AsExpected == outcome)))];
+        : [.. new bool?[] { true, false, null }.Select(outcome => FormatInteger(runs.Count(run => run.AsExpected == outcome)))];
 
     private static string FormatLatency(CellMetric? percentile) =>
         percentile?.Value?.ToString("0.0", CultureInfo.InvariantCulture) ?? percentile?.Text ?? "-";
-
-    private static string FormatCount(int count) => count.ToString("N0", CultureInfo.InvariantCulture);
-
-    public static string FormatPercent(double share) =>
-        string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.##}%");
 
     private static string FormatAsExpected(bool? asExpected) => asExpected switch { true => "yes", false => "no", null => "unknown" };
 }

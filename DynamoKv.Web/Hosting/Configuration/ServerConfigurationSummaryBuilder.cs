@@ -1,4 +1,5 @@
 using DynamoKv.Web.Sessions.Hosting;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
@@ -34,7 +35,7 @@ internal static class ServerConfigurationSummaryBuilder
         [
             new(ClusterGroup, "Cluster:Name", "Cluster name", node.ClusterName), new(ClusterGroup, "Node:Id", "Node name", node.Id.Value),
             new(ClusterGroup, "Node:Address", "Advertised address", node.Address),
-            new(ClusterGroup, "Node:Tokens", "Virtual nodes", FormatNumber(node.Tokens)),
+            new(ClusterGroup, "Node:Tokens", "Virtual nodes", FormatInteger(node.Tokens)),
             new(ClusterGroup, "Node:Rack", "Rack", node.Rack ?? "none"), DescribeQuorum(options),
             new(
                 ClusterGroup, "Storage:Durability", "Write durability",
@@ -43,7 +44,7 @@ internal static class ServerConfigurationSummaryBuilder
         ]
         :
         [
-            DescribeQuorum(options), new(ClusterGroup, "Simulation:Seed", "Seed of the main run", FormatNumber((long)options.Simulation.Seed)),
+            DescribeQuorum(options), new(ClusterGroup, "Simulation:Seed", "Seed of the main run", FormatInteger((long)options.Simulation.Seed)),
             new(ClusterGroup, "Simulation:Speed",
                 "Initial speed (simulated seconds per second)",
                 options.Simulation.Speed.ToString("0.###", CultureInfo.InvariantCulture)),
@@ -58,26 +59,26 @@ internal static class ServerConfigurationSummaryBuilder
 
     private static IEnumerable<ServerConfigurationItem> DescribeLimits(ServerOptions options) =>
     [
-        new(LimitsGroup, "Limits:MaxConnections", "Maximum connections", FormatNumber(options.Limits.MaxConnections)),
-        new(LimitsGroup, "Limits:MaxCircuits", "Maximum open browser pages", FormatNumber(options.Limits.MaxCircuits)),
-        new(LimitsGroup, "Limits:MaxWebSocketReaders", "Maximum WebSocket clients on /ws", FormatNumber(options.Limits.MaxWebSocketReaders)),
-        new(LimitsGroup, "Limits:MaxLogEntries", "Maximum events in a run's event log", FormatNumber(options.Simulation.MaxLogEntries)),
-        new(LimitsGroup, "Simulation:MaxRuns", "Maximum runs in addition to the main run", FormatNumber(options.Simulation.MaxRuns)),
-        new(LimitsGroup, "Simulation:MaxRunsOfPage", "Maximum runs opened by one page", FormatNumber(options.Simulation.MaxRunsOfPage)),
-        new(LimitsGroup, "Simulation:MaxNodes", "Maximum nodes in an interactive scenario", FormatNumber(options.Simulation.MaxNodes)),
+        new(LimitsGroup, "Limits:MaxConnections", "Maximum connections", FormatInteger(options.Limits.MaxConnections)),
+        new(LimitsGroup, "Limits:MaxCircuits", "Maximum open browser pages", FormatInteger(options.Limits.MaxCircuits)),
+        new(LimitsGroup, "Limits:MaxWebSocketReaders", "Maximum WebSocket clients on /ws", FormatInteger(options.Limits.MaxWebSocketReaders)),
+        new(LimitsGroup, "Limits:MaxLogEntries", "Maximum events in a run's event log", FormatInteger(options.Simulation.MaxLogEntries)),
+        new(LimitsGroup, "Simulation:MaxRuns", "Maximum runs in addition to the main run", FormatInteger(options.Simulation.MaxRuns)),
+        new(LimitsGroup, "Simulation:MaxRunsOfPage", "Maximum runs opened by one page", FormatInteger(options.Simulation.MaxRunsOfPage)),
+        new(LimitsGroup, "Simulation:MaxNodes", "Maximum nodes in an interactive scenario", FormatInteger(options.Simulation.MaxNodes)),
         new(LimitsGroup, "Simulation:RunIdleMinutes",
-            "Idle timeout for runs (minutes)", FormatNumber((long)options.Simulation.RunIdleTime.TotalMinutes)),
+            "Idle timeout for runs (minutes)", FormatInteger((long)options.Simulation.RunIdleTime.TotalMinutes)),
         new(LimitsGroup, "Simulation:MaxCatchUpSeconds", "Maximum time simulated between two API requests (seconds)",
-            FormatNumber((long)options.Simulation.MaxCatchUp.TotalSeconds)),
-        new(LimitsGroup, "Limits:MaxClasses", "Maximum concurrent classes", FormatNumber(options.Classes.MaxClasses)),
-        new(LimitsGroup, "Limits:MaxClassMembers", "Maximum students per class", FormatNumber(options.Classes.MaxMembers)),
-        new(LimitsGroup, "Limits:MaxClassRuns", "Maximum student runs per class", FormatNumber(options.Classes.MaxStudentRuns)),
+            FormatInteger((long)options.Simulation.MaxCatchUp.TotalSeconds)),
+        new(LimitsGroup, "Limits:MaxClasses", "Maximum concurrent classes", FormatInteger(options.Classes.MaxClasses)),
+        new(LimitsGroup, "Limits:MaxClassMembers", "Maximum students per class", FormatInteger(options.Classes.MaxMembers)),
+        new(LimitsGroup, "Limits:MaxClassRuns", "Maximum student runs per class", FormatInteger(options.Classes.MaxStudentRuns)),
         new(LimitsGroup, "Limits:ClassIdleMinutes",
-            "Idle timeout for classes (minutes)", FormatNumber((long)options.Classes.IdleTimeout.TotalMinutes)),
+            "Idle timeout for classes (minutes)", FormatInteger((long)options.Classes.IdleTimeout.TotalMinutes)),
         new(LimitsGroup, "Limits:ClassRetentionDays",
-            "Retention of classes (days)", FormatNumber((long)options.Classes.Retention.TotalDays)),
-        new(LimitsGroup, "", "Maximum request line length (bytes)", FormatNumber(ServerLimits.MaxRequestLineBytes)),
-        new(LimitsGroup, "", "Maximum total size of request headers (bytes)", FormatNumber(ServerLimits.MaxHeaderBytes)),
+            "Retention of classes (days)", FormatInteger((long)options.Classes.Retention.TotalDays)),
+        new(LimitsGroup, "", "Maximum request line length (bytes)", FormatInteger(ServerLimits.MaxRequestLineBytes)),
+        new(LimitsGroup, "", "Maximum total size of request headers (bytes)", FormatInteger(ServerLimits.MaxHeaderBytes)),
     ];
 
     private static IEnumerable<ServerConfigurationItem> DescribeSecurity(ServerOptions options)
@@ -101,6 +102,4 @@ internal static class ServerConfigurationSummaryBuilder
             yield return new(SecurityGroup, "Node:EnableChaos", "Fault injection", node.IsChaosEnabled ? "enabled" : "disabled");
         }
     }
-
-    private static string FormatNumber(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 }

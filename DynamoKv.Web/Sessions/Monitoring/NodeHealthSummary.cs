@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.FailureDetection;
 using DynamoKv.Engine.Node.Handoff;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Web.Sessions.Monitoring;
 
@@ -199,6 +200,4 @@ public static class NodeHealthSummary
     }
 
     private static string JoinNames(IEnumerable<NodeId> nodes) => string.Join(", ", nodes);
-
-    private static string FormatCount(long count, string noun) => string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
 }

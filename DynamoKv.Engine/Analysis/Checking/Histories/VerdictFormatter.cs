@@ -1,3 +1,6 @@
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
+
 namespace DynamoKv.Engine.Checking.Histories;
 
 /// <summary>Formats operations, times and counts for the messages in verdicts.</summary>
@@ -40,10 +43,10 @@ internal static class VerdictFormatter
     public static string FormatReadResult(HistoryRow read)
     {
         string[] live = [.. read.Seen.Where(value => !value.IsTombstone).Select(value => value.ToString())];
-        return live.Length == 0 ? "no value" : string.Join(" and ", live.Take(4)) + (live.Length > 4 ? FormatInvariant($" and {live.Length - 4} more") : "");
+        return live.Length == 0 ? "no value" : string.Join(" and ", live.Take(4)) + (live.Length > 4 ? Invariant($" and {live.Length - 4} more") : "");
     }
 
-    public static string FormatDuration(long microseconds) => FormatInvariant($"{microseconds / 1000.0:0.0##} ms");
+    public static string FormatDuration(long microseconds) => Invariant($"{microseconds / 1000.0:0.0##} ms");
 
     public static string FormatDuration(TimeSpan time) => FormatDuration(time.Ticks / TimeSpan.TicksPerMicrosecond);
 
@@ -54,19 +57,16 @@ internal static class VerdictFormatter
         : later.Start.ClockTime == earlier.End.ClockTime ? "less than one clock tick"
         : "less than 0.001 ms";
 
-    public static string FormatTimestamp(Instant instant) => FormatInvariant($"at {instant.Microseconds / 1000.0:#,0.0##} ms");
-
-    public static string FormatCount(long count, string singular, string plural) => FormatInvariant($"{count:N0} {(count == 1 ? singular : plural)}");
+    public static string FormatTimestamp(Instant instant) => Invariant($"at {instant.Microseconds / 1000.0:#,0.0##} ms");
 
     /// <summary>Returns a phrase such as "1 of 5 reads was" or "2 of 5 reads were".</summary>
     public static string FormatRatioWithVerb(long part, long total, string singular, string plural) =>
-        FormatInvariant($"{part:N0} of {FormatCount(total, singular, plural)} {(part == 1 || total == 1 ? "was" : "were")}");
+        Invariant($"{part:N0} of {FormatCount(total, singular, plural)} {(part == 1 || total == 1 ? "was" : "were")}");
 
     /// <summary>Returns a sentence about additional violations, with a leading space, or an empty string.</summary>
     public static string FormatAdditionalViolations(long count) =>
         count == 0 ? "" : $" {FormatCount(count, "similar violation was", "similar violations were")} also found.";
 
-    public static string FormatPercent(double share) => share is > 0 and < 0.000_005 ? "less than 0.001%" : FormatInvariant($"{share * 100:0.###}%");
-
-    public static string FormatInvariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    public static string FormatPercent(double share) =>
+        share is > 0 and < 0.000_005 ? "less than 0.001%" : NumberText.FormatPercent(share, 3);
 }

@@ -29,7 +29,9 @@ internal static class ReportText
     {
         ArgumentNullException.ThrowIfNull(report);
         return new StringBuilder("figure,published,independent,measured,interval_95,n,agrees,reason\n")
-            .AppendJoin("", report.Rows.Select(row => FormatCsvRow(row.What, row.Published, row.Independent, row.Measured, row.Interval, FormatNumber(row.Trials), Word(row.Agrees), row.Reason)))
+            .AppendJoin("", report.Rows.Select(row => FormatCsvRow(
+                row.What, row.Published, row.Independent, row.Measured, row.Interval,
+                    NumberText.FormatDigits(row.Trials), Word(row.Agrees), row.Reason)))
             .ToString();
     }
 
@@ -70,6 +72,4 @@ internal static class ReportText
         row is { Agrees: Agreement.Yes, ExceedsTolerance: false } ? "yes" : $"{Word(row.Agrees)}: {row.Reason}";
 
     private static string FormatCsvRow(params ReadOnlySpan<string> fields) => Csv.Row("\n", fields);
-
-    private static string FormatNumber(long value) => value.ToString(CultureInfo.InvariantCulture);
 }

@@ -3,6 +3,7 @@ using DynamoKv.Engine.Experiments.Staleness;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Simulation;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Experiments.Published;
 
@@ -67,7 +68,8 @@ internal sealed class BoundedStaleness(int trials) : PublishedExperiment
         {
             foreach (var time in FreshnessTimes.GetTimes(cell.Set))
             {
-                var (label, measured) = ($"{FormatCaseName(cell)}: fraction of fresh reads after {FormatNumber(time)} ms", figures.Share(GetMeasuredMetricName(cell, time)));
+                var (label, measured) = ($"{FormatCaseName(cell)}: fraction of fresh reads after {FormatDecimal(time, 4)} ms",
+                    figures.Share(GetMeasuredMetricName(cell, time)));
                 yield return FreshnessTimes.FindReferenceFraction(cell, time) is { } known
                     ? ResultRowBuilder.CompareProportion(label, null, known, measured)
                     : ResultRowBuilder.CompareProportion(label, figures.Share(GetModelMetricName(cell, time)), measured);
@@ -128,9 +130,9 @@ internal sealed class BoundedStaleness(int trials) : PublishedExperiment
 
     private static string FormatCaseName(PublishedCell cell) => $"{cell.Set.Name} R={cell.R} W={cell.W}";
 
-    private static string GetMeasuredMetricName(PublishedCell cell, double time) => $"{FormatCaseName(cell)} fresh {FormatNumber(time)}";
+    private static string GetMeasuredMetricName(PublishedCell cell, double time) =>
+        $"{FormatCaseName(cell)} fresh {FormatDecimal(time, 4)}";
 
-    private static string GetModelMetricName(PublishedCell cell, double time) => $"{FormatCaseName(cell)} model {FormatNumber(time)}";
-
-    private static string FormatNumber(double value) => value.ToString("0.####", CultureInfo.InvariantCulture);
+    private static string GetModelMetricName(PublishedCell cell, double time) =>
+        $"{FormatCaseName(cell)} model {FormatDecimal(time, 4)}";
 }

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Experiments.Published;
 
@@ -31,7 +32,7 @@ internal static class TailLatencyComparison
             ResultRowBuilder.FormatInterval(measured.QuantileInterval(TargetQuantile), "0.###"), measured.Count,
             double.IsNaN(measuredValue) ? Agreement.Unknown : errors <= ResultRowBuilder.MaxStandardErrors ? Agreement.Yes : Agreement.No,
             double.IsNaN(measuredValue) ? TooFewTrials
-                : FormatInvariant($"The measurement is {errors:0.0} standard errors from the model's prediction (the limit is {ResultRowBuilder.MaxStandardErrors})."));
+                : Invariant($"The measurement is {errors:0.0} standard errors from the model's prediction (the limit is {ResultRowBuilder.MaxStandardErrors})."));
     }
 
     public static ResultRow Compare(string label, double published, double exact, Tail measured)
@@ -41,17 +42,17 @@ internal static class TailLatencyComparison
         var (fromPublished, (isExact, fromExact)) =
                 (GetStandardErrorDistance(published, PublishedRoundingError, PublishedTrials, measured),
             ResultRowBuilder.CheckCount(measured.CountAbove(exact), measured.Count, 1 - TargetQuantile));
-        var differs = FormatInvariant($"The measurement differs from the published value by {measuredError:0.0%}");
+        var differs = Invariant($"The measurement differs from the published value by {measuredError:0.0%}");
         var exactCheck = $"Comparison with the exact value: {fromExact}";
         var (agrees, reason) = double.IsNaN(measuredValue) ? (Agreement.Unknown, TooFewTrials)
             : !isExact ? (Agreement.No, exactCheck)
             : measuredError <= RelativeTolerance ? (Agreement.Yes, $"{differs} (the limit is 2%). {exactCheck}")
             : fromPublished > ResultRowBuilder.MaxStandardErrors ? (Agreement.No,
-                FormatInvariant(
+                Invariant(
                     $"{differs}, or {fromPublished:0.0} combined standard errors (the limit is {ResultRowBuilder.MaxStandardErrors})."))
-            : measured.Count < MinTrials ? (Agreement.Unknown, FormatInvariant($"{differs}, but {measured.Count:N0} trials are too few to draw a conclusion."))
-            : (Agreement.Yes, FormatInvariant($"{differs}, which is within sampling error ({PublishedTrials:N0} published trials and {measured.Count:N0} measured trials). ")
-                + FormatInvariant($"The published value itself differs from the exact value by {off:0.0%}. {exactCheck}"));
+            : measured.Count < MinTrials ? (Agreement.Unknown, Invariant($"{differs}, but {measured.Count:N0} trials are too few to draw a conclusion."))
+            : (Agreement.Yes, Invariant($"{differs}, which is within sampling error ({PublishedTrials:N0} published trials and {measured.Count:N0} measured trials). ")
+                + Invariant($"The published value itself differs from the exact value by {off:0.0%}. {exactCheck}"));
         return new ResultRow(
             label, ResultRowBuilder.FormatNumber(published), ResultRowBuilder.FormatNumber(exact, "0.###"), ResultRowBuilder.FormatNumber(measuredValue, "0.###"),
             ResultRowBuilder.FormatInterval(measured.QuantileInterval(TargetQuantile), "0.###"), measured.Count, agrees, reason)
@@ -70,10 +71,10 @@ internal static class TailLatencyComparison
         var near = known.Count(row => IsWithinTolerance(row.Measured, row.Published));
         var exact = known.Count(row => IsWithinTolerance(row.Independent, row.Published));
         var within = known.Count(row => row.Interval.Split(" to ") is [var low, var high] && ParseNumber(low) <= ParseNumber(row.Independent) && ParseNumber(row.Independent) <= ParseNumber(high));
-        return FormatInvariant($"Of the {known.Length} measured latencies, {near} {ChooseIsOrAre(near)} within 2% of the published value. ")
-            + FormatInvariant(
+        return Invariant($"Of the {known.Length} measured latencies, {near} {ChooseIsOrAre(near)} within 2% of the published value. ")
+            + Invariant(
                 $"For comparison, {exact} of the exactly computed values {ChooseIsOrAre(exact)} that close. The published values are themselves estimates from {PublishedTrials:N0} trials. ")
-            + FormatInvariant($"The 95% confidence interval contains the exact value in {within} of {known.Length} cases.");
+            + Invariant($"The 95% confidence interval contains the exact value in {within} of {known.Length} cases.");
     }
 
     private static string ChooseIsOrAre(int count) => count == 1 ? "is" : "are";
@@ -93,6 +94,4 @@ internal static class TailLatencyComparison
         var off = expected > max ? expected - max : expected < min ? min - expected : 0;
         return off / measured.Count / error;
     }
-
-    private static string FormatInvariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

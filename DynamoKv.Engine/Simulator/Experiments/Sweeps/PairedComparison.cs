@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
@@ -22,8 +23,10 @@ internal sealed record PairedComparison(string Figure, double Difference, Interv
         get
         {
             var (scale, unit) = IsShare ? (100, " percentage points") : (1, "");
-            var range = Seeds < 2 ? "" : $" ({FormatNumber(Interval.Low * scale)} to {FormatNumber(Interval.High * scale)})";
-            return $"{FormatNumber(Difference * scale)}{range}{unit}, based on {FormatNumber(Seeds)} {(Seeds < 2 ? "seed" : "seeds")}";
+            var range = Seeds < 2 ? ""
+                : $" ({FormatDecimal(Interval.Low * scale, 4)} to {FormatDecimal(Interval.High * scale, 4)})";
+            return $"{FormatDecimal(Difference * scale, 4)}{range}{unit}, "
+                + $"based on {FormatDigits(Seeds)} {(Seeds < 2 ? "seed" : "seeds")}";
         }
     }
 
@@ -52,6 +55,4 @@ internal sealed record PairedComparison(string Figure, double Difference, Interv
     }
 
     private static bool IsPartial(CellMetric figure, SweepCellReport cell) => figure.Value is null && figure.PerSeed.Length < cell.Runs;
-
-    private static string FormatNumber(double value) => value.ToString("0.####", CultureInfo.InvariantCulture);
 }

@@ -2,6 +2,7 @@ using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Running;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
@@ -42,7 +43,7 @@ internal static class SweepMetrics
         {
             Value = null,
             Interval = null,
-            Text = $"missing in {FormatNumber(missing.Count)} of {FormatNumber(runs.Count)} runs",
+            Text = $"missing in {FormatDigits(missing.Count)} of {FormatDigits(runs.Count)} runs",
             PerSeed = [.. metric.PerSeed.Where(one => !missing.Contains(one.Seed))],
         };
     }
@@ -97,7 +98,7 @@ internal static class SweepMetrics
         if (runs.Count(one => one.Run.Unreached.Contains(name)) is > 0 and var unreached)
         {
             // Averaging only the runs that recovered would understate the time.
-            return new CellMetric(name, null, runs.Count == 1 ? "not reached" : $"not reached in {FormatNumber(unreached)} of {FormatNumber(runs.Count)} runs", [.. known]);
+            return new CellMetric(name, null, runs.Count == 1 ? "not reached" : $"not reached in {FormatDigits(unreached)} of {FormatDigits(runs.Count)} runs", [.. known]);
         }
 
         if (known.Length == 0)
@@ -113,7 +114,5 @@ internal static class SweepMetrics
     }
 
     private static string FormatWithInterval(double value, Interval? interval) =>
-        interval is { } ends ? $"{FormatNumber(value)} ({ends.Format(FormatNumber)})" : FormatNumber(value);
-
-    private static string FormatNumber(double value) => value.ToString("0.###", CultureInfo.InvariantCulture);
+        FormatDecimal(value, 3) + (interval is { } ends ? $" ({ends.Format(end => FormatDecimal(end, 3))})" : "");
 }

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Hunting.Shrinking;
 

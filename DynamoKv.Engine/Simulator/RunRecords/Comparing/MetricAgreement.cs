@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Timelines;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.RunRecords.Comparing;
 
@@ -62,13 +63,11 @@ internal sealed record MetricAgreement(string Name, string Unit, MetricEstimate?
 
     /// <summary>Formats a value with its unit, but without its interval.</summary>
     public string FormatValue(MetricEstimate? estimate) =>
-        estimate is null ? "no data" : FormatNumber(estimate.Value) + Suffix;
+        estimate is null ? "no data" : FormatDecimal(estimate.Value, 2) + Suffix;
 
     private string Format(MetricEstimate? estimate) => estimate?.Interval is { } interval
-        ? $"{FormatValue(estimate)} ({interval.Format(FormatNumber)})"
+        ? $"{FormatValue(estimate)} ({interval.Format(end => FormatDecimal(end, 2))})"
         : FormatValue(estimate);
-
-    private static string FormatNumber(double value) => value.ToString("0.##", CultureInfo.InvariantCulture);
 
     private static string FormatSigned(double value, int decimals) =>
         Math.Round(value, decimals).ToString("+0.##;-0.##;0", CultureInfo.InvariantCulture);

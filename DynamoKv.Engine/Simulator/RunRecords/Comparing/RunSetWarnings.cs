@@ -65,9 +65,8 @@ internal static class RunSetWarnings
 
     private static bool IsPlacedPerSeed(RunSet runs) => runs is { IsReal: false, Scenario.IsPlacedPerSeed: true };
 
-    private static string CountRuns(int count, RunSet runs) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{count} of {runs.Records.Count} {runs.Name} {(runs.Records.Count == 1 ? "run" : "runs")}");
+    private static string CountRuns(int count, RunSet runs) =>
+        $"{NumberText.FormatDigits(count)} of {CountedNoun.Format(runs.Records.Count, $"{runs.Name} run")}";
 
     private static ScenarioFile CopyLatencies(ScenarioFile target, ScenarioFile source) => target with
     {

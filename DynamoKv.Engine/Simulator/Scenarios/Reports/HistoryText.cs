@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Recorded;
 using DynamoKv.Engine.Scenarios.Running;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Scenarios.Reports;
 
@@ -32,11 +33,11 @@ internal static class HistoryText
         foreach (var row in rows)
         {
             text.Append(Csv.Row(
-                "\n", FormatInteger(row.Number), row.Process ?? "", row.Operation, FormatRowKind(row), row.Key.Text, row.Written is { } written ? written.Text ?? "(tombstone)" : "",
+                "\n", FormatDigits(row.Number), row.Process ?? "", row.Operation, FormatRowKind(row), row.Key.Text, row.Written is { } written ? written.Text ?? "(tombstone)" : "",
                 string.Join(" | ", row.Seen.Select(value => value.Text ?? "(tombstone)")), FormatMilliseconds(row.IntendedAt), FormatMilliseconds(row.Invoked),
-                row.Returned is { } end ? FormatMilliseconds(end) : "", row.Outcome.ToString().ToLowerInvariant(), FormatInteger(row.BeginLine), FormatInteger(row.EndLine),
+                row.Returned is { } end ? FormatMilliseconds(end) : "", row.Outcome.ToString().ToLowerInvariant(), FormatDigits(row.BeginLine), FormatDigits(row.EndLine),
                 FormatDots(row), row.Context is { } context ? FormatClock(context) : "",
-                FormatInteger(row.TieBreak.StartNanoseconds), string.Join(' ', row.Unread)));
+                FormatDigits(row.TieBreak.StartNanoseconds), string.Join(' ', row.Unread)));
         }
 
         return text.ToString();
@@ -61,8 +62,6 @@ internal static class HistoryText
 
     private static string FormatClock(VectorClock clock) =>
         clock.IsEmpty ? RunHistoryCsvParser.EmptyClockText : string.Join(' ', clock.Entries.Select(entry => new Dot(entry.Actor, entry.Counter)));
-
-    private static string FormatInteger(long? number) => number?.ToString(CultureInfo.InvariantCulture) ?? "";
 
     private static string FormatMilliseconds(Instant at) => string.Create(CultureInfo.InvariantCulture, $"{at.Microseconds / 1000m:0.###}");
 }

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Service;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Scenarios.Reports;
 
@@ -17,10 +18,10 @@ internal static class OperationText
         {
             var first = intent.Attempts[0];
             text.Append(Csv.Row(
-                "\n", first.Process ?? "", HistoryText.FormatKind(intent.Kind), first.Key.Text, FormatNumber(intent.IntendedAt.Microseconds / 1000m),
-                intent.Wait is { } wait ? FormatNumber((decimal)wait.TotalMilliseconds) : "",
-                FormatOutcome(intent.Outcome), FormatNumber(intent.Attempts.Length), string.Join(
-                    ' ', intent.Attempts.Select(row => FormatNumber(row.Number)))));
+                "\n", first.Process ?? "", HistoryText.FormatKind(intent.Kind), first.Key.Text, FormatDecimal(intent.IntendedAt.Microseconds / 1000m, 3),
+                intent.Wait is { } wait ? FormatDecimal((decimal)wait.TotalMilliseconds, 3) : "",
+                FormatOutcome(intent.Outcome), FormatDigits(intent.Attempts.Length), string.Join(
+                    ' ', intent.Attempts.Select(row => FormatDigits(row.Number)))));
         }
 
         return text.ToString();
@@ -32,6 +33,4 @@ internal static class OperationText
         HistoryOutcome.Fail => "failed",
         _ => "unknown",
     };
-
-    private static string FormatNumber(decimal value) => value.ToString("0.###", CultureInfo.InvariantCulture);
 }

@@ -82,7 +82,7 @@ internal sealed record PlotScene
         };
     }
 
-    public static string Number(double value) => value.ToString("0.##", CultureInfo.InvariantCulture);
+    public static string Number(double value) => NumberText.FormatDecimal(value, 2);
 
     private static PlotScale ShiftScale(PlotScale scale, double by) =>
         scale with { From = scale.From + by, To = scale.To + by };

@@ -1,3 +1,5 @@
+using static System.FormattableString;
+
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>The color, dash pattern and marker that distinguish a series in a plot.</summary>
@@ -21,12 +23,10 @@ internal sealed record PlotStyle(int Index, string Colour, string Dash)
     /// <summary>Returns the SVG path of the marker: a circle, square, triangle, diamond or cross.</summary>
     public string Marker(double x, double y, double radius) => MarkerIndex switch
     {
-        0 => FormatInvariant($"M{x - radius:0.##} {y:0.##}a{radius} {radius} 0 1 1 {2 * radius} 0a{radius} {radius} 0 1 1 {-2 * radius} 0Z"),
-        1 => FormatInvariant($"M{x - radius:0.##} {y - radius:0.##}h{2 * radius}v{2 * radius}h{-2 * radius}Z"),
-        2 => FormatInvariant($"M{x:0.##} {y - radius:0.##}l{radius} {2 * radius}h{-2 * radius}Z"),
-        3 => FormatInvariant($"M{x:0.##} {y - radius:0.##}l{radius} {radius}l{-radius} {radius}l{-radius} {-radius}Z"),
-        _ => FormatInvariant($"M{x - radius:0.##} {y - 1:0.##}h{2 * radius}v2h{-2 * radius}ZM{x - 1:0.##} {y - radius:0.##}h2v{2 * radius}h-2Z"),
+        0 => Invariant($"M{x - radius:0.##} {y:0.##}a{radius} {radius} 0 1 1 {2 * radius} 0a{radius} {radius} 0 1 1 {-2 * radius} 0Z"),
+        1 => Invariant($"M{x - radius:0.##} {y - radius:0.##}h{2 * radius}v{2 * radius}h{-2 * radius}Z"),
+        2 => Invariant($"M{x:0.##} {y - radius:0.##}l{radius} {2 * radius}h{-2 * radius}Z"),
+        3 => Invariant($"M{x:0.##} {y - radius:0.##}l{radius} {radius}l{-radius} {radius}l{-radius} {-radius}Z"),
+        _ => Invariant($"M{x - radius:0.##} {y - 1:0.##}h{2 * radius}v2h{-2 * radius}ZM{x - 1:0.##} {y - radius:0.##}h2v{2 * radius}h-2Z"),
     };
-
-    private static string FormatInvariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,8 +1,12 @@
+using static DynamoKv.Engine.Texts.NumberText;
+
 namespace DynamoKv.Engine.Scenarios.Reports;
 
 /// <summary>The table view of a plot, with one row per x value and one column per series.</summary>
 internal sealed record PlotTable(ImmutableArray<string> Head, ImmutableArray<ImmutableArray<string>> Rows)
 {
+    private const int Decimals = 5;
+
     public static PlotTable Of(Plot plot)
     {
         ArgumentNullException.ThrowIfNull(plot);
@@ -19,14 +23,14 @@ internal sealed record PlotTable(ImmutableArray<string> Head, ImmutableArray<Imm
 
     // Uses the tick label only for categories, because numeric tick labels are rounded.
     private static string FormatXValue(Plot plot, double x) =>
-        plot.XPlaces.FirstOrDefault(place => place.At.Equals(x)).Text is { } name && !double.TryParse(name, NumberStyles.Number, CultureInfo.InvariantCulture, out _) ? name : FormatNumber(x);
+        plot.XPlaces.FirstOrDefault(place => place.At.Equals(x)).Text is { } name && !double.TryParse(name, NumberStyles.Number, CultureInfo.InvariantCulture, out _)
+            ? name : FormatDecimal(x, Decimals);
 
     // A series can have several measurements at the same x value.
     private static string FormatYValues(PlotLine line, double x) =>
-        string.Join(", ", Enumerable.Range(0, line.Points.Length).Where(index => line.Points[index].X.Equals(x)).Select(index => FormatNumber(line.Points[index].Y) + FormatInterval(line, index)));
+        string.Join(", ", Enumerable.Range(0, line.Points.Length).Where(index => line.Points[index].X.Equals(x))
+            .Select(index => FormatDecimal(line.Points[index].Y, Decimals) + FormatInterval(line, index)));
 
     private static string FormatInterval(PlotLine line, int index) =>
-        index < line.Spreads.Length ? $" ({line.Spreads[index].Format(FormatNumber)})" : "";
-
-    private static string FormatNumber(double value) => value.ToString("0.#####", CultureInfo.InvariantCulture);
+        index < line.Spreads.Length ? $" ({line.Spreads[index].Format(end => FormatDecimal(end, Decimals))})" : "";
 }

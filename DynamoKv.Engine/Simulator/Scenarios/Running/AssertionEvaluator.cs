@@ -115,7 +115,7 @@ internal static class AssertionEvaluator
             return CreateVerdict(assertion, Kind, VerdictOutcome.Unknown, "No node has Merkle trees to compare.");
         }
 
-        var trees = VerdictFormatter.FormatCount(roots.Length, "tree", "trees");
+        var trees = NumberText.FormatCount(roots.Length, "tree", "trees");
         var verdict = StoreInspector.FindMerkleRootMismatch(evidence.StoredState) is { } divergence
             ? CreateDivergenceFailure(assertion, Kind, divergence, evidence)
             : CreateVerdict(

@@ -4,6 +4,7 @@ using DynamoKv.Engine.Experiments.Staleness;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Scenarios.Assertions;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Scenarios.Running;
 

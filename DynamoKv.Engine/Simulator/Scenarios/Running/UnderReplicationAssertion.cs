@@ -3,6 +3,7 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Accounting;
 using DynamoKv.Engine.Scenarios.Assertions;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Scenarios.Running;
 

@@ -7,7 +7,4 @@ internal static class CheckWording
         value is null ? "" : string.Format(CultureInfo.InvariantCulture, template, value);
 
     public static string FormatKeyClause(Key? key) => FormatIfPresent(" for {0}", key);
-
-    public static string FormatCount(int count, string noun) =>
-        string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
 }

@@ -1,4 +1,4 @@
-using static DynamoKv.Engine.Lessons.Checks.CheckWording;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Lessons.Checks;
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Simulation.Planning;
 using static DynamoKv.Engine.Lessons.Checks.CheckWording;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Lessons.Checks;
 

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Projections.Merkle;
-using static DynamoKv.Engine.Lessons.Checks.CheckWording;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Lessons.Checks;
 

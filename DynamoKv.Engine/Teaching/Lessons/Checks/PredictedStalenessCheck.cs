@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Scenarios.Running;
-using static DynamoKv.Engine.Lessons.Checks.CheckWording;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Lessons.Checks;
 

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Projections.Series;
-using static DynamoKv.Engine.Lessons.Checks.CheckWording;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Lessons.Checks;
 

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios.Running;
 using static DynamoKv.Engine.Lessons.Checks.CheckWording;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Lessons.Checks;
 

@@ -2,6 +2,7 @@
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Projections.Graphs;
 using DynamoKv.Engine.Projections.Merkle;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Lessons.Questions;
 
@@ -140,7 +141,7 @@ public abstract record LiveQuestion
                 (found.Hashes * 2, "That is too many. When two hashes match, the nodes skip everything below them."),
                 (1, $"One hash would be enough for a single tree. However, the nodes share {found.Ranges.Length} ranges, each with its own tree, and every root is compared."),
             ];
-            var right = new AnswerOption(FormatNumber(found.Hashes), true, found.DifferingKeys == 0
+            var right = new AnswerOption(FormatInteger(found.Hashes), true, found.DifferingKeys == 0
                 ? $"The replicas are identical, so only the {found.Ranges.Length} pairs of roots are compared."
                 : $"The nodes compare the roots of {found.Ranges.Length} ranges and then descend only toward the leaves that differ ({found.DifferingLeaves} in total).");
             var wrong = distractors.Where(distractor => distractor.Count != found.Hashes
@@ -153,7 +154,7 @@ public abstract record LiveQuestion
             return new AskedQuestion(
                 $"{Source} and {Target} compare their Merkle trees now. How many hashes do they compare to find all differences?",
                 [
-                    .. wrong.Select(distractor => new AnswerOption(FormatNumber(distractor.Count), false, distractor.Says)).Append(right)
+                    .. wrong.Select(distractor => new AnswerOption(FormatInteger(distractor.Count), false, distractor.Says)).Append(right)
                         .OrderBy(option => option.Text.Length).ThenBy(option => option.Text, StringComparer.Ordinal),
                 ],
                 null)
@@ -161,7 +162,5 @@ public abstract record LiveQuestion
                 ToldBy = ["merkle"],
             };
         }
-
-        private static string FormatNumber(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
     }
 }

@@ -1,3 +1,5 @@
+using static DynamoKv.Engine.Texts.NumberText;
+
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>Exports class results as CSV (RFC 4180), with one row per student for each step or prediction.</summary>
@@ -20,16 +22,14 @@ public static class ClassResultsCsv
     {
         var (member, right, firstTry, scored) = (row.Member, row.RightCount, row.FirstTryCount, grid.ScoredCount);
         return row.Cells.Zip(grid.Columns, (cell, column) => Csv.Row(
-            LineEnd, member.Nickname, column.Title, FormatCellState(cell.State), Format(cell.Attempts),
-            cell.Answer ?? "", member.StudentId, Format(column.LessonNumber),
+            LineEnd, member.Nickname, column.Title, FormatCellState(cell.State), FormatDigits(cell.Attempts),
+            cell.Answer ?? "", member.StudentId, FormatDigits(column.LessonNumber),
             column.IsPrediction ? "prediction" : "step", cell.Details.Question ?? "", cell.Details.FirstAnswer ?? "",
             column.IsScored ? Format(cell.IsRightFirstTry) : "",
-            Format(cell.Details.Hints), Format(cell.Details.IsSolutionShown),
+            FormatDigits(cell.Details.Hints), Format(cell.Details.IsSolutionShown),
             Format(cell.Details.FirstAt), Format(cell.Details.LastAt), Format(member.JoinedAt),
-            Format(right), Format(firstTry), Format(scored)));
+            FormatDigits(right), FormatDigits(firstTry), FormatDigits(scored)));
     }
-
-    private static string Format(int? number) => number?.ToString(CultureInfo.InvariantCulture) ?? "";
 
     private static string Format(bool value) => value ? "yes" : "no";
 

@@ -17,7 +17,8 @@ internal sealed record PairReport(ReplicaPair Pair, PairOutcome Outcome, string 
 
     public string Verdict => Outcome switch
     {
-        PairOutcome.Different => TextTemplate.Format(RepairText.Different, RepairWording.CountKeys(DifferingKeys)),
+        PairOutcome.Different => TextTemplate.Format(
+            RepairText.Different, NodeConditionFormatter.FormatKeyCount(DifferingKeys)),
         PairOutcome.Failed => RepairText.Failed,
         PairOutcome.Repaired => TextTemplate.Format(RepairText.Repaired, DifferingKeys),
         PairOutcome.Equal => RepairText.Equal,

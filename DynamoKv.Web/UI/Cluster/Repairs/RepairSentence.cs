@@ -63,7 +63,7 @@ internal static class RepairSentence
         {
             [] => null,
             [var only] => TextTemplate.Format(
-                singular, only.Pair.Left, only.Pair.Right, RepairWording.CountKeys(only.DifferingKeys)),
+                singular, only.Pair.Left, only.Pair.Right, NodeConditionFormatter.FormatKeyCount(only.DifferingKeys)),
             var several => TextTemplate.Format(plural, several.Length),
         };
 

@@ -2,12 +2,15 @@ using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Sessions;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Assertions;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Web.UI.Experiments.Editing;
 
 /// <summary>Formats scenario assertions as plain-language sentences.</summary>
 public static class AssertionDescriber
 {
+    private const int PercentDecimals = 4;
+
     public static string Describe(Assertion assertion)
     {
         var claim = DescribeClaim(assertion);
@@ -25,7 +28,8 @@ public static class AssertionDescriber
         Assertion.NoResurrection => AssertionText.NoResurrection,
         Assertion.NoFalseSiblings => AssertionText.NoFalseSiblings,
         Assertion.SetComplete { MaxLost: 0 } => AssertionText.SetComplete,
-        Assertion.SetComplete complete => TextTemplate.Format(AssertionText.SetCompleteMaxLoss, FormatPercent(complete.MaxLost)),
+        Assertion.SetComplete complete => TextTemplate.Format(
+            AssertionText.SetCompleteMaxLoss, FormatPercent(complete.MaxLost, PercentDecimals)),
         Assertion.Converged converged => TextTemplate.Format(AssertionText.Converged, DurationText.Exact(converged.Within)),
         Assertion.MerkleEqual => AssertionText.MerkleEqual,
         Assertion.Durable => AssertionText.Durable,
@@ -39,10 +43,15 @@ public static class AssertionDescriber
     private static string DescribeClientClaim(Assertion assertion) => assertion switch
     {
         Assertion.StaleReads { Max: 0 } stale => AppendTimeWindow(AssertionText.StaleNone, stale.Window),
-        Assertion.StaleReads stale => AppendTimeWindow(TextTemplate.Format(AssertionText.StaleAtMost, FormatPercent(stale.Max)), stale.Window),
-        Assertion.FreshProbability fresh => TextTemplate.Format(AssertionText.Fresh, DurationText.Exact(fresh.At), FormatPercent(fresh.Min)),
-        Assertion.PbsMatches matches => TextTemplate.Format(AssertionText.Pbs, FormatPercent(matches.Tolerance)),
-        Assertion.Available available => AppendTimeWindow(TextTemplate.Format(AssertionText.Available, FormatPercent(available.Min), FormatOperationKind(available.Operation)), available.Window),
+        Assertion.StaleReads stale => AppendTimeWindow(
+            TextTemplate.Format(AssertionText.StaleAtMost, FormatPercent(stale.Max, PercentDecimals)), stale.Window),
+        Assertion.FreshProbability fresh => TextTemplate.Format(
+            AssertionText.Fresh, DurationText.Exact(fresh.At), FormatPercent(fresh.Min, PercentDecimals)),
+        Assertion.PbsMatches matches => TextTemplate.Format(
+            AssertionText.Pbs, FormatPercent(matches.Tolerance, PercentDecimals)),
+        Assertion.Available available => AppendTimeWindow(
+            TextTemplate.Format(AssertionText.Available, FormatPercent(available.Min, PercentDecimals),
+                FormatOperationKind(available.Operation)), available.Window),
         Assertion.Latency latency =>
             AppendTimeWindow(
                 TextTemplate.Format(
@@ -76,6 +85,4 @@ public static class AssertionDescriber
     private static string AppendTimeWindow(string claim, TimeWindow window) => window is { From: { } from, Until: { } until }
         ? TextTemplate.Format(AssertionText.Window, claim, DurationText.Exact(from.SinceStart), DurationText.Exact(until.SinceStart))
         : claim;
-
-    private static string FormatPercent(double share) => string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.####}%");
 }

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Scenarios.Running;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Web.UI.Experiments.Runs;
 
@@ -19,12 +20,10 @@ public sealed record MetricComparisonRow(string Name, string First, string Secon
     ];
 
     private static MetricComparisonRow CreateCountRow(string name, int first, int second) =>
-        new(name, FormatValue(first), FormatValue(second), FormatDifference(second - first, "+#,0;-#,0;0"));
+        new(name, FormatInteger(first), FormatInteger(second), FormatDifference(second - first, "+#,0;-#,0;0"));
 
     private static MetricComparisonRow CreateLatencyRow(string name, double? first, double? second) => new(
         name, FormatValue(first), FormatValue(second), first is { } one && second is { } other ? FormatDifference(other - one, "+#,0.##;-#,0.##;0") : MissingValue);
-
-    private static string FormatValue(int count) => count.ToString("N0", CultureInfo.InvariantCulture);
 
     private static string FormatValue(double? milliseconds) => milliseconds is { } time ? time.ToString("#,0.##", CultureInfo.InvariantCulture) : MissingValue;
 

@@ -74,10 +74,9 @@ public sealed partial class FlowPlot
     /// <summary>Formats a coordinate for the script, or returns null if the shape moves with its group.</summary>
     private string? FormatScriptCoordinate(double coordinate) => IsScaledAsGroup ? null : FormatCoordinate(coordinate);
 
-    internal static string FormatCoordinate(double coordinate) =>
-        coordinate.ToString("0.##", CultureInfo.InvariantCulture);
+    internal static string FormatCoordinate(double coordinate) => NumberText.FormatDecimal(coordinate, 2);
 
     /// <summary>Formats a minimum zoom level for the browser script, rounding up.</summary>
     private static string FormatMinZoom(double zoom) =>
-        (Math.Ceiling(zoom * 1000) / 1000).ToString("0.###", CultureInfo.InvariantCulture);
+        NumberText.FormatDecimal(Math.Ceiling(zoom * 1000) / 1000, 3);
 }

@@ -53,5 +53,5 @@ internal static class VersionPaths
         .Where(x => boxes.All(box => x <= box.X - BoxClearance || x >= box.Right + BoxClearance))
         .MinBy(x => Math.Abs(x - from) + Math.Abs(x - to));
 
-    public static string Format(double coordinate) => coordinate.ToString("0.#", CultureInfo.InvariantCulture);
+    public static string Format(double coordinate) => NumberText.FormatDecimal(coordinate, 1);
 }

@@ -1,4 +1,5 @@
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Checking.Histories.Recorded;
 
@@ -31,7 +32,7 @@ internal sealed class JepsenReadingReport
         hasTimes ? "Times: from time, in nanoseconds. The order of the entries determines the order of operations."
             : "Times: none used. The order of the entries determines the order of operations.",
         .. _remarks.Where(remark => hasTimes || remark.Key != JepsenRemark.MissingTime).Select(remark =>
-            FormatInvariant($"{Describe(remark.Key, remark.Value.Count)} (first on line {remark.Value.FirstLine}).")),
+            Invariant($"{Describe(remark.Key, remark.Value.Count)} (first on line {remark.Value.FirstLine}).")),
         .. DescribeIgnoredFields(),
     ];
 

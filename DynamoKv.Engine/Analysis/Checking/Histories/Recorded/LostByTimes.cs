@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Checking.Histories.Registers;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Checking.Histories.Recorded;
 

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Checking.Histories.Registers;
 using DynamoKv.Engine.Checking.Histories.Sessions;
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Checking.Histories.Recorded;
 

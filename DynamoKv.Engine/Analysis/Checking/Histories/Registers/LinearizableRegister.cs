@@ -1,4 +1,5 @@
-using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Checking.Histories.Registers;
 
@@ -35,7 +36,7 @@ public sealed class LinearizableRegister : HistoryChecker
             result.Findings.AddRange(register.ImpossibleReads.Concat(search.OffendingOperations).Select(read => new Finding(read)));
             if (search.IsOutOfBudget)
             {
-                result.InconclusiveReason ??= FormatInvariant(
+                result.InconclusiveReason ??= Invariant(
                     $"The linearizability search on '{key.Key}' stopped after {FormatCount(stepLimit, "step", "steps")} because too many operations overlap.");
             }
         }

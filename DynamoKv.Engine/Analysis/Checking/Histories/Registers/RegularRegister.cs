@@ -33,7 +33,7 @@ internal sealed class RegularRegister : HistoryChecker
             }
         }
 
-        result.Summary = $"No read missed a previously acknowledged write ({VerdictFormatter.FormatCount(reads, "read", "reads")} checked).";
+        result.Summary = $"No read missed a previously acknowledged write ({NumberText.FormatCount(reads, "read", "reads")} checked).";
         return result;
     }
 

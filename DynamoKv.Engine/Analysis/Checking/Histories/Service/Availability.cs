@@ -1,5 +1,7 @@
 // The availability checker and its report.
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Checking.Histories.Service;
 
@@ -64,7 +66,7 @@ internal sealed class Availability : HistoryChecker
     private string FormatSummary(History history)
     {
         var (report, attempts) = (Measure(history), SelectOperations(history).Sum(intent => intent.Attempts.Length));
-        return $"{FormatInvariant($"{report.Done:N0} of ")}{FormatCount(report.Total, "operation", "operations")} succeeded "
+        return $"{Invariant($"{report.Done:N0} of ")}{FormatCount(report.Total, "operation", "operations")} succeeded "
             + $"({FormatPercent(report.Share)}{(attempts == report.Total ? "" : $"; {FormatCount(attempts, "attempt", "attempts")} in total")})";
     }
 

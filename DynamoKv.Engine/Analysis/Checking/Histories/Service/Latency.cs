@@ -1,4 +1,6 @@
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Checking.Histories.Service;
 
@@ -68,7 +70,7 @@ internal sealed class Latency : HistoryChecker
         var rest = total > succeeded
             ? $" This excludes {FormatCount(total - succeeded, "operation", "operations")} that failed or had an unknown outcome."
             : "";
-        return $"The p{FormatInvariant($"{Share * 100:0.###}")} latency of {FormatCount(succeeded, "successful operation", "successful operations")} "
+        return $"The p{Invariant($"{Share * 100:0.###}")} latency of {FormatCount(succeeded, "successful operation", "successful operations")} "
             + $"was {FormatDuration(report.Quantile(Share)!.Value)}{comparison}.{rest}";
     }
 

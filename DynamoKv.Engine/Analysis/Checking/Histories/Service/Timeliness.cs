@@ -1,4 +1,6 @@
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
+using static System.FormattableString;
 
 namespace DynamoKv.Engine.Checking.Histories.Service;
 
@@ -49,7 +51,7 @@ internal sealed class Timeliness : HistoryChecker
     }
 
     private string FormatSummary(int total, int late) =>
-        $"{FormatInvariant($"{total - late:N0} of ")}{FormatCount(total, "operation", "operations")} succeeded within {FormatDuration(Max)} "
+        $"{Invariant($"{total - late:N0} of ")}{FormatCount(total, "operation", "operations")} succeeded within {FormatDuration(Max)} "
         + $"({FormatPercent(total == 0 ? 1 : (double)(total - late) / total)})";
 
     internal (int Wanted, ImmutableArray<HistoryIntent> Late) FindLateOperations(History history)

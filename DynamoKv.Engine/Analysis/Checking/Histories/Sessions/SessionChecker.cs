@@ -1,4 +1,5 @@
 using static DynamoKv.Engine.Checking.Histories.VerdictFormatter;
+using static DynamoKv.Engine.Texts.NumberText;
 
 namespace DynamoKv.Engine.Checking.Histories.Sessions;
 
