@@ -96,8 +96,6 @@ public sealed class MerkleTree
     public IReadOnlyList<KeyDigest> KeysOf(int leaf, Key? after = null) =>
         _leaves.Length == 0 ? [] : _leaves[leaf - LeafCount].GetKeys(_chainPool, after);
 
-    public int LeafOf(RingPosition position) => LeafCount + GetBucketIndex(position);
-
     public RingRange RangeOf(int node)
     {
         var level = GetLevel(node);

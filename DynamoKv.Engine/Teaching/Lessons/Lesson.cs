@@ -61,16 +61,6 @@ public sealed record Lesson
     /// <summary>The seed with which the questions were varied for one student, or 0 if they were not.</summary>
     internal int QuestionSeed { get; init; }
 
-    /// <summary>
-    /// Returns the playback speed at the start of a step. The step's own speed replaces a faster current speed. A
-    /// slower current speed is kept, unless the previous step set its own speed.
-    /// </summary>
-    public double SpeedAt(int step, double now)
-    {
-        var own = Steps[step].Speed ?? Speed;
-        return step > 0 && Steps[step - 1].Speed is not null ? own : Math.Min(own, now);
-    }
-
     public ImmutableArray<string> ViewsAt(int step) => Steps.Take(step).SelectMany(before => new[] { before.Views, (before as LessonStep.Prediction)?.ViewsThen ?? [] })
         .Append(Steps[step].Views).LastOrDefault(views => views.Length > 0, Views);
 

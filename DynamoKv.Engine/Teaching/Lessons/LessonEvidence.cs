@@ -34,34 +34,6 @@ internal static class LessonEvidence
     };
 
     /// <summary>
-    /// If a request for the key is in flight, advances <paramref name="evidence"/> to the log entry where the client
-    /// receives the response.
-    /// </summary>
-    /// <param name="before">The cluster snapshot at the start of the step.</param>
-    public static long OnceHeard(long evidence, Key key, LessonMoment moment, ClusterSnapshot before)
-    {
-        ArgumentNullException.ThrowIfNull(moment);
-        ArgumentNullException.ThrowIfNull(before);
-        var (snapshot, operationId) = (before, (OperationId?)null);
-        foreach (var entry in moment.Entries)
-        {
-            snapshot = snapshot.Apply(entry);
-            if (entry.Number < evidence)
-            {
-                continue;
-            }
-
-            operationId ??= snapshot.Operations.LastOrDefault(one => one.Key == key)?.Id;
-            if (operationId is null || snapshot.Operations.LastOrDefault(one => one.Id == operationId) is { IsHeard: true })
-            {
-                return entry.Number;
-            }
-        }
-
-        return evidence;
-    }
-
-    /// <summary>
     /// Returns a log entry at or after the candidate where the whole check passes. The entry may be later because
     /// cluster state often lags behind the event that changes it.
     /// </summary>

@@ -6,12 +6,6 @@ namespace DynamoKv.Engine.Lessons;
 internal static class LessonTrial
 {
     /// <summary>Describes each problem after the ID of its step, or returns an empty array if all steps pass.</summary>
-    public static ImmutableArray<string> Problems(Lesson lesson)
-    {
-        ArgumentNullException.ThrowIfNull(lesson);
-        return FindProblems(lesson, CancellationToken.None);
-    }
-
-    internal static ImmutableArray<string> FindProblems(Lesson lesson, CancellationToken cancellation) =>
+    public static ImmutableArray<string> FindProblems(Lesson lesson, CancellationToken cancellation) =>
         [.. LessonTester.Run(lesson, cancellation).Problems.Select(problem => $"{lesson.Steps[problem.Place.Step!.Value].Id}: {problem}")];
 }

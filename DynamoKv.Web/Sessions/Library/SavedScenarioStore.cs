@@ -23,8 +23,6 @@ public sealed class SavedScenarioStore
 
     internal SavedScenarioStore(ITextStore store) => _store = store;
 
-    public static bool IsValidName(string name) => FileTextStore.IsValidName(name);
-
     /// <summary>Returns all saved scenarios, sorted by name. Unrelated files are skipped.</summary>
     /// <exception cref="IOException">The store cannot be read.</exception>
     public IReadOnlyList<ScenarioEntry> GetAll()

@@ -80,7 +80,10 @@ internal sealed class PooledLatencies
         : Total < GetSamplesForUpperBound(share) ? interval with { High = double.PositiveInfinity }
         : interval;
 
-    /// <inheritdoc cref="TimeCounts.IntervalOf"/>
+    /// <summary>
+    /// Returns the 95% confidence interval of a quantile over several runs, allowing for correlation within each run
+    /// (Woodruff 1952). The interval stays within the observed values. Returns null for fewer than two runs.
+    /// </summary>
     public Interval? GetObservedInterval(double share)
     {
         if (_runs.Runs < 2)

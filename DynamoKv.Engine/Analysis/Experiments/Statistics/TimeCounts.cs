@@ -16,18 +16,6 @@ internal sealed class TimeCounts
 
     public long Total { get; private set; }
 
-    public static TimeCounts Of(IEnumerable<TimeSpan> times)
-    {
-        ArgumentNullException.ThrowIfNull(times);
-        var counts = new TimeCounts();
-        foreach (var time in times)
-        {
-            counts.Add(time.Ticks / TimeSpan.TicksPerMicrosecond, 1);
-        }
-
-        return counts;
-    }
-
     public static TimeCounts Sum(IEnumerable<TimeCounts> parts)
     {
         ArgumentNullException.ThrowIfNull(parts);
@@ -57,22 +45,6 @@ internal sealed class TimeCounts
         }
 
         return double.NaN;
-    }
-
-    /// <summary>
-    /// Returns the 95% confidence interval of a quantile over several runs, allowing for correlation within each run
-    /// (Woodruff 1952). The interval stays within the observed values. Returns null for fewer than two runs.
-    /// </summary>
-    public static Interval? IntervalOf(IReadOnlyCollection<TimeCounts> runs, double share)
-    {
-        ArgumentNullException.ThrowIfNull(runs);
-        var pool = new PooledLatencies();
-        foreach (var run in runs)
-        {
-            pool.Add(run.ToNumbers());
-        }
-
-        return pool.GetObservedInterval(share);
     }
 
     /// <summary>Serializes the buckets in ascending order as pairs of microseconds and count.</summary>

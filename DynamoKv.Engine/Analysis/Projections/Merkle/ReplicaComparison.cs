@@ -48,9 +48,6 @@ public sealed class ReplicaComparison
     public static double Expected(int leaves, int differing) =>
         leaves == 0 ? 0 : leaves * (1 - Math.Pow(1 - (1.0 / leaves), differing));
 
-    /// <summary>Compares the two trees for a shared range down to the given depth.</summary>
-    public MerkleMatch MatchOf(int range, int levels) => MerkleMatch.Of(_leftForest.Trees[range].Walk(levels), _rightForest.Trees[range].Walk(levels));
-
     /// <summary>Finds the differing leaves in a shared range, visiting a limited number of tree nodes.</summary>
     public MerkleMatch DescentOf(int range, int mostCells) =>
         MerkleMatch.Of(_leftForest.Trees[range], _rightForest.Trees[range], mostCells);

@@ -6,8 +6,8 @@ using DynamoKv.Engine.Node.Transfers;
 namespace DynamoKv.Engine.Storage.Backup;
 
 /// <summary>
-/// Backs up and restores a node's rows as JSON lines: a header, one line per row in key order, and a footer with the
-/// row count and a digest.
+/// Verifies and restores a backup of a node's rows. A backup is JSON lines: a header, one line per row in key order,
+/// and a footer with the row count and a digest.
 /// </summary>
 /// <remarks>
 /// Hints are excluded, although a hint can be the only copy of a write. Metadata is excluded because old membership or
@@ -16,62 +16,22 @@ namespace DynamoKv.Engine.Storage.Backup;
 /// </remarks>
 internal static class NodeBackup
 {
-    private const int MaxRowsPerPage = 256;
-    private const int MaxBytesPerPage = 4 << 20;
-
-    /// <summary>Backs up a store one page at a time, and returns the row count.</summary>
-    /// <exception cref="StoreFailedException">The store has corrupt rows. No footer was written.</exception>
-    /// <param name="sink">Receives each line, without a line terminator.</param>
-    /// <param name="madeAt">The current time, or null to omit the timestamp.</param>
-    public static long Write(IReplicaStore store, Action<string> sink, Instant? madeAt = null)
-    {
-        var text = new BackupText(store.Node, store.Incarnation) { Origin = BackupOrigin.FromStore(store) };
-        sink(text.Header(store.Statistics.Keys, madeAt));
-        var rows = 0L;
-        for (Key? last = null; store.Scan(last, MaxRowsPerPage, MaxBytesPerPage) is { Count: > 0 } page; last = page[^1].Key)
-        {
-            foreach (var (key, versions) in page)
-            {
-                sink(text.Row(key, versions));
-            }
-
-            rows += page.Count;
-        }
-
-        sink(CorruptRowText.Describe(store.Node, store.CorruptRowCount) is { } damage
-            ? throw new StoreFailedException(damage)
-            : text.Footer());
-        return rows;
-    }
-
     /// <summary>Validates a backup without restoring it and returns its row count.</summary>
     /// <exception cref="BackupRefusedException">The backup is truncated or corrupt.</exception>
     public static long Verify(IEnumerable<string> lines) => new BackupReader(node: null).ReadRows(lines).LongCount();
 
     /// <summary>
-    /// Merges a backup into a stopped node's store in one commit and returns the row count. The node's next incarnation
-    /// exceeds every incarnation in the backup, so dots issued after the backup are never reused (riak_kv issue 679).
-    /// On failure, the store is unchanged.
+    /// Merges a backup into a stopped node's store in one commit, unless it could resurrect deleted values and
+    /// <paramref name="terms"/> does not allow that. A backup without a timestamp is always restored, so the caller
+    /// should warn the user. On failure, the store is unchanged.
     /// </summary>
+    /// <remarks>
+    /// The node's next incarnation exceeds every incarnation in the backup, so dots issued after the backup are never
+    /// reused (riak_kv issue 679).
+    /// </remarks>
     /// <exception cref="BackupRefusedException">The backup is invalid or from another node or cluster.</exception>
     /// <exception cref="StoreRefusedException">The store cannot be opened or is in use.</exception>
     /// <exception cref="StoreFullException">The backup does not fit on the disk.</exception>
-    public static long Restore(IStoreFactory disks, NodeId node, IEnumerable<string> lines, VersionRules rules) =>
-        Restore(disks, node, lines, rules, new RestoreTerms(Instant.Zero, TimeSpan.MaxValue, DeletedKeysMayReturn: true)).Rows;
-
-    /// <summary>
-    /// Restores a backup, unless it could resurrect deleted values and <paramref name="terms"/> does not allow that. A
-    /// backup without a timestamp is always restored, so the caller should warn the user. On failure, the store is
-    /// unchanged.
-    /// </summary>
-    /// <exception cref="BackupRefusedException">The backup is invalid or from another node or cluster.</exception>
-    /// <exception cref="StoreRefusedException">The store cannot be opened or is in use.</exception>
-    /// <exception cref="StoreFullException">The backup does not fit on the disk.</exception>
-    public static RestoreReport Restore(
-        IStoreFactory disks, NodeId node, IEnumerable<string> lines, VersionRules rules, RestoreTerms terms) =>
-        Restore(disks, node, BackupReader.ToUtf8(lines), rules, terms);
-
-    /// <inheritdoc cref="Restore(IStoreFactory, NodeId, IEnumerable{string}, VersionRules, RestoreTerms)"/>
     public static RestoreReport Restore(
         IStoreFactory disks, NodeId node, IEnumerable<ReadOnlyMemory<byte>> lines, VersionRules rules,
         RestoreTerms terms)

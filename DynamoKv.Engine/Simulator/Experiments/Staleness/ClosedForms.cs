@@ -4,12 +4,6 @@ namespace DynamoKv.Engine.Experiments.Staleness;
 internal static class ClosedForms
 {
     /// <summary>
-    /// Returns the probability that R randomly chosen replicas miss all of the last <paramref name="versions"/> writes,
-    /// each of which reached W of the N replicas.
-    /// </summary>
-    public static double StaleWithin(int n, int r, int w, int versions = 1) => Math.Pow(Binomial(n - w, r) / Binomial(n, r), versions);
-
-    /// <summary>
     /// Returns the probability that R randomly chosen replicas miss a write at the given time after its commit. Only
     /// write messages are delayed, exponentially with <paramref name="rate"/> per millisecond.
     /// </summary>

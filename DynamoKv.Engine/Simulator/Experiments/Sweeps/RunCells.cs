@@ -1,10 +1,9 @@
-using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Timelines;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
-/// <summary>Aggregates individually executed runs into sweep cells.</summary>
+/// <summary>Converts a run's own metrics to the form that sweep cells aggregate.</summary>
 internal static class RunCells
 {
     /// <summary>The metrics that a run's history alone provides, which are a subset of the sweep metrics.</summary>
@@ -17,25 +16,6 @@ internal static class RunCells
             MetricCatalog.GetP999, MetricCatalog.PutP50, MetricCatalog.PutP99, MetricCatalog.PutP999,
         }.Select(metric => metric.Word),
     ];
-
-    /// <summary>
-    /// Builds a cell from runs that differ only in seed. <paramref name="values"/> lists the swept settings and is
-    /// empty if there are none.
-    /// </summary>
-    public static SweepCellReport Of(
-        ImmutableArray<(string Path, string Value)> values,
-        IReadOnlyList<(ulong Seed, bool? IsAsExpected, RunMetrics Figures, SortedDictionary<string, long[]>? Waits)> runs)
-    {
-        ArgumentNullException.ThrowIfNull(runs);
-        (ulong, SweepRun Run)[] sorted =
-            [.. runs.OrderBy(run => run.Seed).Select(run => (run.Seed, ToSweepRun(run.IsAsExpected, run.Figures, run.Waits)))];
-        return new SweepCellReport(
-            values, runs.Count, runs.Count(run => run.IsAsExpected == true),
-            SweepMetrics.Aggregate(sorted, CellPool.Create(sorted.Select(one => one.Run))));
-
-        static SweepRun ToSweepRun(bool? isAsExpected, RunMetrics metrics, SortedDictionary<string, long[]>? waits) =>
-            new(isAsExpected, GetAveragedMetrics(metrics), GetProportions(metrics), [], [], []) { Waits = waits };
-    }
 
     /// <summary>Returns a run's proportion metrics as [hits, trials] pairs.</summary>
     internal static SortedDictionary<string, long[]> GetProportions(RunMetrics metrics)

@@ -31,13 +31,6 @@ internal static class ShivizLog
         }
     }
 
-    public static string ToText(IEnumerable<LogEntry> log)
-    {
-        using var text = new StringWriter(CultureInfo.InvariantCulture);
-        Write(log, text);
-        return text.ToString();
-    }
-
     // A dropped message has no host, even though its log entry names the receiver.
     private static NodeId? GetHost(LogEntry entry) => entry.What switch
     {

@@ -63,9 +63,6 @@ internal sealed record RunEvidence
 
     private History? _clientHistory;
 
-    /// <summary>Returns a copy without the given history rows, to test whether a verdict depends on them.</summary>
-    public RunEvidence WithoutRows(IEnumerable<HistoryRow> rows) => this with { History = History.Without(rows), _clientHistory = null };
-
     private const string FinalReadOperation = RunHistoryCsvParser.FinalReadOperationName;
 
     public static HistoryReaderOptions GetHistoryReaderOptions(ScenarioFile file) =>

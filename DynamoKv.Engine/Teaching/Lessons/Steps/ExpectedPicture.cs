@@ -11,12 +11,4 @@ internal sealed record ExpectedPicture(ImmutableArray<string> Shows, ImmutableAr
     public static ExpectedPicture None { get; } = new([], []);
 
     public bool IsEmpty => Shows.IsEmpty && Hides.IsEmpty;
-
-    /// <summary>Describes each way in which a picture's text differs from the declaration.</summary>
-    public IEnumerable<string> FindMismatches(string pictureText) => Shows
-        .Where(fragment => !pictureText.Contains(fragment, StringComparison.Ordinal))
-        .Select(fragment => $"The picture does not show '{fragment}'.")
-        .Concat(Hides
-            .Where(fragment => pictureText.Contains(fragment, StringComparison.Ordinal))
-            .Select(fragment => $"The picture shows '{fragment}', which must be absent."));
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using DynamoKv.Benchmarks.Processes;
-using DynamoKv.Engine.Storage.Backup;
+using DynamoKv.Tests.Storage.Backup;
 using DynamoKv.Tests.Storage.Sqlite;
 using static DynamoKv.Tests.Storage.TestRows;
 
@@ -20,7 +20,7 @@ public sealed class OfflineCommandFolderTests : SqliteStoreTestBase
         using (var store = OpenStore())
         {
             await using var file = File.CreateText(Path.Combine(RootDirectory, "backup"));
-            NodeBackup.Write(store, file.WriteLine);
+            TestBackups.Write(store, file.WriteLine);
         }
 
         var owners = await RunAsync($"""

@@ -48,7 +48,7 @@ public sealed class MerkleTreeTests
         tree.Set(RingPosition.OfKey(CreateKey(7)), CreateKey(7), 2);
 
         var path = new List<int>();
-        for (var node = tree.LeafOf(RingPosition.OfKey(CreateKey(7))); node > 0; node /= 2)
+        for (var node = FindLeaf(tree, CreateKey(7)); node > 0; node /= 2)
         {
             path.Insert(0, node);
         }
@@ -76,7 +76,8 @@ public sealed class MerkleTreeTests
             {
                 var tree = new MerkleTree(new RingRange(new RingPosition(start), new RingPosition(end)), depth);
                 var position = new RingPosition(unchecked(start + 1 + (uint)(offset % tree.Range.Length)));
-                return tree.RangeOf(tree.LeafOf(position)).Contains(position);
+                tree.Set(position, CreateKey(1), 1);
+                return tree.RangeOf(FindLeaf(tree, CreateKey(1))).Contains(position);
             }, iter: 1_000);
 
     [Fact]
@@ -103,4 +104,7 @@ public sealed class MerkleTreeTests
     [Fact]
     public void Rejects_a_depth_with_more_leaves_than_ring_positions() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => new MerkleTree(new RingRange(new RingPosition(1), new RingPosition(3)), depth: 2));
+
+    private static int FindLeaf(MerkleTree tree, Key key) => Enumerable.Range(tree.LeafCount, tree.LeafCount)
+        .Single(leaf => tree.KeysOf(leaf).Any(entry => entry.Key == key));
 }

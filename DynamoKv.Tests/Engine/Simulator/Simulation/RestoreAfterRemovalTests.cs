@@ -1,4 +1,4 @@
-using DynamoKv.Engine.Storage.Backup;
+using DynamoKv.Tests.Storage.Backup;
 using static DynamoKv.Tests.Simulation.SnapshotRestoreSteps;
 
 namespace DynamoKv.Tests.Simulation;
@@ -123,7 +123,7 @@ public sealed class RestoreAfterRemovalTests : IDisposable
         run.Apply(new CrashAction(node, CrashLoss.Memory));
         using (var store = _stores.Open(node))
         {
-            NodeBackup.Write(store, lines.Add);
+            TestBackups.Write(store, lines.Add);
         }
 
         run.Apply(new RestartAction(node));
@@ -136,7 +136,7 @@ public sealed class RestoreAfterRemovalTests : IDisposable
         run.Apply(new CrashAction(node, CrashLoss.Disk));
         if (backup is not null)
         {
-            NodeBackup.Restore(_stores, node, backup, VersionRules.For(run.Scenario.Node.VersionMode));
+            TestBackups.Restore(_stores, node, backup, VersionRules.For(run.Scenario.Node.VersionMode));
         }
 
         run.Apply(new RestartAction(node));

@@ -28,7 +28,7 @@ public sealed class LessonInlinerTests
         Assert.Equal([("my-first", 2.5m), ("gossip", 1m)], assignment.Items.Select(item => (item.Id, item.Points)));
         var copy = Assert.IsType<AssignmentItem.OfLesson>(assignment.Items[0]).Lesson;
         Assert.Equal(Title, copy.Title);
-        Assert.Empty(LessonTrial.Problems(copy));
+        Assert.Empty(LessonTrial.FindProblems(copy, TestContext.Current.CancellationToken));
     }
 
     [Fact]

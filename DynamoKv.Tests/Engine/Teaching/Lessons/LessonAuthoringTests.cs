@@ -110,7 +110,7 @@ public sealed class LessonAuthoringTests
         var lesson = Parse(LessonSnippets.FirstLesson);
 
         Assert.Equal(2, lesson.Steps.Length);
-        Assert.Empty(LessonTrial.Problems(lesson));
+        Assert.Empty(LessonTrial.FindProblems(lesson, TestContext.Current.CancellationToken));
         MessageAssert.ContainsInOrder(string.Join(' ', LessonStyle.Review(lesson)), "'do'", "'point'", "'sandbox'");
     }
 
@@ -125,7 +125,7 @@ public sealed class LessonAuthoringTests
     {
         var lesson = Parse(SampleLesson.Text.ReplaceLineEndings("\n").Replace(original, replacement, StringComparison.Ordinal));
 
-        Assert.Empty(LessonTrial.Problems(lesson));
+        Assert.Empty(LessonTrial.FindProblems(lesson, TestContext.Current.CancellationToken));
         Assert.Contains(advice, Assert.Single(LessonStyle.Review(lesson)).Text, StringComparison.Ordinal);
     }
 

@@ -1,7 +1,5 @@
 // Tests playing a lesson without a UI and exporting the result as a scenario.
 using DynamoKv.Engine.Lessons;
-using DynamoKv.Engine.Lessons.Steps;
-using DynamoKv.Engine.Projections;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Tests.Lessons;
@@ -29,26 +27,6 @@ public sealed class LessonPlayerTests
         using var other = LessonPlayer.At(Lesson, Lesson.Steps.Length);
 
         Assert.Equal(one.Run.LogHash(), other.Run.LogHash());
-    }
-
-    [Fact]
-    public void Classroom_view_waits_until_the_client_receives_its_acknowledgement()
-    {
-        var key = Engine.Primitives.Key.Of("cart:zoe");
-        using var player = LessonPlayer.At(Lesson, 1);
-        var (prediction, since, before) = ((LessonStep.Prediction)Lesson.Steps[1], player.Head, player.Look(player.Head).Snapshot);
-        player.Play(prediction);
-        var moment = player.Look(since);
-
-        var stored = LessonEvidence.Of(prediction.Holds, moment, before);
-        var acknowledgedAt = LessonEvidence.OnceHeard(stored, key, moment, before);
-
-        var then = player.Run.Log.Take((int)acknowledgedAt - 1).Aggregate(ClusterSnapshot.Before(player.Run.Nodes), (snapshot, entry) => snapshot.Apply(entry));
-        var caption = Narration.Of(player.Run.Log[(int)acknowledgedAt - 1], then)!;
-        Assert.InRange(acknowledgedAt, stored + 1, player.Head - 1);
-        Assert.StartsWith("The write to cart:zoe is acknowledged to the client", caption.Text, StringComparison.Ordinal);
-        // The client already has its response, so the event number does not advance.
-        Assert.Equal(acknowledgedAt, LessonEvidence.OnceHeard(acknowledgedAt, key, moment, before));
     }
 
     [Fact]

@@ -1,6 +1,4 @@
 // Tests that lesson parse errors report the line, the field and a suggested correction.
-using DynamoKv.Engine.Lessons;
-using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Tests.Scenarios;
 
 namespace DynamoKv.Tests.Lessons;
@@ -28,32 +26,6 @@ public sealed class LessonReaderTests
         Assert.Null(lesson);
         MessageAssert.ContainsInOrder(string.Join('\n', problems), parts);
         Assert.All(problems, problem => Assert.True(problem.At.Line >= 1));
-    }
-
-    [Theory]
-    [InlineData("first", 30, 4)]
-    [InlineData("plain", 30, 4)]
-    [InlineData("plain", 1, 1)]
-    [InlineData("slow", 4, 1)]
-    [InlineData("slower", 1, 0.25)]
-    [InlineData("after", 0.25, 4)]
-    public void A_step_uses_its_own_playback_speed_unless_the_user_chose_a_slower_one(string step, double before, double expected)
-    {
-        var still = new LessonStep.Demonstration(TimeSpan.Zero);
-        var lesson = new Lesson
-        {
-            Speed = 4,
-            Steps =
-            [
-                still with { Id = "first" },
-                still with { Id = "plain" },
-                still with { Id = "slow", Speed = 1 },
-                still with { Id = "slower", Speed = 0.25 },
-                still with { Id = "after" },
-            ],
-        };
-
-        Assert.Equal(expected, lesson.SpeedAt(lesson.Steps.IndexOf(lesson.Steps.Single(one => one.Id == step)), before));
     }
 
     [Fact]

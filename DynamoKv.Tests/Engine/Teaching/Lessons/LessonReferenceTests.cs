@@ -46,7 +46,7 @@ public sealed class LessonReferenceTests
     {
         var reading = LessonFiles.Parse(SmallestLesson.Text);
         Assert.Empty(reading.Problems);
-        Assert.Empty(LessonTrial.Problems(reading.Lesson!));
+        Assert.Empty(LessonTrial.FindProblems(reading.Lesson!, TestContext.Current.CancellationToken));
     }
 
     [Theory]

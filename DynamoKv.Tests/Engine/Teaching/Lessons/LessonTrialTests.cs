@@ -25,7 +25,9 @@ public sealed class LessonTrialTests
     [Theory]
     [MemberData(nameof(LessonNames))]
     public void Each_lesson_accepts_its_solution_and_explains_each_mistake(string name) =>
-        ProblemAssert.None(LessonTrial.Problems(LessonFiles.Load(name)).Select(problem => $"{name}.yaml: {problem}"));
+        ProblemAssert.None(
+            LessonTrial.FindProblems(LessonFiles.Load(name), TestContext.Current.CancellationToken)
+            .Select(problem => $"{name}.yaml: {problem}"));
 
     [Theory]
     [MemberData(nameof(LessonNames))]
@@ -56,7 +58,9 @@ public sealed class LessonTrialTests
     {
         var text = SampleLesson.Text.Replace("key: \"cart:you\", node: C, with: B", wrong, StringComparison.Ordinal);
 
-        MessageAssert.ContainsInOrder(Assert.Single(LessonTrial.Problems(LessonFiles.Parse(text).Lesson!)), parts);
+        MessageAssert.ContainsInOrder(Assert.Single(
+            LessonTrial.FindProblems(LessonFiles.Parse(text).Lesson!, TestContext.Current.CancellationToken)),
+            parts);
     }
 
     [Fact]
@@ -86,7 +90,9 @@ public sealed class LessonTrialTests
             "needs: { see: node, node: C, is: up }",
             "needs: { see: trees, left: A, right: C, keys: 2 }", StringComparison.Ordinal);
 
-        MessageAssert.ContainsInOrder(Assert.Single(LessonTrial.Problems(LessonFiles.Parse(text).Lesson!)), "save:", "'needs'", "A and C", "2 keys");
+        MessageAssert.ContainsInOrder(Assert.Single(
+            LessonTrial.FindProblems(LessonFiles.Parse(text).Lesson!, TestContext.Current.CancellationToken)),
+            "save:", "'needs'", "A and C", "2 keys");
     }
 
     private static (NodeId?, NodeId?)? GetComparedNodes(LessonStep step) => step.Path.OfType<LessonAct.Act>().Select(action => action.Action).OfType<CommandAction>()

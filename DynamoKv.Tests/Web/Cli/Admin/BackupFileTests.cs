@@ -3,6 +3,7 @@ using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting;
+using DynamoKv.Tests.Storage.Backup;
 using DynamoKv.Web.Hosting.Configuration;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 using Key = DynamoKv.Engine.Primitives.Key;
@@ -234,7 +235,7 @@ public sealed class BackupFileTests : IAsyncLifetime
         using (var store = stores.Open(Node1))
         {
             await using var file = File.CreateText(BackupPath);
-            NodeBackup.Write(store, file.WriteLine, madeAt: new Engine.Primitives.Instant(1));
+            TestBackups.Write(store, file.WriteLine, madeAt: new Engine.Primitives.Instant(1));
         }
 
         string[] restore = ["restore", "--file", BackupPath, "--id", "node-1", "--data", Path.Combine(_fixture.Folder.Path, "new")];

@@ -113,7 +113,9 @@ public sealed class RealRunEvaluatorTests
         Assert.All(log, entry => Assert.True(entry.Cause < entry.Number));
         Assert.Contains(log, entry => entry.What is WorldEvent.MessageSeen { What: SeenMessage.Copy });
         Assert.Equal(2, ClusterSnapshot.Before(nodes).Apply([.. log]).Nodes[C].Rows.Count);
-        Assert.Matches(@"receives Copy from (\w)\n\w \{""\w"": \d+, .*""\1"": \d+", ShivizLog.ToText(log));
+        using var shiviz = new StringWriter(CultureInfo.InvariantCulture);
+        ShivizLog.Write(log, shiviz);
+        Assert.Matches(@"receives Copy from (\w)\n\w \{""\w"": \d+, .*""\1"": \d+", shiviz.ToString());
         Assert.NotEmpty(ReplayTimeline.FromLog(nodes, log, outcome).Frames);
         Assert.Equal(record.Hash, RunRecord.FromJsonLine(record.ToJsonLine())!.Hash);
         Assert.All(outcome.History.Rows, row => Assert.IsType<WorldEvent.ClientHeard>(log[(int)row.EndLine - 1].What));

@@ -106,7 +106,7 @@ public sealed class ScenarioCatalogTests : IDisposable
         File.WriteAllText(Path.Combine(_folder, "outside.yaml"), CreateScenarioText("outside"));
         SavedScenarioStore.Save(CreateScenarioText("inside"), overwrite: false);
 
-        Assert.False(SavedScenarioStore.IsValidName(name));
+        Assert.False(FileTextStore.IsValidName(name));
         Assert.Null(SavedScenarioStore.Find(name));
         SavedScenarioStore.Delete(name);
 
@@ -177,9 +177,9 @@ public sealed class ScenarioCatalogTests : IDisposable
     [Slow]
     [Fact]
     public void Every_built_in_scenario_has_a_known_theme() =>
-        ProblemAssert.None(
-                BuiltInScenarios.Default.All.Where(
-                    entry => !ScenarioTheme.IsKnown(entry.Theme))
+        ProblemAssert.None(ScenarioTheme.GroupByTheme(BuiltInScenarios.Default.All)
+            .Where(theme => theme.Id == "other" || theme.Title == theme.Id) // An unknown theme has no title.
+            .SelectMany(theme => theme.Entries)
             .Select(entry => $"{entry.Id}: '{entry.Theme}'"));
 
     private static string CreateScenarioText(string name, int seed = 1) => $"dynamokv: 1\nname: {name}\nseed: {seed}\n";

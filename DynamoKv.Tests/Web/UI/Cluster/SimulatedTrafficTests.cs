@@ -1,6 +1,6 @@
 // Tests that the Cluster tab, the Lab and the checkers agree on a simulation's traffic.
 using DynamoKv.Engine.Checking.Histories;
-using DynamoKv.Engine.Experiments.Statistics;
+using DynamoKv.Tests.Experiments.Statistics;
 using DynamoKv.Web.UI.Cluster;
 using DynamoKv.Web.UI.Player.Playback;
 using static DynamoKv.Tests.Scenarios.Running.WorkloadRuns;
@@ -34,7 +34,7 @@ public sealed class SimulatedTrafficTests : ComponentTestBase
             var samples = traffic.Measure(now).TakeLast(TrafficMeter.Seconds / 2).ToArray();
             var (lab, _) = meter.Measure(run, run.LastEvent, now);
 
-            Assert.Equal(TimeCounts.Of(waits).Quantile(0.99), lab.P99);
+            Assert.Equal(TestHistograms.Create(waits).Quantile(0.99), lab.P99);
             Assert.Equal(lab.P99, samples[^1].P99Milliseconds);
             Assert.Equal(lab.Rate, samples.Average(sample => sample.ReadsPerSecond + sample.WritesPerSecond));
             Assert.Equal(lab.Errors, samples.Sum(sample => 2 * sample.ErrorsPerSecond));

@@ -23,9 +23,6 @@ public sealed record ScenarioTheme(string Id, string Title, IReadOnlyList<Scenar
         ("famous", LibraryText.Famous), ("experiments", LibraryText.Experiments),
     ];
 
-    /// <summary>Returns true if the theme has a predefined title and sort position.</summary>
-    public static bool IsKnown(string theme) => KnownThemes.Any(known => known.Id == theme);
-
     /// <summary>
     /// Groups scenarios by theme. Known themes come first in a fixed order, then unknown themes by ID, then scenarios
     /// without a theme.

@@ -24,9 +24,6 @@ public static class TextTemplate
         ? Format("{0:0.000} s", instant.Microseconds / 1_000_000m)
         : Format("{0:HH:mm:ss.fff}", DateTimeOffset.UnixEpoch + instant.SinceStart);
 
-    /// <summary>Returns true if <see cref="FormatTime"/> formats the instant as a time of day.</summary>
-    public static bool IsTimeOfDay(Instant instant) => instant.SinceStart >= MaxSimulatedTime;
-
     public static string FormatUtcTime(Instant instant) => Format("{0:HH:mm:ss} UTC", DateTimeOffset.UnixEpoch + instant.SinceStart);
 
     /// <summary>Joins the items with commas. Returns a dash for an empty sequence.</summary>

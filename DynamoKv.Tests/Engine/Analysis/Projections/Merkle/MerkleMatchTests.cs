@@ -100,7 +100,8 @@ public sealed class MerkleMatchTests
         var different = shared.Where(key => snapshot.Nodes[left].Rows.GetValueOrDefault(key)?.Digest != snapshot.Nodes[right].Rows.GetValueOrDefault(key)?.Digest).ToArray();
         Assert.Equal(different.Length, pair.DifferingKeys);
         Assert.Equal(shared.Length, pair.FullCopyKeys);
-        Assert.Equal(pair.DifferingLeaves, Enumerable.Range(0, pair.Ranges.Length).Sum(range => pair.MatchOf(range, 20).DifferingLeaves.Count()));
+        Assert.Equal(pair.DifferingLeaves, Enumerable.Range(0, pair.Ranges.Length)
+            .Sum(range => pair.DescentOf(range, int.MaxValue).DifferingLeaves.Count()));
         Assert.All(different, key => Assert.NotEqual(0, pair.Ranges[pair.IndexOf(RingPosition.OfKey(key))].DifferingKeys));
         return different.Length;
     }

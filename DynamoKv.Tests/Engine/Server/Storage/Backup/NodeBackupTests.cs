@@ -21,7 +21,7 @@ public sealed class NodeBackupTests : IDisposable
         WriteRows(600);
         var lines = CreateBackup();
         Assert.Equal(602, lines.Count);
-        Assert.Equal(600, NodeBackup.Restore(files, NodeA, lines, Rules));
+        Assert.Equal(600, TestBackups.Restore(files, NodeA, lines, Rules).Rows);
         using var restored = files.Open(NodeA);
         using var source = _storeFactory.Open(NodeA);
         Assert.Equal(source.Scan(null, 1_000), restored.Scan(null, 1_000));
@@ -40,7 +40,7 @@ public sealed class NodeBackupTests : IDisposable
             store.Write(ToKey("key-0001"), SiblingSet.Empty);
             store.Write(ToKey("other"), CreateValue("other"));
         });
-        NodeBackup.Restore(_storeFactory, NodeA, lines, Rules);
+        TestBackups.Restore(_storeFactory, NodeA, lines, Rules);
         using var store = _storeFactory.Open(NodeA);
         Assert.Equal(newer, store.Read(ToKey("key-0000")).Versions);
         Assert.Equal(CreateValue("value-1"), store.Read(ToKey("key-0001")).Versions);
@@ -49,7 +49,7 @@ public sealed class NodeBackupTests : IDisposable
 
     [Fact]
     public void Backup_of_an_empty_node_restores_zero_rows() =>
-        Assert.Equal(0, NodeBackup.Restore(_storeFactory, NodeA, CreateBackup(), Rules));
+        Assert.Equal(0, TestBackups.Restore(_storeFactory, NodeA, CreateBackup(), Rules).Rows);
 
     [Fact]
     public void Restore_sets_an_incarnation_higher_than_any_in_the_backup_or_on_disk()
@@ -63,14 +63,14 @@ public sealed class NodeBackupTests : IDisposable
         });
         var lines = CreateBackup();
         _storeFactory.Erase(NodeA);
-        NodeBackup.Restore(_storeFactory, NodeA, lines, Rules);
+        TestBackups.Restore(_storeFactory, NodeA, lines, Rules);
         using (var store = _storeFactory.Open(NodeA))
         {
             Assert.Equal(13, store.Incarnation);
         }
 
         ModifyStore(store => store.BeginIncarnation(50));
-        NodeBackup.Restore(_storeFactory, NodeA, lines, Rules);
+        TestBackups.Restore(_storeFactory, NodeA, lines, Rules);
         using var reopened = _storeFactory.Open(NodeA);
         Assert.Equal(51, reopened.Incarnation);
     }
@@ -80,7 +80,7 @@ public sealed class NodeBackupTests : IDisposable
     {
         var (first, lines) = WriteBeforeAndAfterBackup();
         _storeFactory.Erase(NodeA);
-        NodeBackup.Restore(_storeFactory, NodeA, lines, Rules);
+        TestBackups.Restore(_storeFactory, NodeA, lines, Rules);
         var second = RunIncarnation(WriteOnce);
         Assert.True(second.Actor.Incarnation > first.Actor.Incarnation, $"{second} after {first}");
     }
@@ -103,11 +103,11 @@ public sealed class NodeBackupTests : IDisposable
         var now = new Instant(1_000_000) + TimeSpan.FromMinutes(minutes);
         var terms = new RestoreTerms(now, TimeSpan.FromHours(1), DeletedKeysMayReturn: false);
 
-        var report = NodeBackup.Restore(_storeFactory, NodeA, lines, Rules, terms);
+        var report = TestBackups.Restore(_storeFactory, NodeA, lines, Rules, terms);
 
         Assert.Equal(new RestoreReport(isRestored, 3, reapedRows, WasEmpty: false, TimeSpan.FromMinutes(minutes), false), report);
         Assert.Equal(isRestored ? 3 : 3 - reapedRows, CountStoredRows());
-        Assert.True(NodeBackup.Restore(_storeFactory, NodeA, lines, Rules, terms with { DeletedKeysMayReturn = true }).IsRestored);
+        Assert.True(TestBackups.Restore(_storeFactory, NodeA, lines, Rules, terms with { DeletedKeysMayReturn = true }).IsRestored);
         Assert.Equal(3, CountStoredRows());
     }
 
@@ -126,7 +126,7 @@ public sealed class NodeBackupTests : IDisposable
         });
         var terms = new RestoreTerms(new Instant(6_000_000), TimeSpan.FromHours(1), DeletedKeysMayReturn: false);
 
-        var report = NodeBackup.Restore(_storeFactory, NodeA, lines, Rules, terms);
+        var report = TestBackups.Restore(_storeFactory, NodeA, lines, Rules, terms);
 
         Assert.Equal((isRestored, !isRestored), (report.IsRestored, report.HasForgotten));
     }
@@ -148,7 +148,7 @@ public sealed class NodeBackupTests : IDisposable
         });
 
         var terms = new RestoreTerms(new Instant(10), TimeSpan.Zero, DeletedKeysMayReturn: false);
-        var report = NodeBackup.Restore(_storeFactory, NodeA, lines, Rules, terms);
+        var report = TestBackups.Restore(_storeFactory, NodeA, lines, Rules, terms);
 
         Assert.Equal((true, 0), (report.IsRestored, report.Returning));
     }
@@ -162,7 +162,7 @@ public sealed class NodeBackupTests : IDisposable
         _storeFactory.Erase(NodeA);
 
         var terms = new RestoreTerms(new Instant(long.MaxValue), TimeSpan.Zero, DeletedKeysMayReturn: false);
-        var report = NodeBackup.Restore(_storeFactory, NodeA, lines, Rules, terms);
+        var report = TestBackups.Restore(_storeFactory, NodeA, lines, Rules, terms);
 
         Assert.Equal(new RestoreReport(true, 3, 3, WasEmpty: true, Age: null, HasForgotten: false), report);
     }
@@ -220,13 +220,13 @@ public sealed class NodeBackupTests : IDisposable
     {
         var lines = CreateBackup();
         using var open = _storeFactory.Open(NodeA);
-        Assert.Throws<StoreRefusedException>(() => NodeBackup.Restore(_storeFactory, NodeA, lines, Rules));
+        Assert.Throws<StoreRefusedException>(() => TestBackups.Restore(_storeFactory, NodeA, lines, Rules));
     }
 
     private static void AssertRestoreRejected(List<string> lines, long number, string reason)
     {
         using var disks = new MemoryStoreFactory();
-        var refusal = Assert.Throws<BackupRefusedException>(() => NodeBackup.Restore(disks, NodeA, lines, Rules));
+        var refusal = Assert.Throws<BackupRefusedException>(() => TestBackups.Restore(disks, NodeA, lines, Rules));
         Assert.Equal(number, refusal.Line);
         Assert.Contains(reason, refusal.Message, StringComparison.Ordinal);
         using var store = disks.Open(NodeA);
@@ -257,7 +257,7 @@ public sealed class NodeBackupTests : IDisposable
     private static List<string> CreateBackup(IReplicaStore store, Instant? createdAt = null)
     {
         List<string> lines = [];
-        NodeBackup.Write(store, lines.Add, createdAt);
+        TestBackups.Write(store, lines.Add, createdAt);
         return lines;
     }
 

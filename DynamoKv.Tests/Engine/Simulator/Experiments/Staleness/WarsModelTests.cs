@@ -97,10 +97,9 @@ public sealed class WarsModelTests
     [Fact]
     public void Analytical_formulas_match_the_values_in_the_PBS_paper()
     {
-        Assert.Equal(2.0 / 3, ClosedForms.StaleWithin(3, 1, 1), 12);
-        Assert.Equal(Math.Pow(2.0 / 3, 5), ClosedForms.StaleWithin(3, 1, 1, versions: 5), 12);
-        Assert.Equal(0, ClosedForms.StaleWithin(3, 2, 2));
-        Assert.Equal(ClosedForms.StaleWithin(5, 2, 1), ClosedForms.StaleAfter(5, 2, 1, 0.3, 0), 12);
+        Assert.Equal(2.0 / 3, ClosedForms.StaleAfter(3, 1, 1, rate: 0.3, milliseconds: 0), 12);
+        Assert.Equal(0, ClosedForms.StaleAfter(3, 2, 2, rate: 0.3, milliseconds: 0));
+        Assert.Equal(6.0 / 10, ClosedForms.StaleAfter(5, 2, 1, rate: 0.3, milliseconds: 0), 12);
     }
 
     [Theory]

@@ -28,11 +28,11 @@ public sealed class TimeCountsTests
         for (var round = 0; round < 500; round++)
         {
             TimeCounts[] runs = [.. Enumerable.Range(0, 12).Select(_ => CreateHistogram(GenerateLatencies(random, 0.5 + random.NextDouble(), 100)))];
-            covered += TimeCounts.IntervalOf(runs, 0.9)!.Value.Contains(truth) ? 1 : 0;
+            covered += GetPooledInterval(runs, 0.9)!.Value.Contains(truth) ? 1 : 0;
         }
 
         Assert.InRange(covered / 500.0, 0.91, 0.99);
-        Assert.Null(TimeCounts.IntervalOf([CreateHistogram([1, 2, 3])], 0.5));
+        Assert.Null(GetPooledInterval([CreateHistogram([1, 2, 3])], 0.5));
     }
 
     [Theory]
@@ -43,7 +43,7 @@ public sealed class TimeCountsTests
     {
         TimeCounts[] runs = [.. Enumerable.Range(0, 3).Select(
             run => TimeCounts.FromNumbers([1_000, shorter, 2_000, equal + (2 * run), 300_000, 1_000 - shorter - equal - (2 * run)]))];
-        Assert.Equal(new Interval(low, high), TimeCounts.IntervalOf(runs, 0.5));
+        Assert.Equal(new Interval(low, high), GetPooledInterval(runs, 0.5));
     }
 
     [Theory]
@@ -53,9 +53,17 @@ public sealed class TimeCountsTests
     public void High_percentiles_require_a_minimum_sample_count(double share, int needed) =>
         Assert.Equal(needed, TimeCounts.NeededFor(share));
 
+    private static Interval? GetPooledInterval(TimeCounts[] runs, double share)
+    {
+        var pool = new PooledLatencies();
+        Array.ForEach(runs, run => pool.Add(run.ToNumbers()));
+        return pool.GetObservedInterval(share);
+    }
+
     // Generates long-tailed latencies in milliseconds.
     private static double[] GenerateLatencies(DeterministicRandom random, double scale, int count) =>
         [.. Enumerable.Range(0, count).Select(_ => Math.Round(scale * 10 / (0.005 + random.NextDouble()), 3))];
 
-    private static TimeCounts CreateHistogram(IEnumerable<double> milliseconds) => TimeCounts.Of(milliseconds.Select(TimeSpan.FromMilliseconds));
+    private static TimeCounts CreateHistogram(IEnumerable<double> milliseconds) =>
+        TestHistograms.Create(milliseconds.Select(TimeSpan.FromMilliseconds));
 }

@@ -1,8 +1,8 @@
 // Tests the aggregation of individual runs into a sweep cell.
 using DynamoKv.Engine.Experiments.Plans;
-using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Tests.Experiments.Statistics;
 
 namespace DynamoKv.Tests.Experiments.Sweeps;
 
@@ -44,13 +44,20 @@ public sealed class RunCellsTests
     }
 
     private static SweepCellReport CreateCell(IEnumerable<RunStub> runs) =>
-        RunCells.Of([], [.. runs.Select(run => (run.Seed, (bool?)true, run.Metrics, run.Histograms))]);
+        SweepReportBuilder.BuildCell(null, [.. runs.Select(run => (run.Seed, ToSweepRun(run)))]);
+
+    private static SweepRun ToSweepRun(RunStub run) =>
+        new(true, RunCells.GetAveragedMetrics(run.Metrics), RunCells.GetProportions(run.Metrics), [], [], [])
+        {
+            Waits = run.Histograms,
+        };
 
     private static RunStub CreateRun(ulong seed, int gets, int slow, int puts) => new(
         seed, slow == 0 ? 1 : 1000.25, new SortedDictionary<string, long[]>
         {
-            ["get"] = TimeCounts.Of(RepeatLatency(1, gets - slow).Concat(RepeatLatency(1000.25, slow))).ToNumbers(),
-            ["put"] = TimeCounts.Of(RepeatLatency(1, puts)).ToNumbers(),
+            ["get"] = TestHistograms.Create(RepeatLatency(1, gets - slow).Concat(RepeatLatency(1000.25, slow)))
+                .ToNumbers(),
+            ["put"] = TestHistograms.Create(RepeatLatency(1, puts)).ToNumbers(),
         });
 
     private static IEnumerable<TimeSpan> RepeatLatency(double milliseconds, int count) =>

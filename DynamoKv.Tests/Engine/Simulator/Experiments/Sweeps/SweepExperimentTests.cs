@@ -50,15 +50,14 @@ public sealed class SweepExperimentTests
     public void Overlapping_quorums_trade_latency_for_freshness()
     {
         var cells = Experiment.Conclude(PartResults.Value).Cells;
-        var stale = PairedComparison.Of(cells[0], cells[1], "stale reads")!;
-        var latency = PairedComparison.Of(cells[0], cells[1], "get p50, ms")!;
+        var (stale, latency) = (SubtractBySeed("stale reads"), SubtractBySeed("get p50, ms"));
 
-        Assert.Equal(4, stale.Seeds);
-        Assert.True(stale.IsApart == true && stale.Difference < 0, stale.Text);
-        Assert.True(latency.IsApart == true && latency.Difference > 0, latency.Text);
-        Assert.Matches(@"^-[1-9][0-9.]* \(-[0-9.]+ to -[0-9.]+\) percentage points, based on 4 seeds$", stale.Text);
-        Assert.Matches(@"^[0-9.]+ \([0-9.]+ to [0-9.]+\), based on 4 seeds$", latency.Text);
-        Assert.Null(PairedComparison.Of(cells[0], cells[1], "no such figure"));
+        Assert.Equal((4, 4), (stale.Length, latency.Length));
+        Assert.All(stale, difference => Assert.True(difference < 0));
+        Assert.All(latency, difference => Assert.True(difference > 0));
+
+        double[] SubtractBySeed(string metric) => [.. cells[0].Find(metric)!.PerSeed.Join(
+            cells[1].Find(metric)!.PerSeed, one => one.Seed, one => one.Seed, (low, high) => high.Value - low.Value)];
     }
 
     [Fact]
@@ -100,7 +99,6 @@ public sealed class SweepExperimentTests
 
         Assert.Equal((1, 8, Agreement.Unknown), (report.Done, report.Parts, report.Agrees));
         Assert.Equal([1, 0], report.Cells.Select(cell => cell.Runs));
-        Assert.Contains("1 seed", PairedComparison.Of(report.Cells[0], report.Cells[0], "stale reads")!.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -6,6 +6,7 @@ using DynamoKv.Engine.RunRecords.Comparing;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
+using DynamoKv.Tests.Experiments.Statistics;
 
 namespace DynamoKv.Tests.RunRecords.Comparing;
 
@@ -100,7 +101,7 @@ public sealed class RunSetComparisonTests
     [Fact]
     public void Latency_within_one_run_has_an_interval_only_if_the_sample_contains_it()
     {
-        var latencies = TimeCounts.Of(Enumerable.Range(1, 100).Select(number => TimeSpan.FromMilliseconds(number)));
+        var latencies = TestHistograms.Create(Enumerable.Range(1, 100).Select(number => TimeSpan.FromMilliseconds(number)));
 
         Assert.Equal(new MetricEstimate(50, new Interval(41, 60), 1), MetricEstimate.FromLatencies([latencies], 0.5));
         Assert.Equal(new MetricEstimate(99, null, 1), MetricEstimate.FromLatencies([latencies], 0.99));

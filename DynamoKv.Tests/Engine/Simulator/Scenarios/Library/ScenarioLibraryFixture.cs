@@ -1,5 +1,6 @@
 // Runs the scenario library once and shares the results among tests.
 using System.Collections.Concurrent;
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 
@@ -46,12 +47,27 @@ public sealed class ScenarioLibraryFixture
     private static string[] FindIncompleteCounterexamples(ScenarioFile file, ScenarioRunner runner, RunOutcome outcome)
     {
         var evidence = runner.GatherEvidence();
-        var failed = outcome.Verdicts.Where(verdict => verdict is { Outcome: Engine.Checking.Histories.VerdictOutcome.Fail, Witness.IsEmpty: false });
+        var failed = outcome.Verdicts.Where(verdict => verdict is { Outcome: VerdictOutcome.Fail, Witness.IsEmpty: false });
         return [.. failed
-            .Select(verdict => (verdict, After: AssertionEvaluator.Evaluate(file.Assertions.Single(one => one.Id == verdict.Id), evidence.WithoutRows(verdict.Witness))))
-            .Where(pair => pair.After.Outcome == Engine.Checking.Histories.VerdictOutcome.Fail)
+            .Select(verdict => (verdict, After: AssertionEvaluator.Evaluate(
+                file.Assertions.Single(one => one.Id == verdict.Id), RemoveRows(evidence, verdict.Witness))))
+            .Where(pair => pair.After.Outcome == VerdictOutcome.Fail)
             .Select(pair => $"{pair.verdict}\nstill fails without its counterexample: {pair.After}")];
     }
+
+    // A 'with' expression would copy the cached client history, which still has the rows.
+    private static RunEvidence RemoveRows(RunEvidence evidence, IEnumerable<HistoryRow> rows) => new()
+    {
+        File = evidence.File,
+        Scenario = evidence.Scenario,
+        History = evidence.History.Without(rows),
+        StoredState = evidence.StoredState,
+        Monitor = evidence.Monitor,
+        Faults = evidence.Faults,
+        FaultEndTimes = evidence.FaultEndTimes,
+        EndTime = evidence.EndTime,
+        Log = evidence.Log,
+    };
 }
 
 /// <summary>The result of one run of a library scenario.</summary>

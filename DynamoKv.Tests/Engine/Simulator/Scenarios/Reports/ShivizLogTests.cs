@@ -13,7 +13,7 @@ public sealed class ShivizLogTests
     {
         using var run = new SimulationRun(SampleScenarios.Parse(SampleScenarios.ComprehensiveScenario).ToScenario(), new MemoryStoreFactory());
         run.RunUntil(Instant.After(TimeSpan.FromSeconds(12)));
-        var events = Parse(ShivizLog.ToText(run.Log));
+        var events = Export(run.Log);
 
         Assert.True(events.Count > 1000, $"{events.Count} events are too few for a meaningful test.");
         Assert.Equal(["A", "B", "C", "D", "E"], events.Select(one => one.Host).Distinct().Order());
@@ -33,7 +33,7 @@ public sealed class ShivizLogTests
             CreateEntry(8, "B", new WorldEvent.MessageDelivered(9, new("A"), new("B"))),
         ];
 
-        var events = Parse(ShivizLog.ToText(log));
+        var events = Export(log);
 
         Assert.Equal(["A1", "B1", "A2", "A3", "B2 A2", "B3 A2"], events.Select(one => string.Join(' ', one.Clock.Select(entry => $"{entry.Key}{entry.Value}"))));
         Assert.Equal("0.000000 s, event 3: sends Ping to B", events[2].Text);
@@ -59,9 +59,12 @@ public sealed class ShivizLogTests
         }
     }
 
-    private static List<(string Text, string Host, Dictionary<string, long> Clock)> Parse(string file)
+    private static List<(string Text, string Host, Dictionary<string, long> Clock)> Export(IEnumerable<LogEntry> log)
     {
-        var parts = file.Split('\n', 3); // The expression, the delimiter and the events, as ShiViz's upload reads them.
+        using var file = new StringWriter(CultureInfo.InvariantCulture);
+        ShivizLog.Write(log, file);
+        // The expression, the delimiter and the events, as ShiViz's upload reads them.
+        var parts = file.ToString().Split('\n', 3);
         var text = parts[2];
         Assert.Empty(parts[1]);
         var matches = Regex.Matches(text, parts[0].Replace("{.*}", @"\{.*\}", StringComparison.Ordinal));

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Node.Rollback;
-using DynamoKv.Engine.Storage.Backup;
+using DynamoKv.Tests.Storage.Backup;
 
 namespace DynamoKv.Tests.Simulation.Recovery;
 
@@ -94,7 +94,7 @@ internal sealed class BackedUpCluster : IDisposable
         Run.Apply(new CrashAction(node, CrashLoss.Memory));
         using (var store = _stores.Open(node))
         {
-            NodeBackup.Write(store, lines.Add);
+            TestBackups.Write(store, lines.Add);
         }
 
         Run.Apply(new RestartAction(node));
@@ -106,7 +106,7 @@ internal sealed class BackedUpCluster : IDisposable
     public void Restore(NodeId node, List<string> backup)
     {
         Run.Apply(new CrashAction(node, CrashLoss.Disk));
-        NodeBackup.Restore(_stores, node, backup, VersionRules.For(Run.Scenario.Node.VersionMode));
+        TestBackups.Restore(_stores, node, backup, VersionRules.For(Run.Scenario.Node.VersionMode));
         Run.Apply(new RestartAction(node));
     }
 

@@ -1,5 +1,5 @@
 using DynamoKv.Engine.Node.Transfers;
-using DynamoKv.Engine.Storage.Backup;
+using DynamoKv.Tests.Storage.Backup;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation.Recovery;
@@ -104,8 +104,8 @@ internal sealed class OrphanTrial(OrphanCase plan, ulong seed) : IDisposable
             {
                 List<string> backup = [];
                 using var source = sourceStores.Open(node);
-                NodeBackup.Write(source, backup.Add);
-                NodeBackup.Restore(_stores, node, backup, VersionRules.For(larger.Node.VersionMode));
+                TestBackups.Write(source, backup.Add);
+                TestBackups.Restore(_stores, node, backup, VersionRules.For(larger.Node.VersionMode));
                 using var restored = _stores.Open(node);
                 Assert.True(new TransferStateStore(restored).TrySavePaused(true));
                 restored.Commit();

@@ -67,7 +67,8 @@ public sealed class BundledLectureTests
     {
         var slides = ReadSlides(minutes);
 
-        ProblemAssert.None(LessonTrial.Problems(slides[0].Lesson with { Steps = [.. slides.Select(one => one.Step)] }));
+        ProblemAssert.None(LessonTrial.FindProblems(
+            slides[0].Lesson with { Steps = [.. slides.Select(one => one.Step)] }, TestContext.Current.CancellationToken));
     }
 
     [Fact]

@@ -142,7 +142,8 @@ public sealed class LecturePageTests : ClassroomPageTestBase
         ProblemAssert.None(problems.Distinct());
 
         Task CheckAsync(string id, ExpectedPicture expected) => page.InvokeAsync(() => problems.AddRange(
-            expected.FindMismatches(string.Join(' ', Lessons.PictureText.ReadLines(page.FindAll(".pane"))))
+            Lessons.PictureText.FindMismatches(
+                expected, string.Join(' ', Lessons.PictureText.ReadLines(page.FindAll(".pane"))))
                 .Concat(SpreadGeometry.FindProblems(page)).Select(problem => $"{id}: {problem}")));
     }
 

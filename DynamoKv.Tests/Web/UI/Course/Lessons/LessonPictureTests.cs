@@ -160,7 +160,7 @@ public sealed class LessonPictureTests : LessonPageTestBase
 
     private static IEnumerable<string> FindMismatches(IEnumerable<RenderedPicture> pictures) =>
         from picture in pictures
-        from mismatch in picture.Expected.FindMismatches(string.Join(' ', picture.Page.Lines))
+        from mismatch in PictureText.FindMismatches(picture.Expected, string.Join(' ', picture.Page.Lines))
         select $"{picture.Name}: {mismatch}";
 
     /// <summary>A task can name something that appears only with its outcome, or that its outcome replaces.</summary>

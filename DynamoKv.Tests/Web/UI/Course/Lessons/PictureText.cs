@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using DynamoKv.Engine.Lessons.Steps;
 
 namespace DynamoKv.Tests.UI.Course.Lessons;
 
@@ -20,6 +21,14 @@ internal static partial class PictureText
         return [.. text.ToString().Split('\0').Concat(labels)
             .Select(line => WhitespaceRegex().Replace(line, " ").Trim()).Where(line => line.Length > 0)];
     }
+
+    /// <summary>Describes each way in which a picture's text differs from the step's declaration.</summary>
+    public static IEnumerable<string> FindMismatches(ExpectedPicture expected, string pictureText) => expected.Shows
+        .Where(fragment => !pictureText.Contains(fragment, StringComparison.Ordinal))
+        .Select(fragment => $"The picture does not show '{fragment}'.")
+        .Concat(expected.Hides
+            .Where(fragment => pictureText.Contains(fragment, StringComparison.Ordinal))
+            .Select(fragment => $"The picture shows '{fragment}', which must be absent."));
 
     private static void Collect(INode node, StringBuilder text, List<string> labels)
     {
