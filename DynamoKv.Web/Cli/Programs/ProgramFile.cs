@@ -17,7 +17,7 @@ internal static class ProgramFile
     }
 
     /// <summary>Searches as a shell does. Process.Start would prefer our own folder and the working folder.</summary>
-    public static string? Find(string name)
+    private static string? Find(string name)
     {
         var folders = Path.GetFileName(name) != name ? [""] : ReadList("PATH");
         var extensions = OperatingSystem.IsWindows() && !Path.HasExtension(name) ? ReadList("PATHEXT") : [""];

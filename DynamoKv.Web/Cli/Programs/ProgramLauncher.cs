@@ -8,13 +8,15 @@ namespace DynamoKv.Web.Cli.Programs;
 /// <summary>Runs the program under test as a child process, and ends the processes that it leaves behind.</summary>
 /// <remarks>
 /// A process whose parent has exited is no longer in the program's process tree, but it stays in the program's process
-/// group. .NET cannot create a group on Unix, so the program is started through <c>setsid</c> where that exists.
+/// group. On Unix, the program is therefore detached, which makes it the leader of a new session and group.
 /// </remarks>
 internal sealed class ProgramLauncher
 {
     public const string TestVariable = "DYNAMOKV_TEST";
 
     private const string LoopbackHosts = "127.0.0.1,localhost";
+    private const string Shell = "/bin/sh";
+    private const int UnknownFormat = 8; // ENOEXEC on Linux and macOS.
 
     // A daemon that has left the process group can keep the pipes open forever.
     private static readonly TimeSpan MaxDrainTime = TimeSpan.FromSeconds(1);
@@ -22,15 +24,13 @@ internal sealed class ProgramLauncher
     private static readonly string[] ProxyExceptionVariables = ["no_proxy", "NO_PROXY"];
     private static readonly string[] ProxyVariables = ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"];
 
-    private readonly string? _setsid = OperatingSystem.IsLinux() ? ProgramFile.Find("setsid") : null;
     private readonly string[] _commandLine;
     private readonly TimeSpan _timeout;
 
     /// <exception cref="SettingException">The program is missing or cannot start.</exception>
     public ProgramLauncher(string[] commandLine, TimeSpan timeout)
     {
-        var path = ProgramFile.Resolve(commandLine[0]);
-        _commandLine = _setsid is null ? [path, .. commandLine[1..]] : [_setsid, path, .. commandLine[1..]];
+        _commandLine = [ProgramFile.Resolve(commandLine[0]), .. commandLine[1..]];
         _timeout = timeout;
     }
 
@@ -41,8 +41,8 @@ internal sealed class ProgramLauncher
     /// <exception cref="SettingException">The program cannot be started.</exception>
     public async Task<ProgramExit> RunAsync(string url, string? test, CancellationToken cancellationToken)
     {
-        using var process = Start(url, test);
-        var stopper = new ProgramStopper(process, hasGroup: _setsid is not null);
+        using var process = Start(_commandLine, url, test);
+        var stopper = new ProgramStopper(process);
         using var signals = new TerminationSignals(
             signal => stopper.StopAsync(signal).Wait(CancellationToken.None), stopper.Kill);
         process.StandardInput.Close();
@@ -99,15 +99,16 @@ internal sealed class ProgramLauncher
         }
     }
 
-    private Process Start(string url, string? test)
+    private static Process Start(string[] commandLine, string url, string? test)
     {
         if (!OperatingSystem.IsWindows())
         {
             UnixSignals.ResetForChildren();
         }
 
-        var start = new ProcessStartInfo(_commandLine[0], _commandLine[1..])
+        var start = new ProcessStartInfo(commandLine[0], commandLine[1..])
         {
+            StartDetached = !OperatingSystem.IsWindows(), // On Windows, Ctrl+C reaches the program through the console.
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -116,6 +117,11 @@ internal sealed class ProgramLauncher
         try
         {
             return Process.Start(start)!;
+        }
+        catch (Win32Exception error)
+            when (error.NativeErrorCode == UnknownFormat && !OperatingSystem.IsWindows() && commandLine[0] != Shell)
+        {
+            return Start([Shell, .. commandLine], url, test); // Shells also run a script that has no '#!' line.
         }
         catch (Win32Exception error)
         {

@@ -5,9 +5,8 @@ using System.Runtime.InteropServices;
 namespace DynamoKv.Web.Cli.Programs;
 
 /// <summary>Ends a running program and its children. Thread-safe.</summary>
-/// <param name="process">The program.</param>
-/// <param name="hasGroup">Whether the program leads its own process group.</param>
-internal sealed class ProgramStopper(Process process, bool hasGroup)
+/// <param name="process">The program, which leads its own process group on Unix.</param>
+internal sealed class ProgramStopper(Process process)
 {
     private static readonly TimeSpan CleanupTime = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
@@ -62,10 +61,9 @@ internal sealed class ProgramStopper(Process process, bool hasGroup)
         Kill();
     }
 
-    // Ctrl+C has already reached a program without its own group, and a second SIGINT would abort its cleanup.
-    private bool Interrupt(PosixSignal? cause) => hasGroup
-        ? SendToGroup(UnixSignals.Interrupt)
-        : cause == PosixSignal.SIGINT || (!OperatingSystem.IsWindows() && UnixSignals.Send(_id, UnixSignals.Interrupt));
+    // Windows cannot send SIGINT, but there the user's Ctrl+C has already reached the program.
+    private bool Interrupt(PosixSignal? cause) =>
+        OperatingSystem.IsWindows() ? cause == PosixSignal.SIGINT : SendToGroup(UnixSignals.Interrupt);
 
-    private bool SendToGroup(int signal) => hasGroup && UnixSignals.Send(-_id, signal);
+    private bool SendToGroup(int signal) => !OperatingSystem.IsWindows() && UnixSignals.SendToGroup(_id, signal);
 }

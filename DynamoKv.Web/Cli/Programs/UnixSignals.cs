@@ -13,8 +13,8 @@ internal static class UnixSignals
     // Larger than 'struct sigaction', which starts with the handler on Linux and macOS.
     private const int ActionWords = 64;
 
-    /// <summary>Signals a process, or a group if the ID is negative. Returns whether a process received it.</summary>
-    public static bool Send(int id, int signal) => SendSignal(id, signal) == 0;
+    /// <summary>Signals a process group, which Process.Signal cannot. Returns whether it has a member.</summary>
+    public static bool SendToGroup(int group, int signal) => SendSignal(-group, signal) == 0;
 
     /// <summary>Lets child processes start with the default actions for SIGINT and SIGPIPE.</summary>
     /// <remarks>

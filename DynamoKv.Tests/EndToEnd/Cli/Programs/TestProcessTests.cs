@@ -103,7 +103,7 @@ public sealed class TestProcessTests : IDisposable
     [Limit("Real time per run of dynamokv test")]
     public async Task A_run_ends_the_children_of_the_program(string ending, int? code)
     {
-        Requires.Linux("the 'setsid' command");
+        Requires.Unix("process groups");
         using var reader = await StartPipeReaderAsync();
         var timeout = code is null ? TimeSpan.FromSeconds(3) : Minute;
         var launcher = new ProgramLauncher(["sh", "-c", $"exec 3>\"$0\"; (sleep 600 &); {ending}", Pipe], timeout);
@@ -119,7 +119,7 @@ public sealed class TestProcessTests : IDisposable
     [InlineData("HUP", 129)]
     public async Task A_signal_ends_the_program_and_its_children(string signal, int code)
     {
-        Requires.Linux("the 'setsid' command");
+        Requires.Linux("the 'env --default-signal' command");
         using var reader = await StartPipeReaderAsync();
         var script = $"exec 3>\"$0\"; (sleep 600 &); read -r line; kill -{signal} $PPID; sleep 600";
         var program = Path.Combine(AppContext.BaseDirectory, "DynamoKv.Web.dll");

@@ -54,13 +54,22 @@ public sealed class ProgramLauncherTests : IDisposable
     }
 
     [Fact]
+    public async Task A_script_that_names_no_interpreter_runs_in_the_shell()
+    {
+        var launcher = new ProgramLauncher([WriteScript("echo \"$1\"; exit 3\n", isExecutable: true), "a b"], Minute);
+
+        var exit = await launcher.RunAsync("", null, TestContext.Current.CancellationToken);
+
+        Assert.Equal((3, "a b\n"), (exit.Code, exit.Output));
+    }
+
+    [Fact]
     public async Task A_program_does_not_ignore_a_broken_pipe() =>
         Assert.Equal(128 + 13, (await RunAsync("kill -PIPE $$", Minute)).Code);
 
     [Fact]
     public async Task A_child_can_clean_up_after_a_timeout_even_if_its_parent_exits_first()
     {
-        Requires.Linux("the 'setsid' command");
         const string Script = """
             sh -c 'trap "kill -9 $PPID; sleep 0.2; echo cleaned; exit" INT; sleep 600'
             exit
