@@ -1,9 +1,7 @@
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Hosting;
-using DynamoKv.Web.RealRuns.Processes;
 
 SimulationRuntime.RestartIfNeeded(args);
-ParentProcessLink.AttachIfRequested();
 using var console = Utf8Console.Enable();
 return await DynamoKvServer.RunAsync(args);
 

@@ -9,8 +9,7 @@ internal static class ScenarioNodeProcess
     public static async Task<int> RunAsync(
         ScenarioNodeArguments node, TextReader input, TextWriter output, TextWriter errors)
     {
-        // A terminal sends Ctrl+C to the nodes too, but the parent must stop them, in its own order.
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, signal => signal.Cancel = true);
+        OwnProcessGroup.CreateOnMacOS();
         PreciseWait.RequestFineResolution();
         var file = ScenarioNodeSettings.ReadScenario(node.ScenarioPath);
         var settings = ScenarioNodeSettings.Create(node, file.Cluster);

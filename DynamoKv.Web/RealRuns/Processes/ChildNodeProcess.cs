@@ -23,9 +23,10 @@ internal sealed class ChildNodeProcess : ChildProcess, INodeProcess
         var folder = Path.GetDirectoryName(arguments.ScenarioPath)!;
         var process = new Process { StartInfo = ProgramStartInfo.Create(arguments.ToArguments()) };
         ScenarioNodeEnvironment.Apply(process.StartInfo.Environment, folder);
+        TieToThisProcess(process.StartInfo);
         try
         {
-            await ParentProcessLink.StartAsync(process);
+            await Task.Run(process.Start);
             return new ChildNodeProcess(
                 process, new(KeptOutputLines), new(TaskCreationOptions.RunContinuationsAsynchronously));
         }
@@ -40,6 +41,23 @@ internal sealed class ChildNodeProcess : ChildProcess, INodeProcess
     }
 
     public void OpenGate() => UseInput(input => input.WriteLine());
+
+    // A node must not receive the terminal's Ctrl+C, because this process stops the nodes in its own order. A running
+    // node exits when its standard input closes, but a paused node cannot notice that, so the system has to end it.
+    // macOS has no KillOnParentExit, and relies on OwnProcessGroup instead.
+    private static void TieToThisProcess(ProcessStartInfo start)
+    {
+        if (OperatingSystem.IsLinux())
+        {
+            start.StartDetached = true;
+            start.KillOnParentExit = true;
+        }
+        else if (OperatingSystem.IsWindows())
+        {
+            start.CreateNewProcessGroup = true;
+            start.KillOnParentExit = true;
+        }
+    }
 
     private static void OnOutput(string line, RecentLineBuffer output, TaskCompletionSource gate)
     {

@@ -39,14 +39,13 @@ internal class ChildProcess : IDisposable
     /// <summary>Closes standard input, which makes a node that stops with its parent shut down gracefully.</summary>
     public void RequestStop() => UseInput(input => input.Close());
 
-    /// <summary>Sends SIGTERM.</summary>
-    public void Terminate() => Signal(15);
+    public void Terminate() => Signal(PosixSignal.SIGTERM);
 
-    /// <summary>Sends SIGSTOP, whose number differs between Linux and the BSD family.</summary>
-    public void Pause() => Signal(OperatingSystem.IsLinux() ? 19 : 17);
+    /// <summary>Sends SIGSTOP, which has no name in .NET and another number in the BSD family.</summary>
+    public void Pause() => Signal((PosixSignal)(OperatingSystem.IsLinux() ? 19 : 17));
 
-    /// <summary>Sends SIGCONT.</summary>
-    public void Resume() => Signal(OperatingSystem.IsLinux() ? 18 : 19);
+    public void Resume() => Signal(
+        OperatingSystem.IsWindows() ? throw new PlatformNotSupportedException() : PosixSignal.SIGCONT);
 
     public void Kill()
     {
@@ -81,11 +80,7 @@ internal class ChildProcess : IDisposable
         }
     }
 
-    [DllImport("libc", EntryPoint = "kill")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int SendSignal(int process, int signal);
-
-    private void Signal(int signal)
+    private void Signal(PosixSignal signal)
     {
         if (OperatingSystem.IsWindows())
         {
@@ -93,10 +88,7 @@ internal class ChildProcess : IDisposable
                 "Cannot pause or signal a node on Windows, which has no SIGSTOP. Use Linux, macOS or WSL.");
         }
 
-        if (!_process.HasExited)
-        {
-            _ = SendSignal(Id, signal); // Fails only if the process has just exited, which Exit reports.
-        }
+        _ = _process.Signal(signal); // Returns false if the process has exited, which Exit reports.
     }
 
     private async Task<int> WaitForExitAsync()

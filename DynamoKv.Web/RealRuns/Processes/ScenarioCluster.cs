@@ -69,7 +69,7 @@ internal sealed class ScenarioCluster : IScenarioCluster
             catch (Exception error)
             {
                 await cluster.DisposeAsync();
-                // Ctrl+C also reaches a process that was launched too recently to have left the process group.
+                // On macOS, Ctrl+C also reaches a node that was launched too recently to have left the process group.
                 cancellationToken.ThrowIfCancellationRequested();
                 if (error is not RealRunException || !cluster._supervisor.HasLostPort || attempt == MaxStartAttempts)
                 {

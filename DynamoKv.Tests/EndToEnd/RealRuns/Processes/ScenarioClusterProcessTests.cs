@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Processes;
 using DynamoKv.Tests.Storage;
@@ -12,6 +14,12 @@ namespace DynamoKv.Tests.RealRuns.Processes;
 [Collection(ProcessCollection.Name)]
 public sealed class ScenarioClusterProcessTests
 {
+    private const string Scenario = """
+        dynamokv: 1
+        name: life-cycle
+        cluster: { nodes: [A], quorum: { n: 1, r: 1, w: 1 } }
+        """;
+
     private static readonly NodeId A = new("A"), B = new("B");
 
     [Fact]
@@ -19,11 +27,7 @@ public sealed class ScenarioClusterProcessTests
     {
         Requires.Linux("the /proc file system");
         var token = TestContext.Current.CancellationToken;
-        var file = ScenarioReader.Require("""
-            dynamokv: 1
-            name: life-cycle
-            cluster: { nodes: [A], quorum: { n: 1, r: 1, w: 1 } }
-            """);
+        var file = ScenarioReader.Require(Scenario);
         using var folder = new TemporaryFolder();
         var taken = FreePorts.FindConsecutive(4);
         using var otherProgram = new TcpListener(IPAddress.Loopback, taken[0]);
@@ -58,6 +62,36 @@ public sealed class ScenarioClusterProcessTests
         }
 
         Assert.Empty(Directory.GetFileSystemEntries(folder.Path));
+    }
+
+    [Fact]
+    public async Task A_paused_node_does_not_outlive_a_killed_runner()
+    {
+        Requires.Linux("the /proc file system");
+        const PosixSignal Stop = (PosixSignal)19;
+        using var folder = new TemporaryFolder();
+        await File.WriteAllTextAsync(
+            Path.Combine(folder.Path, "one.yaml"), Scenario, TestContext.Current.CancellationToken);
+        var start = ProgramStartInfo.Create(["run", "one.yaml", "--real"]);
+        start.WorkingDirectory = start.Environment["TMPDIR"] = folder.Path;
+        using var runner = new ChildProcess(Process.Start(start)!, _ => { });
+        await Eventually.AssertAsync(() => Task.FromResult(FindProcesses(folder.Path) is [_]), "the node has started");
+        var id = int.Parse(FindProcesses(folder.Path)[0].Id, CultureInfo.InvariantCulture);
+        using var node = Process.GetProcessById(id);
+        try
+        {
+            node.Signal(Stop);
+            await Eventually.AssertAsync(
+                () => Task.FromResult(FindProcesses(folder.Path) is [{ State: "T" }]), "the node is stopped");
+
+            runner.Kill();
+
+            await Eventually.AssertAsync(() => Task.FromResult(FindProcesses(folder.Path) is []), "the node has ended");
+        }
+        finally
+        {
+            node.Kill();
+        }
     }
 
     /// <summary>Returns the processes whose command line contains the name of the folder.</summary>
