@@ -19,7 +19,7 @@ internal static class Requires
 
     public static void Bash() => Unix("Bash");
 
-    public static void Signals() => Unix("the 'kill' command");
+    public static void Signals() => Unix("POSIX signals");
 
     /// <summary>Returns the path of a program on the PATH.</summary>
     public static string Program(string name)

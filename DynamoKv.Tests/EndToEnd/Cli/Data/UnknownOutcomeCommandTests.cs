@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using DynamoKv.Web.Cli.Data;
 
 namespace DynamoKv.Tests.Cli.Data;
@@ -44,7 +45,7 @@ public sealed class UnknownOutcomeCommandTests : IDisposable
         var errors = process.StandardError.ReadToEndAsync(Cancellation);
         using var connection = await AcceptRequestAsync(errors);
 
-        using var kill = Process.Start("kill", ["-TERM", $"{process.Id}"]);
+        Assert.True(process.Signal(PosixSignal.SIGTERM));
         await process.WaitForExitAsync(Cancellation);
 
         Assert.Equal(DataExitCodes.UnknownOutcome, process.ExitCode);

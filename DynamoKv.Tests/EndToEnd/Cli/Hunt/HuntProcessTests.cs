@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using DynamoKv.Tests.Cli.Run;
 using DynamoKv.Web.Cli;
 
@@ -22,7 +23,7 @@ public sealed class HuntProcessTests
             await process.StandardError.ReadLineAsync(Cancellation);
             Assert.Matches("^Searching: .* left", await process.StandardError.ReadLineAsync(Cancellation));
 
-            using var kill = Process.Start("kill", ["-TERM", $"{process.Id}"]);
+            Assert.True(process.Signal(PosixSignal.SIGTERM));
             var output = await process.StandardOutput.ReadToEndAsync(Cancellation);
             await process.WaitForExitAsync(Cancellation);
 

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
+using System.Runtime.InteropServices;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
@@ -150,7 +151,7 @@ public sealed class NodeProcessTests : IDisposable
 
     private static async Task<int> TerminateAsync(Process process)
     {
-        using var kill = Process.Start("kill", ["-TERM", $"{process.Id}"]);
+        Assert.True(process.Signal(PosixSignal.SIGTERM));
         await process.WaitForExitAsync().WaitAsync(Eventually.Timeout);
         return process.ExitCode;
     }

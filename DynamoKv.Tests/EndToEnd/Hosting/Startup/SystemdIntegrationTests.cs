@@ -1,6 +1,7 @@
 // Tests the notifications that the server sends to systemd.
 using System.Diagnostics;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using DynamoKv.Tests.Storage;
 
 namespace DynamoKv.Tests.Hosting.Startup;
@@ -26,7 +27,7 @@ public sealed class SystemdIntegrationTests
         try
         {
             Assert.Equal("READY=1", await ReceiveNotificationAsync(socket));
-            using var stop = Process.Start("kill", ["-TERM", $"{server.Id}"]);
+            Assert.True(server.Signal(PosixSignal.SIGTERM));
             Assert.Equal("STOPPING=1", await ReceiveNotificationAsync(socket));
             await server.WaitForExitAsync(TestContext.Current.CancellationToken).WaitAsync(Eventually.Timeout, TestContext.Current.CancellationToken);
             Assert.Equal(0, server.ExitCode);
