@@ -61,7 +61,7 @@ public sealed class HostTimeTests
         using var host = CreateHost(stores, ShortTimeoutOptions with { Handoff = null }, WithFounders(Node1, Node2, Node3), time: _time);
         await WithTimeout(host.StartAsync(new InProcessNetwork().Connect(host)));
         var put = host.PutAsync("cart", "milk"); // The other replicas never respond.
-        await WaitUntilAsync(() => host.Figures.Timers > 0 && host.Figures.WaitingInputs == 0, "the request is in flight");
+        await WithTimeout(host.LookAsync(node => node.Snapshot().Self, CancellationToken.None)); // The put has started.
         _time.SetWallClockOffset(TimeSpan.FromSeconds(seconds));
         _time.Advance(TimeSpan.FromMilliseconds(900));
         await WithTimeout(host.LookAsync(node => node.Snapshot().Self, CancellationToken.None));
@@ -235,6 +235,7 @@ public sealed class HostTimeTests
         for (var number = 0; number < 100; number++)
         {
             await WithTimeout(host.PutAsync($"cup-{number}", "tea")); // Each put starts its own timer.
+            await WaitUntilAsync(() => time.IsTimerSet, "the host has gone idle and set its wakeup timer");
             time.Advance(TimeSpan.FromMicroseconds(7_300));
         }
 
@@ -252,6 +253,8 @@ public sealed class HostTimeTests
         private readonly ManualTimeProvider _time = new();
 
         public ConcurrentQueue<TimeSpan> DueTimes { get; } = [];
+
+        public bool IsTimerSet => _time.ActiveTimerCount > 0;
 
         public override long TimestampFrequency => _time.TimestampFrequency;
 

@@ -89,6 +89,7 @@ public sealed class NodeHostTests : IAsyncLifetime
     [Fact]
     public async Task Requests_queued_during_a_commit_share_the_next_commit()
     {
+        await StartAsync(WithFounders(Node1), time: new ManualTimeProvider()); // Each timer would add a batch.
         _faults.BlockCommits();
         var first = _host.PutAsync("first", "1");
         await _faults.WaitForBlockedCommitAsync();
@@ -98,7 +99,7 @@ public sealed class NodeHostTests : IAsyncLifetime
         await WithTimeout(Task.WhenAll([first, .. others]));
 
         Assert.All(others, put => Assert.IsType<ClientResponse.Written>(put.Result));
-        Assert.InRange(_host.Figures.Batches - batches, 2, 20); // Timers add a few extra batches.
+        Assert.Equal(2, _host.Figures.Batches - batches);
     }
 
     [Fact]
