@@ -13,19 +13,16 @@ internal sealed class LoginHandler(
     IOptionsMonitor<CookieAuthenticationOptions> options, ILoggerFactory logs, UrlEncoder encoder,
     LoginSessionStore sessions) : CookieAuthenticationHandler(options, logs, encoder)
 {
-    private readonly ILoggerFactory _logs = logs;
-
-    // A handler reuses the key that it has found, even after a logout. A new handler finds none, and creates one.
+    // ASP.NET Core reuses the key of the current login, so that login has to end first.
     protected override async Task HandleSignInAsync(ClaimsPrincipal user, AuthenticationProperties? properties)
     {
-        if (Options.CookieManager.GetRequestCookie(Context, Options.Cookie.Name!) is not null)
+        if (Options.CookieManager.GetRequestCookie(Context, Options.Cookie.Name!) is not null
+            || TicketStore.GetKey(Context) is not null)
         {
             await HandleSignOutAsync(properties: null);
         }
 
-        var handler = new CookieAuthenticationHandler(OptionsMonitor, _logs, UrlEncoder);
-        await handler.InitializeAsync(Scheme, Context);
-        await handler.SignInAsync(user, properties);
+        await base.HandleSignInAsync(user, properties);
         if (Options.SessionStore is TicketStore)
         {
             sessions.SwitchToNewLogin(Context);

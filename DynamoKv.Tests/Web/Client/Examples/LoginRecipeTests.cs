@@ -52,6 +52,16 @@ public sealed class LoginRecipeTests(ExampleServer server) : IClassFixture<Examp
     }
 
     [Fact]
+    public async Task A_second_login_in_the_first_request_gets_its_own_session()
+    {
+        await using var app = await StartAsync();
+
+        var bob = await SendAsync(app, "in:eve/put:tea/in:bob");
+
+        Assert.Equal("bob,", await ReadAsync(app, bob));
+    }
+
+    [Fact]
     public async Task A_renewal_keeps_the_session()
     {
         await using var app = await StartAsync();
