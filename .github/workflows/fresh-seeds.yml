@@ -21,10 +21,10 @@ jobs:
       # Multiplies the iterations. Each test must still finish within the 10 minutes that .ci/run allows.
       DYNAMOKV_FRESH_SEEDS: 5
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json
       - run: .ci/run ${{ matrix.stage }}
