@@ -22,11 +22,8 @@ internal sealed class PeerRequestHandler(LocalMemberClient local) : IPeerRequest
             PeerRpcMethods.Hints => PeerReply<IReadOnlyList<TargetHintSummary>>.ExecuteAndSerializeAsync(() => local.GetHintsAsync(cancellation)),
             PeerRpcMethods.Storage => PeerReply<NodeStorageInfo>.ExecuteAndSerializeAsync(() => local.GetStorageInfoAsync(cancellation)),
             PeerRpcMethods.Merkle => PeerReply<PeerMerkleResponse>.ExecuteAndSerializeAsync(async () => await GetMerkleTreeAsync(LiveJson.Deserialize<PeerMerkleRequest>(question), cancellation)),
-            PeerRpcMethods.Request => PeerReply<ClientResponse>.ExecuteAndSerializeAsync(async () =>
-            {
-                var response = await local.SubmitAsync(LiveJson.Deserialize<ClientRequest>(question), cancellation);
-                return response is ClientResponse.Refused refused ? RejectionText.ToPeer(refused) : response;
-            }),
+            PeerRpcMethods.Request => PeerReply<ClientResponse>.ExecuteAndSerializeAsync(
+                () => local.SubmitAsync(LiveJson.Deserialize<ClientRequest>(question), cancellation)),
             PeerRpcMethods.Command => PeerReply<CommandAnswer>.ExecuteAndSerializeAsync(() => local.SendCommandAsync(LiveJson.Deserialize<NodeCommand>(question), cancellation)),
             PeerRpcMethods.Fault => PeerReply<PeerFaultResponse>.ExecuteAndSerializeAsync(() => local.ApplyFaultAsync(LiveJson.Deserialize<PeerFaultRequest>(question), cancellation)),
             _ => PeerReply<EmptyPeerRequest>.ExecuteAndSerializeAsync(() => throw new NotSupportedException($"This node does not support '{subject}' requests.")),

@@ -72,9 +72,8 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerRequestSender questio
 
         try
         {
-            var response = await SendRequestAsync<ClientRequest, ClientResponse>(
+            return await SendRequestAsync<ClientRequest, ClientResponse>(
                 PeerRpcMethods.Request, forwarded, timeout, cancellation);
-            return response is ClientResponse.Refused refused ? RejectionText.FromPeer(refused) : response;
         }
         finally
         {

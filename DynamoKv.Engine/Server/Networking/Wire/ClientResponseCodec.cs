@@ -48,7 +48,10 @@ internal static class ClientResponseCodec
             },
             TimedOutField => new ClientResponse.TimedOut(
                 operation, coordinator, replicas, body.ReadEnum<OperationKind>(1), TimeSpan.FromTicks(body.ReadInt64(2))),
-            RejectedField => ReadRefusal(ref body, operation, coordinator, replicas),
+            RejectedField => new ClientResponse.Refused(operation, coordinator, replicas, body.ReadString(1))
+            {
+                Code = body.ReadEnum<RejectionCode>(2),
+            },
             OverloadedField => new ClientResponse.Overloaded(operation, coordinator, replicas, body.ReadInt32(1)),
             ChangedField => new ClientResponse.Changed(operation, coordinator, replicas, body.ContextField(1)),
             _ => throw new UnknownWireValueException("response type"),
@@ -56,14 +59,6 @@ internal static class ClientResponseCodec
         body.SkipRemainingFields();
         reader.SkipRemainingFields();
         return response;
-    }
-
-    private static ClientResponse.Refused ReadRefusal(
-        ref WireReader body, OperationId operation, NodeId coordinator, Participation replicas)
-    {
-        var sent = new ClientResponse.Refused(operation, coordinator, replicas, body.ReadString(1));
-        var code = body.ReadEnum<RejectionCode>(2);
-        return RejectionText.FromPeer(code == default ? sent : sent with { Code = code });
     }
 
     private static int GetFieldNumber(ClientResponse response) => response switch
@@ -114,7 +109,7 @@ internal static class ClientResponseCodec
                 writer.WriteInt64(2, timedOut.Waited.Ticks);
                 break;
             case ClientResponse.Refused refused:
-                writer.WriteString(1, RejectionText.ToPeer(refused).Reason);
+                writer.WriteString(1, refused.Reason);
                 writer.WriteInt64(2, (int)refused.Code);
                 break;
             case ClientResponse.Overloaded overloaded: writer.WriteInt64(1, overloaded.Limit); break;
