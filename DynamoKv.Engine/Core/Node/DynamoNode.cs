@@ -105,7 +105,7 @@ internal sealed class DynamoNode : INodeRoles
                 break;
             case BatchedReadResponse batched:
                 _peerProber.RecordMessageFrom(input.Sender);
-                _coordinator.AllowBulkWrites(batched.KnowsBulk);
+                _coordinator.AllowBulkWrites();
                 Handle(batched.Response, input.Sender);
                 break;
             case NodeCommand command:

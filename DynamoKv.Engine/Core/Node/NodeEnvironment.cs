@@ -11,6 +11,12 @@ internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, boo
 {
     public static NodeEnvironment Plain { get; } = new(ProtocolProfile.Plain, static _ => false);
 
+    /// <summary>
+    /// Returns the newest <see cref="WireVersion"/> that both this node and a peer support, or null while they are not
+    /// connected. Simulated nodes always have the current one.
+    /// </summary>
+    public Func<NodeId, int?> GetWireVersion { get; init; } = static _ => WireVersion.Current;
+
     /// <summary>The client address that a real node publishes, or empty for none. Null in the simulator.</summary>
     public string? AdvertisedAddress { get; init; }
 

@@ -5,5 +5,4 @@ namespace DynamoKv.Engine.Protocol;
 /// The host passes these inputs consecutively, and must follow them with a <see cref="RequestBatch"/>, even an empty
 /// one. That step sends the writes (docs/adr/0036).
 /// </remarks>
-/// <param name="KnowsBulk">Reports whether a peer may be sent a <see cref="Message.BulkPut"/>.</param>
-internal sealed record BatchedReadResponse(Message Response, Func<NodeId, bool> KnowsBulk);
+internal sealed record BatchedReadResponse(Message Response);

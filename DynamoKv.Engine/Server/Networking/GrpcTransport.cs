@@ -98,7 +98,7 @@ internal sealed class GrpcTransport : ITransport, IPeerRequestSender, ISeedReque
     public void Flush() => _links.Flush();
 
     /// <inheritdoc/>
-    public bool KnowsBulk(NodeId peer) => _links.Find(peer) is { State: LinkState.Connected };
+    public int? GetWireVersion(NodeId peer) => _links.Find(peer)?.CommonWireVersion;
 
     /// <inheritdoc/>
     public bool IsAway(NodeId peer) => _links.Find(peer) is { IsAway: true };

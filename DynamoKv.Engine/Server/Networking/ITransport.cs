@@ -14,8 +14,8 @@ internal interface ITransport
     /// <summary>Queues a message until <see cref="Flush"/>, so one commit's messages are sent together.</summary>
     void Post(NodeId receiver, Message message) => Send(receiver, message);
 
-    /// <summary>Returns true if a <see cref="Message.BulkPut"/> may be sent, because the peer is connected.</summary>
-    bool KnowsBulk(NodeId peer) => false;
+    /// <inheritdoc cref="NodeEnvironment.GetWireVersion"/>
+    int? GetWireVersion(NodeId peer) => null;
 
     /// <summary>Returns true if the peer announced a shutdown or disconnected, and has not reconnected.</summary>
     bool IsAway(NodeId peer) => false;

@@ -26,7 +26,8 @@ internal sealed class InMemoryNodeHost : INodeHost, IDiskMeter, IAsyncDisposable
     public InMemoryNodeHost(NodeId id, NodeOptions options, RingFactory rings, IReplicaStore store, InMemoryNetwork network)
     {
         (Id, Options, _store, _network) = (id, options, store, network);
-        _node = new DynamoNode(id, options, rings, store, new DeterministicRandom((ulong)id.Value[^1]));
+        var environment = NodeEnvironment.Plain with { Profile = new ProtocolProfile(ProtocolFeatures.BulkPuts) };
+        _node = new DynamoNode(id, options, rings, store, new DeterministicRandom((ulong)id.Value[^1]), environment);
         network.Register(this);
         // Start synchronously, so that every node has an incarnation before any request arrives.
         Step(NodeInput.Started);
@@ -75,7 +76,7 @@ internal sealed class InMemoryNodeHost : INodeHost, IDiskMeter, IAsyncDisposable
     {
         ImmutableArray<ClientRequest> named = [.. requests.Select(request => request with { Operation = new OperationId(Id, Interlocked.Increment(ref _lastOperationNumber)) })];
         var answers = Task.WhenAll(named.Select(request => (_pendingRequests[request.Operation] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task));
-        _workQueue.Writer.TryWrite(() => Step(NodeInput.RequestsReceived(new RequestBatch(named, static _ => true))));
+        _workQueue.Writer.TryWrite(() => Step(NodeInput.RequestsReceived(new RequestBatch(named))));
         return answers;
     }
 

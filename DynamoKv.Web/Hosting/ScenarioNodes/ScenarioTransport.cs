@@ -47,7 +47,7 @@ internal sealed partial class ScenarioTransport : ITransport, IDisposable
 
     public void Flush() => _changed.Set();
 
-    public bool KnowsBulk(NodeId peer) => _inner.KnowsBulk(peer);
+    public int? GetWireVersion(NodeId peer) => _inner.GetWireVersion(peer);
 
     public bool IsAway(NodeId peer) => _inner.IsAway(peer);
 

@@ -33,12 +33,11 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     /// Stores a put and adds it to a bulk write. Returns false, without storing it, if the put must be sent
     /// individually or must read first.
     /// </summary>
-    public bool TryAdd(
-        ClientRequest.Put put, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool> supportsBulk)
+    public bool TryAdd(ClientRequest.Put put, NodeId entry, ImmutableArray<NodeId> primaries)
     {
         SendUnlessSameOrigin(entry, scope.Now);
         if (put.OnlyIfAbsent || put.Options != RequestOptions.None
-            || GetOrCreateGroup(put, primaries, supportsBulk) is not { } group)
+            || GetOrCreateGroup(put, primaries) is not { } group)
         {
             return false;
         }
@@ -54,12 +53,12 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     }
 
     /// <summary>Does the same for an operation with default options that has started, and has read if needed.</summary>
-    public bool TryAdd(CoordinatedOperation operation, WriteIntent write, Func<NodeId, bool> supportsBulk)
+    public bool TryAdd(CoordinatedOperation operation, WriteIntent write)
     {
         SendUnlessSameOrigin(operation.Entry, operation.StartedAt);
 
         // The ring may have changed during the read.
-        if (GetOrCreateGroup(operation.Request, scope.GetPrimaryReplicas(operation.Key), supportsBulk) is not { } group)
+        if (GetOrCreateGroup(operation.Request, scope.GetPrimaryReplicas(operation.Key)) is not { } group)
         {
             return false;
         }
@@ -105,25 +104,25 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
         }
     }
 
-    private PreferenceListGroup? GetOrCreateGroup(
-        ClientRequest request, ImmutableArray<NodeId> primaries, Func<NodeId, bool> supportsBulk)
+    private PreferenceListGroup? GetOrCreateGroup(ClientRequest request, ImmutableArray<NodeId> primaries)
     {
         var list = ImmutableCollectionsMarshal.AsArray(primaries)!;
         if (!_groupsByPreferenceList.TryGetValue(list, out var group))
         {
             var first = selector.CreateOperation(request, _entryNode, _startedAt);
-            _groupsByPreferenceList.Add(list, group = IsEligibleForBulk(first, supportsBulk) ? new PreferenceListGroup(first, GetOrCreateBulkWrite(first)) : null);
+            group = IsEligibleForBulk(first) ? new PreferenceListGroup(first, GetOrCreateBulkWrite(first)) : null;
+            _groupsByPreferenceList.Add(list, group);
         }
 
         return group;
     }
 
-    private bool IsEligibleForBulk(CoordinatedOperation operation, Func<NodeId, bool> supportsBulk)
+    private bool IsEligibleForBulk(CoordinatedOperation operation)
     {
         var replicas = operation.Replicas.Primaries;
         foreach (var replica in replicas)
         {
-            if (replica != scope.Self && !(scope.IsReachable(replica) && supportsBulk(replica)))
+            if (replica != scope.Self && !(scope.IsReachable(replica) && CanSendBulkPut(replica)))
             {
                 return false;
             }
@@ -132,6 +131,9 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
         return scope.Placement!.Next is null && scope.Options.BufferedWrites is null && replicas.Contains(scope.Self)
             && Math.Max(operation.RequiredResponses, operation.Quorum.PrimariesWrite) <= replicas.Length;
     }
+
+    private bool CanSendBulkPut(NodeId peer) =>
+        scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts) && scope.Environment.GetWireVersion(peer) is not null;
 
     private PendingBulkWrite GetOrCreateBulkWrite(CoordinatedOperation operation)
     {

@@ -29,7 +29,6 @@ internal sealed class Coordinator
     private readonly BulkWriteCoordinator _bulkWriteCoordinator;
     private readonly BulkWriteBatcher _bulkBatcher;
     private readonly ForwardedRequestDeduplicator _deduplicator;
-    private Func<NodeId, bool>? _supportsBulk; // Null outside a batch.
     private bool _groupsDeletes; // Also applies to puts-if-absent.
 
     public Coordinator(
@@ -64,16 +63,16 @@ internal sealed class Coordinator
     public bool IsDiskFull => _localReplica.IsDiskFull;
 
     /// <summary>True while writes may be waiting for <see cref="SendBulkWrites"/>.</summary>
-    public bool IsBatchOpen => _supportsBulk is not null;
+    public bool IsBatchOpen { get; private set; }
 
     private bool IsOverloaded => InFlightCount >= _scope.Options.MaxPendingOperations;
 
     /// <summary>Lets writes share messages until <see cref="SendBulkWrites"/>.</summary>
-    public void AllowBulkWrites(Func<NodeId, bool> supportsBulk) => _supportsBulk = supportsBulk;
+    public void AllowBulkWrites() => IsBatchOpen = true;
 
     public void BeginBatch(RequestBatch batch)
     {
-        AllowBulkWrites(batch.KnowsBulk);
+        AllowBulkWrites();
         _groupsDeletes = _scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts | ProtocolFeatures.BulkDeletes)
             && CountGroupable(batch) > 1;
     }
@@ -82,14 +81,13 @@ internal sealed class Coordinator
     /// Queues a request for <see cref="SendBulkWrites"/>. Returns false if the request must be passed to
     /// <see cref="Start"/> instead.
     /// </summary>
-    public bool TryAddToBulkWrite(
-        ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool> supportsBulk)
+    public bool TryAddToBulkWrite(ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries)
     {
         var isForwarded = entry != _scope.Self;
         var isAdded = request is ClientRequest.Put put && !IsOverloaded
             && !(isForwarded && _deduplicator.Contains(put.Operation))
             && (put.Context is null || _localReplica.DotGenerator.IsValidContext(put.Context.Clock))
-            && _bulkBatcher.TryAdd(put, entry, primaries, supportsBulk);
+            && _bulkBatcher.TryAdd(put, entry, primaries);
         if (isAdded && isForwarded)
         {
             _deduplicator.AddBatched(request.Operation);
@@ -102,7 +100,7 @@ internal sealed class Coordinator
     {
         _bulkBatcher.Send();
         _deduplicator.EndBatch();
-        (_supportsBulk, _groupsDeletes) = (null, false);
+        (IsBatchOpen, _groupsDeletes) = (false, false);
     }
 
     /// <summary>Returns true if this replica would refuse to coordinate the delete, because it frees nothing.</summary>
@@ -225,8 +223,7 @@ internal sealed class Coordinator
             return;
         }
 
-        if (operation.MayJoinBulkWrite && _supportsBulk is not null
-            && _bulkBatcher.TryAdd(operation, write, _supportsBulk))
+        if (operation.MayJoinBulkWrite && IsBatchOpen && _bulkBatcher.TryAdd(operation, write))
         {
             return;
         }

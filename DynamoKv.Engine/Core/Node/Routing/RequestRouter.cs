@@ -37,10 +37,7 @@ internal sealed class RequestRouter(
     public RequestForwarder Forwarder { get; } = new(scope, peers, responses);
 
     /// <summary>Routes a client request.</summary>
-    /// <param name="supportsBulk">
-    /// Reports whether a peer supports bulk writes. Null if the request is not part of a <see cref="RequestBatch"/>.
-    /// </param>
-    public void Handle(ClientRequest request, Func<NodeId, bool>? supportsBulk = null)
+    public void Handle(ClientRequest request)
     {
         RecordArrival(request);
         var primaries = GetRequestedPrimaries(request);
@@ -58,7 +55,7 @@ internal sealed class RequestRouter(
 
         if (selected == scope.Self)
         {
-            Coordinate(request, scope.Self, primaries, supportsBulk);
+            Coordinate(request, scope.Self, primaries);
         }
         else if (request is ClientRequest.Put { OnlyIfNew: true })
         {
@@ -67,7 +64,7 @@ internal sealed class RequestRouter(
         }
         else if (selected is { } peer)
         {
-            Forwarder.Forward(request, primaries, peer, isInBatch: supportsBulk is not null);
+            Forwarder.Forward(request, primaries, peer, isInBatch: coordinator.IsBatchOpen);
         }
         else
         {
@@ -117,7 +114,7 @@ internal sealed class RequestRouter(
         scope.Options.IsSloppy(request.Options) ? scope.Self : null;
 
     /// <summary>Coordinates a request that another node forwarded.</summary>
-    public void Handle(Message.ForwardedRequest message, NodeId sender, Func<NodeId, bool>? supportsBulk = null)
+    public void Handle(Message.ForwardedRequest message, NodeId sender)
     {
         if (IsExpired(message))
         {
@@ -140,7 +137,7 @@ internal sealed class RequestRouter(
         }
         else if (CanCoordinate(message.Request))
         {
-            Coordinate(message.Request, sender, primaries, supportsBulk);
+            Coordinate(message.Request, sender, primaries);
         }
         else
         {
@@ -176,28 +173,21 @@ internal sealed class RequestRouter(
         foreach (var message in batch.Forwarded)
         {
             peers.RecordMessageFrom(message.Operation.Entry);
-            Handle(message, message.Operation.Entry, batch.KnowsBulk);
+            Handle(message, message.Operation.Entry);
         }
 
         foreach (var request in batch.Requests)
         {
-            Handle(request, batch.KnowsBulk);
+            Handle(request);
         }
 
         coordinator.SendBulkWrites();
         Forwarder.EndBatch();
     }
 
-    private void Coordinate(
-        ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Func<NodeId, bool>? supportsBulk)
+    private void Coordinate(ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries)
     {
-        if (supportsBulk is null)
-        {
-            coordinator.Start(request, entry);
-            return;
-        }
-
-        var isInBulkWrite = coordinator.TryAddToBulkWrite(request, entry, primaries, supportsBulk);
+        var isInBulkWrite = coordinator.IsBatchOpen && coordinator.TryAddToBulkWrite(request, entry, primaries);
         if (!isInBulkWrite)
         {
             coordinator.Start(request, entry);

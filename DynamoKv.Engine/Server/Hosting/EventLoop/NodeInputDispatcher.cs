@@ -20,7 +20,6 @@ internal sealed class NodeInputDispatcher
     private readonly List<ClientRequest> _unstartedRequests = [];
     private readonly List<Message.ForwardedRequest> _forwardedRequests = [];
     private readonly List<NodeInput> _readResponses = [];
-    private readonly Func<NodeId, bool> _canSendBulkPuts;
     private readonly List<IPendingInspection> _inspections = [];
     private readonly Action<Message> _stepFrameMessage; // Uses _currentFrame to avoid a closure per frame.
     private (HostedIncarnation Life, Outbox Outbox, NodeId Sender) _currentFrame;
@@ -29,7 +28,6 @@ internal sealed class NodeInputDispatcher
     {
         (_context, _clock, _inbox, _operationNumbers) = (context, context.Clock, context.Inbox, numbers);
         _transitDelayEstimator = new TransitDelayEstimator(_clock);
-        _canSendBulkPuts = CanSendBulkPuts;
         _batch = new QueuedInput[context.Options.MaxBatch];
         _stepFrameMessage = message => StepMessage(_currentFrame.Life, _currentFrame.Sender, message, _currentFrame.Outbox);
     }
@@ -78,7 +76,7 @@ internal sealed class NodeInputDispatcher
             && _context.Options.Profile.Has(ProtocolFeatures.SingleRequestBypass)
             ? NodeInput.RequestReceived(only)
             : NodeInput.RequestsReceived(
-                new RequestBatch([.. _unstartedRequests], _canSendBulkPuts) { Forwarded = [.. _forwardedRequests] });
+                new RequestBatch([.. _unstartedRequests]) { Forwarded = [.. _forwardedRequests] });
         _readResponses.Clear();
         _forwardedRequests.Clear();
         var startedBefore = incarnation.Node.Scope.StartedRequestCount;
@@ -125,9 +123,6 @@ internal sealed class NodeInputDispatcher
         _inspections.ForEach(inspection => inspection.Fail(new NodeStoppedException(message)));
         _inspections.Clear();
     }
-
-    private bool CanSendBulkPuts(NodeId peer) =>
-        _context.Options.Profile.Has(ProtocolFeatures.BulkPuts) && _context.Transport.KnowsBulk(peer);
 
     // A timer never fires ahead of an input that arrived before its due time, so a timely response counts no matter how
     // long it was queued.
@@ -184,7 +179,7 @@ internal sealed class NodeInputDispatcher
         }
         else if (incarnation.Node.ShouldBatch(arrived))
         {
-            _readResponses.Add(NodeInput.ResponseReceived(sender, new BatchedReadResponse(arrived, _canSendBulkPuts)));
+            _readResponses.Add(NodeInput.ResponseReceived(sender, new BatchedReadResponse(arrived)));
         }
         else
         {

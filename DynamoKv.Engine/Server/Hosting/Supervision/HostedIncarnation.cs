@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using DynamoKv.Engine.Hosting.EventLoop;
 using DynamoKv.Engine.Hosting.Members;
+using DynamoKv.Engine.Networking;
 
 namespace DynamoKv.Engine.Hosting.Supervision;
 
@@ -35,7 +36,7 @@ internal sealed class HostedIncarnation : IDisposable
     /// <param name="counters">The counters carried over from earlier incarnations.</param>
     public static HostedIncarnation Open(
         NodeId id, NodeOptions nodeOptions, NodeHostOptions options, IStoreFactory stores, TimeSpan startedAt, NodeCounters counters,
-        Func<NodeId, bool> isPeerDisconnecting)
+        ITransport transport)
     {
         var store = stores.Open(id);
         try
@@ -44,8 +45,9 @@ internal sealed class HostedIncarnation : IDisposable
             VerifyFreeSpace(store);
             MembershipBootstrapper.InitializeStore(store, options, nodeOptions.Quorum);
             var random = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
-            var environment = new NodeEnvironment(options.Profile, isPeerDisconnecting)
+            var environment = new NodeEnvironment(options.Profile, transport.IsAway)
             {
+                GetWireVersion = transport.GetWireVersion,
                 AdvertisedAddress = PublishedAddress.Choose(store, options.Address),
                 DeletedKeysMayReturn = options.DeletedKeysMayReturn,
             };

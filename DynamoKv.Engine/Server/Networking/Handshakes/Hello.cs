@@ -15,7 +15,7 @@ internal enum ConnectionPurpose
 /// <summary>The range of wire.proto versions that a node supports.</summary>
 internal readonly record struct WireVersions(int Newest, int Oldest)
 {
-    public static WireVersions Supported => new(3, 3);
+    public static WireVersions Supported => new(WireVersion.Current, WireVersion.Oldest);
 
     public bool IsTooOld => Newest < Supported.Oldest;
 

@@ -24,6 +24,7 @@ internal sealed class PeerLink : IAsyncDisposable
     private volatile string? _address, _rejection;
     private volatile TaskCompletionSource _retrySignal = new();
     private volatile LinkState _state;
+    private volatile int _wireVersion;
     private volatile bool _isStopping, _isPeerAway;
 
     public PeerLink(NodeId peer, PeerLinkDependencies dependencies, PeerCounters counters)
@@ -39,6 +40,9 @@ internal sealed class PeerLink : IAsyncDisposable
     public PeerCounters Counters { get; }
 
     public LinkState State => _state;
+
+    /// <inheritdoc cref="ITransport.GetWireVersion"/>
+    public int? CommonWireVersion => _state == LinkState.Connected ? _wireVersion : null;
 
     /// <inheritdoc cref="ITransport.IsAway"/>
     public bool IsAway => _isPeerAway;
@@ -150,6 +154,7 @@ internal sealed class PeerLink : IAsyncDisposable
         using var call = await _dependencies.Connector.ConnectAsync(address, ConnectionPurpose.Messages, _peer, _lifetime.Token).ConfigureAwait(false);
         var connectedAt = _dependencies.Time.GetTimestamp();
         Interlocked.Exchange(ref _changedAt, connectedAt);
+        _wireVersion = Math.Min(call.Stream.ServerChallenge.Versions.Newest, _dependencies.Options.Versions.Newest);
         (_state, _attemptCount, _isPeerAway, Counters.LastError) = (LinkState.Connected, 0, false, null);
         _rejection = null;
         Counters.RecordConnection();

@@ -18,7 +18,11 @@ internal sealed class TestCluster : IDisposable
     public TestCluster(int nodes = 5, NodeOptions? options = null, ProtocolFeatures features = ProtocolFeatures.None)
     {
         _options = options ?? new NodeOptions();
-        _environment = NodeEnvironment.Plain with { Profile = new ProtocolProfile(features) };
+        _environment = NodeEnvironment.Plain with
+        {
+            Profile = new ProtocolProfile(features | ProtocolFeatures.BulkPuts), // Only a batch uses this feature.
+            GetWireVersion = peer => DisconnectedNodes.Contains(peer) ? null : WireVersion.Current,
+        };
         NodeIds = [.. Enumerable.Range(0, nodes).Select(i => new NodeId(((char)('A' + i)).ToString()))];
         Ring = HashRing.Build(NodeIds.Select(name => new RingMember(name, 8)), new RingOptions());
         foreach (var name in NodeIds)
@@ -41,6 +45,9 @@ internal sealed class TestCluster : IDisposable
 
     public HashSet<NodeId> DeadNodes { get; } = [];
 
+    /// <summary>The nodes whose wire version their peers do not know. Messages still reach them.</summary>
+    public HashSet<NodeId> DisconnectedNodes { get; } = [];
+
     /// <summary>Returns true to make a node's next write fail with a disk-full error.</summary>
     public Func<NodeId, bool> IsDiskFull { get; set; } = _ => false;
 
@@ -58,11 +65,11 @@ internal sealed class TestCluster : IDisposable
     public OperationId Put(NodeId via, string key, string value, CausalContext? context = null, RequestOptions? options = null, bool onlyIfAbsent = false) =>
         Submit(via, new ClientRequest.Put(default, Key.Of(key), options ?? RequestOptions.None, WriteContent.Text(value), context, onlyIfAbsent));
 
-    /// <summary>Submits the requests as one batch. By default, every peer supports bulk puts.</summary>
-    public OperationId[] SubmitBatch(NodeId via, IEnumerable<ClientRequest> requests, Func<NodeId, bool>? supportsBulk = null)
+    /// <summary>Submits the requests as one batch.</summary>
+    public OperationId[] SubmitBatch(NodeId via, IEnumerable<ClientRequest> requests)
     {
         ImmutableArray<ClientRequest> named = [.. requests.Select(one => one with { Operation = new(via, ++_lastOperationId) })];
-        Step(via, NodeInput.RequestsReceived(new RequestBatch(named, supportsBulk ?? (_ => true))));
+        Step(via, NodeInput.RequestsReceived(new RequestBatch(named)));
         return [.. named.Select(one => one.Operation)];
     }
 
@@ -95,7 +102,7 @@ internal sealed class TestCluster : IDisposable
         InFlightMessages.RemoveAll(waiting.Contains);
         foreach (var requests in waiting.GroupBy(sent => sent.Receiver, sent => (Message.ForwardedRequest)sent.Message))
         {
-            Step(requests.Key, NodeInput.RequestsReceived(new RequestBatch([], _ => true) { Forwarded = [.. requests] }));
+            Step(requests.Key, NodeInput.RequestsReceived(new RequestBatch([]) { Forwarded = [.. requests] }));
         }
 
         return this;
@@ -111,10 +118,10 @@ internal sealed class TestCluster : IDisposable
         {
             foreach (var (sender, receiver, message) in responses)
             {
-                Step(receiver, NodeInput.ResponseReceived(sender, new BatchedReadResponse(message, _ => true)));
+                Step(receiver, NodeInput.ResponseReceived(sender, new BatchedReadResponse(message)));
             }
 
-            Step(responses.Key, NodeInput.RequestsReceived(new RequestBatch([], _ => true)));
+            Step(responses.Key, NodeInput.RequestsReceived(new RequestBatch([])));
         }
 
         return this;

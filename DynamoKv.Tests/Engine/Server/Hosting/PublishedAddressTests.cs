@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Hosting.Supervision;
+using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Node.Gossiping;
 using static DynamoKv.Tests.Hosting.NodeHostHelpers;
 
@@ -49,8 +50,16 @@ public sealed class PublishedAddressTests : IDisposable
     private string Start(string address, params string[] seeds)
     {
         var options = new NodeHostOptions { Address = address, Contacts = new([.. seeds]) };
-        using var incarnation = HostedIncarnation.Open(Node1, FastOptions, options, _stores, TimeSpan.Zero, new(), _ => false);
+        using var incarnation = HostedIncarnation.Open(
+            Node1, FastOptions, options, _stores, TimeSpan.Zero, new(), new DisconnectedTransport());
         incarnation.Store.Commit();
         return incarnation.Node.Scope.Environment.AdvertisedAddress!;
+    }
+
+    private sealed class DisconnectedTransport : ITransport
+    {
+        public void Send(NodeId receiver, Message message)
+        {
+        }
     }
 }

@@ -2,6 +2,7 @@
 using System.Net;
 using System.Net.Sockets;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Tests.Networking;
 using DynamoKv.Web.Hosting.Networking;
 
@@ -129,17 +130,33 @@ public sealed class PeerReconnectionTests
     }
 
     [Fact]
-    public async Task A_peers_bulk_put_support_is_known_only_while_it_is_connected()
+    public async Task A_peers_wire_version_is_known_only_while_it_is_connected()
     {
         await using var a = await TransportTestNode.StartAsync("a");
         var b = await TransportTestNode.StartAsync("b");
         TransportTestNode.ShareAddresses(a, b);
-        Assert.False(a.Transport.KnowsBulk(b.Id));
+        Assert.Null(a.Transport.GetWireVersion(b.Id));
 
         await a.SendUntilReceivedAsync(b);
-        Assert.True(a.Transport.KnowsBulk(b.Id));
+        Assert.Equal(WireVersion.Current, a.Transport.GetWireVersion(b.Id));
         await b.DisposeAsync();
-        await TransportTestNode.WaitUntilAsync(() => !a.Transport.KnowsBulk(b.Id), "bulk support is forgotten");
+        await TransportTestNode.WaitUntilAsync(() => a.Transport.GetWireVersion(b.Id) is null, "the link is down");
+    }
+
+    [Fact]
+    public async Task Nodes_of_two_releases_use_the_newest_wire_version_that_both_support()
+    {
+        var versions = new WireVersions(WireVersion.Current + 1, WireVersion.Current);
+        var newerOptions = TransportTestNode.CreateOptions("a") with { Versions = versions };
+        await using var newer = await TransportTestNode.StartAsync(newerOptions);
+        await using var current = await TransportTestNode.StartAsync("b");
+        TransportTestNode.ShareAddresses(newer, current);
+
+        await newer.SendUntilReceivedAsync(current);
+        await current.SendUntilReceivedAsync(newer);
+
+        Assert.Equal(WireVersion.Current, newer.Transport.GetWireVersion(current.Id));
+        Assert.Equal(WireVersion.Current, current.Transport.GetWireVersion(newer.Id));
     }
 
     [Fact]

@@ -107,7 +107,7 @@ public sealed class ScenarioNodeApplicationTests : IAsyncDisposable
         await WaitUntilAsync(() => IsConnected(A, B) && IsConnected(B, A), "the founders are connected");
 
         bool IsConnected(NodeId from, NodeId to) =>
-            _nodes[from].Services.GetRequiredService<Engine.Networking.ITransport>().KnowsBulk(to);
+            _nodes[from].Services.GetRequiredService<Engine.Networking.ITransport>().GetWireVersion(to) is not null;
     }
 
     private Task WaitUntilRingIsAsync(params NodeId[] members) => WaitUntilAsync(

@@ -13,7 +13,6 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
     private readonly List<ClientRequest> _deferredRequests = [];
     private readonly List<Message.ForwardedRequest> _deferredForwardedRequests = [];
     private readonly List<QueuedNodeInput> _deferredResponses = [];
-    private readonly Func<NodeId, bool> _acceptsBulkPuts = _ => profile.Has(ProtocolFeatures.BulkPuts);
     private long _lastDeferredCause;
 
     public int StepCount => _stepBoundaries.Count;
@@ -40,7 +39,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
         }
         else if (batchesRequests && queued.Input.What is Message message && node.ShouldBatch(message))
         {
-            var response = new BatchedReadResponse(message, _acceptsBulkPuts);
+            var response = new BatchedReadResponse(message);
             _deferredResponses.Add(queued with { Input = NodeInput.ResponseReceived(queued.Input.Sender, response) });
             _lastDeferredCause = queued.Cause;
         }
@@ -64,7 +63,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
         }
         else if (count > 0)
         {
-            var requests = new RequestBatch([.. _deferredRequests], _acceptsBulkPuts)
+            var requests = new RequestBatch([.. _deferredRequests])
             {
                 Forwarded = [.. _deferredForwardedRequests],
             };

@@ -118,10 +118,11 @@ public sealed class BulkPutTests
     }
 
     [Fact]
-    public void Falls_back_to_single_puts_when_a_replica_lacks_bulk_support()
+    public void Falls_back_to_single_puts_when_a_replica_is_not_connected()
     {
         using var cluster = new TestCluster(3);
-        cluster.SubmitBatch(A, CreatePuts(5), supportsBulk: peer => peer != C);
+        cluster.DisconnectedNodes.Add(C);
+        cluster.SubmitBatch(A, CreatePuts(5));
 
         Assert.Equal(10, cluster.InFlightMessages.Count(sent => sent.Message is Message.ReplicaPut));
         Assert.Equal(10, cluster.InFlightMessages.Count);
