@@ -1,7 +1,7 @@
 namespace DynamoKv.Client;
 
 /// <summary>One operation of a batch. Batches use the cluster's R and W.</summary>
-public abstract record BatchOperation
+public closed record BatchOperation
 {
     private BatchOperation(string key) => Key = key;
 

@@ -18,7 +18,6 @@ internal static class AdminCommandSender
         CommandAnswer.Refused refused => refused.Reason,
         CommandAnswer.PlanShown shown => shown.Message,
         CommandAnswer.Compared compared => MerkleDtoMapper.FormatSummary(compared.Comparison),
-        _ => throw new InvalidOperationException($"No message is defined for {response.GetType().Name}."),
     };
 
     /// <summary>

@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.Manual;
 
 /// <summary>What a link in a Markdown file refers to.</summary>
-internal abstract record ManualLinkTarget
+internal closed record ManualLinkTarget
 {
     private ManualLinkTarget()
     {

@@ -57,7 +57,6 @@ internal static class ClientResponseNarration
             ClientResponse.TimedOut timedOut => (CaptionTone.Trouble, FormatWithCounts(GetTimeoutTemplate(timedOut), key, timedOut)),
             ClientResponse.Overloaded busy => (CaptionTone.Trouble, Fill(NodeOverloaded, busy.Coordinator, busy.Limit)),
             ClientResponse.Refused refused => (CaptionTone.Trouble, FillTemplate(RequestRejected, refused.Reason)),
-            _ => throw new InvalidOperationException($"No caption is known for {response.GetType().Name}."),
         };
         return new(tone, text, response.Operation);
 

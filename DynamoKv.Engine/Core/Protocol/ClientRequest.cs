@@ -41,7 +41,7 @@ public sealed record RequestOptions(
 
 /// <summary>The base type of all client requests.</summary>
 /// <param name="Operation">The operation ID. The host that accepts the request overwrites this value.</param>
-public abstract record ClientRequest(OperationId Operation, Key Key, RequestOptions Options)
+public closed record ClientRequest(OperationId Operation, Key Key, RequestOptions Options)
 {
     public abstract OperationKind Kind { get; }
 

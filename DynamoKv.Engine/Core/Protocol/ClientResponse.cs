@@ -6,7 +6,7 @@ namespace DynamoKv.Engine.Protocol;
 /// <summary>The base type of all responses to client requests.</summary>
 /// <param name="Coordinator">The node that coordinated the request.</param>
 /// <param name="Replicas">The replicas that took part.</param>
-public abstract record ClientResponse(OperationId Operation, NodeId Coordinator, Participation Replicas)
+public closed record ClientResponse(OperationId Operation, NodeId Coordinator, Participation Replicas)
 {
     /// <summary>Returns the context for the client's next write to the key, or null if the response has none.</summary>
     public CausalContext? GetContext() => this switch
@@ -31,7 +31,7 @@ public abstract record ClientResponse(OperationId Operation, NodeId Coordinator,
     /// <summary>The result of a write that reached its quorum.</summary>
     /// <param name="Versions">All versions that the coordinator holds after the write.</param>
     /// <param name="Dot">The dot of the new version.</param>
-    public abstract record Stored(OperationId Operation, NodeId Coordinator, Participation Replicas, SiblingSet Versions, Dot Dot)
+    public closed record Stored(OperationId Operation, NodeId Coordinator, Participation Replicas, SiblingSet Versions, Dot Dot)
         : ClientResponse(Operation, Coordinator, Replicas)
     {
         /// <summary>The new version, or null if last-write-wins discarded it immediately.</summary>

@@ -2,14 +2,14 @@
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record Message
+public closed partial record Message
 {
     /// <summary>The base type of anti-entropy messages.</summary>
     /// <param name="Step">The request's sequence number within the exchange, which the response echoes.</param>
-    public abstract record OfAntiEntropy(ExchangeId Exchange, int Step) : Message;
+    public closed record OfAntiEntropy(ExchangeId Exchange, int Step) : Message;
 
     /// <summary>A request that can be repeated or abandoned, because the responder is stateless.</summary>
-    public abstract record OfExchange(ExchangeId Exchange, int Step, ExchangeTerms Terms) : OfAntiEntropy(Exchange, Step);
+    public closed record OfExchange(ExchangeId Exchange, int Step, ExchangeTerms Terms) : OfAntiEntropy(Exchange, Step);
 
     /// <summary>Requests a comparison of the given Merkle tree hashes with the receiver's hashes.</summary>
     public sealed record CompareHashes(ExchangeId Exchange, int Step, ExchangeTerms Terms, ImmutableArray<MerkleHashAt> Nodes)

@@ -1,7 +1,7 @@
 // Messages for bulk writes (docs/adr/0036).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record Message
+public closed partial record Message
 {
     /// <summary>
     /// Replicates several puts that share the same replicas. Each row acts as a durable <see cref="ReplicaPut"/>. Sent

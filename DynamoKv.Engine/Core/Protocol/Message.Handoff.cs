@@ -2,9 +2,9 @@
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record Message
+public closed partial record Message
 {
-    public abstract record OfHandoff(Key Key) : Message;
+    public closed record OfHandoff(Key Key) : Message;
 
     public sealed record HintDelivery(Key Key, SiblingSet Versions) : OfHandoff(Key);
 

@@ -2,9 +2,9 @@
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record Message
+public closed partial record Message
 {
-    public abstract record OfMembership(MembershipView View) : Message
+    public closed record OfMembership(MembershipView View) : Message
     {
         /// <summary>The send time on a real node's monotonic clock, or zero if not set.</summary>
         internal Instant SentAt { get; init; }

@@ -1,11 +1,11 @@
 // Messages for tombstone reaping.
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record Message
+public closed partial record Message
 {
     /// <summary>The base type of tombstone reaping messages.</summary>
     /// <param name="Round">The proposer's round number.</param>
-    public abstract record OfReaping(long Round) : Message
+    public closed record OfReaping(long Round) : Message
     {
         /// <summary>The send time on a real node's wall clock, or zero if not set.</summary>
         internal Instant SenderWallTime { get; init; }

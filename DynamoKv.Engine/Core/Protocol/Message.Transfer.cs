@@ -2,13 +2,13 @@
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record Message
+public closed partial record Message
 {
     /// <summary>The base type of range transfer messages.</summary>
     /// <param name="Epoch">
     /// The sender's membership epoch. A receiver with a different epoch ignores the message.
     /// </param>
-    public abstract record OfTransfer(long Epoch) : Message;
+    public closed record OfTransfer(long Epoch) : Message;
 
     /// <summary>Offers key ranges to their new replica.</summary>
     /// <param name="Move">The digest of the <see cref="RangeMove"/>.</param>

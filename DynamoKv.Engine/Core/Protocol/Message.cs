@@ -3,12 +3,12 @@
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The base type of messages between nodes. Any message may be lost, duplicated or reordered.</summary>
-public abstract partial record Message
+public closed partial record Message
 {
     /// <summary>The client operation that the message belongs to, or null if there is none.</summary>
     public virtual OperationId? About => null;
 
-    public abstract record OfOperation(OperationId Operation) : Message
+    public closed record OfOperation(OperationId Operation) : Message
     {
         /// <inheritdoc/>
         public override OperationId? About => Operation;

@@ -1,9 +1,9 @@
 // Administrative commands for anti-entropy (Dynamo paper, section 4.7).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeCommand
+public closed partial record NodeCommand
 {
-    public abstract record OfAntiEntropy(long Number) : NodeCommand(Number);
+    public closed record OfAntiEntropy(long Number) : NodeCommand(Number);
 
     /// <summary>
     /// Runs an anti-entropy exchange with another node. The response is <see cref="CommandAnswer.Compared"/>.
@@ -22,7 +22,7 @@ public abstract partial record NodeCommand
     public sealed record ResumeAntiEntropy(long Number) : OfAntiEntropy(Number);
 }
 
-public abstract partial record CommandAnswer
+public closed partial record CommandAnswer
 {
     /// <summary>The result of a manual anti-entropy exchange.</summary>
     public sealed record Compared(long Number, Comparison Comparison) : CommandAnswer(Number);

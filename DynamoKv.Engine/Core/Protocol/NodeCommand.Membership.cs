@@ -3,10 +3,10 @@ using System.Text.Json.Serialization;
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeCommand
+public closed partial record NodeCommand
 {
     /// <summary>A membership command. Staged changes are stored only on the node that received them.</summary>
-    public abstract record OfMembership(long Number) : NodeCommand(Number);
+    public closed record OfMembership(long Number) : NodeCommand(Number);
 
     /// <summary>Adds a join to the plan.</summary>
     /// <param name="Address">The node's address, which is empty in a simulation.</param>
@@ -68,7 +68,7 @@ public abstract partial record NodeCommand
     public sealed record ClearPlan(long Number) : OfMembership(Number);
 }
 
-public abstract partial record CommandAnswer
+public closed partial record CommandAnswer
 {
     /// <summary>A response that contains the membership plan, or a null plan if no changes are staged.</summary>
     public sealed record PlanShown(long Number, string Message, MembershipPlan? Plan) : CommandAnswer(Number);

@@ -1,9 +1,9 @@
 // Administrative commands for tombstone reaping.
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record NodeCommand
+public closed partial record NodeCommand
 {
-    public abstract record OfReaping(long Number) : NodeCommand(Number);
+    public closed record OfReaping(long Number) : NodeCommand(Number);
 
     /// <summary>Starts a reaping round immediately for tombstones past their grace period.</summary>
     public sealed record ReapNow(long Number) : OfReaping(Number);

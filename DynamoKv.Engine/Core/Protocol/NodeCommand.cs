@@ -5,10 +5,10 @@ namespace DynamoKv.Engine.Protocol;
 /// <param name="Number">
 /// The command's ID, unique per node. The host that accepts the command overwrites this value.
 /// </param>
-public abstract partial record NodeCommand(long Number);
+public closed partial record NodeCommand(long Number);
 
 /// <summary>A node's response to the administrative command with the same number.</summary>
-public abstract partial record CommandAnswer(long Number)
+public closed partial record CommandAnswer(long Number)
 {
     /// <summary>The command has completed or started.</summary>
     public sealed record Done(long Number, string Message) : CommandAnswer(Number);

@@ -1,12 +1,12 @@
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The effect of an injected fault on one node.</summary>
-internal abstract record NodeEffect(NodeId Node)
+internal closed record NodeEffect(NodeId Node)
 {
     public sealed record FullDisk(NodeId Node) : NodeEffect(Node);
 
     /// <summary>Any delay of commits or of requests.</summary>
-    public abstract record Slow(NodeId Node, bool IsDisk) : NodeEffect(Node);
+    public closed record Slow(NodeId Node, bool IsDisk) : NodeEffect(Node);
 
     /// <summary>A constant delay of every commit, or of every request.</summary>
     public sealed record Slowdown(NodeId Node, TimeSpan Delay, bool IsDisk) : Slow(Node, IsDisk);

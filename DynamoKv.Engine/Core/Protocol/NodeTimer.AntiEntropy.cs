@@ -1,9 +1,9 @@
 // Timers for anti-entropy (Dynamo paper, section 4.7).
 namespace DynamoKv.Engine.Protocol;
 
-internal abstract partial record NodeTimer
+internal closed partial record NodeTimer
 {
-    public abstract record OfAntiEntropy : NodeTimer;
+    public closed record OfAntiEntropy : NodeTimer;
 
     /// <summary>Triggers the anti-entropy exchange with the next peer.</summary>
     public sealed record ExchangeDue : OfAntiEntropy;

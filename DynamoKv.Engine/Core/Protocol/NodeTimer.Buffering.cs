@@ -1,7 +1,7 @@
 // The timer for buffered writes (Dynamo paper, section 6.1).
 namespace DynamoKv.Engine.Protocol;
 
-internal abstract partial record NodeTimer
+internal closed partial record NodeTimer
 {
     public sealed record FlushDue : NodeTimer;
 }

@@ -1,9 +1,9 @@
 // Timers for hinted handoff (Dynamo paper, section 4.6).
 namespace DynamoKv.Engine.Protocol;
 
-internal abstract partial record NodeTimer
+internal closed partial record NodeTimer
 {
-    public abstract record OfHandoff : NodeTimer;
+    public closed record OfHandoff : NodeTimer;
 
     /// <summary>Triggers the periodic attempt to deliver all hints.</summary>
     public sealed record HandoffDue : OfHandoff;

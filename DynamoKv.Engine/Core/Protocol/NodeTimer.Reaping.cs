@@ -1,9 +1,9 @@
 // Timers for tombstone reaping.
 namespace DynamoKv.Engine.Protocol;
 
-internal abstract partial record NodeTimer
+internal closed partial record NodeTimer
 {
-    public abstract record OfReaping : NodeTimer;
+    public closed record OfReaping : NodeTimer;
 
     public sealed record ReapingDue : OfReaping;
 

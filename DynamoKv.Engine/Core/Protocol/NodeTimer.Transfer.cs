@@ -1,9 +1,9 @@
 // Timers for range transfers (Dynamo paper, section 4.9).
 namespace DynamoKv.Engine.Protocol;
 
-internal abstract partial record NodeTimer
+internal closed partial record NodeTimer
 {
-    public abstract record OfTransfer : NodeTimer;
+    public closed record OfTransfer : NodeTimer;
 
     /// <summary>Resends transfer offers and requests that received no response.</summary>
     public sealed record RetryTransfers : OfTransfer;

@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The base type of the timers that a node schedules.</summary>
 /// <remarks>Timers are never canceled. Each handler checks whether its timer is still relevant.</remarks>
-internal abstract partial record NodeTimer
+internal closed partial record NodeTimer
 {
     public sealed record OperationTimeout(OperationId Operation) : NodeTimer;
 

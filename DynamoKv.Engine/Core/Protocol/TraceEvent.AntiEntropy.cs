@@ -1,9 +1,9 @@
 // Trace events for anti-entropy (Dynamo paper, section 4.7).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
-    public abstract record OfAntiEntropy : TraceEvent;
+    public closed record OfAntiEntropy : TraceEvent;
 
     /// <summary>The node started building its Merkle trees.</summary>
     /// <param name="Ranges">The number of ranges that the node replicates.</param>

@@ -1,7 +1,7 @@
 // The trace event for admission control (Dynamo paper, section 6.5).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
     /// <summary>Admission control lowered the rate of background work, or started raising it again.</summary>
     /// <param name="P99">The p99 foreground latency, or null if the window had no requests.</param>

@@ -1,7 +1,7 @@
 // Trace events for buffered writes (Dynamo paper, section 6.1).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
     /// <summary>Buffered rows were written to disk.</summary>
     /// <param name="Keys">The flushed keys, in order.</param>

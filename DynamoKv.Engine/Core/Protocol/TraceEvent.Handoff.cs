@@ -2,9 +2,9 @@
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
-    public abstract record OfHandoff : TraceEvent
+    public closed record OfHandoff : TraceEvent
     {
         /// <inheritdoc/>
         public override bool IsOnDisk => true;

@@ -2,9 +2,9 @@
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
-    public abstract record OfMembership : TraceEvent;
+    public closed record OfMembership : TraceEvent;
 
     /// <summary>The node learned of a new member or of a change in a member's phase.</summary>
     public sealed record MemberChanged(NodeId Member, MemberPhase Phase, int Generation) : OfMembership;

@@ -1,9 +1,9 @@
 // Trace events for tombstone reaping.
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
-    public abstract record OfReaping : TraceEvent;
+    public closed record OfReaping : TraceEvent;
 
     /// <summary>The node asked all members to vote on reaping tombstones.</summary>
     /// <param name="IsSecond">True for the second vote, which catches data that was in flight during the first.</param>

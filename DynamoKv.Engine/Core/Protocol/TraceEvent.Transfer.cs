@@ -1,9 +1,9 @@
 // Trace events for range transfers (Dynamo paper, section 4.9).
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
-    public abstract record OfTransfer : TraceEvent;
+    public closed record OfTransfer : TraceEvent;
 
     /// <summary>The node offered ranges to their new replica. Repeated offers are not reported.</summary>
     /// <param name="Keys">The estimated number of keys.</param>

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The base type of all event log entries.</summary>
 /// <remarks>Nodes emit most events. The host emits the <see cref="WorldEvent"/> subtypes.</remarks>
-public abstract partial record TraceEvent
+public closed partial record TraceEvent
 {
     /// <summary>True if the event describes data on disk, so a crash before responding cannot undo it.</summary>
     public virtual bool IsOnDisk => false;

@@ -1,14 +1,14 @@
 // Events that record client requests and their outcomes.
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record WorldEvent
+public closed partial record WorldEvent
 {
     /// <summary>The base type of client events.</summary>
     /// <param name="Client">The client's name.</param>
     /// <param name="Intent">
     /// Identifies the logical operation. Retries share this value, as do the read and the write of an add.
     /// </param>
-    public abstract record OfClient(string Client, string Intent) : WorldEvent
+    public closed record OfClient(string Client, string Intent) : WorldEvent
     {
         /// <summary>The client name that all callers from outside the simulation share. It is not a session.</summary>
         internal const string ExternalCaller = "external-client";

@@ -2,11 +2,11 @@
 
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record WorldEvent
+public closed partial record WorldEvent
 {
     /// <summary>The base type of events observed in a real cluster.</summary>
     /// <param name="Node">The member that the event describes.</param>
-    public abstract record OfLive(NodeId Node) : WorldEvent;
+    public closed record OfLive(NodeId Node) : WorldEvent;
 
     public sealed record MemberFound(NodeId Node, string Address) : OfLive(Node);
 

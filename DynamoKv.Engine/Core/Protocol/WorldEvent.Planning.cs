@@ -1,7 +1,7 @@
 // Events that report the outcome of scheduled faults.
 namespace DynamoKv.Engine.Protocol;
 
-public abstract partial record WorldEvent
+public closed partial record WorldEvent
 {
     /// <summary>
     /// A fault was scheduled to start at a later time or on a trigger. <c>Plan</c> is the full fault definition in

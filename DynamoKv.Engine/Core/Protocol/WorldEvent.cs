@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace DynamoKv.Engine.Protocol;
 
 /// <summary>The base type of events that occur outside the node logic: in the network, disks and processes.</summary>
-public abstract partial record WorldEvent : TraceEvent
+public closed partial record WorldEvent : TraceEvent
 {
     /// <summary>A message was sent. <see cref="ArrivesAt"/> is null if the message was dropped immediately.</summary>
     public sealed record MessageSent(long Number, NodeId Sender, NodeId Receiver, Message Message, Instant? ArrivesAt) : WorldEvent;

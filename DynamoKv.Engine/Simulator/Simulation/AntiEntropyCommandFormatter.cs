@@ -10,6 +10,5 @@ internal static class AntiEntropyCommandFormatter
         NodeCommand.Compare compare => $"compare_with: {ScenarioValueFormatter.FormatString(compare.Target.Value)}",
         NodeCommand.PauseAntiEntropy => "anti_entropy: paused",
         NodeCommand.ResumeAntiEntropy => "anti_entropy: resumed",
-        _ => throw new InvalidOperationException($"The scenario format has no keyword for the command {command.GetType().Name}."),
     };
 }

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Simulation;
 
 /// <summary>A fault that stays active until it is healed by name.</summary>
 /// <param name="Fault">The name, which is unique among the active faults.</param>
-public abstract record FaultAction(string Fault) : ScenarioAction
+public closed record FaultAction(string Fault) : ScenarioAction
 {
     /// <summary>The description, without a trailing period. Details follow a colon or are in parentheses.</summary>
     public abstract string Description { get; }

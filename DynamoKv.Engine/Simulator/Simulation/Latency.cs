@@ -10,7 +10,7 @@ namespace DynamoKv.Engine.Simulation;
 /// rounded to a microsecond, and every distribution consumes a fixed number of random values (a mixture consumes one
 /// more than the selected component).
 /// </remarks>
-public abstract record Latency
+public closed record Latency
 {
     /// <summary>The upper bound on every sample, because an unbounded tail would stall a run.</summary>
     public static TimeSpan Longest { get; } = TimeSpan.FromDays(1);

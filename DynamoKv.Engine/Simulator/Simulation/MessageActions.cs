@@ -3,7 +3,7 @@ namespace DynamoKv.Engine.Simulation;
 
 /// <summary>An action on one in-flight message.</summary>
 /// <param name="Message">The message number, valid only for the same scenario, seed and history.</param>
-public abstract record MessageAction(long Message) : ScenarioAction
+public closed record MessageAction(long Message) : ScenarioAction
 {
     /// <summary>The action's keyword in the scenario language.</summary>
     protected abstract string Verb { get; }

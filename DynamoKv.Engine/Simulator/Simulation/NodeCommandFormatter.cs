@@ -26,6 +26,5 @@ internal static class NodeCommandFormatter
         NodeCommand.PauseTransfers => "pause_transfers: all",
         NodeCommand.ResumeTransfers => "resume_transfers: all",
         NodeCommand.OfAntiEntropy antiEntropy => AntiEntropyCommandFormatter.Format(antiEntropy),
-        _ => throw new InvalidOperationException($"The scenario format has no keyword for the command {command.GetType().Name}."),
     };
 }

@@ -5,7 +5,7 @@ using DynamoKv.Engine.Practice;
 namespace DynamoKv.Engine.Assignments;
 
 /// <summary>One graded part of an assignment. <see cref="AssignmentVariant"/> adapts it to a student.</summary>
-internal abstract record AssignmentItem
+internal closed record AssignmentItem
 {
     /// <summary>Identifies the item in submissions. It is unique within the assignment.</summary>
     public string Id { get; init; } = "";

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Challenges;
 namespace DynamoKv.Engine.Assignments;
 
 /// <summary>A student's answer to one item of an assignment.</summary>
-internal abstract record ItemAnswer
+internal closed record ItemAnswer
 {
     /// <summary>The moves or settings for a challenge.</summary>
     public sealed record ToChallenge(ChallengeAnswer Answer) : ItemAnswer;

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Assignments;
 
 /// <summary>What a student did in one lesson step.</summary>
-internal abstract record LessonStepAnswer
+internal closed record LessonStepAnswer
 {
     /// <summary>The option chosen in a prediction or a question, counted from 0.</summary>
     public sealed record Choice(int Option) : LessonStepAnswer;

@@ -7,8 +7,8 @@ namespace DynamoKv.Engine.Challenges;
 
 /// <summary>
 /// Classifies every move for challenges, lesson tasks and graded scenarios. Each <c>Of</c> method returns the
-/// permissions of which the move needs any one, or none for an ordinary move. It throws for a kind of move that is not
-/// listed, so a new kind is never accepted by accident.
+/// permissions of which the move needs any one, or none for an ordinary move. The switches have no default arm, so a
+/// new kind of move is never accepted by accident.
 /// </summary>
 internal static class RestrictedMoves
 {
@@ -22,7 +22,6 @@ internal static class RestrictedMoves
         LessonAct.Ask request => Of(request.Options),
         LessonAct.Act done => Of(done.Action),
         LessonAct.Wait => [],
-        _ => throw CreateUnknownMoveError(move),
     };
 
     public static ImmutableArray<RestrictedMove> Of(ScenarioAction action) => action switch
@@ -37,7 +36,6 @@ internal static class RestrictedMoves
             or PartitionAction or CutAction or CutsAction or LinkAction or ClientCutAction
             or DisconnectAction or SuspendAction
             or SlowNodeAction or ClockAction or SlowDiskAction or FullDiskAction or FailCommitAction => [],
-        _ => throw CreateUnknownMoveError(action),
     };
 
     public static ImmutableArray<RestrictedMove> Of(PlannedAction fault) => fault switch
@@ -49,7 +47,6 @@ internal static class RestrictedMoves
         PlannedAction.Crash or PlannedAction.Pause or PlannedAction.Partition or PlannedAction.ShapedPartition
             or PlannedAction.Cut or PlannedAction.Link or PlannedAction.SlowNode or PlannedAction.Clock
             or PlannedAction.SlowDisk or PlannedAction.FullDisk or PlannedAction.FailCommit => [],
-        _ => throw CreateUnknownMoveError(fault),
     };
 
     public static ImmutableArray<RestrictedMove> Of(NodeCommand command) => command switch
@@ -62,7 +59,6 @@ internal static class RestrictedMoves
         NodeCommand.ShowPlan or NodeCommand.DeliverHints or NodeCommand.ReapNow
             or NodeCommand.PauseTransfers or NodeCommand.ResumeTransfers or NodeCommand.Compare
             or NodeCommand.ExchangeWith or NodeCommand.PauseAntiEntropy or NodeCommand.ResumeAntiEntropy => [],
-        _ => throw CreateUnknownMoveError(command),
     };
 
     public static ImmutableArray<RestrictedMove> Of(RequestOptions options) =>
@@ -85,9 +81,6 @@ internal static class RestrictedMoves
     /// <summary>Returns the reason to reject a move, or null if it is ordinary or permitted.</summary>
     public static string? FindProblem(ImmutableArray<RestrictedMove> needed, IEnumerable<RestrictedMove> permits) =>
         needed.IsEmpty || needed.Intersect(permits).Any() ? null : Describe(needed[0]);
-
-    private static ArgumentException CreateUnknownMoveError(object move) =>
-        new($"The move {move.GetType().Name} has not been classified as ordinary or restricted.");
 
     private static string Describe(RestrictedMove move) => move switch
     {

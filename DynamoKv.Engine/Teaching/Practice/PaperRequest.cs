@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Practice;
 
 /// <summary>One numbered request in a <see cref="PaperHistory"/>, with its result.</summary>
-internal abstract record PaperRequest(int Step, string Client)
+internal closed record PaperRequest(int Step, string Client)
 {
     /// <param name="Nodes">The replicas that the get reads.</param>
     /// <param name="Dropped">The versions that the get finds but does not return, because they are superseded.</param>

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Practice;
 /// <summary>What the picture of a worked solution shows. The page decides the layout.</summary>
 /// <param name="Caption">How to read the picture.</param>
 /// <param name="Description">The content of the picture, for a student who cannot see it.</param>
-internal abstract record PracticePicture(string Caption, string Description)
+internal closed record PracticePicture(string Caption, string Description)
 {
     /// <summary>How a counter relates to the other counters of its node.</summary>
     public enum Emphasis

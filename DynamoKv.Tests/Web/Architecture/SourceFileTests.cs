@@ -104,7 +104,7 @@ public sealed partial class SourceFileTests
         return declared is null || declared == file.ExpectedNamespace ? null : $"{file.Path} declares {declared}";
     }
 
-    [GeneratedRegex(@"^(?:(?:public|internal|file|sealed|static|abstract|partial|readonly|ref|unsafe) )*(?:class|record|struct|interface|enum|delegate) ")]
+    [GeneratedRegex(@"^(?:(?:public|internal|file|sealed|static|abstract|closed|partial|readonly|ref|unsafe) )*(?:class|record|struct|interface|enum|delegate) ")]
     private static partial Regex TypeDeclarationRegex();
 
     [GeneratedRegex(@"^namespace ([\w.]+)\s*[;{]?\s*$")]

@@ -26,7 +26,7 @@ public sealed partial class TypeNameTests
             .Where(one => one.Types is [var only] && only != Path.GetFileName(one.file.Path).Split('.')[0])
             .Select(one => $"{one.file.Path}: must be named after its only type, {one.Types[0]}."));
 
-    [GeneratedRegex(@"^(?:(?:public|internal|sealed|static|abstract|partial|readonly|unsafe|ref) )*(?:class|struct|interface|enum|record struct|record) (\w+)",
+    [GeneratedRegex(@"^(?:(?:public|internal|sealed|static|abstract|closed|partial|readonly|unsafe|ref) )*(?:class|struct|interface|enum|record struct|record) (\w+)",
         RegexOptions.Multiline)]
     private static partial Regex TypeDeclarationRegex();
 

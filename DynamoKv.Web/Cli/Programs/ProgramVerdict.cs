@@ -4,7 +4,7 @@ using DynamoKv.Engine.Testing.Search;
 namespace DynamoKv.Web.Cli.Programs;
 
 /// <summary>The result of testing a program.</summary>
-internal abstract record ProgramVerdict
+internal closed record ProgramVerdict
 {
     /// <summary>No run of the search failed. That is a pass only if the search was not stopped.</summary>
     public sealed record NoFailure(HuntReport Report, bool WasStopped) : ProgramVerdict;

@@ -39,7 +39,6 @@ internal sealed class AntiEntropyResponder(NodeScope scope, LocalReplica local, 
             compare.Exchange, compare.Step, MerkleDescent.Answer(view, compare.Nodes)),
         Message.ListKeys list => ListLeafKeys(list, view),
         Message.SwapVersions swap => MergeAndFetchVersions(swap),
-        _ => throw new InvalidOperationException($"Node {scope.Self} cannot handle the request type {request.GetType().Name}."),
     };
 
     private Message.KeysListed ListLeafKeys(Message.ListKeys request, MerkleView view)

@@ -81,8 +81,6 @@ internal sealed class MembershipPlanner(
         NodeCommand.StageQuorum quorum => StageQuorum(quorum),
         NodeCommand.CommitPlan plan => CommitPlan(plan),
         NodeCommand.ForgetMember lost => RemoveLostMember(lost),
-        _ => throw new InvalidOperationException(
-            $"Node {scope.Self} cannot handle the command type {command.GetType().Name}."),
     };
 
     private CommandAnswer.PlanShown Show(NodeCommand command) =>

@@ -36,7 +36,6 @@ internal sealed class FormerMemberFilter(
             version => MayHaveBeenReaped(version) && IsStored(repair.Key, version)),
         MessageClass.OperationRows => false, // Only a replica sends bulk puts, so a removed node sends none.
         MessageClass.Probe or MessageClass.Control or MessageClass.StoredHint or MessageClass.Background => false,
-        _ => throw new InvalidOperationException($"A former member has no rule for the message class {content}."),
     };
 
     private bool MayHaveBeenReaped(Sibling version) =>

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Node.Rollback;
 /// <see cref="WithheldRowFilter"/>, <see cref="FormerMemberFilter"/> and <see cref="StartupMessageBuffer"/> decide by
 /// the class, and name no message type.
 /// </remarks>
-internal abstract record MessageClass
+internal closed record MessageClass
 {
     /// <summary>Gossip or a ping. These messages must always pass, because they reveal an old disk.</summary>
     public sealed record Probe : MessageClass;
@@ -53,7 +53,5 @@ internal abstract record MessageClass
         // The sender of a hint treats silence like a refusal, so the refusal can wait too.
         Message.HintRefused => new Background(),
 
-        _ => throw new InvalidOperationException(
-            $"The message {message.GetType().Name} has no class. Add it to {nameof(MessageClass)}.{nameof(Of)}."),
     };
 }

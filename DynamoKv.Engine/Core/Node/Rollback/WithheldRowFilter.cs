@@ -23,6 +23,5 @@ internal static class WithheldRowFilter
         MessageClass.Write or MessageClass.Repair or MessageClass.OperationRows =>
             recovery.Phase != RecoveryPhase.Draining, // Later operations use no withheld row.
         MessageClass.Background => false,
-        _ => throw new InvalidOperationException($"An audit has no rule for the message class {content}."),
     };
 }

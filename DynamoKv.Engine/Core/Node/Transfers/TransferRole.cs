@@ -133,7 +133,6 @@ internal sealed class TransferRole
         {
             NodeCommand.PauseTransfers => true,
             NodeCommand.ResumeTransfers => false,
-            _ => throw _scope.CreateUnsupportedInputException(command),
         };
         var isApplied = TrySetPaused(isPaused);
         var state = isPaused ? "are paused" : "have resumed";

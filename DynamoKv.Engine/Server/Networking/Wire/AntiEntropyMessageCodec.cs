@@ -53,7 +53,6 @@ internal static class AntiEntropyMessageCodec
         Message.SwapVersions => EnvelopeField.SwapVersions,
         Message.VersionsSwapped => EnvelopeField.VersionsSwapped,
         Message.ExchangeRefused => EnvelopeField.ExchangeRefused,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void WriteBody(WireWriter writer, Message.OfAntiEntropy message)

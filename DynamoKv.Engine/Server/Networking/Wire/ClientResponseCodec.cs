@@ -74,7 +74,6 @@ internal static class ClientResponseCodec
         ClientResponse.Refused => RejectedField,
         ClientResponse.Overloaded => OverloadedField,
         ClientResponse.Changed => ChangedField,
-        _ => throw new InvalidOperationException($"{response.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void WriteBody(WireWriter writer, ClientResponse response)

@@ -32,6 +32,5 @@ internal static class HandoffMessageCodec
         Message.HintDelivery => EnvelopeField.HintDelivery,
         Message.HintAcknowledged => EnvelopeField.HintAcknowledged,
         Message.HintRefused => EnvelopeField.HintRefused,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 }

@@ -81,7 +81,6 @@ internal static class MembershipMessageCodec
     {
         Message.Gossip => EnvelopeField.Gossip,
         Message.GossipReply => EnvelopeField.GossipReply,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void Write(WireWriter writer, int field, MemberHeartbeat pulse)

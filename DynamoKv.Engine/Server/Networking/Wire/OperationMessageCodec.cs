@@ -127,6 +127,5 @@ internal static class OperationMessageCodec
         Message.ReplicaGetRefused => EnvelopeField.ReplicaGetRefused,
         Message.ForwardedRequest => EnvelopeField.ForwardedRequest,
         Message.ForwardedResponse => EnvelopeField.ForwardedResponse,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 }

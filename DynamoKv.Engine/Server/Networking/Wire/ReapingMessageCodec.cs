@@ -50,7 +50,6 @@ internal static class ReapingMessageCodec
         Message.ReapProposed => EnvelopeField.ReapProposed,
         Message.ReapAnswered => EnvelopeField.ReapAnswered,
         Message.ReapAgreed => EnvelopeField.ReapAgreed,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void WriteKeys(WireWriter writer, int field, ImmutableArray<ReapedKey> keys)

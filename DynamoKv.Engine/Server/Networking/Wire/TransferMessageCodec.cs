@@ -76,7 +76,6 @@ internal static class TransferMessageCodec
         Message.StrayChecked => EnvelopeField.StrayChecked,
         Message.StrayRows => EnvelopeField.StrayRows,
         Message.StrayRowsMerged => EnvelopeField.StrayRowsMerged,
-        _ => throw new InvalidOperationException($"{message.GetType().Name} has no field number in wire.proto."),
     };
 
     private static void Write(WireWriter writer, Message.TransferBatch batch)

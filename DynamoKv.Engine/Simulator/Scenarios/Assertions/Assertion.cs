@@ -17,7 +17,7 @@ public enum Expected
 }
 
 /// <summary>A property to check for a run. The kinds are documented in docs/reference/measures.md.</summary>
-public abstract record Assertion
+public closed record Assertion
 {
     public string Id { get; init; } = "";
 

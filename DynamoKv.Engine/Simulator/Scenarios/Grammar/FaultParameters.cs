@@ -5,7 +5,7 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Scenarios.Grammar;
 
 /// <summary>The parameters of a fault, independent of the nodes that it targets.</summary>
-internal abstract record FaultParameters
+internal closed record FaultParameters
 {
     public const string InvalidDiskFaultMessage = "A disk fault must have exactly one of 'full', 'slow', 'fail_commit' or 'bitflip'.";
 

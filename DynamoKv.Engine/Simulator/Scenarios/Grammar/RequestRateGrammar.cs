@@ -38,7 +38,6 @@ internal static class RequestRateGrammar
         {
             ClientPace.Open open => $"{{ open: {ScalarCodecs.Rate.Format(open.PerSecond)}{(open.Arrivals == Arrivals.Poisson ? "" : ", arrivals: uniform")}{open.RateChangeFields} }}",
             ClientPace.Closed closed => $"{{ closed: true, think: {closed.Think} }}",
-            _ => throw new InvalidOperationException($"The rate {pace} cannot be written in the scenario language."),
         });
 
     private static MappingCodec<RateChange> CreateChangeCodec() => new(

@@ -58,7 +58,6 @@ internal static class AssertionEvaluator
         Assertion.MerkleEqual => CheckMerkleRoots(assertion, evidence),
         Assertion.Durable => UnderReplicationAssertion.Check(assertion, evidence),
         Assertion.Eventually eventually => ConvergenceAssertions.Evaluate(eventually, evidence),
-        _ => throw new InvalidOperationException($"No checker exists for the assertion type {assertion.GetType().Name}."),
     };
 
     public static AssertionVerdict CreateVerdict(Assertion assertion, string kind, VerdictOutcome outcome, string sentence, params ReadOnlySpan<long> eventNumbers) =>

@@ -8,7 +8,7 @@ public readonly record struct Place(int Line, int Column)
 }
 
 /// <summary>A node in a YAML or JSON syntax tree. All subtypes are defined here.</summary>
-public abstract record TextNode(Place At)
+public closed record TextNode(Place At)
 {
     /// <summary>A description of the node for error messages, such as "a list".</summary>
     public abstract string Kind { get; }

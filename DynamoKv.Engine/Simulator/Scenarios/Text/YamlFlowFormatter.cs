@@ -12,7 +12,6 @@ internal static class YamlFlowFormatter
         TextNode.Scalar plain => CanOmitQuotes(plain.Value) ? plain.Value : ScenarioValueFormatter.FormatString(plain.Value),
         TextNode.Sequence list => $"[{string.Join(", ", list.Items.Select(Format))}]",
         TextNode.Mapping map => $"{{ {string.Join(", ", map.Entries.Select(entry => $"{Format(entry.Name)}: {Format(entry.Value)}"))} }}",
-        _ => throw new InvalidOperationException($"{node} cannot be written as YAML."),
     };
 
     private static bool CanOmitQuotes(string text) => text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '/' or '%');

@@ -4,7 +4,7 @@ using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>Determines when clients start operations. All subtypes are defined here.</summary>
-public abstract record ClientPace
+public closed record ClientPace
 {
     /// <summary>The maximum rate in operations per second (one operation per microsecond).</summary>
     public const int MaxRate = 1_000_000;

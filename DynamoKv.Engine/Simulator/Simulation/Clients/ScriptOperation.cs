@@ -3,7 +3,7 @@
 namespace DynamoKv.Engine.Simulation.Clients;
 
 /// <summary>The operation that a script step performs. All subtypes are defined here.</summary>
-public abstract record ScriptOperation(Key Key)
+public closed record ScriptOperation(Key Key)
 {
     internal abstract string FormatScenarioFields(RequestOptions options);
 
@@ -53,7 +53,7 @@ public abstract record ScriptOperation(Key Key)
 }
 
 /// <summary>Specifies the causal context for a script step's write. All subtypes are defined here.</summary>
-public abstract record ScriptContext
+public closed record ScriptContext
 {
     internal abstract string ScenarioFields { get; }
 

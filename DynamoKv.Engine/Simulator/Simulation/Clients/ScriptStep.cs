@@ -28,7 +28,7 @@ public sealed record ScriptStep(string Id, string Client, ScriptStart Start, Scr
 }
 
 /// <summary>Specifies when a script step starts. All subtypes are defined here.</summary>
-public abstract record ScriptStart
+public closed record ScriptStart
 {
     internal abstract string ScenarioFields { get; }
 

@@ -3,7 +3,7 @@
 namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>Specifies when a planned fault starts. All subtypes are defined here.</summary>
-public abstract record FaultStart
+public closed record FaultStart
 {
     internal abstract string ScenarioFields { get; }
 

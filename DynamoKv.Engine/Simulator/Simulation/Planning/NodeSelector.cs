@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>Selects nodes by name, or by their role when a fault starts. All subtypes are defined here.</summary>
-public abstract record NodeSelector
+public closed record NodeSelector
 {
     /// <summary>The selector in the scenario language, such as C, primary(cart) or all_except(A, B).</summary>
     internal abstract string Expression { get; }

@@ -3,7 +3,7 @@ using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 namespace DynamoKv.Engine.Simulation.Planning;
 
 /// <summary>A fault action whose nodes are resolved when the fault starts. All subtypes are defined here.</summary>
-public abstract record PlannedAction
+public closed record PlannedAction
 {
     internal abstract string ScenarioFields { get; }
 

@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Testing.Transport;
 
 /// <summary>What a simulated client receives for one request.</summary>
-internal abstract record ChannelReply
+internal closed record ChannelReply
 {
     /// <summary>The node responded to a get, put or delete.</summary>
     public sealed record Responded(ClientResponse Response) : ChannelReply;

@@ -4,7 +4,7 @@ namespace DynamoKv.Engine.Lessons.Acts;
 
 /// <summary>A scripted lesson action that shows an outcome, solves a task or reproduces a mistake.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record LessonAct
+public closed record LessonAct
 {
     /// <summary>The client name that represents the student.</summary>
     public const string Student = "you";

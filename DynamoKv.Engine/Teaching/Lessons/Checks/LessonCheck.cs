@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Lessons.Checks;
 
 /// <summary>An immutable condition that a lesson evaluates against the event log and cluster state.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record LessonCheck
+public closed record LessonCheck
 {
     public static LessonCheck Never { get; } = new AnyCheck([]);
 

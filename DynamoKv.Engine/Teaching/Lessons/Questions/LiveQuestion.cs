@@ -20,7 +20,7 @@ public sealed record AskedQuestion(string Text, ImmutableArray<AnswerOption> Opt
 
 /// <summary>Generates a question from the state of a run, computing the answer with the nodes' own code.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record LiveQuestion
+public closed record LiveQuestion
 {
     /// <summary>Generates the question, or returns null if it does not apply to the current state.</summary>
     public abstract AskedQuestion? Ask(LessonMoment moment);

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Lessons.Steps;
 
 /// <summary>One step of a lesson, such as a prediction, a question or a task.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record LessonStep
+public closed record LessonStep
 {
     /// <summary>The most words that fit next to the picture without scrolling.</summary>
     internal const int MaxWords = 65;

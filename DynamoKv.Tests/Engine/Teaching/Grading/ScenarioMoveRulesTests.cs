@@ -79,7 +79,6 @@ public sealed class ScenarioMoveRulesTests
         Assert.All(CreateAll<ScenarioAction>(), move => RestrictedMoves.Of(move));
         Assert.All(CreateAll<PlannedAction>(), move => RestrictedMoves.Of(move));
         Assert.All(CreateAll<NodeCommand>(), move => RestrictedMoves.Of(move));
-        Assert.Throws<ArgumentException>(() => RestrictedMoves.Of(new FutureAction()));
 
         T[] CreateAll<T>() =>
         [
@@ -125,9 +124,4 @@ public sealed class ScenarioMoveRulesTests
         "faults" => $"faults: [{{ id: f, {move} }}]\n",
         _ => $"by_hand: [{{ at: 1s, {move} }}]\n",
     };
-
-    private sealed record FutureAction : ScenarioAction
-    {
-        public override string ToScenarioLine() => "future: {}";
-    }
 }

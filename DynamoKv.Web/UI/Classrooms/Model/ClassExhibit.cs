@@ -4,7 +4,7 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Web.UI.Classrooms.Model;
 
 /// <summary>What a class sees in place of the teacher's run.</summary>
-public abstract record ClassExhibit
+public closed record ClassExhibit
 {
     /// <param name="Position">The state that the teacher has set, or null for the figure's initial state.</param>
     public sealed record OfFigure(LessonStep Step, int? Position = null) : ClassExhibit;

@@ -33,7 +33,6 @@ public static class ClientResponseFormatter
         ClientResponse.Overloaded busy => TextTemplate.Format(RequestText.ResultBusy, busy.Coordinator, busy.Limit),
         ClientResponse.Refused refused => TextTemplate.Format(
             RequestText.ResultRejected, refused.Reason),
-        _ => throw new InvalidOperationException($"No message is defined for {response.GetType().Name}."),
     };
 
     public static bool IsSuccess(ClientResponse response) => response

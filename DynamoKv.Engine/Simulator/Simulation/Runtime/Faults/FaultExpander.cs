@@ -47,7 +47,6 @@ internal sealed class FaultExpander(
         PlannedAction.Cut cut => ExpandCuts(cut, duration),
         PlannedAction.Link link => ExpandLinks(link, duration),
         PlannedAction.Do plain => [CreatePart(plain.Action, duration)],
-        _ => throw new InvalidOperationException($"The simulator does not support the planned action type {action.GetType().Name}."),
     };
 
     private IEnumerable<FaultPart> ExpandPerNode(NodeSelector selector, TimeSpan? duration, Func<string, NodeId, ScenarioAction> createAction)

@@ -22,7 +22,6 @@ internal static class SelectorResolver
             NodeSelector.Clients => [],
             NodeSelector.OfEvent => eventNode is { } node ? [node] : [],
             NodeSelector.Several several => [.. several.Parts.SelectMany(part => Resolve(world, part, eventNode, random)).Distinct()],
-            _ => throw new InvalidOperationException($"The simulator does not support the selector type {selector.GetType().Name}."),
         };
 
     /// <summary>Returns all nodes in the order in which they were added.</summary>

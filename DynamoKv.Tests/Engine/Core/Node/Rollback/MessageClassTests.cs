@@ -17,10 +17,6 @@ public sealed class MessageClassTests
         Assert.All(OneOfEachType, message => Assert.NotNull(MessageClass.Of(message)));
 
     [Fact]
-    public void A_new_message_does_not_inherit_the_class_of_its_family() =>
-        Assert.Throws<InvalidOperationException>(() => MessageClass.Of(new NewTransferMessage()));
-
-    [Fact]
     public void A_draining_node_sends_only_probes_and_control_messages()
     {
         var (recovery, outbox) = (new RecoveryState(), new Outbox(isTracing: false));
@@ -34,6 +30,4 @@ public sealed class MessageClassTests
             outbox.Messages.Select(sent => MessageClass.Of(sent.Message).GetType().Name).Distinct()
                 .Order(StringComparer.Ordinal));
     }
-
-    private sealed record NewTransferMessage() : Message.OfTransfer(Epoch: 1);
 }
