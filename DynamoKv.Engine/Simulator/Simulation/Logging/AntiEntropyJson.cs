@@ -3,53 +3,39 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes anti-entropy events and messages (Dynamo paper, section 4.7) as canonical JSON.</summary>
 internal static class AntiEntropyJson
 {
-    public static void Write(JsonLineWriter json, TraceEvent.OfAntiEntropy traceEvent)
+    public static JsonLineWriter Write(JsonLineWriter json, TraceEvent.OfAntiEntropy traceEvent) => traceEvent switch
     {
-        switch (traceEvent)
-        {
-            case TraceEvent.TreesBuilding building:
-                json.WriteNumber("ranges", building.Ranges);
-                break;
-            case TraceEvent.TreesReady ready:
-                json.WriteNumber("ranges", ready.Ranges);
-                json.WriteNumber("keys", ready.Keys);
-                json.WriteNumber("rows", ready.Rows);
-                break;
-            case TraceEvent.ExchangeStarted started:
-                WriteExchange(json, started.Exchange, started.Peer.Value);
-                json.WriteNumber("ranges", started.Ranges);
-                json.WriteNumber("keys", started.Keys);
-                json.WriteBoolean("byHand", started.IsByHand);
-                json.WriteBoolean("dryRun", started.IsDryRun);
-                break;
-            case TraceEvent.BucketsDiffer differ:
-                WriteExchange(json, differ.Exchange, differ.Peer.Value);
-                json.WriteNumber("buckets", differ.Buckets);
-                json.WriteNumber("hashes", differ.Hashes);
-                break;
-            case TraceEvent.KeyDiffers differs:
-                WriteExchange(json, differs.Exchange, differs.Peer.Value);
-                json.WriteString("key", differs.Key.Text);
-                json.WriteString("difference", differs.Difference.ToString());
-                break;
-            case TraceEvent.ExchangeEnded ended:
-                WriteExchange(json, ended.Exchange, ended.Peer.Value);
-                json.WriteBoolean("dryRun", ended.IsDryRun);
-                Write(json, ended.Counts);
-                json.WriteNumber("fullCopyKeys", ended.FullCopyKeys);
-                json.WriteNumber("fullCopyBytes", ended.FullCopyBytes);
-                break;
-            case TraceEvent.ExchangeAbandoned abandoned:
-                WriteExchange(json, abandoned.Exchange, abandoned.Peer.Value);
-                json.WriteString("reason", abandoned.Reason.ToString());
-                Write(json, abandoned.Counts);
-                break;
-            case TraceEvent.AntiEntropyPaused or TraceEvent.AntiEntropyResumed:
-                break;
-            default:
-                throw new InvalidOperationException($"The event log cannot serialize the type {traceEvent.GetType().Name}.");
-        }
-    }
+        TraceEvent.TreesBuilding building => json.WriteNumber("ranges", building.Ranges),
+        TraceEvent.TreesReady ready => json
+            .WriteNumber("ranges", ready.Ranges)
+            .WriteNumber("keys", ready.Keys)
+            .WriteNumber("rows", ready.Rows),
+        TraceEvent.ExchangeStarted started => json
+            .WriteExchange(started.Exchange, started.Peer.Value)
+            .WriteNumber("ranges", started.Ranges)
+            .WriteNumber("keys", started.Keys)
+            .WriteBoolean("byHand", started.IsByHand)
+            .WriteBoolean("dryRun", started.IsDryRun),
+        TraceEvent.BucketsDiffer differ => json
+            .WriteExchange(differ.Exchange, differ.Peer.Value)
+            .WriteNumber("buckets", differ.Buckets)
+            .WriteNumber("hashes", differ.Hashes),
+        TraceEvent.KeyDiffers differs => json
+            .WriteExchange(differs.Exchange, differs.Peer.Value)
+            .WriteString("key", differs.Key.Text)
+            .WriteString("difference", differs.Difference.ToString()),
+        TraceEvent.ExchangeEnded ended => json
+            .WriteExchange(ended.Exchange, ended.Peer.Value)
+            .WriteBoolean("dryRun", ended.IsDryRun)
+            .WriteCounts(ended.Counts)
+            .WriteNumber("fullCopyKeys", ended.FullCopyKeys)
+            .WriteNumber("fullCopyBytes", ended.FullCopyBytes),
+        TraceEvent.ExchangeAbandoned abandoned => json
+            .WriteExchange(abandoned.Exchange, abandoned.Peer.Value)
+            .WriteString("reason", abandoned.Reason.ToString())
+            .WriteCounts(abandoned.Counts),
+        TraceEvent.AntiEntropyPaused or TraceEvent.AntiEntropyResumed => json,
+    };
 
     public static void Write(JsonLineWriter json, Message.OfAntiEntropy message)
     {
@@ -94,13 +80,14 @@ internal static class AntiEntropyJson
         }
     }
 
-    private static void WriteExchange(JsonLineWriter json, ExchangeId exchange, string peer)
+    private static JsonLineWriter WriteExchange(this JsonLineWriter json, ExchangeId exchange, string peer)
     {
         json.WriteString("exchange", exchange.ToString());
         json.WriteString("peer", peer);
+        return json;
     }
 
-    private static void Write(JsonLineWriter json, ComparisonCounts counts)
+    private static JsonLineWriter WriteCounts(this JsonLineWriter json, ComparisonCounts counts)
     {
         json.WriteNumber("hashes", counts.Hashes);
         json.WriteNumber("bytes", counts.Bytes);
@@ -110,6 +97,7 @@ internal static class AntiEntropyJson
         json.WriteNumber("mismatched", counts.Mismatched);
         json.WriteNumber("pulled", counts.Pulled);
         json.WriteNumber("pushed", counts.Pushed);
+        return json;
     }
 
     private static void Write<T>(JsonLineWriter json, string name, ImmutableArray<T> values, Func<T, string> text)

@@ -3,38 +3,28 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes hinted handoff events and messages as canonical JSON.</summary>
 internal static class HandoffJson
 {
-    public static void Write(JsonLineWriter json, TraceEvent.OfHandoff traceEvent)
+    public static JsonLineWriter Write(JsonLineWriter json, TraceEvent.OfHandoff traceEvent) => traceEvent switch
     {
-        switch (traceEvent)
-        {
-            case TraceEvent.FallbackAsked requested:
-                json.WriteOperation(requested.Operation, requested.Key);
-                json.WriteString("holder", requested.Holder.Value);
-                json.WriteString("intended", requested.Intended.Value);
-                break;
-            case TraceEvent.HintKept kept:
-                json.WriteKey(kept.Operation, kept.Key);
-                json.WriteString("target", kept.Target.Value);
-                json.WriteVersions(kept.Versions);
-                break;
-            case TraceEvent.HintDelivered delivered:
-                json.WriteString("key", delivered.Key.Text);
-                json.WriteString("target", delivered.Target.Value);
-                break;
-            case TraceEvent.HintDropped dropped:
-                json.WriteString("key", dropped.Key.Text);
-                json.WriteString("target", dropped.Target.Value);
-                json.WriteString("loss", dropped.Loss.ToString());
-                break;
-            case TraceEvent.HintRedirected redirected:
-                json.WriteString("key", redirected.Key.Text);
-                json.WriteString("target", redirected.Target.Value);
-                json.WriteNodes("owners", redirected.Owners);
-                break;
-            default:
-                throw new InvalidOperationException($"The event log cannot serialize the type {traceEvent.GetType().Name}.");
-        }
-    }
+        TraceEvent.FallbackAsked requested => json
+            .WriteOperation(requested.Operation, requested.Key)
+            .WriteString("holder", requested.Holder.Value)
+            .WriteString("intended", requested.Intended.Value),
+        TraceEvent.HintKept kept => json
+            .WriteKey(kept.Operation, kept.Key)
+            .WriteString("target", kept.Target.Value)
+            .WriteVersions(kept.Versions),
+        TraceEvent.HintDelivered delivered => json
+            .WriteString("key", delivered.Key.Text)
+            .WriteString("target", delivered.Target.Value),
+        TraceEvent.HintDropped dropped => json
+            .WriteString("key", dropped.Key.Text)
+            .WriteString("target", dropped.Target.Value)
+            .WriteString("loss", dropped.Loss.ToString()),
+        TraceEvent.HintRedirected redirected => json
+            .WriteString("key", redirected.Key.Text)
+            .WriteString("target", redirected.Target.Value)
+            .WriteNodes("owners", redirected.Owners),
+    };
 
     public static void Write(JsonLineWriter json, Message.OfHandoff message)
     {

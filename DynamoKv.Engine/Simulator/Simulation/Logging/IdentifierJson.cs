@@ -11,10 +11,11 @@ internal static class IdentifierJson
     private const int MaxTimeBytes = 32;
 
     /// <summary>Writes a dot in the form "A/1:8".</summary>
-    public static void WriteDot(this JsonLineWriter json, string name, Dot dot)
+    public static JsonLineWriter WriteDot(this JsonLineWriter json, string name, Dot dot)
     {
         Span<byte> text = stackalloc byte[MaxIdentifierBytes];
         json.WriteString(name, text[..FormatClockEntry(text, dot.Actor, dot.Counter)]);
+        return json;
     }
 
     /// <summary>Writes a vector clock entry as an array element in the form "A/1:8".</summary>
@@ -25,19 +26,20 @@ internal static class IdentifierJson
     }
 
     /// <summary>Writes an operation ID in the form "A#17".</summary>
-    public static void WriteOperation(this JsonLineWriter json, OperationId operation)
+    public static JsonLineWriter WriteOperation(this JsonLineWriter json, OperationId operation)
     {
         Span<byte> text = stackalloc byte[MaxIdentifierBytes];
         var length = Encoding.ASCII.GetBytes(operation.Entry.Value, text);
         json.WriteString("operation", text[..AppendNumber(text, length, (byte)'#', operation.Number)]);
+        return json;
     }
 
-    public static void WriteTime(this JsonLineWriter json, string name, Instant at)
+    public static JsonLineWriter WriteTime(this JsonLineWriter json, string name, Instant at)
     {
         if (at < Instant.Zero)
         {
             json.WriteString(name, at.ToString());
-            return;
+            return json;
         }
 
         Span<byte> text = stackalloc byte[MaxTimeBytes];
@@ -46,6 +48,7 @@ internal static class IdentifierJson
         text[whole] = (byte)'.';
         Utf8Formatter.TryFormat(rest, text[(whole + 1)..], out var part, new StandardFormat('D', 6));
         json.WriteString(name, text[..(whole + 1 + part)]);
+        return json;
     }
 
     private static int FormatClockEntry(Span<byte> text, VersionActor actor, long counter)

@@ -6,7 +6,8 @@ namespace DynamoKv.Engine.Simulation.Logging;
 
 /// <summary>
 /// Writes compact JSON lines. Validation is skipped for speed, so property names must be plain ASCII and the caller
-/// must close all objects and arrays.
+/// must close all objects and arrays. A method that writes a property returns the writer, so that a record can be
+/// written by one arm of a switch expression, which the compiler checks for missing cases.
 /// </summary>
 internal sealed class JsonLineWriter
 {
@@ -52,33 +53,37 @@ internal sealed class JsonLineWriter
 
     public void WriteEndArray() => CloseContainer((byte)']');
 
-    public void WriteNumber(string name, long number)
+    public JsonLineWriter WriteNumber(string name, long number)
     {
         WriteName(name);
         EnsureCapacity(MaxNumberLength);
         Utf8Formatter.TryFormat(number, _bytes.AsSpan(_length), out var written);
         _length += written;
         _needsComma = true;
+        return this;
     }
 
-    public void WriteBoolean(string name, bool flag)
+    public JsonLineWriter WriteBoolean(string name, bool flag)
     {
         WriteName(name);
         Append(flag ? "true"u8 : "false"u8);
         _needsComma = true;
+        return this;
     }
 
-    public void WriteString(string name, string? text)
+    public JsonLineWriter WriteString(string name, string? text)
     {
         WriteName(name);
         WriteEscaped(text);
+        return this;
     }
 
     /// <summary>Writes a property whose value is ASCII text that needs no escaping.</summary>
-    public void WriteString(string name, ReadOnlySpan<byte> plain)
+    public JsonLineWriter WriteString(string name, ReadOnlySpan<byte> plain)
     {
         WriteName(name);
         WriteUnescaped(plain);
+        return this;
     }
 
     public void WriteStringValue(string? text)

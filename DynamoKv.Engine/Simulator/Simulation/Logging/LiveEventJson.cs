@@ -3,53 +3,32 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes the events of a live cluster as canonical JSON.</summary>
 internal static class LiveEventJson
 {
-    public static void Write(JsonLineWriter json, WorldEvent.OfLive liveEvent)
+    public static JsonLineWriter Write(JsonLineWriter json, WorldEvent.OfLive liveEvent) => WriteDetails(
+        liveEvent is WorldEvent.MessageSeen ? json : json.WriteString("member", liveEvent.Node.Value), liveEvent);
+
+    private static JsonLineWriter WriteDetails(JsonLineWriter json, WorldEvent.OfLive liveEvent) => liveEvent switch
     {
-        if (liveEvent is not WorldEvent.MessageSeen)
-        {
-            json.WriteString("member", liveEvent.Node.Value);
-        }
-
-        switch (liveEvent)
-        {
-            case WorldEvent.MemberFound found:
-                json.WriteString("address", found.Address);
-                break;
-            case WorldEvent.MemberTold report:
-                json.WriteNumber("incarnation", report.Incarnation);
-                json.WriteNumber("keys", report.Keys);
-                json.WriteNumber("hints", report.Kept.Sum(kept => kept.Count));
-                json.WriteNodes("suspects", report.Suspects);
-                break;
-            case WorldEvent.MemberSilent silent:
-                json.WriteString("seenBy", silent.SeenBy.Value);
-                json.WriteBoolean("countsAsDown", silent.CountsAsDown);
-                break;
-            case WorldEvent.RowsShown shown:
-                json.WriteNumber("rows", shown.Rows.Length);
-                break;
-            case WorldEvent.KeyShown shown:
-                json.WriteString("key", shown.Key.Text);
-                json.WriteNumber("versions", shown.Versions.Count);
-                break;
-            case WorldEvent.TraceMissing missing:
-                if (missing.Events is { } events)
-                {
-                    json.WriteNumber("events", events);
-                }
-
-                json.WriteString("reason", missing.Reason);
-                break;
-            case WorldEvent.MessageSeen seen:
-                json.WriteLink(seen.Number, seen.Node, seen.Receiver);
-                json.WriteOperation(seen.Operation);
-                json.WriteString("what", seen.What.ToString());
-                json.WriteString("left", seen.LeftAt.ToString());
-                break;
-            case WorldEvent.MemberGone:
-                break;
-            default:
-                throw new InvalidOperationException($"The event log cannot serialize the type {liveEvent.GetType().Name}.");
-        }
-    }
+        WorldEvent.MemberFound found => json.WriteString("address", found.Address),
+        WorldEvent.MemberTold report => json
+            .WriteNumber("incarnation", report.Incarnation)
+            .WriteNumber("keys", report.Keys)
+            .WriteNumber("hints", report.Kept.Sum(kept => kept.Count))
+            .WriteNodes("suspects", report.Suspects),
+        WorldEvent.MemberSilent silent => json
+            .WriteString("seenBy", silent.SeenBy.Value)
+            .WriteBoolean("countsAsDown", silent.CountsAsDown),
+        WorldEvent.RowsShown shown => json.WriteNumber("rows", shown.Rows.Length),
+        WorldEvent.KeyShown shown => json
+            .WriteString("key", shown.Key.Text)
+            .WriteNumber("versions", shown.Versions.Count),
+        WorldEvent.TraceMissing missing => json
+            .WriteNumberIfNotNull("events", missing.Events)
+            .WriteString("reason", missing.Reason),
+        WorldEvent.MessageSeen seen => json
+            .WriteLink(seen.Number, seen.Node, seen.Receiver)
+            .WriteOperation(seen.Operation)
+            .WriteString("what", seen.What.ToString())
+            .WriteString("left", seen.LeftAt.ToString()),
+        WorldEvent.MemberGone => json,
+    };
 }

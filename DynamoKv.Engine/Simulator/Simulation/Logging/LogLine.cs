@@ -42,15 +42,7 @@ internal static class LogLine
         }
 
         json.WriteString("event", entry.What.GetType().Name);
-        if (entry.What is WorldEvent world)
-        {
-            WorldEventJson.Write(json, world);
-        }
-        else
-        {
-            TraceEventJson.Write(json, entry.What);
-        }
-
+        TraceEventJson.Write(json, entry.What);
         json.WriteEndObject();
     }
 }

@@ -3,7 +3,7 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes messages between nodes as canonical JSON.</summary>
 internal static class MessageJson
 {
-    public static void Write(JsonLineWriter json, Message message)
+    public static JsonLineWriter Write(JsonLineWriter json, Message message)
     {
         json.WriteString("type", message.GetType().Name);
         switch (message)
@@ -57,6 +57,8 @@ internal static class MessageJson
                 WriteSubsystemMessage(json, message);
                 break;
         }
+
+        return json;
     }
 
     private static void WriteSubsystemMessage(JsonLineWriter json, Message message)

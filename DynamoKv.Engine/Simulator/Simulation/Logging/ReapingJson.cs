@@ -3,27 +3,20 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes tombstone reaping events and messages as canonical JSON.</summary>
 internal static class ReapingJson
 {
-    public static void Write(JsonLineWriter json, TraceEvent.OfReaping traceEvent)
+    public static JsonLineWriter Write(JsonLineWriter json, TraceEvent.OfReaping traceEvent) => traceEvent switch
     {
-        switch (traceEvent)
-        {
-            case TraceEvent.ReapingProposed proposed:
-                json.WriteNumber("round", proposed.Round);
-                json.WriteNumber("keys", proposed.Keys);
-                json.WriteNumber("members", proposed.Members);
-                json.WriteBoolean("second", proposed.IsSecond);
-                break;
-            case TraceEvent.ReapingEnded ended:
-                json.WriteNumber("round", ended.Round);
-                json.WriteNumber("agreed", ended.Agreed);
-                json.WriteNumber("keys", ended.Keys);
-                json.WriteNodes("silent", ended.Silent);
-                json.WriteBoolean("second", ended.IsSecond);
-                break;
-            default:
-                throw new InvalidOperationException($"The event log cannot serialize the type {traceEvent.GetType().Name}.");
-        }
-    }
+        TraceEvent.ReapingProposed proposed => json
+            .WriteNumber("round", proposed.Round)
+            .WriteNumber("keys", proposed.Keys)
+            .WriteNumber("members", proposed.Members)
+            .WriteBoolean("second", proposed.IsSecond),
+        TraceEvent.ReapingEnded ended => json
+            .WriteNumber("round", ended.Round)
+            .WriteNumber("agreed", ended.Agreed)
+            .WriteNumber("keys", ended.Keys)
+            .WriteNodes("silent", ended.Silent)
+            .WriteBoolean("second", ended.IsSecond),
+    };
 
     public static void Write(JsonLineWriter json, Message.OfReaping message)
     {

@@ -5,7 +5,7 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes client requests as canonical JSON, representing each value by its size and digest.</summary>
 internal static class RequestJson
 {
-    public static void Write(JsonLineWriter json, ClientRequest request)
+    public static JsonLineWriter Write(JsonLineWriter json, ClientRequest request)
     {
         json.WriteOperation(request.Operation, request.Key);
         json.WriteString("kind", request.Kind.ToString());
@@ -24,6 +24,7 @@ internal static class RequestJson
         }
 
         WriteOptions(json, request.Options);
+        return json;
     }
 
     private static void WriteContent(JsonLineWriter json, WriteContent content)

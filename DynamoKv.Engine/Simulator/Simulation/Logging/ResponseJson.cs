@@ -3,7 +3,7 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes client responses as canonical JSON.</summary>
 internal static class ResponseJson
 {
-    public static void Write(JsonLineWriter json, ClientResponse response)
+    public static JsonLineWriter Write(JsonLineWriter json, ClientResponse response)
     {
         json.WriteOperation(response.Operation);
         json.WriteString("answer", response.GetType().Name);
@@ -14,68 +14,37 @@ internal static class ResponseJson
         json.WriteNodes("silent", response.Replicas.Silent);
         json.WriteNumber("required", response.Replicas.Required);
         json.WriteFallbackNodes("hinted", response.Replicas.Hinted);
-        WriteOutcome(json, response);
+        return WriteOutcome(json, response);
     }
 
-    private static void WriteOutcome(JsonLineWriter json, ClientResponse response)
+    private static JsonLineWriter WriteOutcome(JsonLineWriter json, ClientResponse response) => response switch
     {
-        switch (response)
-        {
-            case ClientResponse.Read read:
-                json.WriteVersions(read.Versions);
-                json.WriteContext(read.Context);
-                json.WriteNodes("repaired", read.Repaired);
-                break;
-            case ClientResponse.Written written:
-                json.WriteDot("dot", written.Dot);
-                json.WriteVersions(written.Versions);
-                json.WriteContext(written.Context);
-                break;
-            case ClientResponse.Deleted deleted:
-                json.WriteDot("dot", deleted.Dot);
-                json.WriteVersions(deleted.Versions);
-                json.WriteContext(deleted.Context);
-                break;
-            case ClientResponse.NothingToDelete nothing:
-                json.WriteContext(nothing.Context);
-                break;
-            case ClientResponse.AlreadyExists exists:
-                json.WriteContext(exists.Context);
-                break;
-            case ClientResponse.Changed changed:
-                json.WriteContext(changed.Context);
-                break;
-            default:
-                WriteFailure(json, response);
-                break;
-        }
-    }
-
-    private static void WriteFailure(JsonLineWriter json, ClientResponse response)
-    {
-        switch (response)
-        {
-            case ClientResponse.TooManySiblings siblings:
-                json.WriteNumber("siblings", siblings.Count);
-                json.WriteNumber("limit", siblings.Limit);
-                json.WriteContext(siblings.Context);
-                break;
-            case ClientResponse.QuorumMissed missed:
-                json.WriteString("kind", missed.Kind.ToString());
-                json.WriteBoolean("mayBeSeen", missed.MayBeSeen);
-                break;
-            case ClientResponse.TimedOut timedOut:
-                json.WriteString("kind", timedOut.Kind.ToString());
-                json.WriteString("waited", ScenarioValueFormatter.FormatDuration(timedOut.Waited));
-                break;
-            case ClientResponse.Refused refused:
-                json.WriteString("reason", refused.Reason);
-                break;
-            case ClientResponse.Overloaded overloaded:
-                json.WriteNumber("limit", overloaded.Limit);
-                break;
-            default:
-                throw new InvalidOperationException($"The event log cannot serialize the type {response.GetType().Name}.");
-        }
-    }
+        ClientResponse.Read read => json
+            .WriteVersions(read.Versions)
+            .WriteContext(read.Context)
+            .WriteNodes("repaired", read.Repaired),
+        ClientResponse.Written written => json
+            .WriteDot("dot", written.Dot)
+            .WriteVersions(written.Versions)
+            .WriteContext(written.Context),
+        ClientResponse.Deleted deleted => json
+            .WriteDot("dot", deleted.Dot)
+            .WriteVersions(deleted.Versions)
+            .WriteContext(deleted.Context),
+        ClientResponse.NothingToDelete nothing => json.WriteContext(nothing.Context),
+        ClientResponse.AlreadyExists exists => json.WriteContext(exists.Context),
+        ClientResponse.Changed changed => json.WriteContext(changed.Context),
+        ClientResponse.TooManySiblings siblings => json
+            .WriteNumber("siblings", siblings.Count)
+            .WriteNumber("limit", siblings.Limit)
+            .WriteContext(siblings.Context),
+        ClientResponse.QuorumMissed missed => json
+            .WriteString("kind", missed.Kind.ToString())
+            .WriteBoolean("mayBeSeen", missed.MayBeSeen),
+        ClientResponse.TimedOut timedOut => json
+            .WriteString("kind", timedOut.Kind.ToString())
+            .WriteString("waited", ScenarioValueFormatter.FormatDuration(timedOut.Waited)),
+        ClientResponse.Refused refused => json.WriteString("reason", refused.Reason),
+        ClientResponse.Overloaded overloaded => json.WriteNumber("limit", overloaded.Limit),
+    };
 }

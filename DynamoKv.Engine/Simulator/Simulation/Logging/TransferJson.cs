@@ -3,28 +3,37 @@ namespace DynamoKv.Engine.Simulation.Logging;
 /// <summary>Writes key range transfer events and messages (Dynamo paper, section 4.9) as canonical JSON.</summary>
 internal static class TransferJson
 {
-    public static void Write(JsonLineWriter json, TraceEvent.OfTransfer traceEvent)
+    public static JsonLineWriter Write(JsonLineWriter json, TraceEvent.OfTransfer traceEvent) => traceEvent switch
     {
-        switch (traceEvent)
-        {
-            case TraceEvent.TransferOffered offered:
-                json.WriteString("target", offered.Target.Value);
-                json.WriteNumber("ranges", offered.Ranges);
-                json.WriteNumber("keys", offered.Keys);
-                json.WriteString("reason", offered.Reason);
-                break;
-            case TraceEvent.StraysHandedOver strays:
-                json.WriteNumber("keys", strays.Keys);
-                json.WriteNumber("left", strays.StraysLeft);
-                break;
-            case TraceEvent.TransfersSwitched switched:
-                json.WriteBoolean("paused", switched.IsPaused);
-                break;
-            default:
-                WriteReceiverEvent(json, traceEvent);
-                break;
-        }
-    }
+        TraceEvent.TransferOffered offered => json
+            .WriteString("target", offered.Target.Value)
+            .WriteNumber("ranges", offered.Ranges)
+            .WriteNumber("keys", offered.Keys)
+            .WriteString("reason", offered.Reason),
+        TraceEvent.StraysHandedOver strays => json
+            .WriteNumber("keys", strays.Keys)
+            .WriteNumber("left", strays.StraysLeft),
+        TraceEvent.TransfersSwitched switched => json.WriteBoolean("paused", switched.IsPaused),
+        TraceEvent.TransferStarted started => json
+            .WriteString("source", started.Source.Value)
+            .WriteNumber("ranges", started.Ranges)
+            .WriteString("reason", started.Reason),
+        TraceEvent.TransferResumed resumed => json
+            .WriteString("source", resumed.Source.Value)
+            .WriteNumber("keysDone", resumed.KeysDone),
+        TraceEvent.TransferBatchStored stored => json
+            .WriteString("source", stored.Source.Value)
+            .WriteNumber("keys", stored.Keys)
+            .WriteNumber("keysDone", stored.KeysDone)
+            .WriteNumber("keysTotal", stored.KeysTotal),
+        TraceEvent.TransferCompleted completed => json
+            .WriteString("source", completed.Source.Value)
+            .WriteNumber("keysDone", completed.KeysDone)
+            .WriteString("reason", completed.Reason),
+        TraceEvent.TransferSourceReplaced replaced => json
+            .WriteString("source", replaced.Source.Value)
+            .WriteNodes("others", replaced.Others),
+    };
 
     public static void Write(JsonLineWriter json, Message.OfTransfer message)
     {
@@ -84,39 +93,6 @@ internal static class TransferJson
         }
     }
 
-    private static void WriteReceiverEvent(JsonLineWriter json, TraceEvent.OfTransfer traceEvent)
-    {
-        switch (traceEvent)
-        {
-            case TraceEvent.TransferStarted started:
-                json.WriteString("source", started.Source.Value);
-                json.WriteNumber("ranges", started.Ranges);
-                json.WriteString("reason", started.Reason);
-                break;
-            case TraceEvent.TransferResumed resumed:
-                json.WriteString("source", resumed.Source.Value);
-                json.WriteNumber("keysDone", resumed.KeysDone);
-                break;
-            case TraceEvent.TransferBatchStored stored:
-                json.WriteString("source", stored.Source.Value);
-                json.WriteNumber("keys", stored.Keys);
-                json.WriteNumber("keysDone", stored.KeysDone);
-                json.WriteNumber("keysTotal", stored.KeysTotal);
-                break;
-            case TraceEvent.TransferCompleted completed:
-                json.WriteString("source", completed.Source.Value);
-                json.WriteNumber("keysDone", completed.KeysDone);
-                json.WriteString("reason", completed.Reason);
-                break;
-            case TraceEvent.TransferSourceReplaced replaced:
-                json.WriteString("source", replaced.Source.Value);
-                json.WriteNodes("others", replaced.Others);
-                break;
-            default:
-                throw new InvalidOperationException($"The event log cannot serialize the type {traceEvent.GetType().Name}.");
-        }
-    }
-
     private static void WriteTransferFields(this JsonLineWriter json, ulong move, NodeId? insteadOf = null, Key? after = null)
     {
         json.WriteString("move", move.ToString("x16", CultureInfo.InvariantCulture));
@@ -131,7 +107,7 @@ internal static class TransferJson
         }
     }
 
-    public static void WriteKeys(this JsonLineWriter json, IEnumerable<Key> keys, string name = "keys")
+    public static JsonLineWriter WriteKeys(this JsonLineWriter json, IEnumerable<Key> keys, string name = "keys")
     {
         json.WriteStartArray(name);
         foreach (var key in keys)
@@ -140,5 +116,6 @@ internal static class TransferJson
         }
 
         json.WriteEndArray();
+        return json;
     }
 }

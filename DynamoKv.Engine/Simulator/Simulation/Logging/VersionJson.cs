@@ -7,30 +7,28 @@ internal static class VersionJson
 {
     private static readonly ulong EmptyVersionsDigest = XxHash64.HashToUInt64(SiblingSet.Empty.Encode());
 
-    public static void WriteLink(this JsonLineWriter json, long number, NodeId sender, NodeId receiver)
+    public static JsonLineWriter WriteLink(this JsonLineWriter json, long number, NodeId sender, NodeId receiver)
     {
         json.WriteNumber("message", number);
         json.WriteString("from", sender.Value);
         json.WriteString("to", receiver.Value);
+        return json;
     }
 
-    public static void WriteOperation(this JsonLineWriter json, OperationId operation, Key key)
+    public static JsonLineWriter WriteOperation(this JsonLineWriter json, OperationId operation, Key key)
     {
         json.WriteOperation(operation);
         json.WriteString("key", key.Text);
+        return json;
     }
 
-    public static void WriteKey(this JsonLineWriter json, OperationId? operation, Key key)
-    {
-        if (operation is { } known)
-        {
-            json.WriteOperation(known);
-        }
+    public static JsonLineWriter WriteOperationIfKnown(this JsonLineWriter json, OperationId? operation) =>
+        operation is { } known ? json.WriteOperation(known) : json;
 
-        json.WriteString("key", key.Text);
-    }
+    public static JsonLineWriter WriteKey(this JsonLineWriter json, OperationId? operation, Key key) =>
+        json.WriteOperationIfKnown(operation).WriteString("key", key.Text);
 
-    public static void WriteNodes(this JsonLineWriter json, string name, ImmutableArray<NodeId> nodes)
+    public static JsonLineWriter WriteNodes(this JsonLineWriter json, string name, ImmutableArray<NodeId> nodes)
     {
         json.WriteStartArray(name);
         foreach (var node in nodes)
@@ -39,6 +37,7 @@ internal static class VersionJson
         }
 
         json.WriteEndArray();
+        return json;
     }
 
     /// <summary>Writes each fallback as "D for A", where A is the intended replica. Omits an empty list.</summary>
@@ -58,24 +57,28 @@ internal static class VersionJson
         json.WriteEndArray();
     }
 
-    public static void WriteFlagIfSet(this JsonLineWriter json, string name, bool flag)
+    public static JsonLineWriter WriteFlagIfSet(this JsonLineWriter json, string name, bool flag)
     {
         if (flag)
         {
             json.WriteBoolean(name, true);
         }
+
+        return json;
     }
 
-    public static void WriteNumberIfNotNull(this JsonLineWriter json, string name, int? number)
+    public static JsonLineWriter WriteNumberIfNotNull(this JsonLineWriter json, string name, long? number)
     {
         if (number is { } value)
         {
             json.WriteNumber(name, value);
         }
+
+        return json;
     }
 
     /// <summary>Writes the dots and clocks of the versions, and a digest of their canonical bytes.</summary>
-    public static void WriteVersions(this JsonLineWriter json, SiblingSet versions)
+    public static JsonLineWriter WriteVersions(this JsonLineWriter json, SiblingSet versions)
     {
         json.WriteStartArray("versions");
         foreach (var sibling in versions.Siblings)
@@ -98,15 +101,18 @@ internal static class VersionJson
 
         json.WriteEndArray();
         json.WriteString("versionsDigest", (versions.IsEmpty ? EmptyVersionsDigest : versions.Digest).ToString("x16", CultureInfo.InvariantCulture));
+        return json;
     }
 
-    public static void WriteContext(this JsonLineWriter json, CausalContext context)
+    public static JsonLineWriter WriteContext(this JsonLineWriter json, CausalContext context)
     {
         json.WriteClock("context", context.Clock);
         if (context.FastestReplica is { } fastest)
         {
             json.WriteString("fastest", fastest.Value);
         }
+
+        return json;
     }
 
     // Write the entries with their incarnations, which VectorClock.ToString omits for readability.
