@@ -23,6 +23,10 @@ public sealed class ReleasedTeachingTests : IDisposable
 
     public static TheoryData<string> Assignments => ReleasedFiles.GetCommitsWithFile("assignment.yaml");
 
+    public static TheoryData<string> Scenarios => ReleasedFiles.GetTieredCommitsWithFile("scenario-assignment.yaml");
+
+    public static TheoryData<string> ProgressLinks => ReleasedFiles.GetCommitsWithFile("progress-link");
+
     public void Dispose() => _folder.Dispose();
 
     [Theory]
@@ -53,23 +57,17 @@ public sealed class ReleasedTeachingTests : IDisposable
     [Slow]
     [Theory]
     [MemberData(nameof(Assignments))]
-    public async Task Gives_a_submission_the_same_grade(string commit)
+    public Task Gives_a_submission_the_same_grade(string commit) => AssertSameGradeAsync(commit, prefix: "");
+
+    [Theory]
+    [MemberData(nameof(Scenarios))]
+    public Task Gives_a_submitted_scenario_the_same_grade(string commit) => AssertSameGradeAsync(commit, "scenario-");
+
+    [Theory]
+    [MemberData(nameof(ProgressLinks))]
+    public void Reads_a_progress_link_written_by_a_released_version(string commit)
     {
-        var (submissions, results) = (Path.Combine(_folder.Path, "in"), Path.Combine(_folder.Path, "out"));
-        var assignment = ReleasedFiles.Unpack(commit, "assignment.yaml", _folder.Path);
-        ReleasedFiles.Unpack(commit, "submission.yaml", submissions);
-
-        var exitCode = await CliRunner.RunAsync(
-            ["grade", assignment, submissions, "--out", results, "--timeout", "1h"], TextWriter.Null, TextWriter.Null);
-
-        Assert.Equal(0, exitCode);
-        Assert.Equal(ReadReleased(commit, "grades.csv"), File.ReadAllText(Path.Combine(results, "grades.csv")));
-    }
-
-    [Fact]
-    public void Reads_a_progress_link_written_by_a_released_version()
-    {
-        var link = ReadReleased("9576bd0d8", "progress-link");
+        var link = ReadReleased(commit, "progress-link");
 
         var (progress, _) = ProgressLink.Read(link);
 
@@ -95,6 +93,19 @@ public sealed class ReleasedTeachingTests : IDisposable
         ? row
         : row.Replace("\"No, she can still get `$2`\"", "", StringComparison.Ordinal)
             .Replace(",no,0,no,", ",,0,no,", StringComparison.Ordinal);
+
+    private async Task AssertSameGradeAsync(string commit, string prefix)
+    {
+        var (submissions, results) = (Path.Combine(_folder.Path, "in"), Path.Combine(_folder.Path, "out"));
+        var assignment = ReleasedFiles.Unpack(commit, $"{prefix}assignment.yaml", _folder.Path);
+        ReleasedFiles.Unpack(commit, $"{prefix}submission.yaml", submissions);
+
+        var exitCode = await CliRunner.RunAsync(
+            ["grade", assignment, submissions, "--out", results, "--timeout", "1h"], TextWriter.Null, TextWriter.Null);
+
+        var grades = File.ReadAllText(Path.Combine(results, "grades.csv"));
+        Assert.Equal((0, ReadReleased(commit, $"{prefix}grades.csv")), (exitCode, grades));
+    }
 
     private string ReadReleased(string commit, string kind) =>
         File.ReadAllText(ReleasedFiles.Unpack(commit, kind, _folder.Path));

@@ -25,6 +25,10 @@ namespace DynamoKv.Tests.Storage.Released;
 /// <c>cluster.service</c>, <c>retry.policy</c> and <c>follow_membership</c>, and <c>nodes.csv</c> is from a run of the
 /// same file. The main run also has a put that was refused for its context, and clock, slow and link faults that have
 /// ended. <c>ReleasedEventTests</c> lists them.</item>
+/// <item><c>production.db</c>, a second archive, whose results later versions need not repeat. Its main run has a
+/// <c>cart</c>. Its second run has the production profile, a put of <c>cart</c>, one passing assertion, and the owner
+/// with the browser key <c>example-browser-key</c>. It also has a finished sweep with that profile and a harmful fault,
+/// whose exported means are <c>sweep-means.csv</c>, and a second sweep that was canceled after its first runs.</item>
 /// <item><c>results.tar</c>, with the contents of the folder that <c>run --baseline</c> wrote for a scenario named
 /// <c>released</c>. The scenario has a fault, two cells and two seeds. Use relative paths, because the manifest records
 /// the command.</item>
@@ -34,13 +38,15 @@ namespace DynamoKv.Tests.Storage.Released;
 /// behind.</item>
 /// <item>An <c>assignment.yaml</c> with every kind of item, a <c>submission.yaml</c>, and their
 /// <c>grades.csv</c>.</item>
+/// <item>A <c>scenario-assignment.yaml</c> with the plain profile, a <c>scenario-submission.yaml</c> that was exported
+/// from a run that solves it, and their <c>scenario-grades.csv</c>.</item>
 /// <item>A <c>progress-link</c> with a lesson, the moves of a solved task, a challenge and a class membership.
 /// <c>ReleasedTeachingTests</c> lists the values.</item>
 /// </list>
 /// </remarks>
 internal static class ReleasedFiles
 {
-    private const string QuickTierCommit = "e3651c05c";
+    private const string QuickTierCommit = "40f31f2e5";
 
     private static readonly string Folder = Repository.GetPath("DynamoKv.Tests/Engine/Server/Storage/Released");
 
