@@ -1,4 +1,5 @@
 using Dapper;
+using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Storage.Files;
 using DynamoKv.Engine.Storage.Sqlite;
@@ -32,6 +33,10 @@ public sealed class ArchiveDatabase : IDisposable
     public string? Path { get; }
 
     public static int SchemaVersion => ArchiveSchema.Migrations.Count;
+
+    /// <summary>The version that is stored with the runs and experiments that this build produces.</summary>
+    internal static string EngineVersion { get; } =
+        typeof(ArchiveDatabase).Assembly.GetName().Version?.ToString(3) ?? "unknown";
 
     /// <summary>Opens the archive in a folder, creating it or migrating its schema if needed.</summary>
     /// <exception cref="StoreRefusedException">The file is not an archive, is corrupt or is too new.</exception>
@@ -174,6 +179,7 @@ public sealed class ArchiveDatabase : IDisposable
         }
 
         connection.Execute(RunTables.EnsureDetailsTable);
+        connection.Execute(ExperimentTables.EnsurePartVersionsTable);
         connection.Execute($"PRAGMA application_id = {ArchiveSchema.ApplicationId}; COMMIT");
     }
 

@@ -1,7 +1,5 @@
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Tests.Cli;
-using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Experiments;
 
 namespace DynamoKv.Tests.Released;
@@ -29,22 +27,5 @@ public sealed class ReleasedSetupTests
             ScenarioReader.Require(
                 $"dynamokv: {format}\nname: b\nuntil: 2s\nsettle: 0\ncluster: {{ {cluster} }}\n"
                 + $"workload: {{ clients: 1{retry} }}\n{Crash}")).File!);
-    }
-
-    [Slow]
-    [Fact]
-    public async Task An_experiment_keeps_its_parts_if_the_stored_setup_is_in_format_1()
-    {
-        const string Scenario = "dynamokv: 1\nname: b\nuntil: 2s\nsettle: 0\nworkload: { clients: 1 }\n" + Crash;
-        using var folder = new TemporaryFolder();
-        var (file, results) = (Path.Combine(folder.Path, "b.yaml"), Path.Combine(folder.Path, "results"));
-        File.WriteAllText(file, Scenario);
-        string[] arguments = ["experiment", file, "--out", results];
-        Assert.Equal(0, await CliRunner.RunAsync(arguments, TextWriter.Null, TextWriter.Null));
-        File.WriteAllText(Path.Combine(results, "b.setup.yaml"), Scenario);
-
-        Assert.Equal(0, await CliRunner.RunAsync(arguments, TextWriter.Null, TextWriter.Null));
-
-        Assert.Equal("b.parts.jsonl", Path.GetFileName(Assert.Single(Directory.GetFiles(results, "*.parts.*"))));
     }
 }

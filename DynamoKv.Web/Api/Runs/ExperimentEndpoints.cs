@@ -114,6 +114,8 @@ internal static class ExperimentEndpoints
             case "resume" when stored.State == ExperimentState.Done:
                 throw new ApiException(StatusCodes.Status409Conflict,
                     "The experiment cannot be resumed, because it has already finished.");
+            case "resume" when stored.HasPartsOfOtherVersion:
+                throw new ApiException(StatusCodes.Status409Conflict, ExperimentScheduler.OtherVersionRefusal);
             case "resume":
                 scheduler.Resume(stored.Id);
                 break;

@@ -31,6 +31,7 @@ internal sealed class ExperimentBatchRunner(ExperimentArguments arguments, Comma
         if (arguments.OutputFolder is { } target)
         {
             WritableFolder.Prepare(target, "--out");
+            ResultVersions.RequireCurrent(target);
             manifest = ResultsManifest.Start(
                 target, "experiment", context.Arguments, experiments.Select(CreateManifestEntry), TimeProvider.System);
         }

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Experiments.Plans;
-using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Storage.Files;
 
 namespace DynamoKv.Web.Cli.Experiment;
@@ -61,7 +60,7 @@ internal sealed class ExperimentFolder(string folder)
             return true;
         }
 
-        var isCompatible = !File.Exists(path); // Folders written by older versions have no setup file.
+        var isCompatible = !File.Exists(path);
         if (!isCompatible && File.Exists(GetPartsPath(experiment)))
         {
             AtomicFile.Rename(GetPartsPath(experiment), FindUnusedBackupPath(experiment));
@@ -71,9 +70,7 @@ internal sealed class ExperimentFolder(string folder)
         return isCompatible;
     }
 
-    // A stored scenario may be in an earlier format.
-    private static bool HasSetup(string path, string? setup) => File.ReadAllText(path) is var stored
-        && (stored == setup || (ScenarioReader.Read(stored).File is { } file && ScenarioWriter.Write(file) == setup));
+    private static bool HasSetup(string path, string? setup) => File.ReadAllText(path) == setup;
 
     private string FindUnusedBackupPath(IExperiment experiment) => Enumerable.Range(1, int.MaxValue)
         .Select(number => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"{experiment.Name}.parts.before-{number}.jsonl")))
@@ -88,7 +85,7 @@ internal sealed class ExperimentFolder(string folder)
     private static string FormatPartLine(IExperiment experiment, ExperimentPart part, string line) =>
         string.Create(CultureInfo.InvariantCulture, $"{part.Number}{FieldSeparator}{FormatPartName(experiment, part)}{FieldSeparator}{line}");
 
-    // Parts are identified by name, because their numbering depends on the experiment size and the engine version.
+    // Parts are identified by name, because their numbering depends on the experiment size.
     private static string FormatPartName(IExperiment experiment, ExperimentPart part) =>
         string.Create(CultureInfo.InvariantCulture, $"{part.Case} seed {part.Seed} n {part.Trials}, one of {experiment.Parts.Length}");
 }

@@ -29,7 +29,7 @@ internal sealed class MergeCommand : OfflineCommand
 
     public override string HelpNotes => """
         A run that appears in more than one folder must have identical results in each.
-        Real and simulated runs cannot be merged.
+        Real and simulated runs cannot be merged, nor can the results of two versions.
 
         Exit codes:
           0   Every assertion had the expected result.
@@ -56,6 +56,7 @@ internal sealed class MergeCommand : OfflineCommand
     private static async Task<int> MergeAsync(
         string[] folders, string target, ImmutableArray<string> metrics, CommandContext context)
     {
+        var versions = ResultVersions.RequireSame(folders.Append(target));
         var records = new Dictionary<(string, string, ulong), RunRecord>();
         var scenarios = new SortedDictionary<string, ScenarioSource>(StringComparer.Ordinal);
         foreach (var folder in folders)
@@ -87,7 +88,7 @@ internal sealed class MergeCommand : OfflineCommand
 
         var measured = scenarios.Values.Select(source => CreateManifestEntry(source, target, records.Values));
         var manifest = ResultsManifest.Start(
-            target, "merge", context.Arguments, measured, TimeProvider.System, folders);
+            target, "merge", context.Arguments, measured, TimeProvider.System, (folders, versions));
         if (isReal)
         {
             manifest.MarkAsReal();
@@ -99,22 +100,29 @@ internal sealed class MergeCommand : OfflineCommand
         baselines?.Save();
         ResultsFolder.WriteSummary(target, pooled, metrics);
         manifest.Complete();
-        var sweeps = RunSweeps.FromFolder(target, pooled);
+        var missing = MissingRunDetector.DescribeMissingShards(
+            folders, [.. scenarios.Values.Select(source => source.File)], records.Values);
+        return await ReportAsync(target, RunSweeps.FromFolder(target, pooled), records.Values, missing, context);
+    }
+
+    private static async Task<int> ReportAsync(
+        string target, RunSweeps sweeps, IReadOnlyCollection<RunRecord> records, ImmutableArray<string> missing,
+        CommandContext context)
+    {
         var printer = new ResultsPrinter(context, printsDetails: true);
         await printer.PrintResultsAsync(sweeps);
-        if (records.Values.Any(record => SweepRunUpgrade.NeedsNotice(record.ToSweepRun())))
+        if (records.Any(record => SweepRunUpgrade.NeedsNotice(record.ToSweepRun())))
         {
             await printer.PrintNoticeAsync(SweepRunUpgrade.Notice);
         }
 
-        var missing = MissingRunDetector.DescribeMissingShards(folders, [.. scenarios.Values.Select(source => source.File)], records.Values);
         foreach (var message in missing)
         {
             await printer.PrintLineAsync(message);
         }
 
         await printer.PrintReportPathAsync(target);
-        var exitCode = ScenarioBatchRunner.GetExitCode(records.Values);
+        var exitCode = ScenarioBatchRunner.GetExitCode(records);
         return exitCode == ExitCodes.Success && !missing.IsEmpty ? ExitCodes.Inconclusive : exitCode;
     }
 

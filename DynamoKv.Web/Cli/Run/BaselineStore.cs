@@ -66,8 +66,7 @@ internal sealed class BaselineStore
         ? new BaselineStore(folder, LineFile.Read(path).Select(BaselineRecord.FromJsonLine).OfType<BaselineRecord>())
         : null;
 
-    public bool Contains(BaselineJob job) =>
-        _records.Count > 0 && Find(PreviewRunKey.ListStoredHashes(job.File), job.Key.Seed) is not null;
+    public bool Contains(BaselineJob job) => _records.ContainsKey(job.Key);
 
     public void Add(BaselineRecord record)
     {

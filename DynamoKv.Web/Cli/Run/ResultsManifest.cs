@@ -36,6 +36,7 @@ internal sealed class ResultsManifest
     private const string EarlierProperty = "earlier";
     private const string ShardProperty = "shard";
     private const string CellProperty = "cell";
+    private const string ResultVersionsProperty = "result_versions";
 
     private static readonly JsonSerializerOptions IndentedJsonOptions =
         new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -49,14 +50,17 @@ internal sealed class ResultsManifest
         (_folder, _document, _time, _startTimestamp) = (folder, document, time, time.GetTimestamp());
 
     /// <summary>Writes the manifest for a command. The duration stays null until <see cref="Complete"/>.</summary>
+    /// <param name="merged">The folders that a merge combines, and the versions that produced their results.</param>
     public static ResultsManifest Start(
         string folder, string command, IEnumerable<string> arguments, IEnumerable<ManifestScenario> scenarios,
-        TimeProvider time, params IEnumerable<string> mergedFolders)
+        TimeProvider time, (string[] Folders, string[] Versions)? merged = null)
     {
+        var (mergedFolders, versions) = merged ?? ([], [BuildInfo.Current.Version]);
         var document = new JsonObject
         {
             ["version"] = BuildInfo.Current.Version,
             ["commit"] = BuildInfo.Current.CommitText,
+            [ResultVersionsProperty] = new JsonArray([.. versions.Select(version => (JsonNode)version)]),
             ["command"] = string.Join(' ', arguments.Select(AbbreviateHomePath).Select(QuoteForShell).Prepend(command).Prepend("dynamokv")),
             ["scenarios"] = new JsonArray([.. scenarios.Select(one => new JsonObject
             {
@@ -98,6 +102,15 @@ internal sealed class ResultsManifest
         Write();
     }
 
+    /// <summary>Returns the versions that produced a folder's results, as far as its manifest records them.</summary>
+    public static string[] ReadResultVersions(string folder)
+    {
+        var history = ReadManifestHistory(folder).OfType<JsonObject>().ToList();
+        var versions = history.FirstOrDefault()?[ResultVersionsProperty] as JsonArray
+            ?? history.SelectMany(ListResultVersions);
+        return [.. versions.OfType<JsonValue>().Select(version => version.ToString()).Distinct()];
+    }
+
     /// <summary>Returns the runs requested by a folder's last command, or null if none were recorded.</summary>
     public static RequestedRuns? ReadRequestedRuns(string folder)
     {
@@ -133,6 +146,13 @@ internal sealed class ResultsManifest
     {
         var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
         return home.Length > 1 && (argument == home || argument.StartsWith(home + Path.DirectorySeparatorChar, StringComparison.Ordinal)) ? $"~{argument[home.Length..]}" : argument;
+    }
+
+    // A manifest of 0.12.0 or earlier has only the version of its command, and a merge produces no results.
+    private static IEnumerable<JsonNode?> ListResultVersions(JsonObject manifest)
+    {
+        var isMerge = manifest["command"]?.ToString().StartsWith("dynamokv merge ", StringComparison.Ordinal) == true;
+        return manifest[ResultVersionsProperty] as JsonArray ?? Enumerable.Repeat(manifest["version"], isMerge ? 0 : 1);
     }
 
     private static JsonObject? ReadLatest(string folder) =>

@@ -37,6 +37,11 @@ internal sealed class ScenarioBatchRunner(RunArguments arguments, CommandContext
             BaselineJob.ValidateNeeded(sources.Select(source => source.File), arguments.Cell);
         }
 
+        if (arguments.OutputFolder is { } folder)
+        {
+            ResultVersions.RequireCurrent(folder);
+        }
+
         var metrics = SweepMetricsOption.Resolve(arguments.Metrics, sources.Select(source => source.File));
         _preparation.PrintNotes(arguments.IsReal ? sources : []);
         if (!arguments.Calibrates)

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation;
@@ -18,7 +19,7 @@ public sealed partial class RunArchiveService(RunArchive archive, RunRetention r
     private Lock _gate = new();
     private Func<StoredRun, bool>? _isVisible;
 
-    public static string EngineVersion { get; } = typeof(LogEntry).Assembly.GetName().Version?.ToString(3) ?? "unknown";
+    public static string EngineVersion => ArchiveDatabase.EngineVersion;
 
     public RunRetention Retention => retention;
 

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 
@@ -16,6 +17,10 @@ internal sealed class ExperimentPreviews(
 {
     public const string SavedRefusal =
         "This page cannot repeat such a large experiment without its faults. Use 'dynamokv run --baseline'.";
+
+    public const string OtherVersionRefusal =
+        "Another version of DynamoKv produced these results, so this version cannot measure their baselines. "
+        + "Run the scenario as a new experiment.";
 
     private readonly Lock _gate = new();
     private readonly PreviewQueue _queue = new(limits.MaxCacheBytes);
@@ -44,11 +49,13 @@ internal sealed class ExperimentPreviews(
         Open(ScenarioWriter.Write(file), () => CreateJob(file), changed);
 
     /// <summary>Starts or joins the work that adds baselines to a finished saved experiment.</summary>
-    public ExperimentPreview OpenSaved(long id, SweepResults results, Action changed)
+    public ExperimentPreview OpenSaved(StoredExperiment stored, SweepResults results, Action changed)
     {
         var problem = refusal ?? limits.CheckSweep(results.File) ?? CheckCells(results.Cells.Select(one => one.Cell));
-        var text = string.Create(CultureInfo.InvariantCulture, $"saved {id}\n{ScenarioWriter.Write(results.File)}");
-        return Open(text, () => new PreviewJob(results, problem is null ? null : SavedRefusal), changed);
+        var omission = stored.HasPartsOfOtherVersion ? OtherVersionRefusal : problem is null ? null : SavedRefusal;
+        var scenario = ScenarioWriter.Write(results.File);
+        var text = string.Create(CultureInfo.InvariantCulture, $"saved {stored.Id}\n{scenario}");
+        return Open(text, () => new PreviewJob(results, omission), changed);
     }
 
     /// <summary>Cancels all work.</summary>

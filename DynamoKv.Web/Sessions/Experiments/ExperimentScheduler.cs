@@ -19,6 +19,10 @@ public sealed class ExperimentRefusedException(string message) : Exception(messa
 /// </summary>
 public sealed class ExperimentScheduler(ExperimentStore store, TimeProvider time, ExperimentLimits? limits = null) : IDisposable
 {
+    internal const string OtherVersionRefusal =
+        "The experiment cannot continue, because another version of DynamoKv began it, and this version can give "
+        + "different results. Its results so far are kept. Start it again as a new experiment.";
+
     private readonly ConcurrentDictionary<long, RunningExperiment> _running = [];
     private readonly ConcurrentDictionary<long, IExperiment> _experimentCache = [];
     private readonly Lock _gate = new();
@@ -169,6 +173,13 @@ public sealed class ExperimentScheduler(ExperimentStore store, TimeProvider time
         if (GetExperiment(stored) is not { } experiment)
         {
             MarkEnded(stored.Id, ExperimentState.Failed, "This version of DynamoKv does not support this experiment.");
+            return;
+        }
+
+        if (stored.HasPartsOfOtherVersion && stored.Done < experiment.Parts.Length)
+        {
+            MarkEnded(stored.Id, ExperimentState.Failed, OtherVersionRefusal);
+            NotifyChanged();
             return;
         }
 

@@ -12,7 +12,10 @@ public sealed class ExperimentStore(ArchiveDatabase archive)
 {
     private const string SelectExperimentsSql = """
         SELECT id, name, kind, definition, state, parts, begun_at, ended_at, message,
-               (SELECT COUNT(*) FROM experiment_parts WHERE experiment = experiments.id) AS done FROM experiments
+               (SELECT COUNT(*) FROM experiment_parts WHERE experiment = experiments.id) AS done,
+               (SELECT COUNT(*) FROM experiment_part_versions
+                WHERE experiment = experiments.id AND engine = @EngineVersion) AS done_by_this_version
+        FROM experiments
         """;
 
     /// <summary>Adds an experiment in the waiting state and returns its ID.</summary>
@@ -29,17 +32,24 @@ public sealed class ExperimentStore(ArchiveDatabase archive)
     }
 
     /// <summary>Returns all experiments, newest first.</summary>
-    public IReadOnlyList<StoredExperiment> All() => QueryExperiments($"{SelectExperimentsSql} ORDER BY id DESC", new { });
+    public IReadOnlyList<StoredExperiment> All() =>
+        QueryExperiments($"{SelectExperimentsSql} ORDER BY id DESC", new { ArchiveDatabase.EngineVersion });
 
     public StoredExperiment? Find(long id) =>
-        QueryExperiments($"{SelectExperimentsSql} WHERE id = @id", new { id }) is [var one, ..] ? one : null;
+        QueryExperiments($"{SelectExperimentsSql} WHERE id = @id", new { id, ArchiveDatabase.EngineVersion })
+            .FirstOrDefault();
 
     public void Mark(long id, ExperimentState state, long? endedAt = null, string? message = null) => archive.Change(connection => connection.Execute(
         "UPDATE experiments SET state = @state, ended_at = @endedAt, message = @message WHERE id = @id", new { id, state = state.ToString(), endedAt, message }));
 
     public void AddPart(long id, int number, string line) => archive.Change(connection => connection.Execute(
-        "INSERT OR REPLACE INTO experiment_parts (experiment, number, line) SELECT @id, @number, @line WHERE EXISTS (SELECT 1 FROM experiments WHERE id = @id)",
-        new { id, number, line }));
+        """
+        INSERT OR REPLACE INTO experiment_parts (experiment, number, line)
+        SELECT id, @number, @line FROM experiments WHERE id = @id;
+        INSERT OR REPLACE INTO experiment_part_versions (experiment, number, engine)
+        SELECT id, @number, @EngineVersion FROM experiments WHERE id = @id;
+        """,
+        new { id, number, line, ArchiveDatabase.EngineVersion }));
 
     /// <summary>Returns the results of the completed parts, keyed by part number.</summary>
     public IReadOnlyDictionary<int, string> Parts(long id) => archive.Ask(connection => connection
@@ -76,6 +86,8 @@ public sealed class ExperimentStore(ArchiveDatabase archive)
 
         public long Done { get; init; }
 
+        public long Done_By_This_Version { get; init; }
+
         public long Begun_At { get; init; }
 
         public long? Ended_At { get; init; }
@@ -83,6 +95,9 @@ public sealed class ExperimentStore(ArchiveDatabase archive)
         public string? Message { get; init; }
 
         public StoredExperiment ToStoredExperiment() => new(
-            Id, Name, Enum.Parse<ExperimentKind>(Kind), Definition, Enum.Parse<ExperimentState>(State), (int)Parts, (int)Done, Begun_At, Ended_At, Message);
+            Id, Name, Enum.Parse<ExperimentKind>(Kind), Definition, Enum.Parse<ExperimentState>(State), (int)Parts, (int)Done, Begun_At, Ended_At, Message)
+        {
+            HasPartsOfOtherVersion = Done_By_This_Version < Done,
+        };
     }
 }

@@ -22,4 +22,18 @@ internal static class ExperimentTables
             PRIMARY KEY (experiment, number)
         ) STRICT, WITHOUT ROWID;
         """;
+
+    /// <summary>
+    /// Adds the engine version that produced each part. This is not a migration, because a release that ignores the
+    /// table can still use the archive. The parts that such a release produces have no row here.
+    /// </summary>
+    public const string EnsurePartVersionsTable = """
+        CREATE TABLE IF NOT EXISTS experiment_part_versions (
+            experiment INTEGER NOT NULL,
+            number INTEGER NOT NULL,
+            engine TEXT NOT NULL,
+            PRIMARY KEY (experiment, number),
+            FOREIGN KEY (experiment, number) REFERENCES experiment_parts (experiment, number) ON DELETE CASCADE
+        ) STRICT, WITHOUT ROWID;
+        """;
 }

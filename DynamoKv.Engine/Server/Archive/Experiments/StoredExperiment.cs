@@ -37,5 +37,8 @@ public enum ExperimentState
 public sealed record StoredExperiment(
     long Id, string Name, ExperimentKind Kind, string Definition, ExperimentState State, int Parts, int Done, long BegunAt, long? EndedAt, string? Message)
 {
+    /// <summary>True if another version produced a part, so that this version must not add runs or baselines.</summary>
+    public bool HasPartsOfOtherVersion { get; init; }
+
     public bool IsOver => State is ExperimentState.Done or ExperimentState.Cancelled or ExperimentState.Failed;
 }

@@ -1,5 +1,6 @@
 // Tests computing, sharing, canceling and limiting the experiments that pages show.
 using System.Text.Json;
+using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
@@ -133,12 +134,14 @@ public sealed class ExperimentPreviewTests : IDisposable
     public async Task Simulates_only_the_baseline_of_a_saved_experiment_and_only_within_the_limits()
     {
         var saved = SweepResults.Run(Vary(), TestContext.Current.CancellationToken);
+        var stored = new StoredExperiment(
+            1, "saved", ExperimentKind.Scenario, "", ExperimentState.Done, 8, 8, 0, 0, null);
 
-        using var preview = await FinishAsync(_previews.OpenSaved(1, saved, () => _changed.Release()));
+        using var preview = await FinishAsync(_previews.OpenSaved(stored, saved, () => _changed.Release()));
         Assert.Equal((0, 4), (GetRow(preview, 1)[Harm.FailedWrites].Baseline, _previews.Activity.StartedRuns));
 
         Use(new PreviewLimits { MaxSeeds = 1 });
-        using var refused = await FinishAsync(_previews.OpenSaved(1, saved, () => _changed.Release()));
+        using var refused = await FinishAsync(_previews.OpenSaved(stored, saved, () => _changed.Release()));
         Assert.Equal(ExperimentPreviews.SavedRefusal, GetRow(refused, 1).BaselineOmission);
         Assert.Equal(0, _previews.Activity.StartedRuns);
     }

@@ -79,7 +79,7 @@ internal sealed class ExperimentResultSource(ExperimentPreviews previews, Experi
 
         if (Stored is { State: ExperimentState.Done } && _current is { } finished)
         {
-            _preview ??= previews.OpenSaved(id, finished, onChanged);
+            _preview ??= previews.OpenSaved(Stored, finished, onChanged);
             Show(_preview.Results);
         }
     }

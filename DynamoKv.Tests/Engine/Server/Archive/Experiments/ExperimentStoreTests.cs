@@ -1,4 +1,5 @@
 // Tests storing experiments in the archive.
+using Dapper;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Experiments;
 using DynamoKv.Tests.Storage;
@@ -45,6 +46,23 @@ public sealed class ExperimentStoreTests
         Assert.Null(store.Find(first));
         Assert.Empty(store.Parts(first));
         Assert.NotNull(store.Find(second));
+    }
+
+    [Theory]
+    [InlineData("UPDATE experiment_part_versions SET engine = '0.0.9' WHERE number = 1")]
+    [InlineData("INSERT INTO experiment_parts (experiment, number, line) VALUES (1, 2, '{}')")] // After a rollback.
+    public void Notices_a_part_that_another_version_produced(string change)
+    {
+        using var archive = ArchiveDatabase.InMemory();
+        var store = new ExperimentStore(archive);
+        var id = store.Add("a", ExperimentKind.Scenario, "x", 4, 1);
+        store.AddPart(id, 0, "{}");
+        store.AddPart(id, 1, "{}");
+        Assert.False(store.Find(id)!.HasPartsOfOtherVersion);
+
+        archive.Change(connection => connection.Execute(change));
+
+        Assert.True(store.Find(id)!.HasPartsOfOtherVersion);
     }
 
     [Fact]
