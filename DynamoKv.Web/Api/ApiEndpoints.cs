@@ -10,6 +10,7 @@ using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Api.Listings;
 using DynamoKv.Web.Api.Riak;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.Sessions.Registry;
@@ -92,6 +93,7 @@ public static class ApiEndpoints
     {
         DataEndpoints.Map(routes);
         BatchEndpoints.Map(routes);
+        KeyListingEndpoints.Map(routes);
         KeyPlacementEndpoints.Map(routes);
         ClusterEndpoints.Map(routes);
         EventEndpoints.Map(routes);

@@ -10,6 +10,7 @@ using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.Faults;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Api.Listings;
 using DynamoKv.Web.Api.Runs;
 
 namespace DynamoKv.Web.Api;

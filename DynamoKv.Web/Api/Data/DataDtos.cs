@@ -1,7 +1,7 @@
 // Response types for reads and writes. Property names are serialized in snake_case.
 using System.ComponentModel;
 using System.Text.Json.Serialization;
-using DynamoKv.Web.Api.Diagnostics;
+using DynamoKv.Web.Api.Listings;
 using DynamoKv.Web.Api.Runs;
 
 namespace DynamoKv.Web.Api.Data;

@@ -1,25 +1,14 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Cluster;
 using DynamoKv.Web.Api.Http.OpenApi;
-using DynamoKv.Web.Sessions.Monitoring;
-using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
 
-/// <summary>Maps GET /keys, /keys/{key}/preference-list and /keys/{key}/replicas.</summary>
+/// <summary>Maps GET /keys/{key}/preference-list and /keys/{key}/replicas.</summary>
 internal static class KeyPlacementEndpoints
 {
     public static void Map(IEndpointRouteBuilder routes)
     {
-        routes.MapApi(
-                "GET", "/keys", ListKeysAsync, ApiQueryParameters.Prefix, ApiQueryParameters.Limit,
-                ApiQueryParameters.Cursor, ChangePeriodParameters.From, ChangePeriodParameters.Until,
-                ApiQueryParameters.AllowPartial)
-            .Describe<KeysAnswer>(ApiTag.Data, "listKeys", "List keys",
-                "Returns one page of live keys, sorted by their UTF-8 bytes. On the last page, next_cursor is null. "
-                + "If keys may be missing, returns 503 with the coverage, unless partial is true.",
-                400, 404, 503)
-            .WithMetadata(ShortPagesHeader.Instance);
         routes.MapApi("GET", "/keys/{key}/preference-list", GetPreferenceList)
             .Describe<PreferenceListAnswer>(ApiTag.Diagnostics, "getPreferenceList", "Get a key's preference list",
                 "Returns the nodes in ring order from the key's position: first the primary replicas, then the fallback nodes.",
@@ -29,55 +18,6 @@ internal static class KeyPlacementEndpoints
                 "Returns the versions of the key that each node stores, without performing a quorum read. Expired "
                 + "values are shown as deleted.", 400, 404);
     }
-
-    private static async Task<IResult> ListKeysAsync(ApiRequestContext call)
-    {
-        var cursor = PageCursor.Parse(call.Query);
-        var prefix = call.Query.GetText(ApiQueryParameters.Prefix.Name) ?? cursor?.Filter ?? "";
-        var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
-        limit = LargePagesHeader.ParseLimit(call.Http.Request) ?? limit;
-        var budget = ShortPagesHeader.ParseBudget(call.Http.Request);
-        var period = ChangePeriodParameters.Parse(call.Query, cursor);
-        var allowsPartial = call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name);
-        var page = await KeyListing.ListAsync(
-            call.Session, call.LatestSnapshot, prefix, period, ParseLastKey(cursor), limit, budget,
-            call.CancellationToken);
-        var periodText = period is null ? null : ChangePeriodParameters.FormatForCursor(period);
-        var next = page.NextAfter is { } after
-            ? new PageCursor(after.Text, prefix) { Period = periodText }.Encode()
-            : null;
-        var coverage = new CoverageInfo(
-            page.RespondingNodeCount, page.IsComplete ? page.RespondingNodeCount : page.TotalNodeCount,
-            [.. page.UnresponsiveNodes.Select(node => node.Value)]);
-        if (!page.IsComplete && !allowsPartial)
-        {
-            return RefuseIncompletePage(coverage, call.Time);
-        }
-
-        var response = new KeysAnswer([.. page.Rows.Select(row => row.Key.Text)], next, coverage);
-        var now = call.Session.Now;
-        return JsonBodyResult.Create(period is null ? response : response with
-        {
-            Changes = [.. page.Rows.Select(row => KeyChange.Create(row.Key, period.FindLatest(row.Versions), now))],
-            ReapedUntil = ApiDtoMapper.ToSecondsOrNull(UndoHorizon.Read(call.Session).ReapedUntil),
-            ExpiredReapedUntil = now.SinceStart - call.Session.Options.Reaping?.Grace is { Ticks: > 0 } due
-                ? due.TotalSeconds
-                : null,
-        });
-    }
-
-    // There is no Retry-After, because clients would avoid this node, which is not at fault.
-    private static JsonBodyResult RefuseIncompletePage(CoverageInfo coverage, TimeProvider time)
-    {
-        var error = "The list would be incomplete, because these members did not supply their keys: "
-            + $"{string.Join(", ", coverage.Missing)}. Run 'admin status', and try again when they are up. An HTTP "
-            + "request can accept missing keys with partial=true.";
-        var problem = ProblemResults.CreateDetails(StatusCodes.Status503ServiceUnavailable, error, time);
-        return ProblemResults.Create(problem with { Coverage = coverage });
-    }
-
-    private static Key? ParseLastKey(PageCursor? cursor) => cursor is null ? null
-        : Key.TryCreate(cursor.Position, out var key, out var error) ? key : throw ApiException.BadRequest(error);
 
     private static JsonBodyResult GetPreferenceList(ApiRequestContext call)
     {

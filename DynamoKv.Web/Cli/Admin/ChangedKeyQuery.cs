@@ -1,6 +1,6 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
-using DynamoKv.Web.Api.Diagnostics;
+using DynamoKv.Web.Api.Listings;
 
 namespace DynamoKv.Web.Cli.Admin;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using DynamoKv.Engine.DataApi;
-using DynamoKv.Web.Api.Diagnostics;
+using DynamoKv.Web.Api.Listings;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Sessions.Hosting;
 

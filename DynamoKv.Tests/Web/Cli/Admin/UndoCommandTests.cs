@@ -1,7 +1,7 @@
 using System.Text.Json;
 using DynamoKv.Tests.Cli.Data;
 using DynamoKv.Tests.Hosting;
-using DynamoKv.Web.Api.Diagnostics;
+using DynamoKv.Web.Api.Listings;
 using DynamoKv.Web.Cli;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Hosting.Configuration;

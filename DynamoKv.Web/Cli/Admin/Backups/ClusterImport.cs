@@ -1,7 +1,7 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
-using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Api.Listings;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 

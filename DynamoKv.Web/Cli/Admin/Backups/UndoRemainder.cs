@@ -1,8 +1,8 @@
 // The keys that an undo leaves, and how they are found.
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
-using DynamoKv.Web.Api.Diagnostics;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Api.Listings;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
 

@@ -1,11 +1,8 @@
 using DynamoKv.Web.Sessions.Queries;
 
-namespace DynamoKv.Web.Api.Diagnostics;
+namespace DynamoKv.Web.Api.Listings;
 
-/// <summary>
-/// The header that asks for larger pages of keys, because every page costs a request to each member. Unlike a larger
-/// limit, it is safe to send to a node of 0.11.0.
-/// </summary>
+/// <summary>The header that asks for larger pages of keys, because every page costs a request to each member.</summary>
 internal static class LargePagesHeader
 {
     public const string Name = "X-Dynamo-Large-Pages";

@@ -1,6 +1,6 @@
 using DynamoKv.Web.Sessions.Queries;
 
-namespace DynamoKv.Web.Api.Diagnostics;
+namespace DynamoKv.Web.Api.Listings;
 
 /// <summary>The header that bounds the work for a page of keys. The instance marks the route for OpenAPI.</summary>
 internal sealed class ShortPagesHeader

@@ -1,6 +1,6 @@
 using DynamoKv.Engine.DataApi;
 
-namespace DynamoKv.Web.Api.Diagnostics;
+namespace DynamoKv.Web.Api.Listings;
 
 /// <summary>Defines the period of a key listing, in a query and in a cursor.</summary>
 internal static class ChangePeriodParameters
