@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Live.Members;
 
 namespace DynamoKv.Web.Live;

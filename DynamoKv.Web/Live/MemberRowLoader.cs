@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Live.Members;
 

@@ -21,6 +21,25 @@ internal readonly struct DiskReader
     /// <inheritdoc cref="IReplicaStore.TombstoneRuns"/>
     internal TombstoneRuns? TombstoneRuns => _store.TombstoneRuns;
 
+    /// <summary>Returns a reader of an in-memory copy of a node's rows and hints.</summary>
+    internal static DiskReader CopyOf(
+        NodeId node, IEnumerable<KeyValuePair<Key, SiblingSet>> rows, IEnumerable<Hint> hints)
+    {
+        var store = new MemoryReplicaStore(node, new MemoryDisk());
+        foreach (var (key, versions) in rows)
+        {
+            store.Write(key, versions);
+        }
+
+        foreach (var hint in hints)
+        {
+            store.WriteHint(hint);
+        }
+
+        store.Commit();
+        return new DiskReader(store);
+    }
+
     internal bool IsCorrupt(Key key) => _store.Read(key).State == RowState.Damaged;
 
     /// <summary>

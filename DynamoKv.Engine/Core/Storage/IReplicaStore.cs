@@ -77,7 +77,7 @@ public interface IReplicaStore : IDisposable
     IReadOnlyList<KeyValuePair<Key, SiblingSet>>? ScanAudited(object owner, Key? after, int limit, long bytes) =>
         Scan(after, limit, bytes);
 
-    /// <summary>The known ranges without a live row, or null if the store does not keep them up to date.</summary>
+    /// <summary>The known ranges of tombstones, or null if the store does not keep them up to date.</summary>
     internal TombstoneRuns? TombstoneRuns => null;
 
     /// <summary>

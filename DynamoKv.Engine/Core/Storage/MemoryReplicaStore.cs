@@ -8,6 +8,7 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     private readonly MemoryDisk _disk;
     private readonly List<KeyValuePair<Key, MemoryRow>> _replacedRows = [];
     private readonly UndoLog _overwrittenBytes = new();
+    private TombstoneRuns? _tombstoneRuns; // Created by the first listing.
     private StoreCounts _committedCounts;
     private long _committedIncarnation;
     private bool _isClosed;
@@ -37,6 +38,9 @@ internal sealed class MemoryReplicaStore : IReplicaStore
     public long Incarnation => _disk.Incarnation;
 
     public bool WaitsForDisk => false;
+
+    // Runs of any length are kept, so that the few keys of a random run exercise them.
+    TombstoneRuns IReplicaStore.TombstoneRuns => _tombstoneRuns ??= new TombstoneRuns(minRows: 1);
 
     public long BeginIncarnation(long atLeast)
     {
@@ -74,6 +78,11 @@ internal sealed class MemoryReplicaStore : IReplicaStore
         {
             RecordReplacement(key, Remove(key), weight);
             return;
+        }
+
+        if (weight.Tombstones == 0)
+        {
+            _tombstoneRuns?.RecordLiveWrite(key);
         }
 
         ref var row = ref GetOrAddRowRef(key);

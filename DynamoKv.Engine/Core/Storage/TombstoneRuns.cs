@@ -1,63 +1,86 @@
 namespace DynamoKv.Engine.Storage;
 
 /// <summary>
-/// Remembers the key ranges of a store that hold only tombstones, so that a consumer that polls a queue does not read
-/// its finished jobs again each time. The ranges are in memory, and forgetting one costs only a scan.
+/// Remembers the key ranges of a store that hold almost only tombstones, so that a consumer that polls a queue does not
+/// read its finished jobs again each time. The ranges are in memory, and forgetting one costs only a scan.
 /// </summary>
-internal sealed class TombstoneRuns
+/// <param name="minRows">The number of rows from which a new range is worth remembering.</param>
+internal sealed class TombstoneRuns(int minRows)
 {
     private const int MaxRuns = 16;
-    private const int MinRows = 100;
+    private const int MaxWrittenKeysPerRun = 1_000;
 
-    // The most recently used run is last. After is exclusive, and null at the start of the store.
-    private readonly List<(Key? After, Key Last)> _runs = [];
+    // Reading one key costs about as much as scanning several rows, so a run holds only sparse live rows.
+    private const int MinRowsPerLiveRow = 10;
 
-    /// <summary>Returns the key after which a scan for live rows can start, instead of the given key.</summary>
-    public Key? Skip(Key? after)
+    private readonly List<TombstoneRun> _runs = []; // The most recently used run is last.
+
+    /// <summary>Returns a run that a scan for live rows after the given key can skip, or null.</summary>
+    public TombstoneRun? Find(Key? after)
     {
-        var index = _runs.FindLastIndex(run => Compare(run.After, after) <= 0 && Compare(after, run.Last) < 0);
-        if (index < 0)
+        var found = _runs.FindLast(run => run.Follows(after));
+        if (found is not null)
         {
-            return after;
+            _runs.Remove(found);
+            _runs.Add(found);
         }
 
-        var found = _runs[index];
-        _runs.RemoveAt(index);
-        _runs.Add(found);
-        return found.Last;
+        return found;
     }
 
-    /// <summary>Remembers the tombstones at the start of a page. No write may have followed the scan.</summary>
+    /// <summary>Remembers the tombstones of a page. No write may have followed the scan.</summary>
     public void Record(Key? after, IReadOnlyList<KeyValuePair<Key, SiblingSet>> page)
     {
-        var count = page.TakeWhile(row => !row.Value.HasLiveValue).Count();
-        var index = _runs.FindLastIndex(run => run.Last == after);
-        if (index >= 0 && count > 0)
+        var run = _runs.FindLast(one => one.Last == after);
+
+        // Half of a run's capacity is left for later writes.
+        var capacity = (MaxWrittenKeysPerRun / 2) - (run?.WrittenKeyCount ?? 0);
+        var count = CountSkippableRows(page, Math.Min(capacity, page.Count / MinRowsPerLiveRow));
+        if (count < (run is null ? minRows : 1))
         {
-            _runs[index] = (_runs[index].After, page[count - 1].Key);
+            return;
         }
-        else if (count >= MinRows)
+
+        if (run is null)
         {
-            _runs.Add((after, page[count - 1].Key));
+            _runs.Add(run = new TombstoneRun(after, page[count - 1].Key));
             _runs.RemoveRange(0, Math.Max(0, _runs.Count - MaxRuns));
+        }
+
+        run.Last = page[count - 1].Key;
+        foreach (var row in page.Take(count).Where(row => row.Value.HasLiveValue))
+        {
+            run.AddWrittenKey(row.Key);
         }
     }
 
-    /// <summary>Forgets the runs around a key. The store must call this whenever it writes a live row.</summary>
-    public void Forget(Key key)
+    /// <summary>Adds a key to the runs around it. The store must call this whenever it writes a live row.</summary>
+    public void RecordLiveWrite(Key key)
     {
         for (var index = _runs.Count - 1; index >= 0; index--)
         {
-            if (Compare(key, _runs[index].Last) <= 0 && Compare(_runs[index].After, key) < 0)
+            if (_runs[index].Contains(key))
             {
-                _runs.RemoveAt(index);
+                _runs[index].AddWrittenKey(key);
+                if (_runs[index].WrittenKeyCount > MaxWrittenKeysPerRun)
+                {
+                    _runs.RemoveAt(index);
+                }
             }
         }
     }
 
     public void Clear() => _runs.Clear();
 
-    private static int Compare(Key? left, Key? right) => left is { } first && right is { } second
-        ? Utf8KeyOrder.Instance.Compare(first, second)
-        : left.HasValue.CompareTo(right.HasValue);
+    // Counts the rows up to the last tombstone that has at most the given number of live rows before it.
+    private static int CountSkippableRows(IReadOnlyList<KeyValuePair<Key, SiblingSet>> page, int maxLiveRows)
+    {
+        var count = 0;
+        for (var (index, live) = (0, 0); index < page.Count && live <= Math.Max(0, maxLiveRows); index++)
+        {
+            (count, live) = page[index].Value.HasLiveValue ? (count, live + 1) : (index + 1, live);
+        }
+
+        return count;
+    }
 }

@@ -30,9 +30,12 @@ internal sealed class MutantCompiler
         "DynamoKv.Engine/Core/DataApi",
     ];
 
-    // Simulated clients use these files to give the .NET client's rules the server's response.
-    private static readonly string[] ResponseFiles =
-        ["DynamoKv.Engine/Core/DataApi/FailedResponses.cs", "DynamoKv.Engine/Core/DataApi/VersionTags.cs"];
+    // Simulated clients use these files to give the .NET client's rules the server's response. Listings use the period.
+    private static readonly string[] DataApiFiles =
+    [
+        "DynamoKv.Engine/Core/DataApi/FailedResponses.cs", "DynamoKv.Engine/Core/DataApi/VersionTags.cs",
+        "DynamoKv.Engine/Core/DataApi/ChangePeriod.cs",
+    ];
 
     private readonly IReadOnlyList<Mutant> _mutants;
     private readonly Func<ulong, string, int, string?> _runSeed;
@@ -46,7 +49,7 @@ internal sealed class MutantCompiler
         _mutants = mutants;
         var mutantsByFile = mutants.Select((mutant, index) => (Number: index + 1, Mutant: mutant)).ToLookup(one => $"DynamoKv.Engine/{one.Mutant.File}");
         var sources = Repository.Sources.Where(source => source.Extension == ".cs" && SimulationFolders.Any(folder => source.IsIn($"DynamoKv.Engine/{folder}")))
-            .Where(source => ResponseFiles.Contains(source.Path) || !InputReaderFolders.Any(source.IsIn));
+            .Where(source => DataApiFiles.Contains(source.Path) || !InputReaderFolders.Any(source.IsIn));
         var trees = sources.Select(source => Parse(MutantWeaver.Weave(string.Join('\n', source.Lines), mutantsByFile[source.Path]), source.Path));
         _runSeed = EmitAndLoad(CSharpCompilation.Create(
             "DynamoKv.Engine", // The client shows its internal types to an assembly with this name.

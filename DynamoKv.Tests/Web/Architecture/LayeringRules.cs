@@ -27,7 +27,7 @@ internal static class LayeringRules
             Layers =
             [
                 ["Engine.Primitives", "Engine.Texts"], ["Engine.Quorums"], ["Engine.Ring", "Engine.Versioning"], ["Engine.AntiEntropy", "Engine.Membership"],
-                ["Engine.Protocol", "Engine.Storage"], ["Engine.Node"], ["Engine.DataApi"],
+                ["Engine.Protocol", "Engine.Storage"], ["Engine.Node"], ["Engine.DataApi"], ["Engine.Listings"],
             ],
         },
         new("DynamoKv.Engine/Analysis", "DynamoKv.Engine/Core")

@@ -71,7 +71,7 @@ public sealed class LiveKeyListingTests : IAsyncDisposable
         var stale = await _nodes.InspectAsync(0, node => node.Disk.Read(Key.Of("k200")));
         await Task.WhenAll(keys.Select(key => _nodes.SucceedAsync(0, "DELETE", $"data/{key}")));
         await AssertListingAsync("&limit=1000", "[]", "");
-        Assert.Equal(Key.Of("k399"), await _nodes.InspectAsync(1, node => node.Disk.TombstoneRuns!.Skip(null)));
+        Assert.Equal(Key.Of("k399"), await _nodes.InspectAsync(1, node => node.Disk.TombstoneRuns!.Find(null)?.Last));
 
         await _nodes.InspectAsync(0, node =>
         {

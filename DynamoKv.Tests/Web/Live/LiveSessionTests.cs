@@ -1,4 +1,5 @@
 // Tests viewing and operating a whole live cluster through one member's session.
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.Sessions.Monitoring;
@@ -101,13 +102,9 @@ public sealed class LiveSessionTests : IAsyncDisposable
         var rules = VersionRules.For(DefaultNodeOptions.VersionMode);
         async Task<string[]> ScanKeysAsync(RowQuery query)
         {
-            var found = new List<string>();
-            await foreach (var row in RowScanner.ScanMergedAsync(_cluster[N1].Rows, [N1, N2, N3], rules, _cluster[N1].Now, query, null, CancellationToken.None))
-            {
-                found.Add(row.Key.Text);
-            }
-
-            return [.. found];
+            var merge = new RowMerge([N1, N2, N3], rules, query, ListingBudget.Unlimited);
+            return await RowScanner.ScanMergedAsync(_cluster[N1].Rows, merge, null, CancellationToken.None)
+                .Select(row => row.Key.Text).ToArrayAsync(CancellationToken.None);
         }
 
         Assert.Equal(["a", "b", "b1", "b2", "c"], await ScanKeysAsync(new RowQuery(null, "", 1)));

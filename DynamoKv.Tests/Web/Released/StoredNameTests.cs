@@ -8,6 +8,7 @@ using DynamoKv.Engine.Experiments.Published;
 using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Lessons.Steps;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.RunRecords;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Web.Api.Data;

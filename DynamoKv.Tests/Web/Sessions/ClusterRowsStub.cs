@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Listings;
+
 namespace DynamoKv.Tests.Sessions;
 
 /// <summary>A stub that serves row pages from a callback and supports no other query.</summary>

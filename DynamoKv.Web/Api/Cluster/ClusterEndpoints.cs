@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Api.Http.OpenApi;
 using DynamoKv.Web.Api.Runs;
 using DynamoKv.Web.Sessions.Hosting;

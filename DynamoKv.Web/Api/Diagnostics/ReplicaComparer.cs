@@ -1,5 +1,6 @@
 // Compares the rows of two nodes key by key.
 using System.Runtime.CompilerServices;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;

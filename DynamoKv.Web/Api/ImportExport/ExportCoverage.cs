@@ -1,5 +1,6 @@
-using DynamoKv.Engine.Node.Reads;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Projections;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
@@ -16,10 +17,7 @@ internal sealed class ExportCoverage
     public ExportCoverage(IReadOnlyCluster session, ClusterSnapshot head)
     {
         (_ring, _quorum) = (session.Ring, session.Options.Quorum);
-        _statusBySource = head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up)
-            .Select(node => (node.Id, Status: session.GetNodeStatus(node.Id)))
-            .Where(node => node.Status?.Audit is null)
-            .ToDictionary();
+        _statusBySource = KeyListing.FindSources(session, head);
         _placement = _statusBySource.Values.Select(status => status?.Placement).MaxBy(placement => placement?.Epoch);
     }
 

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Sessions.Queries;
 
@@ -51,15 +52,15 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
 
         // A hint may be the only copy of a write that the responding members have.
         var query = new RowQuery(null, prefix, PageRows) { IsKeyListing = true };
-        var rules = VersionRules.For(session.Options.VersionMode);
-        var rows = RowScanner.ScanMergedAsync(
-            session.Rows, [.. coverage.Sources], rules, session.Now, query, lost, httpContext.RequestAborted);
+        var merge = new RowMerge(coverage.Sources, session.Options.VersionRules, query, ListingBudget.Unlimited);
+        var rows = RowScanner.ScanMergedAsync(session.Rows, merge, lost.Add, httpContext.RequestAborted);
+        var now = session.Now;
         using var lines = new NdjsonWriter(response.BodyWriter);
         var count = 0L;
         (Key Key, SiblingSet Versions)? pending = null; // Held back until it is known whether it is the last row.
-        await foreach (var (key, versions) in rows.TakeWhile(_ => TryContinueWithout(lost, response)))
+        await foreach (var (key, stored) in rows.TakeWhile(_ => TryContinueWithout(lost, response)))
         {
-            if (versions.HasLiveValue)
+            if (stored.AsOf(now) is { HasLiveValue: true } versions)
             {
                 await WritePendingAsync(isLast: false);
                 pending = (key, versions);

@@ -1,4 +1,4 @@
-using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Engine.Listings;
 
 namespace DynamoKv.Web.Api.Listings;
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Riak;

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Live.Faults;
 
 namespace DynamoKv.Web.Live.Members;

@@ -1,8 +1,8 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Live.Faults;
 using DynamoKv.Web.Live.Overload;
 using DynamoKv.Web.Sessions.Monitoring;
-using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Live.Members;
 
@@ -14,12 +14,6 @@ internal sealed class LocalMemberClient(
     IDiskMeter? disk = null, ISecretsMonitor? secrets = null)
     : IMemberClient
 {
-    /// <summary>
-    /// The number of rows per scan. Longer scans block the event loop, but starting a scan costs as much as reading 100
-    /// rows.
-    /// </summary>
-    private const int RowsPerScan = 250;
-
     private const int MaxBytesForMergedClock = 16 << 20;
 
     private static readonly TimeSpan ClockCacheDuration = TimeSpan.FromSeconds(2);
@@ -67,53 +61,14 @@ internal sealed class LocalMemberClient(
 
     public async Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation)
     {
-        if (query.Keys is not null)
+        var scan = new RowPageScan(query, ListingBudget.Bounded);
+        while (scan.Page is null)
         {
-            return await host.LookAsync(node => KeyListingScan.ReadKeys(node, query), cancellation);
+            scan.Add(await host.LookAsync(node => scan.Read(node), cancellation)
+                ?? throw new NodeBusyException($"{Node} is checking its data after a disk rollback or a rejoin."));
         }
 
-        var page = new RowPageBuilder(query);
-        var after = query.After;
-        if (Key.TryCreate(query.Prefix, out var prefix, out _) && (after is not { } known || Utf8KeyOrder.Instance.Compare(known, prefix) < 0))
-        {
-            // A scan excludes its start key, so separately read the key that equals the prefix.
-            var prefixVersions = await host.LookAsync(
-                node => query.IsKeyListing ? KeyListingScan.Read(node, prefix) : node.Disk.Read(prefix), cancellation);
-            if (prefixVersions is not null && (query.IsKeyListing || !prefixVersions.IsEmpty))
-            {
-                page.Add(prefix, prefixVersions);
-            }
-
-            after = prefix;
-        }
-
-        for (; !page.IsFull; after = page.LastKey)
-        {
-            var (from, bytes) = (after, page.RemainingBytes);
-            var count = page.HasOmittedRows ? RowsPerScan : Math.Min(RowsPerScan, page.RemainingRows);
-            var (found, hasSkipped) = await host.LookAsync(
-                node => query.IsKeyListing
-                    ? KeyListingScan.Scan(node, query.Filter, from, count, bytes)
-                    : (node.Disk.Scan(from, count, bytes), false),
-                cancellation);
-            page.HasOmittedRows |= hasSkipped;
-            foreach (var (key, versions) in found.TakeWhile(_ => !page.IsFull))
-            {
-                if (!key.Text.StartsWith(query.Prefix, StringComparison.Ordinal))
-                {
-                    return page.Build(isLast: true);
-                }
-
-                page.Add(key, versions);
-            }
-
-            if (found.Count == 0)
-            {
-                return page.Build(isLast: true);
-            }
-        }
-
-        return page.Build(isLast: false);
+        return scan.Page;
     }
 
     public Task<NodeKeyState> GetKeyStateAsync(Key key, CancellationToken cancellation) => host.LookAsync(

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Faults;
 using DynamoKv.Web.Sessions.Serialization;

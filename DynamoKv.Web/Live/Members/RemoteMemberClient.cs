@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Threading.Channels;
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Web.Live.Faults;
 using DynamoKv.Web.Sessions.Serialization;

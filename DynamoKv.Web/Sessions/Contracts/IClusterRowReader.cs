@@ -1,4 +1,6 @@
-// The interface for reading each node's rows and hints directly, and its query and result types.
+// The interface for reading each node's rows and hints directly, and its result types.
+
+using DynamoKv.Engine.Listings;
 
 namespace DynamoKv.Web.Sessions.Contracts;
 
@@ -9,7 +11,7 @@ namespace DynamoKv.Web.Sessions.Contracts;
 public interface IClusterRowReader
 {
     /// <summary>Reads a page of a node's rows, in <see cref="Engine.Storage.Utf8KeyOrder"/>.</summary>
-    ValueTask<RowPage?> ReadRowsAsync(NodeId node, RowQuery query, CancellationToken cancellation);
+    internal ValueTask<RowPage?> ReadRowsAsync(NodeId node, RowQuery query, CancellationToken cancellation);
 
     ValueTask<NodeKeyState?> GetKeyStateAsync(NodeId node, Key key, CancellationToken cancellation);
 
@@ -17,42 +19,6 @@ public interface IClusterRowReader
 
     ValueTask<NodeStorageInfo?> GetStorageInfoAsync(NodeId node, CancellationToken cancellation);
 }
-
-/// <summary>Specifies a page of rows to read from a node.</summary>
-/// <param name="After">The exclusive start key, or null to start at the first key.</param>
-/// <param name="Prefix">The prefix that the keys must have, compared ordinally.</param>
-/// <param name="Limit">The maximum number of rows, at least 1. A shorter page is not necessarily the last.</param>
-public sealed record RowQuery(Key? After, string Prefix, int Limit)
-{
-    /// <summary>True to merge the node's hints into its rows, and to return corrupt rows without versions.</summary>
-    public bool IsKeyListing { get; init; }
-
-    /// <summary>
-    /// What a key listing may leave out. Simulated nodes and members of 0.11.0 ignore it, and return whole rows.
-    /// </summary>
-    public RowFilter? Filter { get; init; }
-
-    /// <summary>
-    /// The keys to read instead of a range, on a node that has omitted rows. The page has one row for each of the first
-    /// keys, even if the filter does not select it or it has no versions.
-    /// </summary>
-    public IReadOnlyList<Key>? Keys { get; init; }
-}
-
-/// <summary>One page of a node's rows, in key order.</summary>
-public sealed record RowPage(ImmutableArray<NodeRow> Rows, bool IsLast)
-{
-    /// <summary>What the node read for this page, or null if it applied no filter.</summary>
-    public FilteredScan? Scan { get; init; }
-}
-
-/// <summary>The rows that a node read for a filtered page, including those that it omitted.</summary>
-/// <param name="LastKey">The key after which the next page starts.</param>
-/// <param name="Bytes">The size of the rows' values.</param>
-public sealed record FilteredScan(Key? LastKey, int Rows, long Bytes, bool HasOmittedRows);
-
-/// <summary>A key and the versions that a node stores for it.</summary>
-public readonly record struct NodeRow(Key Key, SiblingSet Versions);
 
 /// <summary>The versions and hints that a node stores for one key.</summary>
 /// <param name="Versions">The versions stored outside of hints. Empty if the node has no row for the key.</param>

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using DynamoKv.Engine.Listings;
 
 namespace DynamoKv.Web.Sessions.Simulation;
 
@@ -9,15 +10,16 @@ namespace DynamoKv.Web.Sessions.Simulation;
 internal sealed class SnapshotRowReader(ClusterSnapshot snapshot, VersionMode mode) : IClusterRowReader
 {
     private static readonly ConditionalWeakTable<SiblingSet, StrongBox<int>> EncodedSizeCache = [];
-    private readonly Dictionary<(NodeId Node, bool WithHints), ImmutableArray<NodeRow>> _sortedRowsByNode = [];
+    private readonly Dictionary<NodeId, DiskReader> _disks = [];
     private readonly Lock _gate = new();
 
     public ValueTask<RowPage?> ReadRowsAsync(NodeId node, RowQuery query, CancellationToken cancellation)
     {
-        var rows = GetSortedRows(node, query.IsKeyListing);
-        var page = rows.Skip(FindFirstIndexAfter(rows, query.After)).Where(row => row.Key.Text.StartsWith(query.Prefix, StringComparison.Ordinal))
-            .Take(query.Limit + 1).ToImmutableArray();
-        return new(page.Length > query.Limit ? new RowPage(page[..query.Limit], IsLast: false) : new RowPage(page, IsLast: true));
+        lock (_gate)
+        {
+            var (disk, rules) = (GetDisk(node), VersionRules.For(mode));
+            return new(new RowPageScan(query, ListingBudget.Bounded).Complete(scan => scan.Read(disk, rules)));
+        }
     }
 
     public ValueTask<NodeKeyState?> GetKeyStateAsync(NodeId node, Key key, CancellationToken cancellation)
@@ -46,35 +48,17 @@ internal sealed class SnapshotRowReader(ClusterSnapshot snapshot, VersionMode mo
         return new(new NodeStorageInfo(live, view.Rows.Count - live, bytes, view.HintCount, clock));
     }
 
-    private ImmutableArray<NodeRow> GetSortedRows(NodeId node, bool withHints)
+    private DiskReader GetDisk(NodeId node)
     {
-        lock (_gate)
+        if (!_disks.TryGetValue(node, out var disk))
         {
-            if (!_sortedRowsByNode.TryGetValue((node, withHints), out var rows))
-            {
-                var (view, rules) = (snapshot.Nodes[node], VersionRules.For(mode));
-                var hints = view.Hints.Values.Where(_ => withHints).SelectMany(byKey => byKey)
-                    .Select(hint => KeyValuePair.Create(hint.Key, hint.Value.Versions));
-                rows = [.. view.Rows.Concat(hints).GroupBy(row => row.Key, row => row.Value)
-                    .Select(copies => new NodeRow(copies.Key, copies.Aggregate(rules.Merge)))
-                    .OrderBy(row => row.Key, Utf8KeyOrder.Instance)];
-                _sortedRowsByNode.Add((node, withHints), rows);
-            }
-
-            return rows;
-        }
-    }
-
-    private static int FindFirstIndexAfter(ImmutableArray<NodeRow> rows, Key? after)
-    {
-        var (low, high) = (0, rows.Length);
-        while (after is { } key && low < high)
-        {
-            var middle = (low + high) / 2;
-            (low, high) = Utf8KeyOrder.Instance.Compare(rows[middle].Key, key) <= 0 ? (middle + 1, high) : (low, middle);
+            var view = snapshot.Nodes[node];
+            var hints = view.Hints.SelectMany(target => target.Value.Select(
+                hint => new Hint(target.Key, hint.Key, hint.Value.Versions, hint.Value.Since)));
+            _disks.Add(node, disk = DiskReader.CopyOf(node, view.Rows, hints));
         }
 
-        return after is null ? 0 : low;
+        return disk;
     }
 
     /// <summary>Sizes are cached, because encoding a sibling set is expensive and sets are immutable.</summary>

@@ -70,7 +70,7 @@ internal sealed class SqliteRowStore : IDisposable
 
     public ScanAudit Scans => field ??= new(ReadPage, () => !_corruptRows.IsEmpty, RequireAllRows);
 
-    public TombstoneRuns TombstoneRuns { get; } = new();
+    public TombstoneRuns TombstoneRuns { get; } = new(minRows: 100);
 
     public FlushedRowWriter Writer => _writer;
 
@@ -129,7 +129,7 @@ internal sealed class SqliteRowStore : IDisposable
 
         if (after.Keys > after.Tombstones)
         {
-            TombstoneRuns.Forget(key);
+            TombstoneRuns.RecordLiveWrite(key);
         }
 
         if (versions.IsEmpty && _isDiskFull)

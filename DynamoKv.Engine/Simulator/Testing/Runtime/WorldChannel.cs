@@ -1,4 +1,5 @@
-using DynamoKv.Engine.Node.Reads;
+using DynamoKv.Client.Transport;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using DynamoKv.Engine.Testing.Transport;
@@ -33,10 +34,11 @@ internal sealed class WorldChannel(
 
     public Task<ChannelReply> SendAsync(
         string client, NodeId node, ClientRequest request, bool isConditionCheck, CancellationToken cancellationToken)
-        => OpenAsync(client, node, request, isAttempt: !isConditionCheck, cancellationToken);
+        => OpenAsync(client, node, request, range: default, isAttempt: !isConditionCheck, cancellationToken);
 
-    public Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken) =>
-        OpenAsync(client, node, request: null, isAttempt: false, cancellationToken);
+    public Task<ChannelReply> ScanAsync(
+        string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken) =>
+        OpenAsync(client, node, request: null, (prefix, after), isAttempt: false, cancellationToken);
 
     public bool TakeResponseLoss(string client, Key key)
     {
@@ -85,7 +87,8 @@ internal sealed class WorldChannel(
     }
 
     private Task<ChannelReply> OpenAsync(
-        string client, NodeId node, ClientRequest? request, bool isAttempt, CancellationToken cancellationToken)
+        string client, NodeId node, ClientRequest? request, (string Prefix, Key? After) range, bool isAttempt,
+        CancellationToken cancellationToken)
     {
         if (!scheduler.TryEnter())
         {
@@ -97,7 +100,7 @@ internal sealed class WorldChannel(
             return Task.FromCanceled<ChannelReply>(cancellationToken);
         }
 
-        var connection = new WorldConnection(++RequestCount, client, node);
+        var connection = new WorldConnection(++RequestCount, client, node) { Range = range };
         if (request is not null)
         {
             connection.Request = request with { Operation = engine.Clients.PeekNextOperationId(engine.Nodes[node]) };
@@ -170,17 +173,20 @@ internal sealed class WorldChannel(
 
         var (entry, placement) = (engine.Nodes[connection.Node], SettleCheck.GetPlacement(engine));
         var members = placement.Current.Members;
-        var responding = members
+        var reachable = members
             .Select(member => engine.Nodes[member.Id])
             .Where(node => node == entry || !(engine.Network.IsCut(entry, node) || engine.Network.IsCut(node, entry)))
-            .Select(node => engine.Processes[node])
-            .Where(node => node is { IsUp: true, IsPaused: false } && node.GetSnapshot()!.Audit is null).ToList();
-        var isComplete = KeyListingCoverage.OverlapsWriteQuorums(
-            placement.Current, placement.Quorum, responding.ConvertAll(node => node.GetSnapshot()!));
-        var rows = responding.Select(node => node.ReadRows()
-            .Concat(node.ReadHints().Select(hint => KeyValuePair.Create(hint.Key, hint.Versions))).ToList());
+            .Select(node => engine.Processes[node]).Where(node => !node.IsPaused).Select(node => node.Id);
+        var query = new KeyPageQuery(
+            connection.Range.Prefix, new RowFilter(Now, null, null, KeepsValues: false), connection.Range.After,
+            NodeRequests.KeysPerPage, ListingBudget.Unlimited);
+        var page = new KeyPageBuilder(reachable, engine.Scenario.Node.VersionRules, query);
+        page.Fill((node, next) => engine.GetProcess(node).ReadRowPage(next, ListingBudget.Bounded));
+        var responding = page.Merge.RespondingNodes.Select(node => engine.GetProcess(node).GetSnapshot()!).ToList();
+        var isComplete = KeyListingCoverage.OverlapsWriteQuorums(placement.Current, placement.Quorum, responding);
         _unfinished.Remove(connection);
-        var reply = new ChannelReply.Scanned([.. rows], isComplete ? responding.Count : members.Length);
+        var keys = new ListedKeys([.. page.Rows.Select(row => row.Key.Text)], page.NextAfter?.Text);
+        var reply = new ChannelReply.Scanned(keys, responding.Count, isComplete ? responding.Count : members.Length);
         Complete(connection, AttemptOutcome.Succeeded, reply);
     }
 

@@ -17,6 +17,9 @@ internal sealed class WorldConnection(int number, string client, NodeId node)
     /// <summary>The request, or null for a scan.</summary>
     public ClientRequest? Request { get; set; }
 
+    /// <summary>The prefix and the exclusive start key of a scan.</summary>
+    public (string Prefix, Key? After) Range { get; init; }
+
     /// <summary>The index in the journal, or null for a scan or a condition check.</summary>
     public int? Attempt { get; set; }
 

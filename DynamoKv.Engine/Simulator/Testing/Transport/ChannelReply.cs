@@ -1,3 +1,5 @@
+using DynamoKv.Client.Transport;
+
 namespace DynamoKv.Engine.Testing.Transport;
 
 /// <summary>What a simulated client receives for one request.</summary>
@@ -7,10 +9,8 @@ internal closed record ChannelReply
     public sealed record Responded(ClientResponse Response) : ChannelReply;
 
     /// <summary>The node responded to a scan.</summary>
-    /// <param name="RowsByNode">The rows and hints of each member that responded.</param>
     /// <param name="NeededCount">How many members had to respond for the listing to be complete.</param>
-    public sealed record Scanned(
-        IReadOnlyList<IReadOnlyList<KeyValuePair<Key, SiblingSet>>> RowsByNode, int NeededCount) : ChannelReply;
+    public sealed record Scanned(ListedKeys Page, int RespondingCount, int NeededCount) : ChannelReply;
 
     /// <summary>No connection could be opened, so the node certainly did not receive the request.</summary>
     public sealed record ConnectionRefused : ChannelReply;

@@ -26,6 +26,7 @@ internal interface IRequestChannel
     /// </summary>
     bool TakeResponseLoss(string client, Key key);
 
-    /// <summary>Asks one node for the rows of every member. The reply is never a <c>Responded</c>.</summary>
-    Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken);
+    /// <summary>Asks one node for a page of the cluster's keys. The reply is never a <c>Responded</c>.</summary>
+    Task<ChannelReply> ScanAsync(
+        string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken);
 }

@@ -37,23 +37,18 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
     public async Task<ListedKeys> ListKeysAsync(
         Uri node, string? prefix, string? cursor, CancellationToken cancellationToken)
     {
+        Key? after = cursor is null ? null : Key.Of(cursor);
         var reply = SimulatedAddresses.Find(node, channel.Nodes) is { } id
-            ? await channel.ScanAsync(client, id, cancellationToken)
+            ? await channel.ScanAsync(client, id, prefix ?? "", after, cancellationToken)
             : new ChannelReply.ConnectionRefused();
         if (reply is not ChannelReply.Scanned scan)
         {
             throw ToError(node, reply);
         }
 
-        if (scan.RowsByNode.Count < scan.NeededCount)
-        {
-            throw NodeResults.CreateIncompleteListingError(node, 503, scan.RowsByNode.Count, scan.NeededCount, null);
-        }
-
-        var keys = ListLiveKeys(scan, prefix ?? "", cursor).Take(NodeRequests.KeysPerPage + 1).ToList();
-        return keys.Count > NodeRequests.KeysPerPage
-            ? new ListedKeys(keys[..^1], keys[^2])
-            : new ListedKeys(keys, null);
+        return scan.RespondingCount >= scan.NeededCount
+            ? scan.Page
+            : throw NodeResults.CreateIncompleteListingError(node, 503, scan.RespondingCount, scan.NeededCount, null);
     }
 
     public async Task<IReadOnlyList<BatchResult>> BatchAsync(
@@ -102,18 +97,6 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
         };
 
     // Versions are merged first, because a tombstone on one node may supersede a value on another.
-    private IEnumerable<string> ListLiveKeys(ChannelReply.Scanned scan, string prefix, string? after)
-    {
-        var rules = VersionRules.For(channel.Options.VersionMode);
-        return scan.RowsByNode.SelectMany(rows => rows)
-            .Where(row => row.Key.Text.StartsWith(prefix, StringComparison.Ordinal)
-                && (after is null || Utf8KeyOrder.Instance.Compare(row.Key, Key.Of(after)) > 0))
-            .GroupBy(row => row.Key, row => row.Value)
-            .Where(copies => copies.Aggregate(rules.Merge).AsOf(channel.Now).HasLiveValue)
-            .OrderBy(copies => copies.Key, Utf8KeyOrder.Instance)
-            .Select(copies => copies.Key.Text);
-    }
-
     /// <summary>Runs the operations concurrently, except that operations on the same key run in order.</summary>
     private async Task<LineOutcome[]> RunBatchAsync(
         Uri node, IReadOnlyList<BatchOperation> operations, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 // Tests for the endpoints that return and compare node-level vector clocks.
 using System.Text.Json;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;

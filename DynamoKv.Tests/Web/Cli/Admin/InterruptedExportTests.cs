@@ -1,5 +1,6 @@
 // Tests an export during which members stop responding.
 using System.Text.Json;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Hosting.Telemetry;
 using DynamoKv.Tests.Sessions;
@@ -72,7 +73,7 @@ public sealed class InterruptedExportTests : IDisposable
         Assert.Equal("error", error.Name);
         Assert.Matches($@"^{ExpectedCause}, .* \?partial=true ", error.Value.GetString());
         Assert.Equal(1, result.Code);
-        Assert.StartsWith("Line 2 of all.ndjson: The export was interrupted", result.Errors, StringComparison.Ordinal);
+        Assert.StartsWith("Line 3 of all.ndjson: The export was interrupted", result.Errors, StringComparison.Ordinal);
         // The log entry must not contain a stack trace.
         Assert.DoesNotContain('\n', Assert.Single(server.Log.Messages, text => text.Contains(ExpectedCause, StringComparison.Ordinal)));
     }

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using DynamoKv.Client;
 using DynamoKv.Client.Transport;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Sessions;
-using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.Sessions.Registry;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
@@ -19,7 +19,7 @@ public sealed class ShortKeyPageTests : IAsyncDisposable
 
     public ShortKeyPageTests()
     {
-        _server = new(ListingRows.CreateAroundExpired(2 * ListingBudget.Bounded.Keys).Attach(_harness.Main));
+        _server = new(PreparedDisks.CreateAroundExpired(2 * ListingBudget.Bounded.Keys).Attach(_harness.Main));
         _server.UseKestrel(0);
         _server.StartServer();
     }

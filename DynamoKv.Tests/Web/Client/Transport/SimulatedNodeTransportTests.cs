@@ -1,7 +1,7 @@
 using DynamoKv.Client;
+using DynamoKv.Client.Transport;
 using DynamoKv.Engine.Testing.Transport;
 using DynamoKv.Tests.Api.Data;
-using DynamoKv.Tests.Storage;
 using DynamoKv.Tests.Testing.Transport;
 
 namespace DynamoKv.Tests.Client.Transport;
@@ -80,13 +80,12 @@ public sealed class SimulatedNodeTransportTests(SimulatedNodeTransportTests.List
     }
 
     [Theory]
-    [InlineData(1, "Keys:1001")]
+    [InlineData(1, "Keys:3")]
     [InlineData(2, "Unavailable")]
     public async Task A_listing_has_every_page_or_fails(int neededCount, string outcome)
     {
-        var value = TestRows.CreateValue("v");
-        var rows = Enumerable.Range(0, 1_001).Select(index => KeyValuePair.Create(Key.Of($"{index}"), value)).ToList();
-        var run = Connect(_ => new ChannelReply.Scanned([rows], neededCount));
+        var pages = new Queue<ListedKeys>([new(["a", "b"], "b"), new(["c"], null)]);
+        var run = Connect(_ => new ChannelReply.Scanned(pages.Dequeue(), 1, neededCount));
 
         await run.ListAsync("");
 
@@ -153,7 +152,8 @@ public sealed class SimulatedNodeTransportTests(SimulatedNodeTransportTests.List
 
         public bool TakeResponseLoss(string client, Key key) => false;
 
-        public Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken) =>
+        public Task<ChannelReply> ScanAsync(
+            string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken) =>
             Task.FromResult(reply(null));
     }
 }

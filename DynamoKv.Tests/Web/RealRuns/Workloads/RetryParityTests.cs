@@ -186,7 +186,8 @@ public sealed class RetryParityTests(SimulatedNodeTransportTests.Listener listen
 
         public bool TakeResponseLoss(string client, Key key) => false;
 
-        public Task<ChannelReply> ScanAsync(string client, NodeId node, CancellationToken cancellationToken) =>
+        public Task<ChannelReply> ScanAsync(
+            string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
     }
 }

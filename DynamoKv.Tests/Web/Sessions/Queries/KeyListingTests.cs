@@ -1,4 +1,5 @@
 using DynamoKv.Engine.DataApi;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Queries;
@@ -30,10 +31,13 @@ public sealed class KeyListingTests : IDisposable
             var rows = CreateRandomRows(random, rules);
             NodeId[] down = [.. Nodes.Where(_ => random.NextBool(0.1))];
             NodeId[] old = [.. Nodes.Where(_ => random.NextBool(0.2))];
-            var stub = new ListingRows(node => down.Contains(node) ? null : rows[node])
+            var stub = new PreparedDisks(node => rows[node])
             {
-                IgnoresFilters = old.Contains,
-                NextScanLength = () => 1 + random.NextInt32(30),
+                Mode = mode,
+                NextBudget = () => new(1 + random.NextInt32(30), long.MaxValue),
+                Deliver = (node, _, page) => down.Contains(node) ? null
+                    : old.Contains(node) ? page with { Scan = page.Scan! with { Omitted = null } } // As 0.12.0 does.
+                    : page,
             }.Attach(_harness.Main);
             stub.Options = stub.Options with { VersionMode = mode };
             var (prefix, limit) = (random.NextBool(0.3) ? "k1" : "", 1 + random.NextInt32(20));
@@ -43,11 +47,13 @@ public sealed class KeyListingTests : IDisposable
             var pages = await ListAllAsync(stub, prefix, period, limit, budget);
 
             var now = period is null ? _harness.Main.Now : Instant.Zero;
-            var expected = await RowScanner
-                .ScanMergedAsync(stub.Rows, Nodes, rules, now, new RowQuery(null, prefix, 100), [], Token)
+            var expected = Nodes.Except(down).SelectMany(node => rows[node])
+                .Where(row => row.Key.Text.StartsWith(prefix, StringComparison.Ordinal))
+                .GroupBy(row => row.Key, row => row.Versions).OrderBy(copies => copies.Key, Utf8KeyOrder.Instance)
+                .Select(copies => new NodeRow(copies.Key, copies.Aggregate(rules.Merge).AsOf(now)))
                 .Where(row => row.Versions.IsEmpty
                     || (period is null ? row.Versions.HasLiveValue : period.FindLatest(row.Versions) is not null))
-                .Select(Describe).ToListAsync(Token);
+                .Select(Describe).ToList();
             Assert.Equal(expected, pages.SelectMany(page => page.Rows).Select(Describe));
             Assert.All(pages, page => Assert.Equal(down, page.UnresponsiveNodes.ToArray()));
             Assert.True(budget != ListingBudget.Unlimited || pages[..^1].TrueForAll(page => page.Rows.Length == limit));
@@ -62,7 +68,7 @@ public sealed class KeyListingTests : IDisposable
     [Fact]
     public async Task Nodes_send_neither_values_nor_the_dead_rows_on_which_they_agree()
     {
-        var rows = ListingRows.CreateAroundExpired(6_000);
+        var rows = PreparedDisks.CreateAroundExpired(6_000);
 
         var page = await ListAsync(rows.Attach(_harness.Main), "", ListingBudget.Unlimited);
 
@@ -72,12 +78,34 @@ public sealed class KeyListingTests : IDisposable
     }
 
     [Fact]
+    public async Task A_node_is_asked_again_only_about_the_keys_that_it_omitted()
+    {
+        // Each key is on two nodes, and every tenth is deleted. A third node has a stray tombstone of a live key.
+        var (value, stray) = (TestRows.CreateValue("v"), Key.Of("k503"));
+        var tombstone = VersionRules.For(VersionMode.Dotted).Put(
+            value, null, WriteContent.Text(""), true, new Dot(new VersionActor(Nodes[0], 7), 1), Instant.Zero);
+        var rows = new PreparedDisks(node =>
+        [
+            .. Enumerable.Range(100, 900).Where(number => (number + Array.IndexOf(Nodes, node)) % 5 < 2)
+                .Select(number => new NodeRow(Key.Of($"k{number}"), number % 10 == 0 ? tombstone : value)),
+            .. node == Nodes[0] ? [new NodeRow(stray, tombstone)] : Array.Empty<NodeRow>(),
+        ]);
+
+        var page = await ListAsync(rows.Attach(_harness.Main), "", ListingBudget.Unlimited);
+
+        Assert.Equal(809, page.Rows.Length);
+        Assert.DoesNotContain(page.Rows, row => row.Key == stray);
+        Assert.Equal([stray], rows.Queries.SelectMany(query => query.Keys ?? []));
+    }
+
+    [Fact]
     public async Task A_node_that_fails_before_it_supplies_an_omitted_row_does_not_count()
     {
-        var (key, reads) = (Key.Of("k"), 0);
-        var rows = new ListingRows(node => node != Nodes[0] ? [new NodeRow(key, TestRows.CreateValue("v"))]
-            : reads++ == 0 ? [new NodeRow(key, TestRows.CreateTombstone(2))]
-            : null);
+        var (value, tombstone) = (TestRows.CreateValue("v"), TestRows.CreateTombstone(2));
+        var rows = new PreparedDisks(node => [new NodeRow(Key.Of("k"), node == Nodes[0] ? tombstone : value)])
+        {
+            Deliver = (_, query, page) => query.Keys is null ? page : null,
+        };
 
         var page = await ListAsync(rows.Attach(_harness.Main), "", ListingBudget.Unlimited);
 
@@ -90,7 +118,7 @@ public sealed class KeyListingTests : IDisposable
     [InlineData(100, 1 << 20, "m000015")]
     public async Task A_short_page_ends_after_5000_keys_or_16_MiB(int keys, int valueBytes, string last)
     {
-        var rows = ListingRows.CreateAroundExpired(keys, valueBytes);
+        var rows = PreparedDisks.CreateAroundExpired(keys, valueBytes);
 
         var page = await ListAsync(rows.Attach(_harness.Main), "m", ListingBudget.Bounded);
 
@@ -104,7 +132,7 @@ public sealed class KeyListingTests : IDisposable
     {
         var value = TestRows.CreateValue(new string('v', 1 << 20));
         NodeRow[] rows = [.. Enumerable.Range(10, 20).Select(number => new NodeRow(Key.Of($"k{number}"), value))];
-        var session = new ListingRows(_ => rows).Attach(_harness.Main);
+        var session = new PreparedDisks(_ => rows).Attach(_harness.Main);
         await session.RefreshAsync(Token);
 
         var page = await KeyListing.ListWithValuesAsync(session, session.Current.Head, "", null, 50, Token);

@@ -1,4 +1,5 @@
 // Tests paging and prefetching during a scan of a node's rows.
+using DynamoKv.Engine.Listings;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Sessions.Queries;
 
@@ -30,7 +31,7 @@ public sealed class RowScannerTests
 
         await EnumerateRows(node).Take(3).ToListAsync(TestContext.Current.CancellationToken);
 
-        Assert.Equal([PageSize, 500, 500], node.RequestedLimits);
+        Assert.Equal([PageSize, 1_000, 1_000], node.RequestedLimits);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.UI.Shared.Interop;
 

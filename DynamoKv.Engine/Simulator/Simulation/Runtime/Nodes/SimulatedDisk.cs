@@ -23,6 +23,8 @@ internal sealed class SimulatedDisk(
     /// <inheritdoc/>
     public NodeId Node => inner.Node;
 
+    TombstoneRuns? IReplicaStore.TombstoneRuns => inner.TombstoneRuns;
+
     bool IReplicaStore.IsFull => hasReserve && (faults.IsFull || inner.IsFull);
 
     bool IReplicaStore.IsNearlyFull => faults.IsFull || inner.IsNearlyFull;

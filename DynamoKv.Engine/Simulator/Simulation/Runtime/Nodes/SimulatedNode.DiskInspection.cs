@@ -1,4 +1,5 @@
 // Reads the disk of a simulated node, whether the node is up or down.
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Node.Rollback;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
@@ -27,6 +28,22 @@ internal sealed partial class SimulatedNode
 
         using var store = world.Stores.Open(id);
         return DiskFaults.IsRowCorrupt(key) ? SiblingSet.Empty : store.Read(key).Versions;
+    }
+
+    /// <summary>Serves a page as a real node does. Returns null if the node is down or withholds its rows.</summary>
+    public RowPage? ReadRowPage(RowQuery query, ListingBudget budget)
+    {
+        var scan = new RowPageScan(query, budget);
+        if (_node is not { } node || scan.IsWithheldBy(node))
+        {
+            return null;
+        }
+
+        // A real node serves pages between commits. Finding a corrupt row would start its repair, and change the run.
+        var disk = _disk!.HasUncommittedWrites || DiskFaults.HasCorruptRows
+            ? DiskReader.CopyOf(id, ReadRows(), ReadHints())
+            : node.Disk;
+        return scan.Complete(step => step.Read(disk, node.Scope.Options.VersionRules));
     }
 
     /// <summary>Returns the versions that a running node has set aside after a rollback.</summary>

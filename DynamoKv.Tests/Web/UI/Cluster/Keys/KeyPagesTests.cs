@@ -1,6 +1,6 @@
 // Tests the list, the addresses and the history of the Keys page.
 using Bunit;
-using DynamoKv.Web.Sessions.Queries;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Web.UI.Cluster.Keys;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
@@ -34,7 +34,7 @@ public sealed class KeyPagesTests : ComponentTestBase
     [Fact]
     public void The_first_page_has_the_live_keys_behind_a_long_run_of_dead_keys()
     {
-        var session = Sessions.ListingRows.CreateAroundExpired(2 * ListingBudget.Bounded.Keys).Attach(Harness.Main);
+        var session = Sessions.PreparedDisks.CreateAroundExpired(2 * ListingBudget.Bounded.Keys).Attach(Harness.Main);
         var address = new KeyAddress(session.Name);
         var list = BunitContext.Render<KeyList>(
             parameters => parameters.Add(it => it.Session, session).Add(it => it.Address, address));

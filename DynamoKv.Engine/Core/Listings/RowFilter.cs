@@ -1,12 +1,12 @@
 using DynamoKv.Engine.DataApi;
 
-namespace DynamoKv.Web.Sessions.Contracts;
+namespace DynamoKv.Engine.Listings;
 
 /// <summary>Selects the rows of a key listing: the live rows, or the rows with a version from a period.</summary>
 /// <param name="Now">The time at which expiry is judged, so that all nodes agree on it.</param>
 /// <param name="From">The start of the period, or null to select the live rows.</param>
 /// <param name="Until">The end of the period, or null if it has none.</param>
-public sealed record RowFilter(Instant Now, Instant? From, Instant? Until, bool KeepsValues)
+internal sealed record RowFilter(Instant Now, Instant? From, Instant? Until, bool KeepsValues)
 {
     /// <summary>Returns true if a row is listed. A corrupt row, which has no versions, always is.</summary>
     public bool Selects(SiblingSet versions) => versions.IsEmpty || (From is { } from

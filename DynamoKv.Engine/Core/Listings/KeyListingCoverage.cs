@@ -1,4 +1,4 @@
-namespace DynamoKv.Engine.Node.Reads;
+namespace DynamoKv.Engine.Listings;
 
 /// <summary>Decides whether a key listing that some members did not answer has every acknowledged write.</summary>
 internal static class KeyListingCoverage

@@ -1,0 +1,61 @@
+using DynamoKv.Engine.Listings;
+using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Storage;
+
+namespace DynamoKv.Tests.Sessions;
+
+/// <summary>Runs the nodes' own scans on prepared rows, and records the queries and their pages.</summary>
+/// <param name="rowsOf">Returns a node's rows. A row without versions stands for a corrupt one.</param>
+internal sealed class PreparedDisks(Func<NodeId, NodeRow[]> rowsOf)
+{
+    private readonly Dictionary<NodeId, DiskReader> _disks = [];
+
+    public List<RowQuery> Queries { get; } = [];
+
+    public List<RowPage> Pages { get; } = [];
+
+    public VersionMode Mode { get; init; } = VersionMode.Dotted;
+
+    /// <summary>Returns the budget of the next page.</summary>
+    public Func<ListingBudget> NextBudget { get; init; } = () => ListingBudget.Bounded;
+
+    /// <summary>Returns what arrives of a node's page, which is null if the node does not respond.</summary>
+    public Func<NodeId, RowQuery, RowPage, RowPage?> Deliver { get; init; } = (_, _, page) => page;
+
+    /// <summary>Gives every node the live key "a", then expired keys, and then the live key "z".</summary>
+    public static PreparedDisks CreateAroundExpired(long count, int valueBytes = 1)
+    {
+        var live = TestRows.CreateValue("v");
+        var expired = SiblingSet.Of([new Sibling(
+            new Dot(new VersionActor(TestRows.NodeA, 1), 1), VectorClock.Empty, new byte[valueBytes],
+            WriteContent.TextContentType, Instant.Zero, false) { ExpiresAt = Instant.Zero }]);
+        NodeRow[] rows =
+        [
+            new(Key.Of("a"), live),
+            .. Enumerable.Range(0, (int)count).Select(number => new NodeRow(Key.Of($"m{number:000000}"), expired)),
+            new(Key.Of("z"), live),
+        ];
+        return new PreparedDisks(_ => rows);
+    }
+
+    public ScriptedSession Attach(IClusterSession session) => new(session, _ => throw new NotSupportedException())
+    {
+        Rows = new ClusterRowsStub((node, query, _) => Task.FromResult(Deliver(node, query, Read(node, query)))),
+    };
+
+    private RowPage Read(NodeId node, RowQuery query)
+    {
+        if (!_disks.TryGetValue(node, out var disk))
+        {
+            // A listing reports a hint without versions like a corrupt row.
+            var rows = rowsOf(node);
+            _disks[node] = disk = DiskReader.CopyOf(
+                node, rows.Select(row => KeyValuePair.Create(row.Key, row.Versions)),
+                rows.Where(row => row.Versions.IsEmpty).Select(row => new Hint(node, row.Key, row.Versions, default)));
+        }
+
+        Queries.Add(query);
+        Pages.Add(new RowPageScan(query, NextBudget()).Complete(scan => scan.Read(disk, VersionRules.For(Mode)))!);
+        return Pages[^1];
+    }
+}
