@@ -5,7 +5,7 @@ internal static class MutantList
 {
     public static ImmutableArray<Mutant> All { get; } =
         [.. DurabilityMutants(), .. VersioningMutants(), .. QuorumMutants(), .. HintedHandoffMutants(),
-            .. RepairAndTransferMutants(), .. ReapingAndBufferingMutants(),
+            .. RepairAndTransferMutants(), .. ReapingAndBufferingMutants(), .. ListingMutants(),
             .. BulkWriteMutants().Select(mutant => mutant with { SwarmOptions = "--bulk true" }),
             .. RollbackMutants().Select(mutant => mutant with { SwarmOptions = "--operators true" }),
             .. PresumptionMutants().Select(mutant => mutant with { SwarmOptions = "--presumptions true" })];
@@ -102,6 +102,12 @@ internal static class MutantList
             "store.Write(key, versions);\n            return true;", "return true;", 17),
         new("A node still serves buffered writes that a crash should have lost", "Core/Node/Buffering/WriteBuffer.cs",
             "public void Remove(Key key) => _rows.Remove(key);", "public void Remove(Key key) { }", 17),
+    ];
+
+    private static Mutant[] ListingMutants() =>
+    [
+        new("A node does not report the tombstones that it omits from a listing", "Core/Listings/RowPageBuilder.cs",
+            "Omit(key, key);", "", 1),
     ];
 
     private static Mutant[] BulkWriteMutants() =>

@@ -26,6 +26,8 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
 
     private CatchUpCheck CatchUp => field ??= new CatchUpCheck(_run, _checker.Verdict);
 
+    private ListingCheck Listings => field ??= new ListingCheck(_run, _checker.Verdict);
+
     public SwarmOutcome RunAndCheck(string reproCommand)
     {
         RunProcedures();
@@ -69,6 +71,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         {
             _run.Step();
             ProcessNewEvents();
+            Listings.ListIfDue();
         }
 
         if (_checker.Verdict.Holds)
