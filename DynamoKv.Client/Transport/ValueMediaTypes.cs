@@ -11,8 +11,13 @@ internal static class ValueMediaTypes
 
     private const string JsonAlias = "application/vnd.dynamokv.value+json";
 
-    public static string ToStored(string? mediaType) =>
-        string.IsNullOrWhiteSpace(mediaType) ? Bytes : Replace(mediaType, Json, JsonAlias);
+    // The server refuses some values with this spelling, which is the default of JavaScript's fetch.
+    private const string FetchDefault = "text/plain;charset=UTF-8";
+    private const string FetchDefaultWithSpace = "text/plain; charset=UTF-8";
+
+    public static string ToStored(string? mediaType) => string.IsNullOrWhiteSpace(mediaType) ? Bytes
+        : mediaType == FetchDefault ? FetchDefaultWithSpace
+        : Replace(mediaType, Json, JsonAlias);
 
     public static string FromStored(string contentType) => Replace(contentType, JsonAlias, Json);
 

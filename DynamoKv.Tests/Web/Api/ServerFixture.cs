@@ -82,6 +82,18 @@ public class ServerFixture : WebApplicationFactory<Program>
         SendAsync(HttpMethod.Post, path, body is null ? null : JsonContent.Create(body));
 
     public static StringContent CreateTextContent(string text, string mediaType) => new(text, Encoding.UTF8, mediaType);
+
+    /// <summary>Creates a body whose Content-Type header keeps its spelling, or that has no such header.</summary>
+    public static ByteArrayContent CreateContentWithExactType(string text, string? type)
+    {
+        var content = new ByteArrayContent(Encoding.UTF8.GetBytes(text));
+        if (type is not null)
+        {
+            content.Headers.TryAddWithoutValidation("Content-Type", type);
+        }
+
+        return content;
+    }
 }
 
 /// <summary>A fully buffered HTTP response.</summary>

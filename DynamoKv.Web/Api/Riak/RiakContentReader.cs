@@ -21,7 +21,10 @@ internal static class RiakContentReader
         var metadata = RiakMetadata.FromHeaders(request.Headers, call.Name);
         var timeToLive = DataEndpoints.ParseTimeToLive(call.Query);
         var value = await RequestBody.ReadEncodedValueAsync(call.Http);
-        return new WriteContent(value, type) { Metadata = metadata, TimeToLive = timeToLive };
+        var content = new WriteContent(value, type) { Metadata = metadata, TimeToLive = timeToLive };
+        return MistakenPut.FindTimeToLiveProblem(request, content) is { } problem
+            ? throw RiakApiException.BadRequest(problem)
+            : content;
     }
 
     private static bool IsMediaType(string type) =>

@@ -2,9 +2,11 @@
 
 namespace DynamoKv.Tests.Api.Data;
 
-public sealed class StoredValueTests(SharedServer server)
+// The in-memory server would change the spelling of a content type.
+public sealed class StoredValueTests(ListeningServer server) : IClassFixture<ListeningServer>
 {
     private const string Form = "application/x-www-form-urlencoded";
+    private const string Fetch = "text/plain;charset=UTF-8";
 
     [Fact]
     public async Task Get_returns_the_expiry_for_a_ttl_set_in_the_body_or_the_query()
@@ -37,20 +39,56 @@ public sealed class StoredValueTests(SharedServer server)
     [InlineData(Form, """{"ttl_seconds": 5}""")]
     [InlineData(Form, "\uFEFF{\"value\": \"ham\"}")]
     [InlineData(null, """{"value": "ham"}""")]
+    [InlineData(Fetch, """{"value":"ham","context":"AQAA"}""")]
+    [InlineData(Fetch, """{"value":"ham","ttl_seconds":5}""")]
     public async Task A_json_put_with_a_default_content_type_is_refused_on_both_paths(string? type, string body)
     {
         foreach (var root in new[] { "/api/v1", server.CreateIsolatedRun() })
         {
             var path = $"{root}/data/{Guid.NewGuid():N}";
             await server.PutAsync(path, new { value = "milk" });
-            using var content = new StringContent(body);
-            content.Headers.ContentType = type is null ? null : new(type);
 
-            var put = await server.SendAsync(HttpMethod.Put, path, content);
+            var put = await PutWithExactTypeAsync(path, type, body);
 
             put.AssertProblem(400, "Content-Type: application/json");
             Assert.Equal("milk", (await server.GetAsync(path))["value"].GetString());
         }
+    }
+
+    [Theory]
+    [InlineData(Fetch, "ttl_seconds=5000")]
+    [InlineData(Fetch, "expires_at_ms=100000000000")]
+    [InlineData(Form, "ttl_seconds=5000")]
+    [InlineData(Form + ";charset=UTF-8", "ttl_seconds=5000")]
+    public async Task A_ttl_with_an_empty_body_and_a_default_content_type_is_refused(string type, string query)
+    {
+        foreach (var root in new[] { "/api/v1", server.CreateIsolatedRun() })
+        {
+            var path = $"{root}/data/{Guid.NewGuid():N}";
+            await server.PutAsync(path, new { value = "milk" });
+
+            var put = await PutWithExactTypeAsync($"{path}?{query}", type, "");
+
+            put.AssertProblem(400, "only the TTL");
+            Assert.Equal("milk", (await server.GetAsync(path))["value"].GetString());
+        }
+    }
+
+    [Theory]
+    [InlineData(Fetch, "milk", "?ttl_seconds=5000")]
+    [InlineData(Fetch, """{"item":"milk"}""", "")]
+    [InlineData(Fetch, "", "")]
+    [InlineData(Form, "", "")]
+    [InlineData("text/plain; charset=utf-8", """{"value":"ham","context":"AQAA"}""", "")]
+    [InlineData("text/plain; charset=utf-8", "", "?ttl_seconds=5000")]
+    [InlineData("application/octet-stream", "", "?ttl_seconds=5000")]
+    public async Task An_ordinary_body_or_a_chosen_content_type_is_stored(string type, string body, string query)
+    {
+        var path = server.CreateIsolatedRun() + "/data/meant";
+
+        Assert.Equal(200, (await PutWithExactTypeAsync(path + query, type, body)).Status);
+
+        Assert.Equal(body, (await server.GetAsync(path))["value"].GetString());
     }
 
     [Theory]
@@ -75,4 +113,7 @@ public sealed class StoredValueTests(SharedServer server)
             Assert.Contains("as application/json", put["message"].GetString(), StringComparison.Ordinal);
         }
     }
+
+    private Task<BufferedResponse> PutWithExactTypeAsync(string path, string? type, string body) =>
+        server.SendAsync(HttpMethod.Put, path, ServerFixture.CreateContentWithExactType(body, type));
 }

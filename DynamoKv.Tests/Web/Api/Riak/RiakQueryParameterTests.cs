@@ -24,6 +24,21 @@ public sealed class RiakQueryParameterTests(RiakServer server)
     }
 
     [Theory]
+    [InlineData("application/x-www-form-urlencoded", 400, "old")]
+    [InlineData("text/plain;charset=UTF-8", 400, "old")]
+    [InlineData("application/octet-stream", 204, "")]
+    public async Task An_empty_object_with_a_ttl_needs_a_chosen_content_type(string type, int status, string value)
+    {
+        var path = $"/buckets/{server.CreateBucketName()}/keys/k";
+        await server.StoreAsync(path + "?w=3", "old");
+        using var body = ServerFixture.CreateContentWithExactType("", type);
+
+        var stored = await server.SendAsync(HttpMethod.Put, path + "?ttl_seconds=5000", body);
+
+        Assert.Equal((status, value), (stored.Status, (await server.GetAsync(path)).Text));
+    }
+
+    [Theory]
     [InlineData("PUT", "keys/k?ttl_seconds=0", "from 1 to 315360000")]
     [InlineData("PUT", "keys/k?ttl=60", "store the object with ttl_seconds")]
     [InlineData("PUT", "keys/k?TTL_second=60", "store the object with ttl_seconds")]

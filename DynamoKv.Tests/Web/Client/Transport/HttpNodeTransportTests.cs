@@ -67,6 +67,21 @@ public sealed class HttpNodeTransportTests(ListeningServer server) : IClassFixtu
         Assert.Equal(single.ETag, batch[0].Read!.ETag);
     }
 
+    [Theory]
+    [InlineData("""{"value":"x","context":"AQAA"}""", "text/plain; charset=utf-8")]
+    [InlineData("""{"value":"x","context":"AQAA"}""", "text/plain;charset=UTF-8")]
+    [InlineData("", "text/plain; charset=utf-8")]
+    [InlineData("", "text/plain;charset=UTF-8")]
+    public async Task Text_that_looks_like_a_mistaken_put_is_stored(string text, string mediaType)
+    {
+        var key = KeyContext.Blind($"meant {text.Length} {mediaType}");
+        var options = AllReplicas with { TimeToLive = TimeSpan.FromDays(1) };
+
+        await Transport.WriteAsync(Address, key, BinaryData.FromString(text, mediaType), options, Token);
+
+        Assert.Equal(text, Assert.Single((await GetAsync(key.Key)).Siblings).Value.ToString());
+    }
+
     [Fact]
     public async Task A_plain_HTTP_reader_sees_a_JSON_value_as_text()
     {
