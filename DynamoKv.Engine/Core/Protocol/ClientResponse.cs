@@ -9,15 +9,26 @@ namespace DynamoKv.Engine.Protocol;
 public closed record ClientResponse(OperationId Operation, NodeId Coordinator, Participation Replicas)
 {
     /// <summary>Returns the context for the client's next write to the key, or null if the response has none.</summary>
+    /// <remarks>
+    /// The context of a rejected write includes versions that the client has not read, so it is never returned. A
+    /// rejection for too many siblings has an empty context instead, because clients recognize it by that field.
+    /// </remarks>
     public CausalContext? GetContext() => this switch
     {
         Read read => read.Context,
         Stored stored => stored.Context,
         NothingToDelete nothing => nothing.Context,
+        TooManySiblings => new CausalContext(VectorClock.Empty, null),
+        _ => null,
+    };
+
+    /// <summary>Returns the context that the event log shows, to which a step of a script can refer.</summary>
+    internal CausalContext? GetLoggedContext() => this switch
+    {
         AlreadyExists exists => exists.Context,
         Changed changed => changed.Context,
         TooManySiblings many => many.Context,
-        _ => null,
+        _ => GetContext(),
     };
 
     /// <summary>
@@ -99,7 +110,7 @@ public closed record ClientResponse(OperationId Operation, NodeId Coordinator, P
 
     /// <summary>
     /// The write was rejected because the key has too many siblings. The client must read the key, merge the siblings
-    /// and write with the context.
+    /// and write with the context of that read.
     /// </summary>
     public sealed record TooManySiblings(OperationId Operation, NodeId Coordinator, Participation Replicas, int Count, int Limit, CausalContext Context)
         : ClientResponse(Operation, Coordinator, Replicas);

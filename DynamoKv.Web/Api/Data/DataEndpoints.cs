@@ -111,7 +111,7 @@ internal static class DataEndpoints
         OperationDetails.AddIfRequested(call, response);
         return failure is null
             ? DataResults.FromPut(call, response, content)
-            : DataResults.PreconditionFailed(call, response.GetContext(), failure);
+            : DataResults.PreconditionFailed(call, failure);
     }
 
     private static async Task<IResult> GetAsync(ApiRequestContext call)
@@ -135,7 +135,7 @@ internal static class DataEndpoints
         OperationDetails.AddIfRequested(call, response);
         return failure is null
             ? DataResults.FromDelete(call, response)
-            : DataResults.PreconditionFailed(call, response.GetContext(), failure);
+            : DataResults.PreconditionFailed(call, failure);
     }
 
     public static RequestOptions ParseReadOptions(ApiRequestContext call) => new(

@@ -44,14 +44,12 @@ internal static class DataResults
     public static IResult FromFailure(ApiRequestContext call, ClientResponse response) => response switch
     {
         ClientResponse.NothingToDelete nothing => NotFound(call, nothing.Context.EncodeFor(call)),
-        ClientResponse.AlreadyExists exists =>
-            PreconditionFailed(call, exists.Context, PreconditionMessages.ForHeaders.KeyExists),
-        ClientResponse.Changed changed =>
-            PreconditionFailed(call, changed.Context, PreconditionMessages.ForHeaders.StaleTag),
+        ClientResponse.AlreadyExists => PreconditionFailed(call, PreconditionMessages.ForHeaders.KeyExists),
+        ClientResponse.Changed => PreconditionFailed(call, PreconditionMessages.ForHeaders.StaleTag),
         ClientResponse.TooManySiblings many => CreateProblem(
             call, 409,
             $"The key has {many.Count} siblings, and the limit is {many.Limit}. Read the key, merge the siblings, "
-            + "and write the result with the context from that read.", many.Context.EncodeFor(call)),
+            + "and write the result with the context from that read.", many.GetContext()?.EncodeFor(call)),
         ClientResponse.Refused { IsTransient: true } refused => CreateRejection(call, refused),
         ClientResponse.Refused refused => CreateProblem(call, 400, FailedResponses.Describe(refused).Error),
         ClientResponse.Overloaded overloaded => CreateRejection(call, overloaded),
@@ -60,8 +58,7 @@ internal static class DataResults
         _ => throw new InvalidOperationException($"No HTTP response is defined for {response.GetType().Name}."),
     };
 
-    public static IResult PreconditionFailed(ApiRequestContext call, CausalContext? context, string error) =>
-        CreateProblem(call, 412, error, context?.EncodeFor(call));
+    public static IResult PreconditionFailed(ApiRequestContext call, string error) => CreateProblem(call, 412, error);
 
     /// <summary>Creates a 404 response that includes the context of the key's tombstones, if any.</summary>
     public static IResult NotFound(ApiRequestContext call, string? context) => CreateProblem(call, 404, "Key not found", context);

@@ -50,7 +50,7 @@ internal sealed record OperationDetails(string Operation, string Coordinator, st
 
     private static OperationDetails From(ApiRequestContext call, ClientResponse response)
     {
-        var reply = ClientReply.From(response, needsWriteContext: true);
+        var reply = ClientReply.From(response, needsWriteContext: false);
         var result = reply switch
         {
             { Outcome: ClientOutcome.Done } => response is ClientResponse.NothingToDelete ? NothingToDelete : Ok,
@@ -59,7 +59,7 @@ internal sealed record OperationDetails(string Operation, string Coordinator, st
         };
         return new OperationDetails(reply.Operation.ToString(), reply.Coordinator.Value, result)
         {
-            Context = reply.Context?.EncodeFor(call),
+            Context = response.GetContext()?.EncodeFor(call),
             Written = reply.Written?.ToString(),
             Values = ListDots(reply, isTombstone: false),
             Tombstones = ListDots(reply, isTombstone: true),

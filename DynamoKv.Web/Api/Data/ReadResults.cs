@@ -24,20 +24,24 @@ internal static class ReadResults
 
         var tag = VersionTags.GetETag(read.Versions);
         var lastModified = HttpDateConverter.FromInstant(VersionTags.GetLastWriteTime(read.Versions));
-        call.Http.Response.Headers.ETag = tag;
-        call.Http.Response.Headers.LastModified = HeaderUtilities.FormatDate(lastModified);
         var isConflict = read.Versions.Siblings.Length > 1;
-        var context = read.Context.EncodeFor(call);
         // Preconditions apply only to a response that would otherwise succeed (RFC 9110, section 13.2.1), so siblings
         // are always returned.
-        if (!isConflict && Preconditions.Parse(call.Http.Request.Headers) is { } conditions && conditions.GetReadStatus(tag, lastModified) is not 200 and var status)
+        var conditions = isConflict ? null : Preconditions.Parse(call.Http.Request.Headers);
+        var status = conditions?.GetReadStatus(tag, lastModified);
+        if (status == StatusCodes.Status412PreconditionFailed)
         {
-            return DataResults.WithContextHeader(call, context, status == StatusCodes.Status304NotModified
-                ? Results.StatusCode(status)
-                : DataResults.PreconditionFailed(call, read.Context, PreconditionMessages.ReadFailed));
+            // The client does not get the value, so it gets neither a context nor an ETag that could replace the value.
+            call.Http.Response.Headers.Remove(OperationDetails.Header);
+            return DataResults.PreconditionFailed(call, PreconditionMessages.ReadFailed);
         }
 
-        IResult result = isRaw && !isConflict ? new RawValueResult(read.Versions.Siblings[0]) : CreateJsonResult(call, read, context, isConflict);
+        call.Http.Response.Headers.ETag = tag;
+        call.Http.Response.Headers.LastModified = HeaderUtilities.FormatDate(lastModified);
+        var context = read.Context.EncodeFor(call);
+        var result = status == StatusCodes.Status304NotModified ? Results.StatusCode(StatusCodes.Status304NotModified)
+            : isRaw && !isConflict ? new RawValueResult(read.Versions.Siblings[0])
+            : (IResult)CreateJsonResult(call, read, context, isConflict);
         return DataResults.WithContextHeader(call, context, result);
     }
 

@@ -116,7 +116,7 @@ internal sealed class ScriptRecorder
                 _ => step.Ask,
             },
         });
-        if (recorded.Response?.GetContext() is { } given)
+        if (recorded.Response?.GetLoggedContext() is { } given)
         {
             _stepsByContext.TryAdd((recorded.Key, given.Encode()), step.Id);
         }

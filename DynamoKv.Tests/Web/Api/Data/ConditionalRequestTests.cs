@@ -15,12 +15,10 @@ public sealed class ConditionalRequestTests(ServerFixture server) : IClassFixtur
         var (path, old) = await StoreValueAsync();
         await PutAsync(path, "of somebody else");
 
-        var put = (await PutAsync(path, "late", ("If-Match", old))).AssertProblem(412, "nothing was changed");
-        var delete = (await DeleteAsync(path, ("If-Match", old))).AssertProblem(412, "nothing was changed");
+        (await PutAsync(path, "late", ("If-Match", old))).AssertProblem(412, "nothing was changed");
+        (await DeleteAsync(path, ("If-Match", old))).AssertProblem(412, "nothing was changed");
 
         Assert.Equal("of somebody else", (await server.GetAsync(path + "?raw=true")).Text);
-        Assert.Equal(put["context"].GetString(), put.Headers["X-Dynamo-Context"]);
-        Assert.Equal(delete["context"].GetString(), delete.Headers["X-Dynamo-Context"]);
         Assert.Equal(200, (await PutAsync(path, "in time", ("If-Match", await GetETagAsync(path)))).Status);
         Assert.Equal("in time", (await server.GetAsync(path))["value"].GetString());
         Assert.Equal(200, (await DeleteAsync(path, ("If-Match", await GetETagAsync(path)))).Status);
@@ -123,8 +121,9 @@ public sealed class ConditionalRequestTests(ServerFixture server) : IClassFixtur
         foreach (var (method, target) in new[] { (HttpMethod.Get, path), (HttpMethod.Get, path + "?raw=true"), (HttpMethod.Head, path) })
         {
             var read = await server.SendAsync(method, target, null, condition);
-            Assert.Equal((expected, tag), (read.Status, read.Headers["ETag"]));
-            Assert.True(read.Headers.ContainsKey("X-Dynamo-Context"));
+            Assert.Equal(expected, read.Status);
+            Assert.Equal(expected == 412 ? null : tag, read.Headers.GetValueOrDefault("ETag"));
+            Assert.Equal(expected != 412, read.Headers.ContainsKey("X-Dynamo-Context"));
             Assert.Equal(method == HttpMethod.Head || expected == 304, read.Body.Length == 0);
         }
     }
@@ -203,7 +202,7 @@ public sealed class ConditionalRequestTests(ServerFixture server) : IClassFixtur
         Assert.Equal([412, 412, 412, 200, 200, 200, 400, 400, 200], lines.Select(line => line.GetProperty("status").GetInt32()));
         Assert.Equal(("two", tag), (lines[3].GetProperty("value").GetString(), lines[3].GetProperty("etag").GetString()));
         Assert.Equal("three", lines[8].GetProperty("value").GetString());
-        Assert.True(lines[0].TryGetProperty("context", out _));
+        Assert.All(lines[..3], line => Assert.DoesNotContain("context", line.GetPropertyNames()));
     }
 
     [Theory]

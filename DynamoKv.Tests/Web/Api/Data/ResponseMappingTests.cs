@@ -77,7 +77,7 @@ public sealed class ResponseMappingTests(ScriptedServer server) : IClassFixture<
         (await Get(new ClientResponse.TimedOut(Operation, A, OneOfThreeAcknowledged, OperationKind.Get, TimeSpan.FromSeconds(1)))).AssertProblem(504, "read failed", "Retry");
 
     [Fact]
-    public async Task Too_many_siblings_returns_409_with_the_context_for_merging()
+    public async Task Too_many_siblings_returns_409_with_the_count_and_the_limit()
     {
         var reply =
                 (await Put(

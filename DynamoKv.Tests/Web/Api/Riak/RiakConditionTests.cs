@@ -36,7 +36,10 @@ public sealed class RiakConditionTests(RiakServer server)
     {
         var (path, _) = await StoreObjectAsync();
 
-        Assert.Equal(expected, (await server.GetAsync(path, (header, value))).Status);
+        var read = await server.GetAsync(path, (header, value));
+
+        Assert.Equal(expected, read.Status);
+        Assert.False(expected == 412 && read.Headers.ContainsKey("X-Riak-Vclock"));
     }
 
     [Theory]
@@ -53,6 +56,7 @@ public sealed class RiakConditionTests(RiakServer server)
         var stored = await server.StoreAsync(path, "new", (header, value));
         Assert.Equal(expected, stored.Status);
         Assert.Empty(stored.Body);
+        Assert.DoesNotContain("X-Riak-Vclock", stored.Headers);
         Assert.Equal(expected == 204 ? "new" : "v", (await server.GetAsync(path)).Text);
         Assert.Equal(expected, (await server.DeleteAsync(path, (header, value))).Status);
     }

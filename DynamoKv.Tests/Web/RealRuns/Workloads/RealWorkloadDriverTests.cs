@@ -76,7 +76,7 @@ public sealed class RealWorkloadDriverTests(ListeningServer server) : IClassFixt
                 - { after: w2.fail, id: w3, client: ann, put: { key: k, value: c, w: 4 } }
             """);
 
-        Assert.True(driver.Attempts[1] is { Outcome: ClientOutcome.NotDone, Response.Context: not null });
+        Assert.True(driver.Attempts[1] is { Outcome: ClientOutcome.NotDone, Response.Context: null });
         Assert.True(driver.Attempts[2] is { Outcome: ClientOutcome.NotDone, MayHaveArrived: false });
         Assert.Contains("'w'", driver.Attempts[2].Response!.Error, StringComparison.Ordinal);
     }

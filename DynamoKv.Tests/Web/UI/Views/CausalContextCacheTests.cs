@@ -21,4 +21,19 @@ public sealed class CausalContextCacheTests
         memory.CurrentEvent = 101;
         Assert.NotNull(memory.Get(cart));
     }
+
+    [Fact]
+    public void A_rejected_write_leaves_no_context_that_includes_unread_versions()
+    {
+        var (cart, node, memory) = (Key.Of("cart"), Projections.EventLogBuilder.B, new CausalContextCache());
+        var unread = new CausalContext(Projections.EventLogBuilder.CreateVersions("milk", 1).Context, node);
+
+        memory.RecordResponse(cart, new ClientResponse.Changed(default, node, Participation.None, unread));
+        memory.RecordResponse(cart, new ClientResponse.AlreadyExists(default, node, Participation.None, unread));
+        Assert.Null(memory.Get(cart));
+
+        var crowded = new ClientResponse.TooManySiblings(default, node, Participation.None, 9, 9, unread);
+        memory.RecordResponse(cart, crowded);
+        Assert.Equal(VectorClock.Empty, memory.Get(cart)?.Clock);
+    }
 }

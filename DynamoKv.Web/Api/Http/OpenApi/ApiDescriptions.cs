@@ -66,6 +66,7 @@ internal static class ApiDescriptions
         corresponding tag header is present. Simulated time starts in 1970.
         - Reads return 300 and 404 regardless of preconditions.
         - A read also returns 412 if `If-Unmodified-Since` fails.
+        - A 412 response has no context and no ETag. Read the key to get them.
         - Malformed tag lists, and conditional writes to routes that do not support them, return 400.
 
         ### Batch responses
@@ -101,7 +102,7 @@ internal static class ApiDescriptions
 
         A consistency checker can send `X-Dynamo-Details: true` with a read, write or delete of
         `/api/v1/data/{key}`. That header returns a JSON object, unless the request was rejected before it became an
-        operation.
+        operation, or is a read that returns 412.
 
         - `operation`: The operation's ID in the event log.
         - `coordinator`: The node that coordinated the operation.

@@ -2,7 +2,10 @@ using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 
-/// <summary>The parts of a response that a named client uses. A real node's HTTP response has all of them.</summary>
+/// <summary>
+/// The parts of a response that a named client uses. A real node's HTTP response has all of them, except the context of
+/// a rejected write.
+/// </summary>
 internal readonly record struct ClientReply(OperationId Operation, NodeId Coordinator, ClientOutcome Outcome)
 {
     public CausalContext? Context { get; init; }
@@ -26,7 +29,7 @@ internal readonly record struct ClientReply(OperationId Operation, NodeId Coordi
     public static ClientReply From(ClientResponse response, bool needsWriteContext) =>
         new(response.Operation, response.Coordinator, ClientOutcomeClassifier.Classify(response))
         {
-            Context = needsWriteContext || response is ClientResponse.Read ? response.GetContext() : null,
+            Context = needsWriteContext || response is ClientResponse.Read ? response.GetLoggedContext() : null,
             Siblings = response is ClientResponse.Read read ? read.Versions.Siblings : default,
             Written = (response as ClientResponse.Stored)?.Dot,
             IsRejection = response is ClientResponse.Refused or ClientResponse.Overloaded,

@@ -44,6 +44,23 @@ public sealed class ClientScriptTests
         Assert.Equal(["tea"], run.GetCartValues(run.GetCartReplicas()[0]));
     }
 
+    // Saved scenarios replay to the same log only if such a step keeps its context.
+    [Fact]
+    public void Step_can_write_with_the_logged_context_of_a_rejected_step()
+    {
+        var ifAbsent = new ScriptOperation.Put(CartKey, WriteContent.Text("ham"), new ScriptContext.None(), true);
+        using var run = RunClientScenario(CreateClientScenario(
+            PutStep("w1", StartAt(10)),
+            new ScriptStep("w2", "bob", StartAfter("w1"), ifAbsent),
+            PutStep("w3", StartAfter("w2", StepEnd.Fail), "tea", "bob", new ScriptContext.OfStep("w2"))));
+
+        var events = run.Log.Select(entry => entry.What).ToList();
+        var rejection = events.OfType<TraceEvent.ClientAnswered>().Select(answered => answered.Response)
+            .OfType<ClientResponse.AlreadyExists>().Single();
+        var retry = Assert.IsType<ClientRequest.Put>(events.OfType<TraceEvent.RequestEntered>().Last().Request);
+        Assert.Equal(rejection.Context, retry.Context);
+    }
+
     [Fact]
     public void Each_client_uses_only_the_context_of_its_own_last_read()
     {
