@@ -1,7 +1,8 @@
 namespace DynamoKv.Engine.Hosting.Clocks;
 
 /// <summary>
-/// Reads the monotonic clock and the wall clock together, once per batch (docs/adr/0016). Used only by the event loop.
+/// Reads the monotonic clock and the wall clock together, before a batch's timers and again before its queued inputs
+/// (docs/adr/0016). Used only by the event loop.
 /// </summary>
 internal sealed class HostClock
 {

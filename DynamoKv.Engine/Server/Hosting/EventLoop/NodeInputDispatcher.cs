@@ -43,6 +43,11 @@ internal sealed class NodeInputDispatcher
     {
         var count = StepTimers(incarnation, outbox);
         var taken = _inbox.Queue.DequeueBatch(_batch.AsSpan(0, _batch.Length - count));
+        if (taken > 0)
+        {
+            _clock.Read(); // Inputs may have arrived since the batch began, and a write must not predate its arrival.
+        }
+
         var queueDelay = taken > 0 ? _context.Time.GetElapsedTime(_batch[0].ArrivalTimestamp) : TimeSpan.Zero;
         for (var index = 0; index < taken; index++)
         {

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace DynamoKv.Tests.Hosting;
 
 /// <summary>A manually advanced time provider whose wall clock can be adjusted independently.</summary>
@@ -8,11 +10,23 @@ internal sealed class AdjustableTimeProvider : TimeProvider
 
     public static DateTimeOffset StartTime { get; } = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
+    /// <summary>Each read of the wall clock runs one of these actions, and returns the time from before it.</summary>
+    public ConcurrentQueue<Action> AfterWallClockReads { get; } = [];
+
     public override long TimestampFrequency => _time.TimestampFrequency;
 
     public override long GetTimestamp() => _time.GetTimestamp();
 
-    public override DateTimeOffset GetUtcNow() => _time.GetUtcNow() + TimeSpan.FromTicks(Volatile.Read(ref _wallClockOffsetTicks));
+    public override DateTimeOffset GetUtcNow()
+    {
+        var now = _time.GetUtcNow() + TimeSpan.FromTicks(Volatile.Read(ref _wallClockOffsetTicks));
+        if (AfterWallClockReads.TryDequeue(out var action))
+        {
+            action();
+        }
+
+        return now;
+    }
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
         _time.CreateTimer(callback, state, dueTime, period);
