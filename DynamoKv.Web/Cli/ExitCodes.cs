@@ -13,6 +13,9 @@ internal static class ExitCodes
 
     public const int ServerUnreachable = 3;
 
+    /// <summary>The exit code when 'admin wait' finds a member that cannot store writes.</summary>
+    public const int MemberUnwritable = 4;
+
     /// <summary>The exit code when an import had no error, but left out keys that may have been deleted.</summary>
     public const int Incomplete = 4;
 }

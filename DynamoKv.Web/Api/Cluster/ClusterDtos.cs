@@ -81,6 +81,7 @@ internal sealed record ReplStatus(
     + "absent in a simulation, and if the node did not respond. It is safe to stop any "
     + "one member if stop_blockers is empty and stop_warning is absent. With the 'stop' parameter, stop_check "
     + "replaces stop_warning. On a real node, the message has one line per finding, after a one-sentence summary. "
+    + "unwritable_members lists the responding members that cannot store writes, and is absent if there are none. "
     + "kept_rows counts the rows that a real node kept when it left, because the other members rejected them.")]
 internal sealed record StatusAnswer(
     NodeInfo Node, StorageStats Storage, ReplStatus Replication, string Mode, string Version, double Timestamp, string Message, string? Commit, IReadOnlyList<WaitInfo> Waiting,
@@ -94,6 +95,9 @@ internal sealed record StatusAnswer(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StopCheckInfo? StopCheck { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? UnwritableMembers { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? KeptRows { get; init; }

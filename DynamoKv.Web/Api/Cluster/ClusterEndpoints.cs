@@ -56,6 +56,7 @@ internal static class ClusterEndpoints
         var (session, tick, viewer) = (call.Session, call.Session.Current, call.GetReportingNode());
         var blockers = StopSafety.FindBlockers(statuses, session.Now, stopping);
         var forecast = StopForecast.Create(session, tick.Head, statuses);
+        var unwritable = forecast.FindUnwritableMembers();
         return JsonBodyResult.Create(new StatusAnswer(
             ClusterDtoMapper.BuildNodeInfo(session, tick, viewer), await ClusterDtoMapper.GetStorageStatsAsync(session, tick, viewer, call.CancellationToken),
             ClusterDtoMapper.BuildReplicationStatus(session, tick, viewer), FormatMode(session),
@@ -71,6 +72,7 @@ internal static class ClusterEndpoints
             Undo = session.Mode == SessionMode.Live ? GetUndoInfo(session) : null,
             StopWarning = stopping is null ? forecast.FindWarning()?.Message : null,
             StopCheck = stopping is null ? null : StopCheckInfo.From(forecast.Check(stopping, blockers)),
+            UnwritableMembers = unwritable.IsEmpty ? null : ApiDtoMapper.ToNodeNames(unwritable),
         });
     }
 

@@ -29,7 +29,12 @@ internal sealed class AdminCommand : CliCommand
         AddOptions([.. options.UnionBy(common, option => option.Name)]);
     }
 
-    public override string HelpNotes => ExitCodeNotes + (Name == "restore" ? RestoreCommand.ExitCodeNote : "");
+    public override string HelpNotes => ExitCodeNotes + Name switch
+    {
+        "restore" => RestoreCommand.ExitCodeNote,
+        "wait" => AdminWaitCommand.ExitCodeNote,
+        _ => "",
+    };
 
     /// <summary>The positional argument syntax shown in error messages, or null to list the argument names.</summary>
     public string? ArgumentSyntax { get; init; }

@@ -7,6 +7,9 @@ namespace DynamoKv.Web.Cli.Admin;
 /// <summary>The 'admin wait' command, which polls a server until it reports no reason to delay a stop.</summary>
 internal static class AdminWaitCommand
 {
+    public const string ExitCodeNote =
+        "\n  4   Without --stop: a member cannot store writes, for example because its disk is full.";
+
     private const string DefaultTimeoutSeconds = "600";
 
     private const string NeverAdvice =
@@ -37,9 +40,9 @@ internal static class AdminWaitCommand
             while (true)
             {
                 var outcome = await PollAsync(call, stop).WaitAsync(deadline.Token);
-                if (outcome.ExitCode == ExitCodes.Success)
+                if (outcome.ExitCode is ExitCodes.Success or ExitCodes.MemberUnwritable)
                 {
-                    return await PrintSuccessAsync(call, outcome);
+                    return await PrintResultAsync(call, outcome);
                 }
 
                 if (outcome.IsFinal)
@@ -66,8 +69,8 @@ internal static class AdminWaitCommand
         : throw new SettingException(
             $"Invalid value '{text}' for --stop. Use node names separated by commas, such as node-1,node-2.");
 
-    // Without --stop, a full disk or a weak quorum is only reported, because a restart may be the remedy.
-    private static async Task<int> PrintSuccessAsync(AdminCommandContext call, WaitOutcome outcome)
+    // Without --stop, quorums that allow no stop are only reported, because such a cluster must be restarted too.
+    private static async Task<int> PrintResultAsync(AdminCommandContext call, WaitOutcome outcome)
     {
         foreach (var advice in outcome.Advice)
         {
@@ -79,7 +82,9 @@ internal static class AdminWaitCommand
             await call.WarnAsync($"Warning: {warning.GetString()}");
         }
 
-        return await call.PrintResponseAsync(outcome.Status, (_, text) => text.WriteLine(outcome.Message));
+        var writer = outcome.ExitCode == ExitCodes.Success ? call.Output : call.ErrorOutput;
+        await call.PrintResponseAsync(outcome.Status, (_, _) => writer.WriteLine(outcome.Message));
+        return outcome.ExitCode;
     }
 
     // The server may be the node that is restarting, so its failures are retried, and each poll selects a server again.

@@ -26,6 +26,10 @@ internal sealed record WaitOutcome(int ExitCode, string Message, JsonElement Sta
             exitCode = verdict == "safe" ? ExitCodes.Success : ExitCodes.Failure;
             message = check.GetProperty("message").GetString() ?? "";
         }
+        else if (DescribeUnwritableMembers(status) is { } unwritable)
+        {
+            (exitCode, message) = (ExitCodes.MemberUnwritable, string.Join(' ', reasons.Append(unwritable)));
+        }
 
         var findings = status.GetProperty("message").GetString()?.Split('\n').Skip(1) ?? [];
         return new(exitCode, message, status)
@@ -37,4 +41,19 @@ internal sealed record WaitOutcome(int ExitCode, string Message, JsonElement Sta
 
     /// <summary>Returns the message, followed by one line per piece of advice.</summary>
     public string Describe() => string.Join(Environment.NewLine, Advice.Prepend(Message));
+
+    // Such a member cannot catch up either, so only the blockers of the other members are worth waiting for.
+    private static string? DescribeUnwritableMembers(JsonElement status)
+    {
+        if (!status.TryGetProperty("unwritable_members", out var field))
+        {
+            return null;
+        }
+
+        var members = field.EnumerateArray().Select(member => member.GetString()).ToList();
+        var blockers = status.GetProperty("stop_blockers").EnumerateArray();
+        return blockers.All(blocker => members.Contains(blocker.GetProperty("node").GetString()))
+            ? $"{string.Join(", ", members)} cannot store writes. Free disk space there before you stop another member."
+            : null;
+    }
 }

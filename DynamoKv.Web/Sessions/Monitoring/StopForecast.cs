@@ -62,6 +62,14 @@ internal sealed class StopForecast(
             : null;
     }
 
+    /// <summary>Returns the responding members that cannot store writes, sorted by ID.</summary>
+    public ImmutableArray<NodeId> FindUnwritableMembers()
+    {
+        var members = statuses.Where(node => node.Value is not null && _placement?.HasMember(node.Key) == true);
+        var limits = forecaster.GetLimits(members.ToDictionary(), faults);
+        return [.. limits.Keys.Where(member => limits[member].HasFlag(NodeLimits.FullDisk)).Order()];
+    }
+
     /// <param name="blockers">The blockers that remain for this stop.</param>
     public StopAdvice Check(ImmutableSortedSet<NodeId> stopping, IReadOnlyList<StopBlocker> blockers)
     {

@@ -1,4 +1,5 @@
 // Tests 'admin wait' and the reports of a catch-up on complete node servers.
+using DynamoKv.Tests.Hosting.Chaos;
 using DynamoKv.Tests.Hosting.Startup;
 using DynamoKv.Web.Hosting.Configuration;
 
@@ -55,6 +56,20 @@ public sealed class AdminWaitTests : IAsyncDisposable
 
         Assert.Equal(0, wait.Code);
         Assert.Contains("Warning: Stopping a node would make keys unavailable", wait.Errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Wait_exits_with_4_if_a_disk_is_full()
+    {
+        await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
+        string[] command = ["admin", "wait", "--url", node.Address, "--timeout=60"];
+        Assert.Equal(0, (await AdminCommandFixture.RunAsync(null, command)).Code);
+        await node.InjectFaultAsync("""{"disk": {"node": "node-1", "full": true}}""");
+
+        var wait = await AdminCommandFixture.RunAsync(null, command);
+
+        Assert.Equal((4, ""), (wait.Code, wait.Output));
+        Assert.Contains("node-1 cannot store writes", wait.Errors, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -22,10 +22,23 @@ public sealed class WaitAdviceTests
     [Fact]
     public void Finding_without_a_reason_to_wait_is_advice_and_not_a_failure()
     {
-        var outcome = Poll([], "The disk of b is full.");
+        var outcome = Poll([], "The disk of b is nearly full.");
 
         Assert.Equal(0, outcome.ExitCode);
-        Assert.Equal(["The disk of b is full."], outcome.Advice);
+        Assert.Equal(["The disk of b is nearly full."], outcome.Advice);
+    }
+
+    [Theory]
+    [InlineData("""{"stop_blockers": []""", 4)]
+    [InlineData("""{"stop_blockers": [{"node": "b", "message": "b is catching up."}]""", 4)]
+    [InlineData("""{"stop_blockers": [{"node": "c", "message": "c is catching up."}]""", 1)]
+    [InlineData("""{"stop_blockers": [], "stop_check": {"verdict": "safe", "message": ""}""", 0)]
+    [InlineData("""{"stop_blockers": [], "stop_check": {"verdict": "not_yet", "message": ""}""", 1)]
+    public void Unwritable_member_ends_a_wait_without_stop_once_the_others_have_recovered(string start, int code)
+    {
+        var status = JsonElement.Parse(start + """, "message": "", "unwritable_members": ["b"]}""");
+
+        Assert.Equal(code, WaitOutcome.FromStatus(status).ExitCode);
     }
 
     [Fact]

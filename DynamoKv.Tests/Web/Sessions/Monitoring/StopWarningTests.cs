@@ -36,6 +36,7 @@ public sealed class StopWarningTests
             "It is not safe to stop n1 or n2. Without n1, no key can be written, because the disk of n3 is full.",
             forecast.FindWarning()?.Message);
         Assert.Equal((StopVerdict.NotYet, StopVerdict.Safe), (Check(forecast, "n2"), Check(forecast, "n3")));
+        Assert.Equal(new NodeId("n3"), Assert.Single(forecast.FindUnwritableMembers()));
     }
 
     [Theory]
