@@ -27,7 +27,7 @@ public sealed class ReleasedArchiveTests
     public async Task Loads_an_archive_written_by_a_released_version(string commit)
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack(commit, "archive.db", folder.Path);
+        ReleasedArchive.Unpack(commit, folder.Path);
         await using var server = await RealServer.StartAsync(
             $"--DynamoKv:Simulation:DataFolder={folder.Path}", $"--DynamoKv:Security:TeacherPassword={Password}");
         using var client = new HttpClient { BaseAddress = new Uri($"{server.Address}/api/v1/") };
@@ -55,7 +55,7 @@ public sealed class ReleasedArchiveTests
     public void Released_runs_can_be_continued_and_forked_whatever_their_log_hash(string commit)
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack(commit, "archive.db", folder.Path);
+        ReleasedArchive.Unpack(commit, folder.Path);
         using var database = ArchiveDatabase.Open(folder.Path);
         database.Change(connection => connection.Execute("UPDATE runs SET log_hash = 'reworded'"));
         var archive = new RunArchive(database);
@@ -75,7 +75,7 @@ public sealed class ReleasedArchiveTests
     public void Reads_the_kinds_of_loss_written_by_a_released_version()
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack("12287399", "archive.db", folder.Path);
+        ReleasedArchive.Unpack("12287399", folder.Path);
         using var archive = ArchiveDatabase.Open(folder.Path);
         using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
 
@@ -91,7 +91,7 @@ public sealed class ReleasedArchiveTests
     public void Reads_the_periods_of_a_row_written_by_a_released_version()
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack("2d9e573f", "archive.db", folder.Path);
+        ReleasedArchive.Unpack("2d9e573f", folder.Path);
         using var archive = ArchiveDatabase.Open(folder.Path);
         using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
 
@@ -109,7 +109,7 @@ public sealed class ReleasedArchiveTests
     public void Reads_the_period_pieces_and_skipped_actions_written_by_a_released_version()
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack("2e7332cee", "archive.db", folder.Path);
+        ReleasedArchive.Unpack("2e7332cee", folder.Path);
         using var archive = ArchiveDatabase.Open(folder.Path);
         using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
 
@@ -141,7 +141,7 @@ public sealed class ReleasedArchiveTests
     public void Reads_the_measured_joins_written_by_a_released_version()
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack("9576bd0d8", "archive.db", folder.Path);
+        ReleasedArchive.Unpack("9576bd0d8", folder.Path);
         using var archive = ArchiveDatabase.Open(folder.Path);
         using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
 
@@ -158,7 +158,7 @@ public sealed class ReleasedArchiveTests
     public void Reads_the_metrics_by_node_written_by_a_released_version()
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack("dc5180256", "archive.db", folder.Path);
+        ReleasedArchive.Unpack("dc5180256", folder.Path);
         var released = File.ReadAllText(ReleasedFiles.Unpack("dc5180256", "nodes.csv", folder.Path));
         using var archive = ArchiveDatabase.Open(folder.Path);
         using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
@@ -179,7 +179,7 @@ public sealed class ReleasedArchiveTests
     public void Reads_the_replica_failures_and_response_times_written_by_a_released_version()
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack("3fc690d13", "archive.db", folder.Path);
+        ReleasedArchive.Unpack("3fc690d13", folder.Path);
         var released = File.ReadAllText(ReleasedFiles.Unpack("3fc690d13", "nodes.csv", folder.Path));
         using var archive = ArchiveDatabase.Open(folder.Path);
         using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);

@@ -54,7 +54,7 @@ public sealed class ReleasedEventTests
     private static List<(StoredRun Stored, List<TraceEvent?> Events)> ReadRuns(string commit)
     {
         using var folder = new TemporaryFolder();
-        ReleasedFiles.Unpack(commit, "archive.db", folder.Path);
+        ReleasedArchive.Unpack(commit, folder.Path);
         using var database = ArchiveDatabase.Open(folder.Path);
         var archive = new RunArchive(database);
         return [.. archive.All().Select(run => (run, ReadEvents(run.Id)))];

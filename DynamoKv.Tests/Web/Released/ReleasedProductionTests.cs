@@ -145,7 +145,7 @@ public sealed class ReleasedProductionTests : IDisposable
 
     private string Unpack(string commit)
     {
-        var archive = ReleasedFiles.Unpack(commit, "production.db", _folder.Path);
+        var archive = ReleasedArchive.Unpack(commit, _folder.Path, "production.db");
         File.Move(archive, Path.Combine(_folder.Path, ArchiveDatabase.FileName));
         return _folder.Path;
     }
