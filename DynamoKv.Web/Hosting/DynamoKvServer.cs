@@ -99,6 +99,11 @@ public static class DynamoKvServer
             builder.Logging.AddFilter(HostLogCategory, LogLevel.None);
         }
 
+        if (options.Node is { Security.IsInsecure: false })
+        {
+            builder.Services.AddListenSocketGuard(ServerAddress.GetListenAddresses(builder.Configuration));
+        }
+
         AddStartupMessage(builder, options, LogsJson(builder.Configuration) ? null : output);
         builder.AddConsoleLogDefaults();
         builder.AddSystemdNotifications();

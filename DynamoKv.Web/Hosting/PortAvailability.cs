@@ -28,7 +28,7 @@ internal static class PortAvailability
 
     /// <summary>Counts the sockets that serve clients. The name localhost has one for each IP version.</summary>
     public static int CountListeners(IConfiguration configuration) =>
-        Math.Max(1, ServerAddress.GetListenAddresses(configuration).Sum(url => Math.Max(1, GetEndpoints(url).Length)));
+        Math.Max(1, ServerAddress.GetListenAddresses(configuration).Sum(url => GetEndpoints(url).Length));
 
     /// <summary>Checks one port. Port 0 is always available. The advice is added to the error message.</summary>
     public static void EnsureAvailable(IPEndPoint endpoint, string advice)
@@ -75,11 +75,7 @@ internal static class PortAvailability
 
     private static IPEndPoint[] GetEndpoints(string address)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https") || uri.Port < 0)
-        {
-            return []; // Kestrel reports invalid addresses itself.
-        }
-
+        var uri = new Uri(address);
         var host = uri.Host.Trim('[', ']');
         return host.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? [new(IPAddress.Loopback, uri.Port), new(IPAddress.IPv6Loopback, uri.Port)]
             : IPAddress.TryParse(host, out var ip) ? [new(ip, uri.Port)]

@@ -37,17 +37,11 @@ internal static class Requires
 
     public static void Device(string path) => Assert.SkipUnless(File.Exists(path), $"This system has no {path}.");
 
-    public static async Task MountNamespacesAsync()
-    {
-        Linux("mount namespaces");
-        using var probe = Process.Start(
-            new ProcessStartInfo(Program("unshare"), ["--user", "--map-root-user", "--mount", "true"])
-            {
-                RedirectStandardError = true,
-            })!;
-        await probe.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.SkipUnless(probe.ExitCode == 0, "This machine does not allow unprivileged mount namespaces.");
-    }
+    public static Task MountNamespacesAsync() => NamespacesAsync("mount namespaces", "--mount", "true");
+
+    /// <summary>Requires a private network, in which a server that listens on all interfaces exposes nothing.</summary>
+    public static Task NetworkNamespacesAsync() =>
+        NamespacesAsync("network namespaces", "--net", Program("ip"), "link", "set", "lo", "up");
 
     /// <summary>Tries to mount a tmpfs volume, because root in a container may not be allowed to.</summary>
     public static void TmpfsMounts()
@@ -81,6 +75,18 @@ internal static class Requires
             Assert.False(isFailure, reason);
             Assert.Skip(reason);
         }
+    }
+
+    private static async Task NamespacesAsync(string feature, params string[] arguments)
+    {
+        Linux(feature);
+        using var probe = Process.Start(
+            new ProcessStartInfo(Program("unshare"), ["--user", "--map-root-user", .. arguments])
+            {
+                RedirectStandardError = true,
+            })!;
+        await probe.WaitForExitAsync(TestContext.Current.CancellationToken);
+        Assert.SkipUnless(probe.ExitCode == 0, $"This machine does not allow unprivileged {feature}.");
     }
 
     private static string PackagedProgram(string name, string package, string modeVariable)

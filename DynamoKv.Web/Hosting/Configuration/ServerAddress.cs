@@ -20,31 +20,33 @@ public static class ServerAddress
         }
     }
 
+    /// <summary>Returns every address that the server may listen on, whichever setting Kestrel prefers.</summary>
     public static IEnumerable<string> GetListenAddresses(IConfiguration configuration) =>
-        CommandLine.GetPort(configuration) is { } port ? [$"http://localhost:{port}"] : HasConfiguredAddress(configuration) ? GetConfiguredAddresses(configuration) : [DefaultUrl];
+        CommandLine.GetPort(configuration) is { } port
+            ? [$"http://localhost:{port}", .. GetConfiguredAddresses(configuration)]
+            : HasConfiguredAddress(configuration) ? GetConfiguredAddresses(configuration) : [DefaultUrl];
 
     /// <summary>Returns the explicitly configured addresses. A port without a host means all interfaces.</summary>
+    /// <exception cref="SettingException">An address is invalid.</exception>
     internal static IEnumerable<string> GetConfiguredAddresses(IConfiguration configuration)
     {
-        if (CommandLine.GetPort(configuration) is not null)
-        {
-            return []; // --port takes precedence and always uses localhost.
-        }
-
-        var ports = Split(configuration[WebHostDefaults.HttpPortsKey]).Select(port => $"http://0.0.0.0:{port}")
-            .Concat(Split(configuration[WebHostDefaults.HttpsPortsKey]).Select(port => $"https://0.0.0.0:{port}"));
-        var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"]).OfType<string>();
-        return Split(configuration[WebHostDefaults.ServerUrlsKey]).Concat(ports).Concat(endpoints)
-            .Select(address => address.Replace("//*", "//0.0.0.0", StringComparison.Ordinal).Replace("//+", "//0.0.0.0", StringComparison.Ordinal));
+        // --port replaces these settings, but not Kestrel's endpoints.
+        string[] urls = CommandLine.GetPort(configuration) is not null ? [] :
+        [
+            .. Split(configuration[WebHostDefaults.ServerUrlsKey]),
+            .. Split(configuration[WebHostDefaults.HttpPortsKey]).Select(port => $"http://*:{port}"),
+            .. Split(configuration[WebHostDefaults.HttpsPortsKey]).Select(port => $"https://*:{port}"),
+        ];
+        var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"]);
+        return [.. urls.Concat(endpoints.OfType<string>()).Select(ListenAddress.Normalize)];
     }
 
     internal static string GetAdvertisedAddress(IConfiguration configuration)
     {
         var address = CommandLine.GetPort(configuration) is { } port ? $"http://127.0.0.1:{port}" : GetConfiguredAddresses(configuration).FirstOrDefault() ?? DefaultUrl;
-        return Uri.TryCreate(address, UriKind.Absolute, out var uri)
-            ? uri.GetComponents(UriComponents.SchemeAndServer | UriComponents.StrongPort, UriFormat.UriEscaped)
-                .Replace("//localhost", "//127.0.0.1", StringComparison.OrdinalIgnoreCase)
-            : address;
+        return new Uri(address)
+            .GetComponents(UriComponents.SchemeAndServer | UriComponents.StrongPort, UriFormat.UriEscaped)
+            .Replace("//localhost", "//127.0.0.1", StringComparison.OrdinalIgnoreCase);
     }
 
     private static string[] Split(string? text) =>

@@ -39,12 +39,12 @@ public static class HostHeaderFilter
     }
 
     /// <summary>Returns the host names from the Hosts setting and from the server's listen addresses.</summary>
-    public static IReadOnlyList<string> GetAllowedHosts(IConfiguration configuration, string? setting)
-    {
-        var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"]);
-        var urls = Split(configuration[WebHostDefaults.ServerUrlsKey]).Concat(endpoints.OfType<string>());
-        return [.. Split(setting), .. urls.Select(GetHost).OfType<string>()];
-    }
+    public static IReadOnlyList<string> GetAllowedHosts(IConfiguration configuration, string? setting) =>
+    [
+        .. Split(setting),
+        .. ServerAddress.GetConfiguredAddresses(configuration).Select(url => new Uri(url).Host)
+            .Where(host => host is not ("0.0.0.0" or "[::]")),
+    ];
 
     private static bool MatchesWildcard(string[] suffixes, string host) =>
         Array.Exists(suffixes, suffix => host.Length > suffix.Length && host.EndsWith(suffix, StringComparison.OrdinalIgnoreCase));
@@ -61,8 +61,4 @@ public static class HostHeaderFilter
 
     private static string[] Split(string? text) =>
         text?.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
-
-    /// <summary>Returns the host of a URL, or null for a wildcard address such as http://*:80.</summary>
-    private static string? GetHost(string url) =>
-        Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Host is not ("0.0.0.0" or "[::]") ? address.Host : null;
 }

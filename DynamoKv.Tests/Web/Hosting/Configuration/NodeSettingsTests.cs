@@ -173,6 +173,46 @@ public sealed class NodeSettingsTests
     }
 
     [Theory]
+    [InlineData("http://127.0.0.1:", "a valid host and port")]
+    [InlineData("http://localhost:", "a valid host and port")]
+    [InlineData("http://localhost:80a", "a valid host and port")]
+    [InlineData("http://localhost:65536", "a valid host and port")]
+    [InlineData("http://user@127.0.0.1:8081", "a valid host and port")]
+    [InlineData("http://127.0.0.1:8081?x", "a valid host and port")]
+    [InlineData("http://127.0.0.1#:8081", "a valid host and port")]
+    [InlineData("http://127.0.0.1:8081/kv", "no path")]
+    [InlineData("ftp://127.0.0.1:8081", "http:// or https://")]
+    [InlineData("127.0.0.1:8081", "http:// or https://")]
+    [InlineData("http://loopback:8081", "all interfaces")]
+    [InlineData("http://LoopBack:8081", "all interfaces")]
+    [InlineData("http://pipe:/dynamokv", "named pipe")]
+    public void A_misleading_listening_address_is_refused_in_every_setting(string address, string reason) => Assert.All(
+        ["urls", "Kestrel:Endpoints:Http:Url"],
+        setting => Assert.Contains(
+            reason,
+            Assert.Throws<SettingException>(() => ReadSettings((setting, address))).Message,
+            StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("http://LOCALHOST:8081/", "http://127.0.0.1:8081")]
+    [InlineData("http://127.0.0.2", "http://127.0.0.2:80")]
+    [InlineData("http://[::1]:8081", "http://[::1]:8081")]
+    [InlineData("http://::1:8081", "http://[::1]:8081")]
+    public void A_loopback_address_needs_no_secrets(string listen, string advertised) =>
+        Assert.Equal(advertised, ReadSettings(("urls", listen)).Address);
+
+    [Fact]
+    public void A_port_replaces_the_URLs_but_not_a_Kestrel_endpoint()
+    {
+        (string, string?) port = ("port", "8081");
+
+        Assert.Equal("http://127.0.0.1:8081", ReadSettings(port, ("urls", "http://kv.example:8082")).Address);
+        var error = Assert.Throws<SettingException>(
+            () => ReadSettings(port, ("Kestrel:Endpoints:Http:Url", "http://*:8082")));
+        Assert.StartsWith("http://0.0.0.0:8082 is not a loopback address", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("urls", "https://10.0.0.5:8081", null)]
     [InlineData("urls", "HTTPS://*:8081;http://127.0.0.1:8082", null)]
     [InlineData("DynamoKv:Node:Address", "https://kv.example:443", null)]
