@@ -81,8 +81,8 @@ internal sealed class StartNodeCommand : ServerCommand
             "Allow the node to use non-loopback addresses without TLS, behind a TLS proxy or on a private network.",
             "true"),
         new SettingOption("--insecure", SectionPrefix + "Security:Insecure",
-            "Allow the node to use non-loopback addresses without authentication (no cluster secret or access tokens). "
-            + "Implies --allow-plaintext.", "true"),
+            "Allow the node to use non-loopback addresses, remote host names or a proxy without authentication "
+            + "(no cluster secret or access tokens). Implies --allow-plaintext.", "true"),
     ];
 
     public override string HelpNotes => $"""

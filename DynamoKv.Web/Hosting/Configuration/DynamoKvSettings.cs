@@ -174,7 +174,9 @@ internal sealed class SecuritySection
     /// <summary>Password for starting or taking over a class. Default: none, but --class creates one.</summary>
     [MinLength(16)] public string? TeacherPassword { get; init; }
 
-    /// <summary>Allow a real node to use non-loopback addresses without authentication or TLS.</summary>
+    /// <summary>
+    /// Allow a real node to use non-loopback addresses, remote host names or a proxy without authentication or TLS.
+    /// </summary>
     public bool Insecure { get; init; }
 
     /// <summary>

@@ -31,11 +31,37 @@ internal static class NodeSecurityValidator
                 + "set that option on each node as you upgrade it, and remove it if you roll the node back.";
     }
 
+    /// <summary>Requires tokens on a loopback node whose settings show that a proxy forwards requests to it.</summary>
+    /// <exception cref="SettingException">Remote clients could use the node without a token.</exception>
+    public static void RequireTokensBehindProxy(ServerOptions options)
+    {
+        if (options is { Node.Security.IsInsecure: false, Tokens.IsAuthenticationDisabled: true }
+            && DescribeProxySetting(options) is { } setting)
+        {
+            throw new SettingException(
+                $"{setting}, so this node serves remote clients and requires access tokens. Set "
+                + "DynamoKv:Security:Tokens (see the 'secrets' command), or use --insecure "
+                + "(DynamoKv__Security__Insecure=true) to run without authentication.");
+        }
+    }
+
     public static bool IsLoopback(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var uri) && IsLoopbackHost(uri.Host);
 
     public static bool IsLoopbackHost(string host) => host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || (IPAddress.TryParse(host, out var ip) && IPAddress.IsLoopback(ip));
+
+    private static string? DescribeProxySetting(ServerOptions options) => options.Proxy switch
+    {
+        { TrustedNetworks.IsEmpty: false } => "DynamoKv:Proxy:TrustedAddresses is set",
+        { BasePath.HasValue: true } => "DynamoKv:Proxy:BasePath is set",
+        { UsesFrameworkSwitch: true } => "ASPNETCORE_FORWARDEDHEADERS_ENABLED is set",
+        _ => options.AllowedHosts.Where(IsRemoteName).Select(host => $"DynamoKv:Hosts lists {host}").FirstOrDefault(),
+    };
+
+    // Names under "localhost" resolve only to loopback (RFC 6761).
+    private static bool IsRemoteName(string host) =>
+        !IsLoopbackHost(host) && !host.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase);
 
     // The scheme of a seed or another founder does not matter, because its HTTP port only reveals its node port.
     private static IEnumerable<string> DescribeMissingTls(SecuritySection security, NodeLocation location)

@@ -16,7 +16,7 @@ internal static class OptionsReader
         var hosts = HostHeaderFilter.GetAllowedHosts(configuration, settings.Hosts);
         var tokens = AccessTokenReader.ReadAll(settings.Security.Tokens, SettingsBinder.GetTokenIndexes(configuration));
         var node = NodeSettingsFactory.Create(settings, configuration, quorum);
-        return new ServerOptions(quorum, CreateSimulationOptions(settings, limits, quorum), limits)
+        var options = new ServerOptions(quorum, CreateSimulationOptions(settings, limits, quorum), limits)
         {
             AllowedHosts = settings.IsNode ? [.. hosts, new Uri(node.Address).Host] : hosts,
             Proxy = ProxyOptions.Read(settings.Proxy, configuration),
@@ -35,6 +35,8 @@ internal static class OptionsReader
             Telemetry = TelemetryOptions.Read(settings.Watching.OtlpEndpoint, configuration),
             Node = settings.IsNode ? node : null,
         };
+        NodeSecurityValidator.RequireTokensBehindProxy(options);
+        return options;
     }
 
     private static SimulationOptions CreateSimulationOptions(DynamoKvSettings settings, ServerLimits limits, Quorum quorum) => new()

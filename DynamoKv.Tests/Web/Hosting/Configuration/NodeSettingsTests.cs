@@ -201,6 +201,32 @@ public sealed class NodeSettingsTests
     public void A_loopback_address_needs_no_secrets(string listen, string advertised) =>
         Assert.Equal(advertised, ReadSettings(("urls", listen)).Address);
 
+    [Theory]
+    [InlineData("DynamoKv:Hosts", "kv.example.com")]
+    [InlineData("DynamoKv:Hosts", "localhost;*.example.com")]
+    [InlineData("DynamoKv:Hosts", "192.0.2.7")]
+    [InlineData("DynamoKv:Hosts", "loopback")]
+    [InlineData("DynamoKv:Proxy:BasePath", "/kv")]
+    [InlineData("DynamoKv:Proxy:TrustedAddresses", "127.0.0.1")]
+    [InlineData("FORWARDEDHEADERS_ENABLED", "true")]
+    public void A_loopback_node_behind_a_proxy_requires_tokens(string name, string value)
+    {
+        var error = Assert.Throws<SettingException>(() => ReadSettings((name, value)));
+
+        Assert.Matches($"{name}.*DynamoKv:Security:Tokens.*--insecure", error.Message);
+        Assert.Throws<SettingException>(
+            () => ReadSettings((name, value), Plaintext, ("DynamoKv:Security:ClusterSecret", Secret)));
+        Assert.NotNull(ReadSettings([(name, value), .. TokenSettings]));
+        Assert.NotNull(ReadSettings((name, value), ("DynamoKv:Security:Insecure", "true")));
+    }
+
+    [Theory]
+    [InlineData("DynamoKv:Hosts", "LocalHost;127.0.0.2;[::1];kv.localhost")]
+    [InlineData("DynamoKv:Proxy:BasePath", "/")]
+    [InlineData("FORWARDEDHEADERS_ENABLED", "false")]
+    public void A_node_for_local_clients_needs_no_tokens(string name, string value) =>
+        Assert.NotNull(ReadSettings((name, value)));
+
     [Fact]
     public void A_port_replaces_the_URLs_but_not_a_Kestrel_endpoint()
     {
