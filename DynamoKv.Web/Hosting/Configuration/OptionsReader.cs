@@ -14,6 +14,7 @@ internal static class OptionsReader
         var ((replicas, reads, writes), limits) = (settings.Quorum, settings.Limits);
         var quorum = new Quorum(replicas, reads ?? Math.Min(2, replicas), writes ?? Math.Min(2, replicas));
         var hosts = HostHeaderFilter.GetAllowedHosts(configuration, settings.Hosts);
+        AccessTokenSources.RequireOneEach(configuration);
         var tokens = AccessTokenReader.ReadAll(settings.Security.Tokens, SettingsBinder.GetTokenIndexes(configuration));
         var node = NodeSettingsFactory.Create(settings, configuration, quorum);
         var options = new ServerOptions(quorum, CreateSimulationOptions(settings, limits, quorum), limits)

@@ -10,7 +10,7 @@ internal sealed record TokenReading(
 
 /// <summary>
 /// Combines the current token files with the other settings from startup. Each token is judged separately, and a token
-/// with a missing, unreadable or invalid hash or scope list is left out.
+/// with a missing, unreadable or invalid hash or scope list is left out, as is one whose hash has two sources.
 /// </summary>
 internal sealed class AccessTokenFiles
 {
@@ -56,14 +56,15 @@ internal sealed class AccessTokenFiles
         List<string> warnings = [];
         var files = ReadFiles(warnings);
         _covered.UnionWith(files.Keys);
-        warnings.AddRange(_covered.Where(setting => !files.ContainsKey(setting) && IsHash(setting))
-            .Where(setting => !string.IsNullOrWhiteSpace(_below.GetValueOrDefault(setting)))
-            .Select(setting => $"The file for {setting} was removed, but the environment or a settings file also has "
-                + "this setting. Remove it there too, or the next restart will activate that token."));
-
         List<AccessToken> tokens = [];
         for (var index = 0; index < AccessTokens.MaxTokens; index++)
         {
+            if (DescribeSecondSource($"{Section}{index}:{nameof(TokenSection.Sha256)}", files) is { } conflict)
+            {
+                warnings.Add(conflict);
+                continue;
+            }
+
             var entry = new TokenSection(
                 Resolve(index, nameof(TokenSection.Name)), Resolve(index, nameof(TokenSection.Sha256)),
                 Resolve(index, nameof(TokenSection.Scopes)));
@@ -87,8 +88,18 @@ internal sealed class AccessTokenFiles
         }
     }
 
-    private static bool IsHash(string setting) =>
-        Comparer.Equals(ConfigurationPath.GetSectionKey(setting), nameof(TokenSection.Sha256));
+    // A hash in two sources prevents a start, so this file appeared while the server was running.
+    private string? DescribeSecondSource(string setting, Dictionary<string, string?> files)
+    {
+        const string Elsewhere = "the environment, a settings file or the command line";
+        var other = _above.GetValueOrDefault(setting) ?? _below.GetValueOrDefault(setting);
+        return !_covered.Contains(setting) || string.IsNullOrWhiteSpace(other) ? null
+            : files.ContainsKey(setting)
+                ? $"The setting {setting} is in both a file and {Elsewhere}, so the token is refused. Remove it from "
+                    + "one of them, or the server will refuse to start."
+                : $"The file for {setting} was removed, but {Elsewhere} also has this setting. Remove it there too, "
+                    + "or the next restart will activate that token.";
+    }
 
     private static Dictionary<string, string?> Collect(IEnumerable<IConfigurationProvider> providers)
     {

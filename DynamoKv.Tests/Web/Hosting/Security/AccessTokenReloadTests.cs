@@ -111,36 +111,44 @@ public sealed class AccessTokenReloadTests : IDisposable
     [Fact]
     public void The_command_line_overrides_a_changed_file()
     {
-        Start(above: [$"{Section}:0:Sha256={TokenFolder.Hash("pinned")}", $"{Section}:1:Scopes=metrics"]);
-        _folder.Remove(0);
+        Start(above: [$"{Section}:1:Scopes=metrics"]);
         _folder.Write(1, "Scopes", "admin");
 
         Reload();
 
-        Assert.Equal(AccessScope.Read | AccessScope.Write, _tokens.Find("pinned")?.Scopes);
         Assert.Equal(AccessScope.Metrics, _tokens.Find("second")?.Scopes);
     }
 
     [Fact]
     public void A_removed_file_does_not_uncover_a_lower_setting()
     {
-        Start(below:
-        [
-            $"{Section}:0:Sha256={TokenFolder.Hash("old")}", $"{Section}:1:Scopes=admin",
-            $"{Section}:2:Sha256={TokenFolder.Hash("lower")}", $"{Section}:2:Scopes=read",
-            $"{Section}:3:Sha256={TokenFolder.Hash("untouched")}", $"{Section}:3:Scopes=read",
-        ]);
-        _folder.Write(2, "Sha256", TokenFolder.Hash("added later"));
-        Reload();
-        Assert.NotNull(_tokens.Find("added later"));
-        _folder.Remove(0);
+        Start(below: [$"{Section}:1:Scopes=admin"]);
         _folder.Remove(1, "Scopes");
-        _folder.Remove(2);
 
         Reload();
 
-        Assert.Equal(["token 3"], _tokens.Current.Select(token => token.Name));
-        Assert.Equal(2, FindLogs("the next restart will activate").Length);
+        Assert.Equal(["token 0"], _tokens.Current.Select(token => token.Name));
+    }
+
+    [Theory]
+    [InlineData(true, "")]
+    [InlineData(true, "added later")]
+    [InlineData(false, "added later")]
+    public void A_new_file_for_a_token_of_another_source_revokes_both(bool isBelow, string token)
+    {
+        string[] other = [$"{Section}:2:Sha256={TokenFolder.Hash("other")}", $"{Section}:2:Scopes=read"];
+        Start(below: isBelow ? other : [], above: isBelow ? [] : other);
+        Assert.NotNull(_tokens.Find("other"));
+
+        _folder.Write(2, "Sha256", token.Length == 0 ? "" : TokenFolder.Hash(token));
+        Reload();
+        Assert.Equal(["token 0", "token 1"], _tokens.Current.Select(valid => valid.Name));
+        Assert.Contains("refuse to start", Assert.Single(_reloader!.Problems), StringComparison.Ordinal);
+
+        _folder.Remove(2);
+        Reload();
+        Assert.Null(_tokens.Find("other"));
+        Assert.Contains("restart will activate", Assert.Single(_reloader.Problems), StringComparison.Ordinal);
     }
 
     [Fact]
