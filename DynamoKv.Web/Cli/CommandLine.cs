@@ -8,6 +8,7 @@ namespace DynamoKv.Web.Cli;
 internal static class CommandLine
 {
     public const string PortKey = "port";
+    public const string MovedKey = "moved";
 
     /// <summary>The environment variable that holds the node ID. If it is set, the default command is 'node'.</summary>
     public const string NodeIdVariable = "NODE_ID";
@@ -31,6 +32,12 @@ internal static class CommandLine
     /// <summary>Returns the port set by --port or the PORT environment variable, or null if neither is set.</summary>
     public static int? GetPort(IConfiguration configuration) =>
         configuration[PortKey] is { Length: > 0 } text ? CliOptions.ParseInteger("--port", text, 0, 65_535) : null;
+
+    /// <summary>
+    /// Looks for --moved in a node's parsed arguments. It is not read from the configuration, which is often copied
+    /// together with the data folder.
+    /// </summary>
+    public static bool HasMovedOption(IEnumerable<string> arguments) => arguments.Contains($"--{MovedKey}=true");
 
     /// <summary>Parses and validates a command line without running it.</summary>
     /// <param name="nodeId">The value of the NODE_ID environment variable, if any.</param>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using DynamoKv.Web.Cli.Admin.Backups;
 using DynamoKv.Web.Hosting;
+using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.ScenarioNodes;
 
 namespace DynamoKv.Web.Cli;
@@ -20,6 +21,10 @@ internal sealed class StartNodeCommand : ServerCommand
     {
         Hidden = true,
     };
+
+    private readonly SettingOption _movedOption = new("--moved", CommandLine.MovedKey,
+        "Confirm that this member has moved to another host or port, and that its data folder is not a copy. "
+        + "Needed only for the first start at the new address.", "true");
 
     public StartNodeCommand()
         : base("node", "Start one node of a real cluster.") => AddOptions([
@@ -53,6 +58,7 @@ internal sealed class StartNodeCommand : ServerCommand
         {
             NamesInOtherDatabases = ["--advertise", "--advertise-address", "--host"],
         },
+        _movedOption,
         .. CreateOperationOptions()]);
 
     private static SettingOption[] CreateOperationOptions() =>
@@ -89,7 +95,7 @@ internal sealed class StartNodeCommand : ServerCommand
         On first start, the node uses --seeds or --founders to find its cluster. With neither option, it creates a
         cluster of its own on loopback, and refuses to start on any other address. After that, it uses the membership
         stored in its data folder. If the list changes and names none of the stored peers, the node forgets their
-        addresses and contacts only the listed ones.
+        addresses and contacts only the listed ones. Otherwise, a node whose host or port has changed requires --moved.
 
         A node that uses a non-loopback address requires HTTPS and secrets. Set the DYNAMOKV_SECRETS environment
         variable to a folder that contains one file per setting. The 'dynamokv secrets' command creates such a folder.
@@ -124,6 +130,10 @@ internal sealed class StartNodeCommand : ServerCommand
 
         return parsed with { Arguments = [$"--{SectionPrefix}Mode=node", .. settings] };
     }
+
+    protected override string NormalizeFlag(Option flag, string value) => flag == _movedOption
+        ? throw new SettingException($"Option {flag.Name} takes no value. {HelpHint}")
+        : base.NormalizeFlag(flag, value);
 
     protected override Task<int> RunAsync(
         ParseResult result, CommandContext context, CancellationToken cancellationToken) =>

@@ -89,7 +89,8 @@ public static class DynamoKvServer
     {
         var builder = CreateBuilder(arguments);
         var classMode = ClassMode.Apply(builder.Configuration, arguments);
-        var options = OptionsReader.Read(builder.Configuration) with { Class = classMode };
+        var isMoved = CommandLine.HasMovedOption(arguments);
+        var options = OptionsReader.Read(builder.Configuration, isMoved) with { Class = classMode };
         // Without this call, a server started from the build folder in Production mode serves empty CSS and JS files.
         builder.WebHost.UseStaticWebAssets();
         ServerAddress.ConfigureUrls(builder.WebHost, builder.Configuration);

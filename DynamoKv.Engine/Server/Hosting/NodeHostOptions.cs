@@ -69,6 +69,8 @@ internal sealed record NodeHostOptions
 
     internal MemberClaimFence? ClaimFence { get; init; }
 
+    internal MoveGuard? MoveGuard { get; init; }
+
     /// <summary>The seeds and founders that the operator specified.</summary>
     internal ContactList Contacts { get; init; } = new([]);
 

@@ -20,7 +20,7 @@ public sealed class NodeProcessStartupTests(SharedClusterFixture shared) : IAsyn
         Assert.Equal(0, await node.TerminateAsync());
         var ports = FreePorts.FindConsecutive(2);
         node.ChangePort(
-            ports[0], $"--node-port={ports[1].ToString(CultureInfo.InvariantCulture)}",
+            ports[0], "--moved", $"--node-port={ports[1].ToString(CultureInfo.InvariantCulture)}",
             $"--address=http://127.0.0.1:{ports[0].ToString(CultureInfo.InvariantCulture)}");
         await node.StartAsync();
 

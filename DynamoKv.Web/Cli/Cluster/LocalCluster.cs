@@ -142,9 +142,11 @@ internal sealed record LocalCluster(int NodeCount, int FirstPort, IReadOnlyList<
     {
         var founders = Enumerable.Range(1, NodeCount)
             .Select(node => FounderList.Format(new RingMember(new($"node-{node}"), tokens, rack), GetNodeUrl(node)));
+
+        // This command assigns every node's address, so a new --port moves them all.
         return
         [
-            "node", $"--id=node-{number}", $"--port={FirstPort + number - 1}",
+            "node", $"--id=node-{number}", $"--port={FirstPort + number - 1}", "--moved",
             $"--founders={string.Join(',', founders)}", "--DynamoKv:Node:StopsWithParent=true", .. Settings,
         ];
     }

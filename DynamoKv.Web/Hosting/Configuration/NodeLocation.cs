@@ -7,6 +7,9 @@ internal sealed record NodeLocation(
     NodeId Id, string Address, ImmutableArray<string> ListenAddresses, ImmutableArray<Founder> Founders,
     ImmutableArray<string> Seeds)
 {
+    /// <summary>Whether the operator has confirmed that the member now runs at this address.</summary>
+    public bool IsMoved { get; init; }
+
     /// <summary>The addresses at which clients reach this node.</summary>
     public IEnumerable<string> OwnAddresses => ListenAddresses.Append(Address);
 

@@ -8,7 +8,8 @@ namespace DynamoKv.Web.Hosting.Configuration;
 /// <summary>Builds a real node's settings. In simulation mode, they are optional but still validated.</summary>
 internal static partial class NodeSettingsFactory
 {
-    public static NodeSettings Create(DynamoKvSettings settings, IConfiguration configuration, Quorum quorum)
+    public static NodeSettings Create(
+        DynamoKvSettings settings, IConfiguration configuration, Quorum quorum, bool isMoved)
     {
         var id = ParseId(settings.Node.Id ?? configuration[CommandLine.NodeIdVariable], settings.IsNode);
         var founders = FounderList.Parse(Split(settings.Cluster.Founders), id);
@@ -19,7 +20,10 @@ internal static partial class NodeSettingsFactory
                 : ServerAddress.GetAdvertisedAddress(configuration);
         var location = new NodeLocation(
             id, address, [.. ServerAddress.GetListenAddresses(configuration)], founders,
-            [.. Split(settings.Cluster.Seeds).Select(ParseSeed)]);
+            [.. Split(settings.Cluster.Seeds).Select(ParseSeed)])
+        {
+            IsMoved = isMoved,
+        };
         var result = Create(settings, location, ReplicationSection.Defaults with
         {
             Quorum = quorum,
@@ -64,6 +68,7 @@ internal static partial class NodeSettingsFactory
                     FounderList.RequireDeclared(own, founders);
                 },
                 Address = NodeAddressRules.IsSpecific(address) ? address : "",
+                MoveGuard = new(address, location.IsMoved),
                 Contacts = new([.. allSeeds, .. listed.Select(founder => $"{founder.Member.Id}={founder.Address}")]),
             },
             WorkBounds = settings.Limits.WorkBounds,

@@ -7,8 +7,9 @@ namespace DynamoKv.Web.Hosting.Configuration;
 /// <summary>Builds the server's options from the configuration, before any service is registered.</summary>
 internal static class OptionsReader
 {
+    /// <param name="isMoved">Whether the command line has --moved, which is not a setting.</param>
     /// <exception cref="SettingException">A setting is invalid or unknown.</exception>
-    public static ServerOptions Read(IConfiguration configuration)
+    public static ServerOptions Read(IConfiguration configuration, bool isMoved = false)
     {
         var settings = SettingsBinder.Bind(configuration);
         var ((replicas, reads, writes), limits) = (settings.Quorum, settings.Limits);
@@ -16,7 +17,7 @@ internal static class OptionsReader
         var hosts = HostHeaderFilter.GetAllowedHosts(configuration, settings.Hosts);
         AccessTokenSources.RequireOneEach(configuration);
         var tokens = AccessTokenReader.ReadAll(settings.Security.Tokens, SettingsBinder.GetTokenIndexes(configuration));
-        var node = NodeSettingsFactory.Create(settings, configuration, quorum);
+        var node = NodeSettingsFactory.Create(settings, configuration, quorum, isMoved);
         var options = new ServerOptions(quorum, CreateSimulationOptions(settings, limits, quorum), limits)
         {
             AllowedHosts = settings.IsNode ? [.. hosts, new Uri(node.Address).Host] : hosts,

@@ -23,6 +23,7 @@ internal static class MembershipBootstrapper
             options.ValidateFounders?.Invoke(); // A refused start must not record its contacts or its address.
         }
 
+        options.MoveGuard?.ApplyTo(store, options);
         options.Contacts.ApplyTo(store, options.Address);
         PublishedAddress.Record(store, options);
         if (isEmpty)
@@ -39,4 +40,8 @@ internal static class MembershipBootstrapper
             store.WriteMetadata(MembershipRole.QuorumStorageKey, QuorumFormat.Encode(QuorumRecord.Founded(quorum)));
         }
     }
+
+    /// <summary>Returns the stored members, or none if the store has no membership.</summary>
+    public static ImmutableArray<MemberRecord> ReadMembers(IReplicaStore store) =>
+        store.ReadMetadata(MembershipRole.MembershipStorageKey) is { } bytes ? MembershipFormat.Decode(bytes) : [];
 }

@@ -33,6 +33,7 @@ internal static class PublishedAddress
     /// <summary>Returns the address to publish, or an empty string to leave the member record unchanged.</summary>
     public static string Choose(IReplicaStore store, string configured) => Read(store) == configured ? "" : configured;
 
-    private static string? Read(IReplicaStore store) =>
+    /// <summary>Returns the configured address of the last start if it was not published.</summary>
+    public static string? Read(IReplicaStore store) =>
         store.ReadMetadata(StorageKey) is { } note ? Encoding.UTF8.GetString(note) : null;
 }

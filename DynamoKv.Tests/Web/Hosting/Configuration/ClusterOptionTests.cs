@@ -23,6 +23,16 @@ public sealed class ClusterOptionTests
     }
 
     [Fact]
+    public void Only_the_option_confirms_a_move()
+    {
+        using var configuration = new ConfigurationManager();
+        CommandLine.AddToConfiguration(configuration, ["--DynamoKv:Mode=node", "--NODE_ID=a", "--moved=true"]);
+
+        Assert.False(OptionsReader.Read(configuration).Node!.HostOptions.MoveGuard!.IsMoveAllowed);
+        Assert.True(CommandLine.HasMovedOption(CommandLine.ParseArguments(["--moved"], nodeId: "a").Arguments));
+    }
+
+    [Fact]
     public void The_replication_options_reach_the_protocol()
     {
         var node = Read("--strict-quorum --read-repair=sync --hint-lifetime=30h --anti-entropy-interval=500ms "
@@ -41,6 +51,8 @@ public sealed class ClusterOptionTests
         Assert.Equal(isSloppy, Read(option).NodeOptions.Handoff!.IsSloppy);
 
     [Theory]
+    [InlineData("--moved=false", "takes no value")]
+    [InlineData("--DynamoKv:Node:Moved=true", "Unknown setting")]
     [InlineData("--memory=512", "a size from 256MiB")]
     [InlineData("--memory=100MiB", "a size from 256MiB")]
     [InlineData("--hint-lifetime=5", "a duration from")]

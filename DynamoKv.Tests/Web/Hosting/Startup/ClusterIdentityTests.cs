@@ -103,6 +103,22 @@ public sealed class ClusterIdentityTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_copy_at_another_address_cannot_take_the_place_of_a_stopped_member()
+    {
+        await _nodes.StartClusterAsync("a", [0, 1]);
+        await _nodes.SucceedAsync(0, "PUT", "data/cart");
+        await _nodes.StopAsync(1);
+        _nodes.Copy("a/node-2", "copy/node-2");
+
+        var error = await Assert.ThrowsAsync<StoreRefusedException>(
+            () => _nodes.StartAsync(2, "copy/node-2", _nodes.Founders(0, 1)));
+
+        Assert.Matches($"{_nodes.Url(1)}.*{_nodes.Url(2)}.*--moved", error.Message);
+        await _nodes.StartAsync(1, "a/node-2", _nodes.Founders(0, 1));
+        await _nodes.SucceedAsync(1, "GET", "data/cart?r=2", "milk");
+    }
+
+    [Fact]
     public async Task A_copy_with_its_own_founders_never_contacts_the_original_again()
     {
         await _nodes.StartClusterAsync("a", [0, 1]);

@@ -34,7 +34,7 @@ public sealed class MemberWarningTests : IAsyncDisposable
         await _nodes.StartClusterAsync("a", [0, 1]);
         await _nodes.StopAsync(1);
 
-        await _nodes.StartAsync(2, "a/node-2", _nodes.Founders(0, 1));
+        await _nodes.StartAsync(2, "a/node-2", _nodes.Founders(0, 1), "--moved");
 
         await _nodes.SucceedAsync(2, "PUT", "data/cart");
         Assert.DoesNotContain("Two processes", await GetStatusMessageAsync(0), StringComparison.Ordinal);
