@@ -7,10 +7,7 @@ namespace DynamoKv.Web.Api;
 /// <summary>Converts common engine values to their JSON representations.</summary>
 internal static class ApiDtoMapper
 {
-    /// <summary>The limit on a time in a request. As seconds, it is the year 5138. As milliseconds, it is 1973.</summary>
-    public const double MaxSeconds = 1e11;
-
-    public static double ToSeconds(Instant instant) => instant.Microseconds / 1_000_000.0;
+    public static double ToSeconds(Instant instant) => instant.TotalSeconds;
 
     public static double? ToSecondsOrNull(Instant? instant) => instant is { } time ? ToSeconds(time) : null;
 

@@ -7,9 +7,15 @@ namespace DynamoKv.Engine.Primitives;
 /// </remarks>
 public readonly record struct Instant(long Microseconds) : IComparable<Instant>
 {
+    /// <summary>The limit on a time in a request: the year 5138 as seconds, and 1973 as milliseconds.</summary>
+    internal const double MaxSeconds = 1e11;
+
     public static Instant Zero => default;
 
     public TimeSpan SinceStart => TimeSpan.FromTicks(Microseconds * TimeSpan.TicksPerMicrosecond);
+
+    /// <summary>The seconds since the origin, as the API and exports state a time.</summary>
+    internal double TotalSeconds => Microseconds / 1_000_000.0;
 
     /// <summary>Returns the instant at an offset from the origin, rounded down to a microsecond.</summary>
     public static Instant After(TimeSpan sinceStart) => new(FloorToMicroseconds(sinceStart));

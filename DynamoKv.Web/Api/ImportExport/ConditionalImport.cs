@@ -1,3 +1,5 @@
+using DynamoKv.Engine.DataApi;
+
 namespace DynamoKv.Web.Api.ImportExport;
 
 /// <summary>

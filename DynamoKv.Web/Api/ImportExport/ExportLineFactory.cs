@@ -1,3 +1,5 @@
+using DynamoKv.Engine.DataApi;
+
 namespace DynamoKv.Web.Api.ImportExport;
 
 /// <summary>Converts a key's versions to a line of an export.</summary>

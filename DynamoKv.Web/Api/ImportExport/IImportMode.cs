@@ -1,4 +1,6 @@
 // The rule that decides which lines of an import are written, and its result for one line.
+using DynamoKv.Engine.DataApi;
+
 namespace DynamoKv.Web.Api.ImportExport;
 
 /// <summary>The result of importing one line.</summary>

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.Http.Authorization;
@@ -71,8 +72,9 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
     {
         try
         {
-            var text = bytes ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLine.TooLongMessage);
-            var line = ImportLine.Parse(text);
+            var text = bytes
+                ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLineParser.TooLongMessage);
+            var line = ImportLineParser.Parse(text);
             return window.StartAsync(
                 new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(mode, line, text.Length, stop));
         }

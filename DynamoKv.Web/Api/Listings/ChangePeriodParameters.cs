@@ -52,7 +52,7 @@ internal static class ChangePeriodParameters
 
     private static Instant? ParseTime(string text) =>
         double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
-        && seconds is >= 0 and < ApiDtoMapper.MaxSeconds
+        && seconds is >= 0 and < Instant.MaxSeconds
             ? ApiDtoMapper.FromSeconds(seconds)
             : null;
 }

@@ -63,7 +63,7 @@ public sealed class InputEncodingTests
             var read = new List<string>();
             foreach (var line in new NdjsonLineReader(stream, 1_000).ReadAsync(CancellationToken.None).ToBlockingEnumerable())
             {
-                var parsed = ImportLine.Parse(line!.Value);
+                var parsed = ImportLineParser.Parse(line!.Value);
                 read.Add(parsed.Key.Text + "\n" + Encoding.UTF8.GetString(parsed.Versions[0].Content.Value.Span));
             }
 
@@ -87,7 +87,7 @@ public sealed class InputEncodingTests
         var (file, problems) = ScenarioReader.Read(scenario);
         Assert.Null(file);
         Assert.Matches($"^line 3, column 12: .*UTF-8.*0x{(int)letter:X2}", Assert.Single(problems).ToString());
-        Assert.Matches($"UTF-8.*0x{(int)letter:X2}.* column 10[.]", Assert.Throws<ApiException>(() => ImportLine.Parse(line)).Message);
+        Assert.Matches($"UTF-8.*0x{(int)letter:X2}.* column 10[.]", Assert.Throws<ApiException>(() => ImportLineParser.Parse(line)).Message);
         Assert.Matches(
             $"UTF-8.*0x{(int)letter:X2}.* column 10[.]",
             Assert.Throws<ApiException>(() => BatchLineParser.Parse(line)).Message);
@@ -102,7 +102,7 @@ public sealed class InputEncodingTests
         var lines = new NdjsonLineReader(stream, 1_000).ReadAsync(CancellationToken.None)
             .ToBlockingEnumerable(TestContext.Current.CancellationToken);
         var line = Assert.Single(lines.Select(bytes => bytes!.Value.ToArray()));
-        Assert.Throws<ApiException>(() => ImportLine.Parse(line));
+        Assert.Throws<ApiException>(() => ImportLineParser.Parse(line));
     }
 
     [Fact]

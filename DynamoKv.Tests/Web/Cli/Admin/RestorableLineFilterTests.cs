@@ -1,4 +1,5 @@
 using System.Text.Json;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Cli.Admin;
 using DynamoKv.Web.Cli.Admin.Backups;

@@ -1,5 +1,6 @@
 // Identifies and inspects backup and export files for the backup and restore commands.
 using System.Text.Json;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.ImportExport;
 
@@ -103,7 +104,7 @@ internal static class BackupFileReader
     {
         try
         {
-            ImportLine.Parse(Encoding.UTF8.GetBytes(line));
+            ImportLineParser.Parse(Encoding.UTF8.GetBytes(line));
             return true;
         }
         catch (ApiException)

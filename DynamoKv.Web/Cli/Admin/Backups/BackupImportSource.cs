@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.ImportExport;

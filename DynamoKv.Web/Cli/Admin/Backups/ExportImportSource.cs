@@ -1,4 +1,5 @@
 using System.IO.Hashing;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.ImportExport;
@@ -53,7 +54,8 @@ internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : 
         {
             try
             {
-                var parsed = ImportLine.Parse(line ?? throw ApiException.BadRequest(ImportLine.TooLongMessage));
+                var parsed = ImportLineParser.Parse(
+                    line ?? throw ApiException.BadRequest(ImportLineParser.TooLongMessage));
                 lines.Add(parsed);
                 inspect?.Invoke(parsed);
             }
@@ -83,7 +85,7 @@ internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : 
         foreach (var line in LineFile.ReadNumbered(BackupFileReader.Open(input.Path), input.Name, ImportLine.MaxBytes))
         {
             var bytes = Encoding.UTF8.GetBytes(line.Text);
-            var key = ImportLine.Parse(bytes).Key;
+            var key = ImportLineParser.Parse(bytes).Key;
             if (key.Text.StartsWith(prefix, StringComparison.Ordinal))
             {
                 RepeatedKeyCount += keyHashes.Add(XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(key.Text))) ? 0 : 1;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.ImportExport;
 
 namespace DynamoKv.Web.Cli.Admin.Backups;
@@ -50,7 +51,7 @@ internal static class RestorableLineFilter
     /// <summary>Parses a line as 'restore' does.</summary>
     /// <exception cref="ApiException">'restore' would reject the line.</exception>
     public static ImportLine Parse(string line) => Encoding.UTF8.GetByteCount(line) <= ImportLine.MaxBytes
-        ? ImportLine.Parse(Encoding.UTF8.GetBytes(line))
+        ? ImportLineParser.Parse(Encoding.UTF8.GetBytes(line))
         : throw ApiException.BadRequest("Its line is longer than 16 MiB.");
 
     private static string? FindProblem(string line)

@@ -1,6 +1,6 @@
-using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Engine.DataApi;
 
-namespace DynamoKv.Web.Cli.Admin.Backups;
+namespace DynamoKv.Web.Api.ImportExport;
 
 /// <summary>Counts an export's lines and detects missing ones, even in reordered or concatenated exports.</summary>
 internal sealed class ExportLineCounter

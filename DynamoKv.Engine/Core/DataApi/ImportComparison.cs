@@ -1,6 +1,6 @@
 // Determines whether an exported version is newer than the version stored in the cluster.
 
-namespace DynamoKv.Web.Api.ImportExport;
+namespace DynamoKv.Engine.DataApi;
 
 /// <summary>How an imported version relates to the versions that the cluster stores.</summary>
 internal enum ImportComparisonResult
@@ -109,7 +109,7 @@ internal static class ImportComparison
 
     /// <summary>Returns when a client wrote a version, which for an imported one precedes its import.</summary>
     public static double GetOriginalWriteTime(Sibling sibling) =>
-        ImportOrigin.Read(sibling)?.WrittenAt ?? ApiDtoMapper.ToSeconds(sibling.WrittenAt);
+        ImportOrigin.Read(sibling)?.WrittenAt ?? sibling.WrittenAt.TotalSeconds;
 
     /// <summary>Returns true if the key has a live value that the line does not contain.</summary>
     public static bool HasOtherValue(ImportLine line, SiblingSet stored) => stored.Siblings.Any(
@@ -117,7 +117,7 @@ internal static class ImportComparison
 
     // An older release may have imported a time in milliseconds, which would be newer than every later import.
     private static double GetComparableWriteTime(Sibling sibling) =>
-        GetOriginalWriteTime(sibling) is < ApiDtoMapper.MaxSeconds and var time ? time : ApiDtoMapper.ToSeconds(sibling.WrittenAt);
+        GetOriginalWriteTime(sibling) is < Instant.MaxSeconds and var time ? time : sibling.WrittenAt.TotalSeconds;
 
     private static bool IsCoveredByExport(ImportLine line, SiblingSet others) =>
         line.Context?.Clock is not { Count: > 0 } clock

@@ -1,27 +1,13 @@
-// A parsed import line and the versions that it contains.
 using System.Text.Json;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Api.Http.Bodies;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
-/// <summary>A parsed import line: a key and its live versions.</summary>
-internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versions)
+/// <summary>Parses and validates the JSON of an import line.</summary>
+internal static class ImportLineParser
 {
-    /// <summary>The key's causal context at the time of the export, or null if the line has none.</summary>
-    public CausalContext? Context { get; init; }
-
-    /// <summary>The export time in seconds on the source cluster's clock, or null if not specified.</summary>
-    public double? ExportedAt { get; init; }
-
-    /// <summary>True if the line comes from an export or a backup, and false if it is handwritten.</summary>
-    public bool IsExported => ExportedAt is not null || Versions.Any(version => version.Dot is not null);
-
-    public const int MaxSiblings = 100;
-
-    /// <summary>The maximum size of a line, which must hold all siblings of a key.</summary>
-    public const int MaxBytes = 16 * 1024 * 1024;
-
     public const string TooLongMessage =
         "The line exceeds the 16 MiB limit. Remove the line from the file, and write each of the key's values in a "
         + "separate request.";
@@ -56,18 +42,6 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         return Create(key, ReadVersions(siblings), line);
     }
 
-    /// <summary>Returns the latest write time that is not in the future, and so did not come from a wrong clock.</summary>
-    public double? GetLatestWriteTime(Instant now) =>
-        Versions.Max(version => version.WrittenAt <= ApiDtoMapper.ToSeconds(now) ? version.WrittenAt : null);
-
-    /// <summary>Returns true if the line is not known to be newer than every delete that has been reaped.</summary>
-    /// <param name="reapedUntil">The time of the newest reaped delete in seconds, or null if there is none.</param>
-    public bool MayPredateReapedDelete(double? reapedUntil) => reapedUntil is not null && !(ExportedAt > reapedUntil);
-
-    /// <summary>Returns the unexpired versions, each with its origin and its remaining time to live.</summary>
-    public List<WriteContent> GetContentsAt(Instant now) =>
-        [.. Versions.Select(version => version.GetContentAt(now)).OfType<WriteContent>()];
-
     private static ImportLine Create(Key key, IReadOnlyList<ImportedVersion> versions, JsonElement line)
     {
         var (context, exportedAt) = (ReadContext(key, line), ReadTimeOrUndated(line, "exported_at"));
@@ -87,10 +61,11 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
 
     private static List<ImportedVersion> ReadVersions(JsonElement siblings)
     {
-        if (siblings.ValueKind != JsonValueKind.Array || siblings.GetArrayLength() is 0 or > MaxSiblings)
+        if (siblings.ValueKind != JsonValueKind.Array || siblings.GetArrayLength() is 0 or > ImportLine.MaxSiblings)
         {
             throw ApiException.BadRequest(
-                $"The field 'siblings' must be an array of 1 to {MaxSiblings} objects, each with a 'value' field.");
+                $"The field 'siblings' must be an array of 1 to {ImportLine.MaxSiblings} objects, each with a "
+                + "'value' field.");
         }
 
         foreach (var sibling in siblings.EnumerateArray().Where(sibling => sibling.ValueKind == JsonValueKind.Object))
@@ -121,14 +96,14 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     private static double? ReadTime(JsonElement json, string name)
     {
         var seconds = ReadSeconds(json, name);
-        return seconds >= ApiDtoMapper.MaxSeconds
+        return seconds >= Instant.MaxSeconds
             ? throw ApiException.BadRequest(
                 $"The field '{name}' is 10^11 or more, so it is probably in milliseconds. Specify Unix seconds.")
             : seconds;
     }
 
     private static double? ReadTimeOrUndated(JsonElement json, string name) =>
-        ReadSeconds(json, name) is < ApiDtoMapper.MaxSeconds and var seconds ? seconds : null;
+        ReadSeconds(json, name) is < Instant.MaxSeconds and var seconds ? seconds : null;
 
     private static WriteContent ReadContent(JsonElement sibling)
     {
@@ -153,38 +128,4 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     private static string ValidateMetadata(string text) => WriteContent.IsMetadata(text)
         ? text
         : throw ApiException.BadRequest($"The field 'metadata' exceeds the limit of {WriteContent.MaxMetadataBytes:N0} bytes.");
-}
-
-/// <summary>One version of a key in an import line.</summary>
-/// <param name="ExpiresAt">The expiration time in seconds, or null to use the content's time to live.</param>
-internal readonly record struct ImportedVersion(WriteContent Content, double? ExpiresAt)
-{
-    /// <summary>The write time in seconds on the source cluster's clock, or null if not specified.</summary>
-    public double? WrittenAt { get; init; }
-
-    /// <summary>The dot of the write that created the version, or null if not specified.</summary>
-    public Dot? Dot { get; init; }
-
-    /// <summary>The latest write or export time in the version's line, or null if the line has none.</summary>
-    public double? CurrentAt { get; init; }
-
-    /// <summary>Returns true if the expiry is later than the longest time to live allows.</summary>
-    public bool IsShortenedAt(Instant now) => ExpiresAt > ApiDtoMapper.ToSeconds(now + WriteContent.MaxTimeToLive);
-
-    public bool IsExpiredAt(Instant now) => ExpiresAt <= ApiDtoMapper.ToSeconds(now);
-
-    /// <summary>Returns the content with its origin and remaining time to live, or null if it has expired.</summary>
-    public WriteContent? GetContentAt(Instant now)
-    {
-        var content = WrittenAt is { } writtenAt
-            ? new ImportOrigin(writtenAt, CurrentAt ?? writtenAt, Dot).AddTo(Content)
-            : Content;
-        if (ExpiresAt is not { } due)
-        {
-            return content;
-        }
-
-        var seconds = Math.Min(due - ApiDtoMapper.ToSeconds(now), WriteContent.MaxTimeToLive.TotalSeconds);
-        return IsExpiredAt(now) ? null : content with { TimeToLive = TimeSpan.FromSeconds(seconds) };
-    }
 }
