@@ -129,6 +129,13 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Shortened { get; init; }
 
+    /// <summary>Does not affect <see cref="Done"/>, because a client may send an export in several requests.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [Description(
+        "True if the request had only some of an export's lines. Unless you send the export in several requests, the "
+        + "file is truncated. The field does not affect 'done', and is omitted if it is false.")]
+    public bool MissingLines { get; init; }
+
     /// <summary>True if a member of a real cluster stores values. Present only in a dry run without lines.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? HasKeys { get; init; }

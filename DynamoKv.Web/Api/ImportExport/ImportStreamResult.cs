@@ -17,6 +17,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
     private readonly ImportTarget _target = new(call);
     private readonly CurrentAccess _access = new(call.Http);
     private readonly List<ImportProblem> _errors = [];
+    private readonly ExportLineCounter _exportLines = new();
     private long _lineCount;
     private long _pendingLineNumber; // The number of the first line whose outcome has not been counted.
     private long _importedCount;
@@ -75,6 +76,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             var text = bytes
                 ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLineParser.TooLongMessage);
             var line = ImportLineParser.Parse(text);
+            _exportLines.Add(line);
             return window.StartAsync(
                 new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(mode, line, text.Length, stop));
         }
@@ -151,6 +153,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             DryRun = _target.IsDryRun ? true : null,
             ChangesLeftOut = _target.IsDryRun ? _target.ChangesLeftOut : null,
             Shortened = _shortenedCount,
+            MissingLines = _exportLines.HasGap,
             Cluster = cluster,
             HasKeys = _target.IsDryRun && _lineCount == 0 && call.Session.Mode == SessionMode.Live
                 ? await _target.HasKeysAsync()

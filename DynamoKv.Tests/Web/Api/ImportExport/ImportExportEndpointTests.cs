@@ -59,6 +59,24 @@ public sealed class ImportExportEndpointTests(SharedServer server)
         Assert.Equal((1, 413, 1), (GetCount(import[0], "line"), GetCount(import[0], "status"), GetCount(import[1], "imported")));
     }
 
+    [Theory]
+    [InlineData("312", false)]
+    [InlineData("12", true)]
+    [InlineData("13", true)]
+    [InlineData("23", true)]
+    public async Task The_summary_reports_missing_lines_but_a_piece_succeeds(string keptLines, bool hasGap)
+    {
+        var run = server.CreateIsolatedRun();
+        await WriteSampleDataAsync(run);
+        var lines = (await server.GetAsync(run + "/export?prefix=my/")).Text.Split('\n');
+
+        var import = await ImportAsync(run, string.Join('\n', keptLines.Select(digit => lines[digit - '1'])));
+
+        var summary = Assert.Single(import.JsonLines);
+        Assert.True(summary.GetProperty("done").GetBoolean());
+        Assert.Equal(hasGap, summary.TryGetProperty("missing_lines", out var missing) && missing.GetBoolean());
+    }
+
     [Fact]
     public async Task Export_omits_deleted_keys()
     {

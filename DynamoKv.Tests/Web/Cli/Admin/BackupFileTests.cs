@@ -252,17 +252,6 @@ public sealed class BackupFileTests : IAsyncLifetime
     }
 
     [Slow]
-    [Theory]
-    [InlineData("{\"key\":\"a\",\"value\":\"1\"}", "--partial")]
-    public async Task Restore_rejects_an_option_that_does_not_apply_to_the_file_type(string line, string option)
-    {
-        await File.WriteAllTextAsync(BackupPath, line, TestContext.Current.CancellationToken);
-
-        var refused = await Assert.ThrowsAsync<SettingException>(() => _fixture.RunAsAdminAsync("restore", "--file", BackupPath, option));
-        Assert.Contains(option, refused.Message, StringComparison.Ordinal);
-    }
-
-    [Slow]
     [Fact]
     public async Task Backup_endpoint_returns_409_in_the_simulator()
     {

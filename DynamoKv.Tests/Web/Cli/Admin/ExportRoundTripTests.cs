@@ -28,7 +28,7 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
     [InlineData("13", "after line 1")]
     [InlineData("23", "before line 2")]
     [InlineData("12312", "after line 2")]
-    public async Task Missing_lines_fail_the_check_and_make_restore_warn(string keptLines, string? gap)
+    public async Task Missing_lines_fail_the_check_and_need_partial(string keptLines, string? gap)
     {
         await _source.Host.PutAsync("day1", "v");
         await _source.Host.PutAsync("day2", "v");
@@ -39,25 +39,45 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
 
         var check = await AdminCommandFixture.RunAsync(null, "backup", "--check", file);
         var restore = await _target.RunAsAdminAsync("restore", "--file", file);
+        if (gap is not null)
+        {
+            Assert.Equal(1, restore.Code);
+            Assert.Matches($"{gap}.*--partial", restore.Errors);
+            restore = await _target.RunAsAdminAsync("restore", "--file", file, "--partial");
+        }
 
         Assert.Equal((gap is null ? 0 : 1, 0), (check.Code, restore.Code));
-        Assert.All([check.Errors, restore.Errors], errors => Assert.Matches(gap ?? "^$", errors));
+        Assert.Matches(gap ?? "^$", check.Errors);
+        Assert.Equal(gap is not null, restore.Errors.Contains("lines are missing", StringComparison.Ordinal));
         Assert.StartsWith($"{keptLines.Distinct().Count()} rows were imported", restore.Output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Importing_chosen_lines_with_overwrite_reports_their_number_without_a_warning()
+    public async Task Overwriting_with_chosen_lines_needs_partial()
     {
         await _source.Host.PutAsync("day1", "right");
         var file = await WriteAndExportAsync("right");
         await File.WriteAllTextAsync(file, File.ReadLines(file).First(), TestContext.Current.CancellationToken);
         await _source.Host.PutAsync("day", "mistake");
 
-        var restore = await _source.RunAsAdminAsync("restore", "--file", file, "--overwrite");
+        var refused = await _source.RunAsAdminAsync("restore", "--file", file, "--overwrite");
+        Assert.Equal(["mistake"], await _source.Host.GetValuesAsync("day"));
+        var restore = await _source.RunAsAdminAsync("restore", "--file", file, "--overwrite", "--partial");
 
-        Assert.Equal((0, ""), (restore.Code, restore.Errors));
+        Assert.Equal((1, 0), (refused.Code, restore.Code));
         Assert.StartsWith("1 row was imported", restore.Output, StringComparison.Ordinal);
         Assert.Equal(["right"], await _source.Host.GetValuesAsync("day"));
+    }
+
+    [Fact]
+    public async Task An_export_that_takes_several_requests_is_complete()
+    {
+        await Task.WhenAll(Enumerable.Range(0, 200).Select(number => _source.Host.PutAsync($"day{number}", "v")));
+
+        var restore = await _target.RunAsAdminAsync("restore", "--file", await ExportAsync(_source), "--json");
+
+        Assert.StartsWith("""{"done":true,"lines":200,"imported":200,""", restore.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("missing_lines", restore.Output, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -113,7 +113,8 @@ internal static class BackupVerifier
         var lines = await ExportImportSource.ValidateFileAsync(input, errorSuffix: "");
         if (lines.DescribeGap(input.Name) is { } gap)
         {
-            throw new RequestRejectedException($"{gap} Export again, or use 'restore' to import the remaining lines.");
+            throw new RequestRejectedException(
+                $"{gap} Export again, or use 'restore --partial' to import the remaining lines.");
         }
 
         if (lines.HasUnnumberedLines)

@@ -61,6 +61,7 @@ internal static class ClusterImport
             Done = summary.Done && refused == 0 && !isIncomplete,
             Lines = summary.Lines + refused,
             Failed = summary.Failed + refused,
+            MissingLines = source is ExportImportSource { HasMissingLines: true },
         });
         return summary.Failed + refused > 0 ? ExitCodes.Failure
             : isIncomplete ? ExitCodes.Incomplete

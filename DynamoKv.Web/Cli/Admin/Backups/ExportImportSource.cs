@@ -7,39 +7,47 @@ using DynamoKv.Web.Api.ImportExport;
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>An export file, all of whose lines are validated before any is sent.</summary>
-internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : IImportSource
+internal sealed class ExportImportSource(BackupInput input) : IImportSource
 {
     private const int MaxListedProblems = 1_000;
+
+    private double? _firstExportedAt;
 
     public string Noun => "export";
 
     public IReadOnlyList<string?> Clusters => [];
 
-    public Instant? TakenAt => takenAt;
+    public Instant? TakenAt => ToInstant(_firstExportedAt);
 
     public IReadOnlyList<Key> RefusedKeys => [];
 
     public long RepeatedKeyCount { get; private set; }
 
+    public bool HasMissingLines { get; private set; }
+
     public static async Task<ExportImportSource> OpenAsync(
         AdminCommandContext call, BackupInput input, UndoPeriod? period)
     {
-        double? firstExportedAt = null;
+        var export = new ExportImportSource(input);
         var isDryRun = call.HasOption("dry-run");
         var errorSuffix = isDryRun ? "" : " To list every invalid line, add --dry-run. Nothing was imported.";
         var lines = await ValidateFileAsync(input, errorSuffix, listsAll: isDryRun, line =>
         {
-            firstExportedAt = firstExportedAt < line.ExportedAt ? firstExportedAt : line.ExportedAt ?? firstExportedAt;
+            export.Inspect(line);
             period?.EnsureTakenEarlier(input.Name, ToInstant(line.ExportedAt ?? line.GetLatestWriteTime(period.ServerTime)));
         });
 
-        // Without a period, --overwrite imports lines that the user chose, and those look like a truncated export.
-        if ((period is not null || !call.HasOption("overwrite")) && lines.DescribeGap(input.Name) is { } gap)
+        if (lines.DescribeGap(input.Name) is { } gap)
         {
-            await call.WarnAsync($"{gap} Importing the remaining lines.");
+            export.HasMissingLines = true;
+            await call.WarnAsync(call.HasOption("partial")
+                ? $"{gap} Importing the remaining lines."
+                : throw new RestoreRefusedException(
+                    $"{gap} Nothing was imported. Use a complete export, or add --partial to import the remaining "
+                    + "lines."));
         }
 
-        return new ExportImportSource(input, ToInstant(firstExportedAt));
+        return export;
     }
 
     /// <summary>Validates and counts the lines of an export file.</summary>
@@ -92,6 +100,11 @@ internal sealed class ExportImportSource(BackupInput input, Instant? takenAt) : 
                 yield return new SourceLine(line.Number, key, bytes);
             }
         }
+    }
+
+    private void Inspect(ImportLine line)
+    {
+        _firstExportedAt = _firstExportedAt < line.ExportedAt ? _firstExportedAt : line.ExportedAt ?? _firstExportedAt;
     }
 
     // A handwritten time can be any number, such as milliseconds.

@@ -47,7 +47,7 @@ internal sealed class ImportSender(AdminCommandContext call, ImportReport report
         try
         {
             var (summary, details) = await ImportRequest.SendAsync(call.Client, query, lines);
-            progress.Add(summary);
+            progress.Add(summary with { MissingLines = false }); // Every request lacks the lines of the others.
             await report.PrintLinesAsync(details, lines);
             if (summary.Lines != lines.Count)
             {

@@ -69,9 +69,8 @@ internal static class RestoreCommand
                 $"{input.Name} is a cluster export, not a node backup. Specify the cluster with --url, and omit --id.");
         }
 
-        return call.HasOption("partial")
-            ? throw new SettingException($"--partial applies only to backups, but {input.Name} is a cluster export.")
-            : ClusterImport.RunAsync(call, period, async undo => await ExportImportSource.OpenAsync(call, input, undo));
+        return ClusterImport.RunAsync(
+            call, period, async undo => await ExportImportSource.OpenAsync(call, input, undo));
     }
 
     private static Task<int> RestoreStoppedNodeAsync(AdminCommandContext call, BackupInput input)
