@@ -3,6 +3,7 @@ using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.ImportExport;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.Live.LiveClusterHarness;
 
 namespace DynamoKv.Tests.Live;
@@ -46,7 +47,7 @@ public sealed class InterruptedScanTests : IAsyncDisposable
         await RemoveMemberAsync();
 
         var error = await Assert.ThrowsAsync<NodeUnresponsiveException>(
-            () => export.ExecuteAsync(new DefaultHttpContext()));
+            () => export.ExecuteAsync(CreateContext()));
 
         Assert.Contains("keys that it moved", error.Message, StringComparison.Ordinal);
     }
@@ -58,20 +59,23 @@ public sealed class InterruptedScanTests : IAsyncDisposable
         BecomeBusyAfterOneRequest(N2);
         BecomeBusyAfterOneRequest(N3);
 
-        await Assert.ThrowsAsync<NodeUnresponsiveException>(() => export.ExecuteAsync(new DefaultHttpContext()));
+        await Assert.ThrowsAsync<NodeUnresponsiveException>(() => export.ExecuteAsync(CreateContext()));
     }
 
     [Fact]
     public async Task An_export_tolerates_one_member_that_becomes_busy()
     {
         var export = await StartExportAsync();
-        var http = new DefaultHttpContext();
+        var http = CreateContext();
         BecomeBusyAfterOneRequest(N3);
 
         await export.ExecuteAsync(http);
 
         Assert.Equal("2 of 3", http.Response.Headers[ExportStreamResult.CoverageHeader]);
     }
+
+    private static DefaultHttpContext CreateContext() =>
+        new() { RequestServices = new ServiceCollection().BuildServiceProvider() };
 
     private void BecomeBusyAfterOneRequest(NodeId node)
     {

@@ -41,6 +41,7 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {
+        var cluster = await ServingCluster.QueryIdentityAsync(httpContext, session);
         var response = httpContext.Response;
         response.ContentType = ImportExportEndpoints.NdjsonContentType;
         response.Headers.CacheControl = "no-store";
@@ -80,7 +81,7 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
         {
             if (pending is { } row)
             {
-                var position = new ExportPosition(++count, isLast);
+                var position = new ExportPosition(++count, isLast, cluster);
                 var line = ExportLineFactory.Create(row.Key, row.Versions, session.Now, position);
                 lines.Write(line, ApiJson.Default.ExportedKey);
             }

@@ -1,6 +1,5 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Hosting;
-using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.Http.Authorization;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Live.Overload;
@@ -130,9 +129,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
 
     private async Task WriteResponseAsync(HttpContext http, IImportMode mode)
     {
-        var cluster = _target.IsDryRun && http.RequestServices.GetService<INodeHost>() is { } host
-            ? await host.LookAsync(node => BackupOrigin.FromNode(node).Cluster, http.RequestAborted)
-            : null;
+        var cluster = _target.IsDryRun ? await ServingCluster.QueryIdentityAsync(http, call.Session) : null;
         var reapedUntil = _target.IsDryRun ? await _target.GetReapedUntilAsync() : null;
         http.Response.ContentType = ImportExportEndpoints.NdjsonContentType;
         http.Response.Headers.CacheControl = "no-store";

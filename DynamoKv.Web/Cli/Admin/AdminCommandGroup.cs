@@ -72,7 +72,7 @@ internal sealed class AdminCommandGroup : Command
         CliOptions.CreateFlag(RestoreMessages.OverrideOption,
             "Also restore missing keys that may have been deleted, and whose tombstones have been reaped."),
         CliOptions.CreateFlag("--accept-other-cluster",
-            "Merge a backup of another cluster with the existing data, or continue an interrupted recovery."));
+            "Merge another cluster's backup or export with the existing data, or continue an interrupted recovery."));
 
     // The common options are listed in the group's help, but they are accepted only after a subcommand.
     public override IEnumerable<CompletionItem> GetCompletions(CompletionContext context) =>

@@ -38,12 +38,12 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
             file, keptLines.Select(digit => lines[digit - '1']), TestContext.Current.CancellationToken);
 
         var check = await AdminCommandFixture.RunAsync(null, "backup", "--check", file);
-        var restore = await _target.RunAsAdminAsync("restore", "--file", file);
+        var restore = await ImportAsync(_target, file);
         if (gap is not null)
         {
             Assert.Equal(1, restore.Code);
             Assert.Matches($"{gap}.*--partial", restore.Errors);
-            restore = await _target.RunAsAdminAsync("restore", "--file", file, "--partial");
+            restore = await ImportAsync(_target, file, "--partial");
         }
 
         Assert.Equal((gap is null ? 0 : 1, 0), (check.Code, restore.Code));
@@ -74,7 +74,7 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
     {
         await Task.WhenAll(Enumerable.Range(0, 200).Select(number => _source.Host.PutAsync($"day{number}", "v")));
 
-        var restore = await _target.RunAsAdminAsync("restore", "--file", await ExportAsync(_source), "--json");
+        var restore = await ImportAsync(_target, await ExportAsync(_source), "--json");
 
         Assert.StartsWith("""{"done":true,"lines":200,"imported":200,""", restore.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("missing_lines", restore.Output, StringComparison.Ordinal);
@@ -126,12 +126,16 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
         var (monday, tuesday) = (await WriteAndExportAsync("monday"), await WriteAndExportAsync("tuesday"));
         await using var other = new AdminCommandFixture();
         await other.InitializeAsync();
-        Assert.Equal(0, (await other.RunAsAdminAsync("restore", "--file", monday)).Code);
+        Assert.Equal(0, (await ImportAsync(other, monday)).Code);
 
         await RestoreAsync(tuesday, await ExportAsync(other));
 
         Assert.Equal(["tuesday"], await _target.Host.GetValuesAsync("day"));
     }
+
+    private static Task<(int Code, string Output, string Errors)> ImportAsync(
+        AdminCommandFixture cluster, string file, params string[] options) =>
+        cluster.RunAsAdminAsync(["restore", "--file", file, "--accept-other-cluster", .. options]);
 
     private static async Task<string> ExportAsync(AdminCommandFixture cluster)
     {
@@ -150,7 +154,7 @@ public sealed class ExportRoundTripTests : IAsyncLifetime
     {
         foreach (var file in files)
         {
-            Assert.Equal(0, (await _target.RunAsAdminAsync("restore", "--file", file)).Code);
+            Assert.Equal(0, (await ImportAsync(_target, file)).Code);
         }
     }
 }

@@ -18,7 +18,9 @@ internal sealed class BackupImportSource(
 
     public string Noun => "backup";
 
-    public IReadOnlyList<string?> Clusters => [.. files.Select(file => file.Cluster)];
+    // A member that had not learned the identity yet still belongs to the cluster of the others.
+    public IReadOnlyList<string?> Clusters =>
+        [.. files.Select(file => file.Cluster).Where(cluster => cluster is not null).DefaultIfEmpty()];
 
     public Instant? TakenAt => files.Min(file => file.CreatedAt);
 

@@ -31,9 +31,10 @@ internal static class ClusterImport
         AdminCommandContext call, IImportSource source, UndoPeriod? undo, ImportSummary server, ImportProgress progress)
     {
         // This cluster's deletes say nothing about the keys of a copy or a recovery.
-        var isOtherCluster = ClusterIdentityCheck.FindOtherCluster(source, server) is not null;
-        var mayReturn = call.HasOption("deleted-keys-may-return") || (isOtherCluster && undo is null);
-        progress.IsRecovery = isOtherCluster && !call.HasOption("accept-other-cluster");
+        var mayReturn = call.HasOption("deleted-keys-may-return")
+            || (undo is null && ClusterIdentityCheck.IsEntirelyForeign(source, server));
+        progress.IsRecovery = ClusterIdentityCheck.FindOtherCluster(source, server) is not null
+            && !call.HasOption("accept-other-cluster");
 
         // An export may be a small selection of keys, or have edited values with their old times.
         var unchanged = undo is not null && source is BackupImportSource backup ? backup.Unchanged = new() : null;

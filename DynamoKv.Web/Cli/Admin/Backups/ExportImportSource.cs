@@ -11,11 +11,12 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
 {
     private const int MaxListedProblems = 1_000;
 
+    private readonly HashSet<string?> _clusters = [];
     private double? _firstExportedAt;
 
     public string Noun => "export";
 
-    public IReadOnlyList<string?> Clusters => [];
+    public IReadOnlyList<string?> Clusters => [.. _clusters];
 
     public Instant? TakenAt => ToInstant(_firstExportedAt);
 
@@ -105,6 +106,10 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
     private void Inspect(ImportLine line)
     {
         _firstExportedAt = _firstExportedAt < line.ExportedAt ? _firstExportedAt : line.ExportedAt ?? _firstExportedAt;
+        if (line.IsExported)
+        {
+            _clusters.Add(ExportPosition.Read(line.Context)?.Cluster);
+        }
     }
 
     // A handwritten time can be any number, such as milliseconds.

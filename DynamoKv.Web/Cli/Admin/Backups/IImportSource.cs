@@ -11,7 +11,7 @@ internal interface IImportSource
     /// <summary>The word for the source in messages, such as "backup".</summary>
     string Noun { get; }
 
-    /// <summary>The cluster that each file came from, or null for a file that does not state it.</summary>
+    /// <summary>The clusters of the data, with null if one is not stated. Handwritten lines have none.</summary>
     IReadOnlyList<string?> Clusters { get; }
 
     /// <summary>The time at which the backup or export started, or null if the files do not state it.</summary>
