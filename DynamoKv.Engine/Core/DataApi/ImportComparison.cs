@@ -20,7 +20,7 @@ internal enum ImportComparisonResult
     /// <summary>The key was deleted after the imported version was written.</summary>
     Deleted,
 
-    /// <summary>The key exists, and the imported version has no timestamp to compare.</summary>
+    /// <summary>The key exists, and the imported version has no timestamp that can be trusted.</summary>
     Unknown,
 }
 
@@ -30,10 +30,11 @@ internal enum ImportComparisonResult
 /// </summary>
 internal static class ImportComparison
 {
-    public static ImportComparisonResult Compare(ImportLine line, ImportedVersion version, SiblingSet stored)
+    public static ImportComparisonResult Compare(
+        ImportLine line, ImportedVersion version, SiblingSet stored, ImportClock clock)
     {
         // This applies to all versions of the line, so the import rewrites the siblings that both exports contain.
-        if (ReplacesEarlierImport(line, stored))
+        if (ReplacesEarlierImport(line, stored, clock))
         {
             return ImportComparisonResult.Newer;
         }
@@ -65,13 +66,19 @@ internal static class ImportComparison
             return ClassifySuperseded(others);
         }
 
+        // A clock that ran ahead has also postdated the writes whose timestamps are now in the past.
+        if (clock.IsFuture(line.CurrentAt))
+        {
+            return ImportComparisonResult.Unknown;
+        }
+
         // A put supersedes every version that was read, so it is safe only if none of those versions is also being
         // imported.
         return others.Count == stored.Count && IsCoveredByExport(line, others) ? ImportComparisonResult.Newer : ImportComparisonResult.Unseen;
     }
 
     // True if the key has only imported versions, and the line supersedes some of them and repeats the others.
-    private static bool ReplacesEarlierImport(ImportLine line, SiblingSet stored)
+    private static bool ReplacesEarlierImport(ImportLine line, SiblingSet stored, ImportClock clock)
     {
         var supersedesAny = false;
         foreach (var sibling in stored.Siblings)
@@ -81,7 +88,7 @@ internal static class ImportComparison
                 return false;
             }
 
-            if (Supersedes(line, origin, stored.Context))
+            if (Supersedes(line, origin, stored.Context, clock))
             {
                 supersedesAny = true;
             }
@@ -94,11 +101,17 @@ internal static class ImportComparison
         return supersedesAny;
     }
 
-    private static bool Supersedes(ImportLine line, ImportOrigin origin, VectorClock storedClock)
+    private static bool Supersedes(ImportLine line, ImportOrigin origin, VectorClock storedClock, ImportClock clock)
     {
         if (origin.Dot is { } imported && line.Context?.Clock.Covers(imported) == true)
         {
             return line.Versions.All(version => version.Dot != imported);
+        }
+
+        // A time in the future is comparable only with another time from a clock that ran ahead.
+        if (clock.IsFuture(line.CurrentAt) && !clock.IsFuture(origin.CurrentAt))
+        {
+            return false;
         }
 
         // Older exports have no causal history, and a key loses its history when its tombstone is reaped.

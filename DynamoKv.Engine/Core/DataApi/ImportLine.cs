@@ -10,6 +10,9 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>The export time in seconds on the source cluster's clock, or null if not specified.</summary>
     public double? ExportedAt { get; init; }
 
+    /// <summary>The latest write or export time of the line's versions, or null if they have none.</summary>
+    public double? CurrentAt => Versions.Max(version => version.CurrentAt);
+
     /// <summary>True if the line comes from an export or a backup, and false if it is handwritten.</summary>
     public bool IsExported => ExportedAt is not null || Versions.Any(version => version.Dot is not null);
 
@@ -24,7 +27,8 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
 
     /// <summary>Returns true if the line is not known to be newer than every delete that has been reaped.</summary>
     /// <param name="reapedUntil">The time of the newest reaped delete in seconds, or null if there is none.</param>
-    public bool MayPredateReapedDelete(double? reapedUntil) => reapedUntil is not null && !(ExportedAt > reapedUntil);
+    public bool MayPredateReapedDelete(double? reapedUntil, ImportClock clock) =>
+        reapedUntil is not null && (!(ExportedAt > reapedUntil) || clock.IsFuture(ExportedAt));
 
     /// <summary>Returns the unexpired versions, each with its origin and its remaining time to live.</summary>
     public List<WriteContent> GetContentsAt(Instant now) =>

@@ -46,7 +46,9 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
 
         var read = await target.ReadAsync(line.Key);
         _expectsNewKeys = read.Versions.IsEmpty;
-        var compared = unexpired.ConvertAll(version => (Version: version, Is: ImportComparison.Compare(line, version, read.Versions)));
+        var clock = target.Clock;
+        var compared = unexpired.ConvertAll(
+            version => (Version: version, Is: ImportComparison.Compare(line, version, read.Versions, clock)));
         var toWrite = compared.FindAll(one => one.Is is ImportComparisonResult.Newer or ImportComparisonResult.Unseen);
         if (toWrite.Count == 0)
         {
@@ -85,7 +87,7 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
     }
 
     private async ValueTask<bool> MayPredateReapedDeleteAsync(ImportLine line) =>
-        line.MayPredateReapedDelete(ApiDtoMapper.ToSecondsOrNull(await target.GetReapedUntilAsync()));
+        line.MayPredateReapedDelete(ApiDtoMapper.ToSecondsOrNull(await target.GetReapedUntilAsync()), target.Clock);
 
     // Returns false if onlyIfAbsent is set and the key exists.
     private async Task<bool> PutAsync(Key key, ImportedVersion version, CausalContext context, bool onlyIfAbsent)

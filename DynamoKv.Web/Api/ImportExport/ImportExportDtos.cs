@@ -176,5 +176,5 @@ internal sealed record ImportReplacements(long Newer, long Unknown);
     "Each field counts the lines skipped for one reason. 'same' means that the cluster already has the values. "
     + "'newer' means that the cluster has a newer value. 'deleted' means that the key was deleted or expired after the "
     + "exported value was written. 'unknown' means that the key has a value or a tombstone, and the line does not "
-    + "specify when its value was written.")]
+    + "specify when its value was written, or is dated in the future.")]
 internal sealed record ImportSkips(long Same, long Newer, long Deleted, long Unknown);

@@ -87,6 +87,11 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
 
     private async Task<ImportOutcome> ImportAsync(IImportMode mode, ImportLine line, int bytes, CancellationToken stop)
     {
+        if (_target.Clock.FindRefusal(line) is { } refusal)
+        {
+            throw ApiException.BadRequest(refusal);
+        }
+
         var (limiter, weight) = (call.StreamNode?.Limiter, WorkWeights.FromBytes(bytes));
         await (limiter?.AcquireForStreamAsync(weight, stop) ?? Task.CompletedTask);
         try

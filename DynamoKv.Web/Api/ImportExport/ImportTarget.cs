@@ -22,6 +22,8 @@ internal sealed class ImportTarget(ApiRequestContext call)
 
     public Instant Now => call.Session.Now;
 
+    public ImportClock Clock => new(call.Session.Mode == SessionMode.Live ? Now : null);
+
     public NodeOptions Options => call.Session.Options;
 
     public IEnumerable<ImportChange> Changes => _changes.OrderBy(change => Key.Of(change.Key), Utf8KeyOrder.Instance);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Tests.Hosting;
+using DynamoKv.Web.Cli.Admin;
 
 namespace DynamoKv.Tests.Cli.Admin;
 
@@ -32,6 +33,50 @@ public sealed class HandwrittenImportTests(AdminCommandFixture node) : IClassFix
     }
 
     [Theory]
+    [InlineData("--json")]
+    [InlineData("--overwrite")]
+    [InlineData("--dry-run")]
+    public async Task A_file_with_a_line_in_the_future_is_refused_as_a_whole(string option)
+    {
+        var result = await RestoreAsync([CreateLine(_key, -60), CreateLine(_key + "-late", 7_200)], option);
+
+        Assert.Equal(1, result.Code);
+        Assert.Matches("^Line 2 of .* in the future.*time zone", result.Errors);
+        Assert.Empty(await node.Host.GetValuesAsync(_key));
+    }
+
+    [Fact]
+    public async Task The_server_refuses_only_a_handwritten_line_beyond_the_allowed_skew()
+    {
+        using var client = new AdminClient(node.Url, AdminCommandFixture.AdminToken);
+        string[] lines =
+        [
+            CreateLine(_key, 7_200), CreateLine(_key + "-skewed", 20),
+            CreateLine(_key + "-exported", 7_200, ""","dot":"other/1:1" """),
+        ];
+        using var body = new StringContent(string.Join('\n', lines), Encoding.UTF8, "application/x-ndjson");
+
+        var response = await client.UploadAsync("/api/v1/import", body);
+
+        Assert.Matches("""^\{"line":1,.*"status":400,.*future.*\n.*"imported":2,""", response);
+        Assert.Empty(await node.Host.GetValuesAsync(_key));
+    }
+
+    [Fact]
+    public async Task An_exported_line_in_the_future_restores_a_missing_key_but_keeps_a_later_write()
+    {
+        string[] lines = [CreateLine(_key, 7_200, ""","dot":"other/1:1" """)];
+        await RestoreAsync(lines);
+        Assert.Equal(["file"], await node.Host.GetValuesAsync(_key));
+        await node.Host.PutAsync(_key, "later");
+
+        var again = await RestoreAsync(lines);
+
+        Assert.Matches("1 row was skipped .* future", again.Output);
+        Assert.Equal(["later"], await node.Host.GetValuesAsync(_key));
+    }
+
+    [Theory]
     [InlineData(3, "has 3 invalid lines.")]
     [InlineData(1_500, "has 1000 invalid lines, after which the check stopped")]
     [Limit("Failed lines listed")]
@@ -58,7 +103,7 @@ public sealed class HandwrittenImportTests(AdminCommandFixture node) : IClassFix
 
         var result = await RestoreAsync(
             [
-                $$"""{"key":"{{_key}}","value":"v","timestamp":9000000000,"dot":"other/1:1","context":"{{context.Encode()}}"}""",
+                $$"""{"key":"{{_key}}","value":"v","timestamp":{{GetTime(10)}},"dot":"other/1:1","context":"{{context.Encode()}}"}""",
                 $$"""{"key":"{{_key}}-late","value":"v","expires_at":9000000000}""",
                 $$"""{"key":"{{_key}}-twice","value":"first"}""",
                 $$"""{"key":"{{_key}}-twice","value":"second"}""",
@@ -81,6 +126,11 @@ public sealed class HandwrittenImportTests(AdminCommandFixture node) : IClassFix
         Assert.Equal((0, ""), (result.Code, result.Errors));
         Assert.StartsWith("2 rows were imported", result.Output, StringComparison.Ordinal);
     }
+
+    private static long GetTime(int secondsAhead) => TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() + secondsAhead;
+
+    private static string CreateLine(string key, int secondsAhead, string fields = "") =>
+        $$"""{"key":"{{key}}","value":"file","timestamp":{{GetTime(secondsAhead)}}{{fields}}}""";
 
     private async Task<(int Code, string Output, string Errors)> RestoreAsync(IEnumerable<string> lines, params string[] options)
     {

@@ -17,6 +17,7 @@ internal static class ClusterImport
         var undo = period is null ? null : UndoPeriod.Create(period, ApiDtoMapper.FromSeconds(server!.Timestamp));
         var source = await open(undo);
         server ??= await QueryServerAsync(call);
+        (source as ExportImportSource)?.RefuseFutureLines(server);
         if (undo is not null)
         {
             await new UndoReport(call, source).PrintIntroductionAsync(

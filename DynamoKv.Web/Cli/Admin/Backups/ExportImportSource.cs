@@ -13,6 +13,7 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
 
     private readonly HashSet<string?> _clusters = [];
     private double? _firstExportedAt;
+    private (long Number, ImportLine Line)? _latestHandwritten;
 
     public string Noun => "export";
 
@@ -32,9 +33,9 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
         var export = new ExportImportSource(input);
         var isDryRun = call.HasOption("dry-run");
         var errorSuffix = isDryRun ? "" : " To list every invalid line, add --dry-run. Nothing was imported.";
-        var lines = await ValidateFileAsync(input, errorSuffix, listsAll: isDryRun, line =>
+        var lines = await ValidateFileAsync(input, errorSuffix, listsAll: isDryRun, (number, line) =>
         {
-            export.Inspect(line);
+            export.Inspect(number, line);
             period?.EnsureTakenEarlier(input.Name, ToInstant(line.ExportedAt ?? line.GetLatestWriteTime(period.ServerTime)));
         });
 
@@ -54,7 +55,7 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
     /// <summary>Validates and counts the lines of an export file.</summary>
     /// <param name="listsAll">True to continue after an invalid line, so that the error names the others too.</param>
     public static async Task<ExportLineCounter> ValidateFileAsync(
-        BackupInput input, string errorSuffix, bool listsAll = false, Action<ImportLine>? inspect = null)
+        BackupInput input, string errorSuffix, bool listsAll = false, Action<long, ImportLine>? inspect = null)
     {
         var (lines, problems) = (new ExportLineCounter(), new List<string>());
         await using var source = BackupFileReader.Open(input.Path);
@@ -66,7 +67,7 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
                 var parsed = ImportLineParser.Parse(
                     line ?? throw ApiException.BadRequest(ImportLineParser.TooLongMessage));
                 lines.Add(parsed);
-                inspect?.Invoke(parsed);
+                inspect?.Invoke(reader.LineNumber, parsed);
             }
             catch (ApiException error)
             {
@@ -88,6 +89,19 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
         return problems is [] ? lines : throw new RestoreRefusedException(string.Join(Environment.NewLine, problems));
     }
 
+    /// <summary>Refuses the whole file, because a wrong time zone also shifts the lines that look valid.</summary>
+    /// <param name="server">The summary of an empty dry run.</param>
+    public void RefuseFutureLines(ImportSummary server)
+    {
+        // Only a real node reports whether it has keys.
+        var clock = new ImportClock(server.HasKeys is null ? null : ApiDtoMapper.FromSeconds(server.Timestamp));
+        if (_latestHandwritten is { } latest && clock.FindRefusal(latest.Line) is { } refusal)
+        {
+            throw new RestoreRefusedException(
+                $"Line {latest.Number} of {Path.GetFileName(input.Name)}: {refusal} Nothing was imported.");
+        }
+    }
+
     public IEnumerable<SourceLine> ReadLines(string prefix)
     {
         var keyHashes = new HashSet<ulong>(); // The keys themselves would need far more memory.
@@ -103,12 +117,16 @@ internal sealed class ExportImportSource(BackupInput input) : IImportSource
         }
     }
 
-    private void Inspect(ImportLine line)
+    private void Inspect(long number, ImportLine line)
     {
         _firstExportedAt = _firstExportedAt < line.ExportedAt ? _firstExportedAt : line.ExportedAt ?? _firstExportedAt;
         if (line.IsExported)
         {
             _clusters.Add(ExportPosition.Read(line.Context)?.Cluster);
+        }
+        else if (line.CurrentAt > (_latestHandwritten?.Line.CurrentAt ?? 0))
+        {
+            _latestHandwritten = (number, line);
         }
     }
 

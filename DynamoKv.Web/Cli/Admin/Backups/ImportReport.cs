@@ -143,7 +143,7 @@ internal sealed class ImportReport(
             + "--overwrite with --changed-from."),
         (summary.Skipped?.Unknown,
             $"skipped because the key has a value or was deleted, and the {source.Noun} has no timestamp to show which "
-            + $"is newer. {OverwriteAdvice}"),
+            + $"is newer, or one in the future. {OverwriteAdvice}"),
         (summary.Unselected?.Same, "skipped because the cluster already has the same data."),
         (summary.Unselected?.Before, "skipped because the key has a version that was written before the period."),
         (summary.Unselected?.After, "skipped because the key was written or deleted after the period."),
