@@ -105,7 +105,7 @@ internal static class ImportComparison
     {
         if (origin.Dot is { } imported && line.Context?.Clock.Covers(imported) == true)
         {
-            return line.Versions.All(version => version.Dot != imported);
+            return line.Supersedes(imported);
         }
 
         // A time in the future is comparable only with another time from a clock that ran ahead.

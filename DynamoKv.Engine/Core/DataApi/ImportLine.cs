@@ -21,6 +21,10 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
     /// <summary>The maximum size of a line, which must hold all siblings of a key.</summary>
     public const int MaxBytes = 16 * 1024 * 1024;
 
+    /// <summary>Returns true if the line's cluster had seen a write, and had since replaced or deleted it.</summary>
+    public bool Supersedes(Dot write) =>
+        Context?.Clock.Covers(write) == true && Versions.All(version => version.Dot != write);
+
     /// <summary>Returns the latest write time that is not in the future, and so is not from a wrong clock.</summary>
     public double? GetLatestWriteTime(Instant now) =>
         Versions.Max(version => version.WrittenAt <= now.TotalSeconds ? version.WrittenAt : null);
@@ -31,8 +35,8 @@ internal sealed record ImportLine(Key Key, IReadOnlyList<ImportedVersion> Versio
         reapedUntil is not null && (!(ExportedAt > reapedUntil) || clock.IsFuture(ExportedAt));
 
     /// <summary>Returns the unexpired versions, each with its origin and its remaining time to live.</summary>
-    public List<WriteContent> GetContentsAt(Instant now) =>
-        [.. Versions.Select(version => version.GetContentAt(now)).OfType<WriteContent>()];
+    public List<WriteContent> GetContentsAt(Instant now, bool isUndo) =>
+        [.. Versions.Select(version => version.GetContentAt(now, isUndo)).OfType<WriteContent>()];
 }
 
 /// <summary>One version of a key in an import line.</summary>
@@ -54,10 +58,10 @@ internal readonly record struct ImportedVersion(WriteContent Content, double? Ex
     public bool IsExpiredAt(Instant now) => ExpiresAt <= now.TotalSeconds;
 
     /// <summary>Returns the content with its origin and remaining time to live, or null if it has expired.</summary>
-    public WriteContent? GetContentAt(Instant now)
+    public WriteContent? GetContentAt(Instant now, bool isUndo)
     {
         var content = WrittenAt is { } writtenAt
-            ? new ImportOrigin(writtenAt, CurrentAt ?? writtenAt, Dot).AddTo(Content)
+            ? new ImportOrigin(writtenAt, CurrentAt ?? writtenAt, Dot) { FollowsSource = !isUndo }.AddTo(Content)
             : Content;
         if (ExpiresAt is not { } due)
         {

@@ -80,7 +80,8 @@ internal sealed record UndoRules(Instant From, Instant Until, bool RestoresMissi
 
         // A client's write has no origin, even if it stores one of the same values.
         bool IsFromInterruptedUndo(Sibling version) => ImportOrigin.Read(version) is { } origin
-            && contents.Any(content => origin == ImportOrigin.Read(content.Metadata) && IsCopy(version, content, now));
+            && contents.Any(content =>
+                origin.IsSameWrite(ImportOrigin.Read(content.Metadata)) && IsCopy(version, content, now));
     }
 
     private static bool IsCopy(Sibling version, WriteContent content, Instant now) =>

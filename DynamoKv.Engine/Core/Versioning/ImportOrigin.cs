@@ -11,6 +11,12 @@ internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot
 {
     private const string Prefix = "DynamoKv-Import: ";
 
+    // Released nodes require exactly three fields, but ignore white space after a number.
+    private const string FollowsSourceMark = "\t";
+
+    /// <summary>True if a later import may delete the version. False if an undo or an older release wrote it.</summary>
+    public bool FollowsSource { get; init; }
+
     /// <summary>Returns null if the version has no origin.</summary>
     public static ImportOrigin? Read(Sibling version) => Read(version.Metadata);
 
@@ -23,6 +29,9 @@ internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot
             && double.TryParse(written, CultureInfo.InvariantCulture, out var writtenAt)
             && double.TryParse(current, CultureInfo.InvariantCulture, out var currentAt)
             ? new ImportOrigin(writtenAt, currentAt, Versioning.Dot.TryParse(dotText, out var dot) ? dot : null)
+            {
+                FollowsSource = current.EndsWith(FollowsSourceMark, StringComparison.Ordinal),
+            }
             : null;
     }
 
@@ -37,13 +46,18 @@ internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot
 
     /// <summary>Returns true if a stored version was imported as another sibling of the same exported key.</summary>
     public bool IsSiblingOf(Sibling version) =>
-        Read(version) is { } other && other.CurrentAt == CurrentAt && other != this;
+        Read(version) is { } other && other.CurrentAt == CurrentAt && !IsSameWrite(other);
+
+    /// <summary>Returns true if both origins name the same write of one export, however it was imported.</summary>
+    public bool IsSameWrite(ImportOrigin? other) =>
+        other is not null && (WrittenAt, CurrentAt, Dot) == (other.WrittenAt, other.CurrentAt, other.Dot);
 
     /// <summary>Adds the origin, unless the metadata would then exceed its size limit.</summary>
     public WriteContent AddTo(WriteContent content)
     {
+        var mark = FollowsSource ? FollowsSourceMark : "";
         var metadata = string.Create(
-            CultureInfo.InvariantCulture, $"{Prefix}{WrittenAt} {CurrentAt} {Dot}\n{content.Metadata}");
+            CultureInfo.InvariantCulture, $"{Prefix}{WrittenAt} {CurrentAt}{mark} {Dot}\n{content.Metadata}");
         return WriteContent.IsMetadata(metadata) ? content with { Metadata = metadata } : content;
     }
 

@@ -39,7 +39,8 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
 
         // The coordinator of a conditional put reads the key anyway, so a new key needs no separate read.
         if (_expectsNewKeys && unexpired is [var only] && !await MayPredateReapedDeleteAsync(line)
-            && only.GetContentAt(target.Now) is { } content && await target.TryCreateAsync(line.Key, content))
+            && only.GetContentAt(target.Now, isUndo: false) is { } content
+            && await target.TryCreateAsync(line.Key, content))
         {
             return ImportOutcome.Imported;
         }
@@ -92,7 +93,7 @@ internal sealed class ConditionalImport(ImportTarget target, bool restoresMissin
     // Returns false if onlyIfAbsent is set and the key exists.
     private async Task<bool> PutAsync(Key key, ImportedVersion version, CausalContext context, bool onlyIfAbsent)
     {
-        if (version.GetContentAt(target.Now) is not { } content)
+        if (version.GetContentAt(target.Now, isUndo: false) is not { } content)
         {
             return true; // The version expired after the initial check.
         }

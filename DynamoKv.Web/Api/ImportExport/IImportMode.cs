@@ -12,7 +12,7 @@ internal enum ImportOutcome
     /// <summary>All versions in the line have expired.</summary>
     Expired,
 
-    /// <summary>The line was not written, and the cluster keeps its current data.</summary>
+    /// <summary>No version was written, for a reason that the mode counts.</summary>
     Skipped,
 }
 

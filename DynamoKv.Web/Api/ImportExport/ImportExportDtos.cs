@@ -58,7 +58,8 @@ internal sealed record ImportProblem(long Line, string? Key, int Status, string 
 [Description(
     "The 'state' field says what has happened to the key in the cluster: 'overwritten', 'deleted' (or expired), "
     + "'missing' if it has no tombstone either, or with overwrite=false, 'outdated' if the import would update it, or "
-    + "'sibling' if the import would add a sibling. "
+    + "'sibling' if the import would add a sibling. With source_deletes=apply, 'to_delete' marks a key that the "
+    + "import would delete. "
     + "changed_at is the time of its latest version, in seconds on the cluster's clock.")]
 internal sealed record ImportChange(string Key, string State, double? ChangedAt)
 {
@@ -67,6 +68,7 @@ internal sealed record ImportChange(string Key, string State, double? ChangedAt)
     public const string Missing = "missing";
     public const string Outdated = "outdated";
     public const string Sibling = "sibling";
+    public const string ToDelete = "to_delete";
 }
 
 /// <summary>A key that an import with changed_from and list_skipped did not restore.</summary>
@@ -125,6 +127,10 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? Siblings { get; init; }
 
+    /// <summary>Present only with source_deletes, and in a dry run without lines.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImportDeletes? SourceDeletes { get; init; }
+
     /// <summary>The number of imported keys whose expiry was shortened to the limit. Omitted if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Shortened { get; init; }
@@ -156,6 +162,12 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ReapedUntil { get; init; }
 }
+
+/// <summary>Counts of the cluster's live keys that the source has deleted or let expire.</summary>
+[Description(
+    "Both fields count keys that were live in this cluster, but deleted or expired in the source. 'applied' counts "
+    + "those that the import deleted, and 'kept' the others.")]
+internal sealed record ImportDeletes(long Applied, long Kept);
 
 /// <summary>Counts of lines that an import with changed_from did not write, by reason.</summary>
 [Description(

@@ -36,7 +36,7 @@ internal static class ImportExportEndpoints
         routes.MapApi(
                 "POST", "/import", call => new ImportStreamResult(call), ImportParameters.Overwrite,
                 ImportParameters.DryRun, ImportParameters.ChangedFrom, ImportParameters.ChangedUntil,
-                ImportParameters.DeletedKeysMayReturn, ImportParameters.ListSkipped)
+                ImportParameters.DeletedKeysMayReturn, ImportParameters.ListSkipped, ImportParameters.SourceDeletes)
             .DescribeNdjson<ImportSummary>(ApiTag.Backup, "importData", "Import data",
                 "Imports lines in the export format. By default, a line is skipped if the cluster already has its "
                 + "value, or if the key was updated or may have been deleted after the exported value was written. "

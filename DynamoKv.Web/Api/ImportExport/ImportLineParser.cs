@@ -16,7 +16,8 @@ internal static class ImportLineParser
     private static readonly string[] LineFields = ["key", "context", "exported_at"];
 
     /// <summary>Parses a line that has either a "siblings" array or a single top-level "value".</summary>
-    public static ImportLine Parse(ReadOnlyMemory<byte> bytes)
+    /// <param name="acceptsDeletes">True to accept an empty array of siblings, which stands for a deleted key.</param>
+    public static ImportLine Parse(ReadOnlyMemory<byte> bytes, bool acceptsDeletes = false)
     {
         var line = RequestBody.Parse(bytes, JsonErrorDiagnoser.LineSubject, """{"key":"...","value":"..."}""");
         if (line.ValueKind != JsonValueKind.Object || line.GetOptionalString("key") is not { } name)
@@ -39,7 +40,8 @@ internal static class ImportLineParser
         }
 
         line.RejectUnknownFields([.. LineFields, "siblings"]);
-        return Create(key, ReadVersions(siblings), line);
+        var isDelete = acceptsDeletes && siblings.ValueKind == JsonValueKind.Array && siblings.GetArrayLength() == 0;
+        return Create(key, isDelete ? [] : ReadVersions(siblings), line);
     }
 
     private static ImportLine Create(Key key, IReadOnlyList<ImportedVersion> versions, JsonElement line)

@@ -5,6 +5,9 @@ namespace DynamoKv.Web.Api.ImportExport;
 /// <summary>Defines the query parameters of an import, and selects its mode from them.</summary>
 internal static class ImportParameters
 {
+    public const string CountDeletes = "count";
+    public const string ApplyDeletes = "apply";
+
     public static readonly QueryParameter Overwrite = new(
         "overwrite", ApiValueKind.Flag,
         "Whether the import overwrites keys that have been updated or deleted since the export. Default: false, "
@@ -25,8 +28,29 @@ internal static class ImportParameters
     public static readonly QueryParameter ListSkipped = new(
         "list_skipped", ApiValueKind.Flag,
         "With changed_from, lists the keys that were not restored and do not already have the imported values.");
+    public static readonly QueryParameter SourceDeletes = new(
+        "source_deletes", ApiValueKind.Text,
+        "Accepts lines with a context and no siblings, for the keys that the source has deleted. 'count' counts such "
+        + "keys, and those with only expired values, if they are live in this cluster. 'apply' also deletes those "
+        + "whose values are unchanged imports that the line supersedes. Use it only for another cluster's data.");
 
     public static IImportMode SelectMode(IQueryCollection query, ImportTarget target)
+    {
+        var values = SelectModeForValues(query, target);
+        return query.GetText(SourceDeletes.Name) switch
+        {
+            null => values,
+            ApplyDeletes when values is UndoImport => throw ApiException.BadRequest(
+                $"An import with '{ChangedFrom.Name}' deletes nothing, so omit '{SourceDeletes.Name}={ApplyDeletes}'."),
+            CountDeletes => new SourceDeleteImport(target, values, new SourceDeleteRules(MayDelete: false)),
+            ApplyDeletes => new SourceDeleteImport(target, values, new SourceDeleteRules(MayDelete: true)),
+            var text => throw ApiException.BadRequest(
+                $"The query parameter '{SourceDeletes.Name}' must be '{CountDeletes}' or '{ApplyDeletes}', not "
+                + $"'{InputExcerpt.Truncate(text)}'."),
+        };
+    }
+
+    private static IImportMode SelectModeForValues(IQueryCollection query, ImportTarget target)
     {
         var overwrites = query.GetOptionalFlag(Overwrite.Name);
         var restoresMissingKeys = query.GetFlag(DeletedKeysMayReturn.Name);

@@ -74,7 +74,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         {
             var text = bytes
                 ?? throw new ApiException(StatusCodes.Status413PayloadTooLarge, ImportLineParser.TooLongMessage);
-            var line = ImportLineParser.Parse(text);
+            var line = ImportLineParser.Parse(text, acceptsDeletes: mode is SourceDeleteImport);
             _exportLines.Add(line);
             return window.StartAsync(
                 new InFlightImportLine(number, line.Key, text.Length), () => ImportAsync(mode, line, text.Length, stop));
@@ -156,6 +156,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             ChangesLeftOut = _target.IsDryRun ? _target.ChangesLeftOut : null,
             Shortened = _shortenedCount,
             MissingLines = _exportLines.HasGap,
+            SourceDeletes = _target.IsDryRun && _lineCount == 0 ? new(0, 0) : null, // Shows that they are supported.
             Cluster = cluster,
             HasKeys = _target.IsDryRun && _lineCount == 0 && call.Session.Mode == SessionMode.Live
                 ? await _target.HasKeysAsync()

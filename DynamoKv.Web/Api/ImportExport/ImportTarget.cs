@@ -93,6 +93,18 @@ internal sealed class ImportTarget(ApiRequestContext call)
         };
     }
 
+    /// <summary>Sends a conditional delete. Returns false if the key has changed.</summary>
+    public async Task<bool> TryDeleteAsync(ClientRequest.Delete delete)
+    {
+        CoreInvariant.Assert(!IsDryRun, "a dry run must not delete", delete.Key);
+        return await call.StreamClient.SubmitAsync(delete, call.CancellationToken) switch
+        {
+            ClientResponse.Deleted => true,
+            ClientResponse.Changed => false,
+            var failure => throw CreateError(failure),
+        };
+    }
+
     /// <summary>Records a key that the import would change. Thread-safe.</summary>
     /// <param name="liveState">The state to report if the key has a live value.</param>
     public void ListChange(Key key, SiblingSet stored, string liveState = ImportChange.Overwritten)

@@ -19,7 +19,7 @@ internal sealed class OverwritingImport(ImportTarget target) : IImportMode
     public async Task<ImportOutcome> ImportLineAsync(ImportLine line)
     {
         var now = target.Now;
-        var contents = line.GetContentsAt(now);
+        var contents = line.GetContentsAt(now, isUndo: false);
         if (contents.Count == 0)
         {
             return ImportOutcome.Expired;

@@ -73,7 +73,7 @@ internal sealed class UndoImport(ImportTarget target, UndoRules rules) : IImport
     {
         var read = await target.ReadAsync(line.Key, isSloppy: false);
         var now = target.Now;
-        var contents = line.GetContentsAt(now);
+        var contents = line.GetContentsAt(now, isUndo: true);
         if (contents.Count == 0)
         {
             target.ListSkip(line.Key, ImportSkip.Expired);

@@ -72,7 +72,8 @@ internal sealed class AdminCommandGroup : Command
         CliOptions.CreateFlag(RestoreMessages.OverrideOption,
             "Also restore missing keys that may have been deleted, and whose tombstones have been reaped."),
         CliOptions.CreateFlag("--accept-other-cluster",
-            "Merge another cluster's backup or export with the existing data, or continue an interrupted recovery."));
+            "Merge another cluster's backup or export with the existing data, or continue an interrupted recovery. "
+            + "A backup also deletes the unchanged copies of the keys that its cluster has deleted."));
 
     // The common options are listed in the group's help, but they are accepted only after a subcommand.
     public override IEnumerable<CompletionItem> GetCompletions(CompletionContext context) =>

@@ -34,7 +34,9 @@ public sealed class ConditionalImportTests(ServerFixture server) : IClassFixture
     [InlineData("changed_until=0", "requires 'changed_from'")]
     [InlineData("changed_from=0&changed_until=99999999999", "current time")]
     [InlineData("changed_from=NaN", "number of seconds")]
-    public async Task An_invalid_period_is_rejected(string query, string expected)
+    [InlineData("changed_from=0&source_deletes=apply", "deletes nothing")]
+    [InlineData("source_deletes=true", "'count' or 'apply'")]
+    public async Task Invalid_parameters_are_rejected(string query, string expected)
     {
         var line = ServerFixture.CreateTextContent("""{"key":"a","value":"b"}""", NdjsonMediaType);
 

@@ -145,7 +145,8 @@ public sealed class BackupFileTests : IAsyncLifetime
         await WithTimeout(_fixture.Host.PutAsync("cart", "changed"));
 
         var (code, output, errors) = await _fixture.RunAsAdminAsync("restore", "--file", BackupPath);
-        Assert.Equal((0, ""), (code, errors));
+        Assert.Equal(0, code);
+        Assert.StartsWith("An export has no deletes", errors, StringComparison.Ordinal);
         Assert.StartsWith("0 rows were imported", output, StringComparison.Ordinal);
         Assert.Matches("1 row was skipped .*same value", output);
         Assert.Matches("1 row was skipped .*at least as new", output);

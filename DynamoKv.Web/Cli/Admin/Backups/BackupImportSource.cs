@@ -31,6 +31,9 @@ internal sealed class BackupImportSource(
     /// <summary>Selects the keys that are left out, or null to read all keys.</summary>
     public UnchangedKeyFilter? Unchanged { get; set; }
 
+    /// <summary>True to also read the deleted keys, as lines without siblings.</summary>
+    public bool IncludesDeletes { get; set; }
+
     public static async Task<BackupImportSource> OpenFolderAsync(
         AdminCommandContext call, string folder, UndoPeriod? period)
     {
@@ -59,16 +62,17 @@ internal sealed class BackupImportSource(
         var backups = paths.Select(path =>
             new BackupReader(node: null).ReadRows(LineFile.ReadUtf8(BackupFileReader.Open(path), path)));
         var takenAt = TakenAt;
-        var number = 0L;
+        var (number, hasReadValue) = (0L, false);
         foreach (var (key, versions) in BackupMerger.Merge(backups, VersionRules.For(NodeOptions.AllFeatures.VersionMode)))
         {
-            if (!versions.HasLiveValue || !key.Text.StartsWith(prefix, StringComparison.Ordinal))
+            var isDelete = !versions.HasLiveValue;
+            if ((isDelete && !IncludesDeletes) || !key.Text.StartsWith(prefix, StringComparison.Ordinal))
             {
                 continue;
             }
 
-            // The first line is always sent, so that the server checks the request and returns a summary.
-            if (number > 0 && Unchanged?.TrySkip(key, versions) == true)
+            // The first value is always sent, so that the server checks the request and returns a summary.
+            if ((hasReadValue || isDelete) && Unchanged?.TrySkip(key, versions) == true)
             {
                 number++;
                 continue;
@@ -84,7 +88,8 @@ internal sealed class BackupImportSource(
                 continue;
             }
 
-            yield return new SourceLine(++number, key, line);
+            hasReadValue |= !isDelete;
+            yield return new SourceLine(++number, key, line, isDelete);
         }
     }
 

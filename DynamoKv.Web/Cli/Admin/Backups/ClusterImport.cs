@@ -37,11 +37,14 @@ internal static class ClusterImport
         progress.IsRecovery = ClusterIdentityCheck.FindOtherCluster(source, server) is not null
             && !call.HasOption("accept-other-cluster");
 
+        var deletes = await SourceDeletePolicy.SelectAsync(call, source, server, isUndo: undo is not null);
+        (source as BackupImportSource)?.IncludesDeletes = deletes is not null;
+
         // An export may be a small selection of keys, or have edited values with their old times.
         var unchanged = undo is not null && source is BackupImportSource backup ? backup.Unchanged = new() : null;
         var remainder = undo is null ? null : await UndoRemainder.QueryAsync(call, undo, source.Noun, unchanged);
         var report = new ImportReport(call, source, progress, isUndo: undo is not null, remainder);
-        var query = CreateQuery(call, undo, remainder, mayReturn);
+        var query = CreateQuery(call, undo, remainder, mayReturn, deletes);
         ImportSummary summary;
         try
         {
@@ -79,7 +82,8 @@ internal static class ClusterImport
     }
 
     private static QueryString CreateQuery(
-        AdminCommandContext call, UndoPeriod? period, UndoRemainder? remainder, bool deletedKeysMayReturn)
+        AdminCommandContext call, UndoPeriod? period, UndoRemainder? remainder, bool deletedKeysMayReturn,
+        string? sourceDeletes)
     {
         (QueryParameter Parameter, string? Value)[] values =
         [
@@ -89,6 +93,7 @@ internal static class ClusterImport
             (ImportParameters.ChangedUntil, FormatSeconds(period?.Until)),
             (ImportParameters.DeletedKeysMayReturn, deletedKeysMayReturn ? "true" : null),
             (ImportParameters.ListSkipped, remainder is null ? null : "true"),
+            (ImportParameters.SourceDeletes, sourceDeletes),
         ];
         return QueryString.Create(
             values.Where(one => one.Value is not null).Select(one => KeyValuePair.Create(one.Parameter.Name, one.Value)));

@@ -3,7 +3,8 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>A line in the export format.</summary>
 /// <param name="Number">The number by which an error identifies the line. Numbers increase, but may have gaps.</param>
-internal readonly record struct SourceLine(long Number, Key Key, ReadOnlyMemory<byte> Bytes);
+/// <param name="IsDelete">True if the line stands for a key that has only tombstones.</param>
+internal readonly record struct SourceLine(long Number, Key Key, ReadOnlyMemory<byte> Bytes, bool IsDelete = false);
 
 /// <summary>A backup or an export that has been validated, and can be read as the lines of an import.</summary>
 internal interface IImportSource

@@ -20,7 +20,11 @@ internal sealed class ImportReport(
     /// <param name="sent">The lines of the request.</param>
     public async Task PrintLinesAsync(IEnumerable<string> lines, List<SourceLine> sent)
     {
-        sent.ForEach(line => remainder?.RecordSent(line.Key.Text));
+        foreach (var value in sent.Where(line => !line.IsDelete))
+        {
+            remainder?.RecordSent(value.Key.Text);
+        }
+
         foreach (var line in lines)
         {
             if (BackupFileReader.ReadField(line, "error") is not null)
@@ -128,6 +132,10 @@ internal sealed class ImportReport(
         (summary.Siblings,
             "imported as a sibling of the cluster's value, because neither write has seen the other. " + OverwriteAdvice),
         (summary.Shortened, "imported with an earlier expiry, because the longest time to live is ten years."),
+        (summary.SourceDeletes?.Applied, $"deleted because the key is deleted or expired in the {source.Noun}."),
+        (summary.SourceDeletes?.Kept,
+            $"kept although the key is deleted or expired in the {source.Noun}. Only another cluster's backup deletes "
+            + "a key, and only if the key is unchanged since an earlier import."),
         (summary.Expired, "skipped because the time to live had expired."),
         (summary.Replaced?.Newer, $"imported even though the key was updated or deleted after the {source.Noun}."),
         (summary.Replaced?.Unknown, "imported over a value or a delete that may have been newer."),

@@ -17,8 +17,10 @@ internal sealed class ImportSender(AdminCommandContext call, ImportReport report
         using var lines = source.ReadLines(prefix).GetEnumerator();
         var target = call.Client.Timeout / RequestsPerTimeout;
         var reader = new ImportBatchReader(lines, target < MaxTargetDuration ? target : MaxTargetDuration);
+        var hasSentValues = false;
         for (var batch = reader.Read(); batch.Count > 0;)
         {
+            hasSentValues |= batch.Exists(line => !line.IsDelete);
             var next = Task.Run(reader.Read);
             try
             {
@@ -34,9 +36,16 @@ internal sealed class ImportSender(AdminCommandContext call, ImportReport report
             batch = await next;
         }
 
-        return progress.Confirmed ?? throw new RestoreRefusedException(prefix.Length == 0 || source.RefusedKeys.Count > 0
+        if (progress.Confirmed is { } sum
+            && (hasSentValues || sum.Failed > 0 || sum.SourceDeletes is { Applied: > 0 } or { Kept: > 0 }))
+        {
+            return sum;
+        }
+
+        progress.HasSentLines = false; // At most the deletes of keys that the cluster lacks were sent.
+        throw new RestoreRefusedException(prefix.Length == 0 || source.RefusedKeys.Count > 0
             ? $"The {source.Noun} has no live key that can be imported, so nothing was imported."
-            : $"No key in the {source.Noun} starts with '{prefix}', so nothing was imported. "
+            : $"No live key in the {source.Noun} starts with '{prefix}', so nothing was imported. "
                 + "The prefix is matched literally and does not support wildcards.");
     }
 

@@ -20,7 +20,11 @@ internal static class ImportSummarySum
         Replaced = Add(first.Replaced, second.Replaced),
         Skipped = Add(first.Skipped, second.Skipped),
         Unselected = Add(first.Unselected, second.Unselected),
+        SourceDeletes = Add(first.SourceDeletes, second.SourceDeletes),
     };
+
+    private static ImportDeletes? Add(ImportDeletes? a, ImportDeletes? b) =>
+        a is null || b is null ? null : new(a.Applied + b.Applied, a.Kept + b.Kept);
 
     private static ImportReplacements? Add(ImportReplacements? a, ImportReplacements? b) =>
         a is null || b is null ? null : new(a.Newer + b.Newer, a.Unknown + b.Unknown);

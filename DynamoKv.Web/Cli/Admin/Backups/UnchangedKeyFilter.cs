@@ -15,16 +15,16 @@ internal sealed class UnchangedKeyFilter
     private readonly HashSet<ulong> _hashes = []; // The keys themselves would need far more memory.
     private long _skippedCount;
 
-    /// <summary>Records a live key whose latest write until the end of the period precedes the period.</summary>
-    public void Add(string key, double writtenAt) => _hashes.Add(Hash(key, writtenAt));
+    /// <summary>Records a key whose latest write or delete until the end of the period precedes the period.</summary>
+    public void Add(string key, double writtenAt, bool isDelete) => _hashes.Add(Hash(key, writtenAt, isDelete));
 
-    /// <summary>Returns true, and counts the key, if it need not be sent.</summary>
+    /// <summary>Returns true if the key need not be sent, and then counts it unless it is deleted.</summary>
     /// <param name="saved">The key's versions in the backup.</param>
     public bool TrySkip(Key key, SiblingSet saved)
     {
         var isUnchanged = saved.Span is [var only]
-            && _hashes.Contains(Hash(key.Text, ApiDtoMapper.ToSeconds(only.WrittenAt)));
-        _skippedCount += isUnchanged ? 1 : 0;
+            && _hashes.Contains(Hash(key.Text, ApiDtoMapper.ToSeconds(only.WrittenAt), only.IsTombstone));
+        _skippedCount += isUnchanged && saved.HasLiveValue ? 1 : 0;
         return isUnchanged;
     }
 
@@ -35,6 +35,6 @@ internal sealed class UnchangedKeyFilter
         Unselected = summary.Unselected is { } counts ? counts with { Same = counts.Same + _skippedCount } : null,
     };
 
-    private static ulong Hash(string key, double writtenAt) =>
-        XxHash3.HashToUInt64(MemoryMarshal.AsBytes(key.AsSpan()), BitConverter.DoubleToInt64Bits(writtenAt));
+    private static ulong Hash(string key, double writtenAt, bool isDelete) => XxHash3.HashToUInt64(
+        MemoryMarshal.AsBytes(key.AsSpan()), BitConverter.DoubleToInt64Bits(isDelete ? -writtenAt : writtenAt));
 }

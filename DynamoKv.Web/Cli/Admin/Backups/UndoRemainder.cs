@@ -24,7 +24,7 @@ internal sealed class UndoRemainder
         .Select(one => new RemainingKey(one.Change, one.Reason!));
 
     /// <summary>Lists the changed keys. If the server cannot list them, prints a warning and returns null.</summary>
-    /// <param name="unchanged">Receives the keys that were last written before the period, if it is not null.</param>
+    /// <param name="unchanged">Receives the keys that last changed before the period, if it is not null.</param>
     public static async Task<UndoRemainder?> QueryAsync(
         AdminCommandContext call, UndoPeriod period, string noun, UnchangedKeyFilter? unchanged)
     {
@@ -39,9 +39,9 @@ internal sealed class UndoRemainder
                 {
                     remainder._keys[change.Key] = (change, NotInBackup);
                 }
-                else if (change.Change == "written")
+                else if (change.Change is "written" or "deleted")
                 {
-                    unchanged?.Add(change.Key, time);
+                    unchanged?.Add(change.Key, time, isDelete: change.Change == "deleted");
                 }
             }
 
