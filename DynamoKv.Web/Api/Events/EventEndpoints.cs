@@ -28,7 +28,7 @@ internal static class EventEndpoints
     private static async Task<IResult> ListEventsAsync(ApiRequestContext call)
     {
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize) ?? ApiQueryParameters.DefaultPageSize;
-        var cursor = PageCursor.Parse(call.Query);
+        var cursor = PageCursor.Parse(call.Query, ApiQueryParameters.EventKey);
         var key = ParseKeyFilter(call.Query.GetText(ApiQueryParameters.EventKey.Name) ?? cursor?.Filter);
         var tick = call.Session.Current;
         var viewer = call.GetReportingNode();

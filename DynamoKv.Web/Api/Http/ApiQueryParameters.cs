@@ -49,7 +49,7 @@ internal static class ApiQueryParameters
         "The maximum number of entries to return (1 to 1000). Default: 100.");
     public static readonly QueryParameter Cursor = new("cursor", ApiValueKind.Text,
         "The page to return. Use the next_cursor value from the previous page. The cursor keeps the prefix or key of "
-        + "its listing, unless this request specifies one.");
+        + "its listing. A request that specifies another one is refused.");
     public static readonly QueryParameter EventKey = new("key", ApiValueKind.Text, "Returns only events that involve this key.");
 
     public const int MaxTimeoutMilliseconds = 60_000;

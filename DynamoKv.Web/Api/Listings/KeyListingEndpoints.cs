@@ -22,7 +22,7 @@ internal static class KeyListingEndpoints
 
     private static async Task<IResult> ListKeysAsync(ApiRequestContext call)
     {
-        var cursor = PageCursor.Parse(call.Query);
+        var cursor = PageCursor.Parse(call.Query, ApiQueryParameters.Prefix);
         var prefix = call.Query.GetText(ApiQueryParameters.Prefix.Name) ?? cursor?.Filter ?? "";
         var limit = call.Query.GetInteger(ApiQueryParameters.Limit.Name, 1, ApiQueryParameters.MaxPageSize)
             ?? ApiQueryParameters.DefaultPageSize;

@@ -36,32 +36,40 @@ public sealed class PageCursorTests(SharedServer server)
     }
 
     [Theory]
-    [InlineData("a", "a2")]
-    [InlineData("b", "b1")]
-    [InlineData("", "a2 b1")]
-    public async Task An_explicit_prefix_wins(string prefix, string expected)
+    [InlineData("keys?prefix=a&cursor=YTE.YQ")]
+    [InlineData("keys?prefix=&cursor=YTE")]
+    [InlineData("keys?prefix=a&cursor=YTE.YQ.MA")]
+    public async Task A_request_may_repeat_the_prefix_of_its_cursor(string request)
     {
-        var run = await CreateRunAsync("a1", "a2", "b1");
-        var cursor = GetCursor(await server.GetAsync($"{run}/keys?limit=1&prefix=a"));
+        var run = await CreateRunAsync("a1", "a2");
 
-        var page = await server.GetAsync($"{run}/keys?limit=2&prefix={prefix}&cursor={cursor}");
-
-        Assert.Equal(expected.Split(' '), page["keys"].GetStrings());
+        Assert.Equal("a2", (await server.GetAsync($"{run}/{request}"))["keys"].GetStrings()[0]);
     }
+
+    [Theory]
+    [InlineData("keys?prefix=b&cursor=YTE.YQ", "with prefix 'a'")]
+    [InlineData("keys?prefix=a1&cursor=YTE.YQ", "with prefix 'a'")]
+    [InlineData("keys?prefix=&cursor=YTE.YQ", "with prefix 'a'")]
+    [InlineData("keys?prefix=a&cursor=YTE", "without a prefix")]
+    [InlineData("keys?prefix=a&cursor=YTE..MA", "without a prefix")]
+    [InlineData("events?key=b&cursor=MTA.YQ", "with key 'a'")]
+    [InlineData("events?key=a&cursor=MTA", "without a key")]
+    public async Task A_cursor_with_another_filter_than_its_own_is_refused(string request, string origin) =>
+        (await server.GetAsync($"/api/v1/{request}")).AssertProblem(400, origin, "omit 'cursor'");
 
     [Fact]
-    public async Task A_cursor_without_a_filter_takes_the_filter_of_the_request()
+    public async Task A_cursor_without_a_filter_is_only_its_position()
     {
-        const string AfterA1 = "YTE";
-        var run = await CreateRunAsync("a1", "a2", "b1");
+        var run = await CreateRunAsync("a1", "a2");
 
-        var filtered = await server.GetAsync($"{run}/keys?prefix=a&cursor={AfterA1}");
-        var unfiltered = await server.GetAsync($"{run}/keys?limit=2&cursor={AfterA1}");
-
-        Assert.Equal(AfterA1, GetCursor(await server.GetAsync($"{run}/keys?limit=1")));
-        Assert.Equal(["a2"], filtered["keys"].GetStrings());
-        Assert.Equal(["a2", "b1"], unfiltered["keys"].GetStrings());
+        Assert.Equal("YTE", GetCursor(await server.GetAsync($"{run}/keys?limit=1&cursor=")));
     }
+
+    [Theory]
+    [InlineData("continuation")]
+    [InlineData("cursor")]
+    public async Task A_Riak_listing_refuses_every_cursor(string name) =>
+        Assert.Equal(400, (await server.GetAsync($"/buckets/carts/keys?keys=true&{name}=null")).Status);
 
     [Fact]
     public void The_client_sends_its_prefix_and_the_whole_cursor()
@@ -72,7 +80,7 @@ public sealed class PageCursorTests(SharedServer server)
     }
 
     [Fact]
-    public async Task A_cursor_of_events_keeps_its_key_unless_the_request_names_another()
+    public async Task A_cursor_of_events_keeps_its_key()
     {
         var run = await CreateRunAsync("other", "wanted");
         var cursor = GetCursor(await server.GetAsync($"{run}/events?key=wanted&limit=1"))!;
@@ -82,9 +90,8 @@ public sealed class PageCursorTests(SharedServer server)
 
         var continued = await ListAsync($"cursor={cursor}");
 
-        Assert.Equal(await ListAsync($"key=wanted&cursor={position}"), continued);
+        Assert.Equal(await ListAsync($"key=wanted&cursor={cursor}"), continued);
         Assert.NotEqual(await ListAsync($"cursor={position}"), continued);
-        Assert.Equal(await ListAsync($"key=other&cursor={position}"), await ListAsync($"key=other&cursor={cursor}"));
     }
 
     [Theory]
@@ -92,8 +99,17 @@ public sealed class PageCursorTests(SharedServer server)
     [InlineData(".YQ")]
     [InlineData("YTE.*")]
     [InlineData("YTE.YQ.YQ")]
-    public async Task A_damaged_cursor_is_refused(string cursor) =>
+    [InlineData("null")]
+    [InlineData("None")]
+    [InlineData("NULL")]
+    [InlineData("undefined")]
+    [InlineData("MTA.null")]
+    [InlineData("YTE.YQ.None")]
+    public async Task A_damaged_cursor_is_refused(string cursor)
+    {
         (await server.GetAsync($"/api/v1/keys?cursor={cursor}")).AssertProblem(400, "The cursor is not valid");
+        (await server.GetAsync($"/api/v1/events?cursor={cursor}")).AssertProblem(400, "The cursor is not valid");
+    }
 
     private static string? GetCursor(BufferedResponse page) => page["next_cursor"].GetString();
 
