@@ -7,12 +7,11 @@ internal static class RejectionText
     private const string RingMismatchSuffix =
         " for a replica of this key and their rings disagree: try again in a moment.";
 
-    public static ClientResponse.Refused NotInCluster(OperationId id, NodeId node, Participation replicas) => new(
-        id, node, replicas,
-        $"Node {node} is not a member of a cluster yet. Add it to a cluster, or send the request to a member.")
-    {
-        Code = RejectionCode.NotInCluster,
-    };
+    public static string DescribeNotInCluster(NodeId node) =>
+        $"Node {node} is not a member of a cluster yet. Add it to a cluster, or send the request to a member.";
+
+    public static ClientResponse.Refused NotInCluster(OperationId id, NodeId node, Participation replicas) =>
+        new(id, node, replicas, DescribeNotInCluster(node)) { Code = RejectionCode.NotInCluster };
 
     public static ClientResponse.Refused RingMismatch(
         OperationId id, NodeId sender, NodeId node, Participation replicas)

@@ -2,6 +2,7 @@ using System.IO.Pipelines;
 using DynamoKv.Engine.Hosting;
 using DynamoKv.Engine.Storage.Backup;
 using DynamoKv.Web.Api.ImportExport;
+using DynamoKv.Web.Sessions.Queries;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using static DynamoKv.Tests.Live.LiveClusterHarness;
@@ -85,7 +86,7 @@ public sealed class InterruptedScanTests : IAsyncDisposable
     }
 
     private async Task<ExportStreamResult> StartExportAsync() =>
-        new(_cluster[N1], new ExportCoverage(_cluster[N1], (await WaitForMembersAsync()).Head));
+        new(_cluster[N1], new ScanCoverage(_cluster[N1], (await WaitForMembersAsync()).Head));
 
     private Task<SessionTick> WaitForMembersAsync() => _cluster.WaitUntilAsync(N1, tick =>
         tick.Head.Nodes.Keys.Count(node => _cluster[N1].GetNodeStatus(node) is { IsRebuilding: false }) == 3);

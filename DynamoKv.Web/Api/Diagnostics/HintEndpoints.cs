@@ -2,6 +2,7 @@ using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Http.Bodies;
 using DynamoKv.Web.Api.Http.OpenApi;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
 
@@ -25,8 +26,13 @@ internal static class HintEndpoints
 
     private static async Task<IResult> ListHintsAsync(ApiRequestContext call)
     {
-        var tick = call.Session.Current;
         var nodeFilter = call.GetViaNode();
+        if (nodeFilter is null)
+        {
+            call.Session.ThrowIfUnjoined();
+        }
+
+        var tick = call.Session.Current;
         var rows = call.Session.Rows;
         var groups = new List<KeptHints>();
         var unresponsive = new List<string>();

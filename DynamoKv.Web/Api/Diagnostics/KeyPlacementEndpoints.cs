@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.Cluster;
 using DynamoKv.Web.Api.Http.OpenApi;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.Diagnostics;
 
@@ -12,15 +13,16 @@ internal static class KeyPlacementEndpoints
         routes.MapApi("GET", "/keys/{key}/preference-list", GetPreferenceList)
             .Describe<PreferenceListAnswer>(ApiTag.Diagnostics, "getPreferenceList", "Get a key's preference list",
                 "Returns the nodes in ring order from the key's position: first the primary replicas, then the fallback nodes.",
-                400, 404);
+                400, 404, 503);
         routes.MapApi("GET", "/keys/{key}/replicas", GetReplicasAsync)
             .Describe<ReplicasAnswer>(ApiTag.Diagnostics, "getReplicas", "Inspect a key's replicas",
                 "Returns the versions of the key that each node stores, without performing a quorum read. Expired "
-                + "values are shown as deleted.", 400, 404);
+                + "values are shown as deleted.", 400, 404, 503);
     }
 
     private static JsonBodyResult GetPreferenceList(ApiRequestContext call)
     {
+        call.Session.ThrowIfUnjoined();
         var position = RingPosition.OfKey(call.Key);
         var ring = call.Session.Ring;
         var partition = ring.PartitionOf(position);
@@ -33,6 +35,7 @@ internal static class KeyPlacementEndpoints
 
     private static async Task<IResult> GetReplicasAsync(ApiRequestContext call)
     {
+        call.Session.ThrowIfUnjoined();
         var head = call.LatestSnapshot;
         var primaries = call.Session.Ring.PreferenceListOf(call.Key, call.Session.Options.Quorum.N);
         var (rows, now) = (call.Session.Rows, call.Session.Now);

@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Api.ImportExport;
 /// Streams an export with one line per live key. The export is a point-in-time snapshot only in a simulation. If too
 /// few members respond, the export fails instead of silently omitting keys.
 /// </summary>
-internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverage coverage) : IResult
+internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage coverage) : IResult
 {
     /// <summary>The header that reports how many members responded, such as "2 of 3".</summary>
     public const string CoverageHeader = "X-Dynamo-Coverage";
@@ -22,7 +22,7 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
 
     public static IResult Create(ApiRequestContext call)
     {
-        var coverage = new ExportCoverage(call.Session, call.LatestSnapshot);
+        var coverage = new ScanCoverage(call.Session, call.LatestSnapshot);
         if (coverage.IsComplete || call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name))
         {
             return coverage.Sources.Count > 0 ? new ExportStreamResult(call.Session, coverage) : throw new ApiException(
@@ -34,8 +34,8 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
         var missing = coverage.Missing;
         throw new ApiException(
             StatusCodes.Status503ServiceUnavailable,
-            $"{string.Join(", ", missing)} {(missing.Count == 1 ? "is" : "are")} not responding or checking data after "
-            + "a disk rollback, and the other members may lack keys. Retry when all members are healthy, or use "
+            $"{string.Join(", ", missing)} {(missing.Length == 1 ? "is" : "are")} not responding or checking data "
+            + "after a disk rollback, and the other members may lack keys. Retry when all members are healthy, or use "
             + $"?{AllowPartialQuery} to export the available data.");
     }
 
@@ -101,7 +101,7 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
             return true;
         }
 
-        coverage.Remove(lost);
+        lost.ForEach(coverage.Remove);
         if (!coverage.IsComplete)
         {
             return false;
@@ -118,7 +118,8 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
 
     private void SetCoverageHeaders(HttpResponse response)
     {
-        response.Headers[CoverageHeader] = $"{coverage.MemberCount - coverage.Missing.Count} of {coverage.MemberCount}";
+        var memberCount = coverage.Members.Length;
+        response.Headers[CoverageHeader] = $"{memberCount - coverage.Missing.Length} of {memberCount}";
         response.Headers[CompleteHeader] = coverage.IsComplete ? "true" : "false";
     }
 
@@ -134,12 +135,16 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ExportCoverag
                 + $"Run the export again, and use ?{AllowPartialQuery} if a member is still down.";
         }
 
-        return statuses.Exists(coverage.HasRingChanged)
+        return statuses.Exists(HasRingChanged)
             ? "A change of the members or of N finished during the export, so the keys that it moved could be missing. "
                 + "Run the export again."
             : statuses.Select(status => CorruptRowText.Describe(status.Self, status.CorruptRows))
                 .FirstOrDefault(damage => damage is not null);
     }
+
+    // After such a change, a node may have dropped rows that moved during the export.
+    private bool HasRingChanged(NodeSnapshot status) => status.Placement?.Epoch > coverage.Placement.Epoch
+        && RingChangeDetector.HasChanged(coverage.Placement, status.Placement);
 
     // Only a status from after the scan shows that a node skipped no rows, so a node without one counts as lost.
     private async Task<List<NodeSnapshot>> QuerySourcesAsync(List<NodeId> lost, CancellationToken cancellation)

@@ -15,7 +15,8 @@ internal static class KeyListingEndpoints
                 ApiQueryParameters.AllowPartial)
             .Describe<KeysAnswer>(ApiTag.Data, "listKeys", "List keys",
                 "Returns one page of live keys, sorted by their UTF-8 bytes. On the last page, next_cursor is null. "
-                + "If keys may be missing, returns 503 with the coverage, unless partial is true.",
+                + "If keys may be missing, returns 503 with the coverage, unless partial is true. A node that "
+                + "has not joined a cluster always returns 503.",
                 400, 404, 503)
             .WithMetadata(ShortPagesHeader.Instance);
     }

@@ -71,9 +71,9 @@ internal static class RiakListing
     private static async IAsyncEnumerable<string> ListLiveKeysAsync(RiakRequestContext call, string prefix)
     {
         var session = call.Session;
-        await session.RefreshAsync(call.Cancellation);
         for (KeyListPage? page = null; page is not { NextAfter: null };)
         {
+            await session.RefreshAsync(call.Cancellation); // The members can change during a long listing.
             page = await KeyListing.ListAsync(
                 session, session.Current.Head, prefix, period: null, page?.NextAfter, PageRows, ListingBudget.Unlimited,
                 call.Cancellation);

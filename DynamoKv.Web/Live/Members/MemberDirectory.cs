@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Node.Gossiping;
 
@@ -42,13 +43,14 @@ internal sealed class MemberDirectory
         Self.Snapshot?.Membership.Members.FirstOrDefault(member => member.Record.Id == node);
 
     /// <summary>
-    /// Estimates the number of live keys from the members that respond. If every member stores every key, the estimate
-    /// is the largest reported count, because some members may be behind.
+    /// Estimates the number of live keys from the members that respond, preferring those that are not rebuilding. If
+    /// every member stores every key, the estimate is the largest reported count, because some members may be behind.
     /// </summary>
     public long EstimateKeyCount(int replicationFactor)
     {
-        long[] counts = [.. All.Select(member => member.Snapshot).OfType<NodeSnapshot>()
-            .Select(status => status.Store.Keys - status.Store.Tombstones)];
+        var statuses = All.Select(member => member.Snapshot).OfType<NodeSnapshot>().ToList();
+        var sample = statuses.FindAll(KeyListingCoverage.IsIntact) is [_, ..] intact ? intact : statuses;
+        long[] counts = [.. sample.Select(status => status.Store.Keys - status.Store.Tombstones)];
         return counts.Length == 0 ? 0
             : _members.Count <= replicationFactor ? counts.Max()
             : (long)Math.Round(counts.Average() * _members.Count / replicationFactor);

@@ -1,7 +1,7 @@
 // Exceptions for requests that a cluster session cannot accept.
 namespace DynamoKv.Web.Sessions.Contracts;
 
-/// <summary>Thrown when the entry node for a request is down, or all nodes are down.</summary>
+/// <summary>Thrown when the entry node for a request is down or has not joined, or all nodes are down.</summary>
 public sealed class NodeDownException(string message) : Exception(message);
 
 /// <summary>Thrown when a run was closed or has stopped permanently because of a limit or an error.</summary>

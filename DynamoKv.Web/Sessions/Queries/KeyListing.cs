@@ -11,7 +11,7 @@ namespace DynamoKv.Web.Sessions.Queries;
 /// corrupt has no versions. Only <see cref="KeyListing.ListWithValuesAsync"/> guarantees their content.
 /// </param>
 /// <param name="NextAfter">The live or deleted key after which the next page starts, or null on the last page.</param>
-/// <param name="UnresponsiveNodes">The nodes that did not respond, or that withhold their rows.</param>
+/// <param name="UnresponsiveNodes">The members that did not respond, or that withhold their rows.</param>
 internal sealed record KeyListPage(
     ImmutableArray<NodeRow> Rows, Key? NextAfter, int RespondingNodeCount, ImmutableArray<NodeId> UnresponsiveNodes,
     int TotalNodeCount)
@@ -23,14 +23,6 @@ internal sealed record KeyListPage(
 /// <summary>Lists the live or the changed keys of a cluster, one page at a time.</summary>
 internal static class KeyListing
 {
-    /// <summary>Returns the nodes that a listing or an export asks for rows, each with its status.</summary>
-    /// <param name="head">The latest snapshot.</param>
-    public static Dictionary<NodeId, NodeSnapshot?> FindSources(IReadOnlyCluster session, ClusterSnapshot head) =>
-        head.Nodes.Values.Where(node => node.Condition == NodeCondition.Up)
-            .Select(node => (node.Id, Status: session.GetNodeStatus(node.Id)))
-            .Where(node => node.Status?.Audit is null)
-            .ToDictionary();
-
     /// <summary>Returns a page of live keys and their values. Only large values make the page short.</summary>
     /// <param name="head">The latest snapshot, which determines the nodes to query.</param>
     /// <param name="after">The exclusive start key, or null to start at the first key.</param>
@@ -58,8 +50,9 @@ internal static class KeyListing
     private static async Task<KeyListPage> ReadPageAsync(
         IReadOnlyCluster session, ClusterSnapshot head, KeyPageQuery query, CancellationToken cancellation)
     {
-        var page = new KeyPageBuilder(FindSources(session, head).Keys, session.Options.VersionRules, query);
-        await foreach (var row in RowScanner.ScanMergedAsync(session.Rows, page.Merge, null, cancellation))
+        var coverage = new ScanCoverage(session, head);
+        var page = new KeyPageBuilder(coverage.Sources, session.Options.VersionRules, query);
+        await foreach (var row in RowScanner.ScanMergedAsync(session.Rows, page.Merge, coverage.Remove, cancellation))
         {
             if (!page.TryAdd(row))
             {
@@ -67,13 +60,10 @@ internal static class KeyListing
             }
         }
 
-        NodeId[] responding = [.. page.Merge.RespondingNodes];
-        ImmutableArray<NodeId> missing = [.. head.Nodes.Keys.Except(responding).Order()];
-        return new([.. page.Rows], page.NextAfter, responding.Length, missing, head.Nodes.Count)
+        var (missing, memberCount) = (coverage.Missing, coverage.Members.Length);
+        return new([.. page.Rows], page.NextAfter, memberCount - missing.Length, missing, memberCount)
         {
-            IsComplete = missing.IsEmpty || KeyListingCoverage.OverlapsWriteQuorums(
-                session.Ring, session.Options.Quorum,
-                [.. responding.Select(session.GetNodeStatus).OfType<NodeSnapshot>()]),
+            IsComplete = coverage.IsComplete,
         };
     }
 }

@@ -182,8 +182,8 @@ internal sealed class WorldChannel(
             NodeRequests.KeysPerPage, ListingBudget.Unlimited);
         var page = new KeyPageBuilder(reachable, engine.Scenario.Node.VersionRules, query);
         page.Fill((node, next) => engine.GetProcess(node).ReadRowPage(next, ListingBudget.Bounded));
-        var responding = page.Merge.RespondingNodes.Select(node => engine.GetProcess(node).GetSnapshot()!).ToList();
-        var isComplete = KeyListingCoverage.OverlapsWriteQuorums(placement.Current, placement.Quorum, responding);
+        var responding = page.Merge.RespondingNodes.ToDictionary(id => id, id => engine.GetProcess(id).GetSnapshot());
+        var isComplete = KeyListingCoverage.IsComplete(placement, responding);
         _unfinished.Remove(connection);
         var keys = new ListedKeys([.. page.Rows.Select(row => row.Key.Text)], page.NextAfter?.Text);
         var reply = new ChannelReply.Scanned(keys, responding.Count, isComplete ? responding.Count : members.Length);

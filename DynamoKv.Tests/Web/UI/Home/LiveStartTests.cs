@@ -63,6 +63,20 @@ public sealed class LiveStartTests : IAsyncDisposable
     public void A_cluster_is_not_called_empty_before_a_node_has_reported() =>
         Assert.Empty(Render(Unasked).FindAll(".commands"));
 
+    [Fact]
+    public void A_cluster_is_not_called_empty_while_a_member_is_silent() =>
+        Assert.Empty(Render(Up, Silent).FindAll(".commands"));
+
+    [Fact]
+    public void A_node_that_has_not_joined_does_not_call_the_cluster_empty()
+    {
+        var page = Render(Up);
+
+        page.Render(parameters => parameters.Add(it => it.IsUnjoined, true));
+
+        Assert.Empty(page.FindAll(".commands"));
+    }
+
     private IRenderedComponent<LiveStart> Render(params NodeView[] members) => _context.Render<LiveStart>(
         parameters => parameters.Add(page => page.Members, members).Add(page => page.LabUrl, "lab/main"));
 }

@@ -1,5 +1,6 @@
 // The copies of a key that the nodes store, and how they compare.
 using DynamoKv.Engine.Projections.Graphs;
+using DynamoKv.Web.Sessions.Queries;
 using DynamoKv.Web.UI.Player.Health;
 using DynamoKv.Web.UI.Views.Labels;
 
@@ -41,12 +42,13 @@ public sealed class KeyReplicas
     public static async Task<KeyReplicas> ReadAsync(IClusterSession session, Key key, CancellationToken cancellation)
     {
         var (head, rows, now) = (session.Current.Head, session.Rows, session.Now);
+        var sources = new ScanCoverage(session, head).Sources;
         var rules = VersionRules.For(session.Options.VersionMode);
         var primaries = session.Ring.PreferenceListOf(key, session.Ring.Members.Length)
             .Take(session.Options.Quorum.N).ToList();
         var answers = await Task.WhenAll(primaries.Union(head.Nodes.Keys).Select(ReadNodeAsync));
         var newest = Merge(answers.Select(answer => answer.Stored), rules);
-        var served = Merge(answers.Where(answer => IsServing(answer.Node)).Select(answer => answer.Stored), rules);
+        var served = Merge(answers.Where(one => sources.Contains(one.Node)).Select(one => one.Stored), rules);
         var health = GetHealth(session, head);
         return new KeyReplicas(key)
         {
@@ -58,9 +60,6 @@ public sealed class KeyReplicas
 
         async Task<(NodeId Node, NodeKeyState? Stored)> ReadNodeAsync(NodeId node) =>
             (node, head.Nodes.ContainsKey(node) ? await rows.GetKeyStateAsync(node, key, cancellation) : null);
-
-        bool IsServing(NodeId node) => head.Nodes.GetValueOrDefault(node) is { Condition: NodeCondition.Up }
-            && session.GetNodeStatus(node) is not { Audit: not null };
 
         IEnumerable<KeyCopy> ListCopies(NodeId node, NodeKeyState? stored)
         {

@@ -1,9 +1,12 @@
 // Tests the key pages against a live cluster.
 using Bunit;
+using DynamoKv.Tests.Live;
 using DynamoKv.Web.Sessions.Access;
+using DynamoKv.Web.UI.Cluster.Keys;
 using DynamoKv.Web.UI.Layout;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
+using Key = DynamoKv.Engine.Primitives.Key;
 
 namespace DynamoKv.Tests.UI.Cluster.Keys;
 
@@ -16,6 +19,22 @@ public sealed class LiveKeyPagesTests : LivePageTestBase
 
         page.WaitForAssertion(() => Assert.Equal("tea", page.Find("tbody th a").TextContent));
         Assert.Contains(KeyText.ListComplete, page.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_node_that_has_not_joined_shows_neither_an_empty_list_nor_a_missing_value()
+    {
+        Harness.StartNode(LiveClusterHarness.N4, founders: null);
+        var session = Harness[LiveClusterHarness.N4];
+        var address = new KeyAddress(session.Name);
+
+        var list = BunitContext.Render<KeyList>(
+            parameters => parameters.Add(it => it.Session, session).Add(it => it.Address, address));
+
+        list.WaitForAssertion(() => Assert.Contains("n4 is not a member", list.Markup, StringComparison.Ordinal));
+        Assert.Empty(list.FindAll(".no-keys"));
+        await Assert.ThrowsAsync<NodeDownException>(
+            () => KeyReplicas.ReadAsync(session, Key.Of("tea"), TestContext.Current.CancellationToken));
     }
 
     [Fact]
