@@ -142,7 +142,7 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
         + "file is truncated. The field does not affect 'done', and is omitted if it is false.")]
     public bool MissingLines { get; init; }
 
-    /// <summary>True if a member of a real cluster stores values. Present only in a dry run without lines.</summary>
+    /// <summary>True unless a real cluster is known to be empty. Present only in a dry run without lines.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? HasKeys { get; init; }
 

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Sessions.Monitoring;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Api.ImportExport;
 
@@ -42,11 +43,19 @@ internal sealed class ImportTarget(ApiRequestContext call)
         }
     }
 
+    /// <summary>Returns true if a member stores values, or if too few respond to rule that out.</summary>
     public async Task<bool> HasKeysAsync()
     {
-        var statuses = await Task.WhenAll(call.Session.Ring.Members.Select(
-            member => call.Session.QueryNodeStatusAsync(member.Id, call.CancellationToken)));
-        return Array.Exists(statuses, status => status?.Store.Keys > status?.Store.Tombstones);
+        await call.Session.RefreshAsync(call.CancellationToken);
+        var coverage = new ScanCoverage(call.Session, call.LatestSnapshot);
+        var statuses = await Task.WhenAll(
+            coverage.Members.Select(member => call.Session.QueryNodeStatusAsync(member, call.CancellationToken)));
+        foreach (var member in coverage.Members.Where((_, index) => statuses[index] is null))
+        {
+            coverage.Remove(member);
+        }
+
+        return !coverage.IsComplete || Array.Exists(statuses, status => status?.Store.Keys > status?.Store.Tombstones);
     }
 
     /// <summary>Reads a key with a quorum that overlaps every write quorum.</summary>
