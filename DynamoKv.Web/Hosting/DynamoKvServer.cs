@@ -116,6 +116,7 @@ public static class DynamoKvServer
         {
             BlocksFraming = options.FrameAncestors.Count == 0,
             HasOwnClass = classMode is not null,
+            IdentifiesTeachers = options.TeacherPassword.IsSet || !options.Tokens.IsAuthenticationDisabled,
         });
         AddServices(builder.Services, options);
         var app = builder.Build();
@@ -279,8 +280,8 @@ public static class DynamoKvServer
         services.AddArchive();
         services.AddExperiments();
         services.AddSingleton<IRunRegistry, RunRegistry>();
-        services.AddSingleton<ApiCourseworkAccess>();
-        services.AddSingleton<ApiRunSource>(provider => provider.GetRequiredService<ApiCourseworkAccess>().GetRuns);
+        services.AddSingleton<ApiRunAccess>();
+        services.AddSingleton<ApiRunSource>(provider => provider.GetRequiredService<ApiRunAccess>().GetRuns);
         services.AddSingleton<IReadinessCheck, SimulationReadinessCheck>();
         services.AddSingleton<IFaultRegistry, SimulatedFaultRegistry>();
         services.AddHostedService<MainRunInitializer>();

@@ -55,6 +55,8 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     public string Name => RunRegistry.MainName;
 
+    public RunPrivacy Privacy => RunPrivacy.Public;
+
     public SessionMode Mode => SessionMode.Live;
 
     public string Title => $"{_options.ClusterName}, as seen from {_host.Id}";

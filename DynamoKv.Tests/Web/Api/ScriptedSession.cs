@@ -19,6 +19,8 @@ internal sealed class ScriptedSession(IClusterSession inner, Func<ClientRequest,
 
     public SessionMode Mode => inner.Mode;
 
+    public RunPrivacy Privacy => inner.Privacy;
+
     public string Title => inner.Title;
 
     public ulong? Seed => inner.Seed;
@@ -77,4 +79,9 @@ internal sealed class ScriptedSession(IClusterSession inner, Func<ClientRequest,
     public IClusterSession Create(ScenarioFile file, ulong? seed) => this;
 
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) => this;
+
+    public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) => Create(file, seed);
+
+    public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
+        CreateAtEvent(file, eventCount, monitor);
 }

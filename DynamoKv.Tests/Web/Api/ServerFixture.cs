@@ -46,7 +46,12 @@ public class ServerFixture : WebApplicationFactory<Program>
     }
 
     /// <summary>Creates a run for the exclusive use of one test and returns its base path.</summary>
-    public string CreateIsolatedRun() => "/api/v1/runs/" + Runs.CreateDemo(null).Name;
+    public string CreateIsolatedRun()
+    {
+        var run = (SimulationSession)Runs.CreateDemo(null);
+        run.SetPrivacy(RunPrivacy.Public); // As for a run that a script creates.
+        return $"/api/v1/runs/{run.Name}";
+    }
 
     public async Task<BufferedResponse> SendAsync(HttpMethod method, string path, HttpContent? content = null, params (string Name, string Value)[] headers)
     {

@@ -51,10 +51,10 @@ public sealed class ReleasedProductionTests : IDisposable
         Assert.Single((await GetAsync("runs/stored-2/verdicts")).GetProperty("verdicts").EnumerateArray());
         Assert.Equal("milk", (await GetAsync("data/cart")).GetProperty("value").GetString());
 
-        var coursework = server.Services.GetRequiredService<IRunRegistry>().Open(SavedRun).Coursework;
+        var privacy = server.Services.GetRequiredService<IRunRegistry>().Open(SavedRun).Privacy;
         var owners = server.Services.GetRequiredService<RunOwnershipRegistry>();
-        Assert.True(new RunOwner(owners) { BrowserKey = "example-browser-key" }.Owns(coursework));
-        Assert.False(new RunOwner(owners).Owns(coursework));
+        Assert.True(new RunOwner(owners) { BrowserKey = "example-browser-key" }.Owns(privacy));
+        Assert.False(new RunOwner(owners).Owns(privacy));
     }
 
     [Theory]
@@ -73,7 +73,7 @@ public sealed class ReleasedProductionTests : IDisposable
         Assert.Null(run.Controls);
         Assert.Equal(stored.Events, run.LastEvent);
         Assert.Equal(stored.Events, harness.Runs.StoredRuns!.ReadLog(SavedRun).LongCount());
-        Assert.NotNull(run.Coursework?.Owner);
+        Assert.NotNull(run.Privacy.Owner);
         var scenario = ScenarioWriter.Write(ScenarioReader.Require(archive.ScenarioOf(SavedRun)!));
         Assert.Contains("key: cart, value: tea", scenario, StringComparison.Ordinal);
     }

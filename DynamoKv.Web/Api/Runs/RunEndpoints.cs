@@ -100,7 +100,7 @@ internal static class RunEndpoints
 
         if (!playToEnd && call.Http.Request.ContentLength is null or 0 && call.Http.Request.ContentType is null)
         {
-            return BuildCreatedResponse(call, WithClock(call.Runs.CreateDemo(seed), isRealTime));
+            return BuildCreatedResponse(call, WithClock(Claim(call.Runs.CreateDemo(seed)), isRealTime));
         }
 
         var request = await StartRunRequest.ReadAsync(call.Http, PlayParameter.Name, ClockParameter.Name);
@@ -117,9 +117,9 @@ internal static class RunEndpoints
             throw ApiException.BadRequest($"The '{PlayParameter.Name}' option requires a scenario, because the demo runs indefinitely.");
         }
 
-        var session = request.File is { } file
+        var session = Claim(request.File is { } file
             ? call.Runs.Create(file, seed ?? request.Seed)
-            : call.Runs.CreateDemo(seed ?? request.Seed);
+            : call.Runs.CreateDemo(seed ?? request.Seed));
         if (!playToEnd)
         {
             return BuildCreatedResponse(call, WithClock(session, isRealTime));
@@ -227,10 +227,17 @@ internal static class RunEndpoints
         // The whole class has seen a presented run, and an API client could not own a private fork of it.
         if (session is ReservedRun && fork is SimulationSession simulation)
         {
-            simulation.SetCoursework(null);
+            simulation.SetPrivacy(RunPrivacy.Public);
         }
 
-        return fork;
+        return Claim(fork);
+    }
+
+    /// <summary>Publishes a script's new run, because no browser owns it. A private run's fork stays private.</summary>
+    private static IClusterSession Claim(IClusterSession run)
+    {
+        (run as SimulationSession)?.SetPrivacy(run.Privacy.Claim(run.Privacy.Owner, mayPublish: true));
+        return run;
     }
 
     private static async Task SeekAsync(

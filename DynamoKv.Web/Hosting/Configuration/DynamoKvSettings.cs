@@ -171,7 +171,7 @@ internal sealed class SecuritySection
     /// <summary>A second secret that is accepted while the cluster secret is being rotated.</summary>
     [MinLength(16)] public string? PreviousClusterSecret { get; init; }
 
-    /// <summary>Password for starting or taking over a class. Default: none, but --class creates one.</summary>
+    /// <summary>Password that identifies a teacher. Default: none, but --class creates one.</summary>
     [MinLength(16)] public string? TeacherPassword { get; init; }
 
     /// <summary>

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Recordings;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
@@ -11,7 +12,7 @@ namespace DynamoKv.Web.Sessions.Access;
 /// Wraps the run registry for one browser tab and enforces the same scopes as the REST API. A missing scope causes a
 /// <see cref="ScopeMissingException"/>. Opening, closing and deleting runs requires the admin scope. Unlike in the
 /// API, the read scope is enough to create a simulation, to control and close it, and to reopen or delete one's own
-/// coursework.
+/// private runs.
 /// </summary>
 /// <param name="owner">Identifies the browser, or null if no run counts as the visitor's own.</param>
 public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccessor visitor, RunOwner? owner = null)
@@ -50,7 +51,7 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
 
     /// <summary>Returns the visitor with the scopes that apply to a stored run.</summary>
     public Visitor GetVisitorOf(long archiveId) => new RunScopedVisitor(
-        visitor, () => StoredRuns?.Find(archiveId) is { } run && owner?.Owns(Coursework.Of(run)) == true).Current;
+        visitor, () => StoredRuns?.Find(archiveId) is { } run && owner?.Owns(RunPrivacy.Of(run)) == true).Current;
 
     /// <inheritdoc/>
     public IClusterSession? Find(string name) => registry.Find(name) is { } run ? Wrap(run) : null;
@@ -73,9 +74,9 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
 
     /// <inheritdoc/>
     public IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        MayReplaySolution(file)
-            ? CreateCourseworkAtEvent(file, eventCount, monitor)
-            : CreateOwn(() => registry.CreateAtEvent(file, eventCount, monitor));
+        file.ManualActions.IsEmpty
+            ? CreateOwn(() => registry.CreateAtEvent(file, eventCount, monitor))
+            : CreateCourseworkAtEvent(file, eventCount, monitor); // A link can carry a student's moves in any run.
 
     /// <inheritdoc/>
     public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) =>
@@ -104,12 +105,13 @@ public sealed class AuthorizedRunRegistry(IRunRegistry registry, IVisitorAccesso
     }
 
     IClusterSession IRunRegistry.OpenRecording(RunRecording recording) =>
-        OpenAsAdmin(visitor.Current, () => registry.OpenRecording(recording));
+        Adopt(OpenAsAdmin(visitor.Current, () => registry.OpenRecording(recording)));
 
-    // A link, a saved scenario and a graded submission carry a user's moves, but not the kind of run that they came
-    // from. Only the Lab's endless runs are known not to be coursework.
+    // A saved scenario and a graded submission carry a user's moves, but not the kind of run that they came from. Only
+    // the Lab's endless runs and the bundled scenarios are known not to be coursework.
     private static bool MayReplaySolution(ScenarioFile file) =>
-        !file.ManualActions.IsEmpty && !DemoFile.IsEndless(file);
+        !file.ManualActions.IsEmpty && !DemoFile.IsEndless(file)
+        && !ReferenceEquals(file, BuiltInScenarios.Default.Find(file.Name)?.ParseResult.File);
 
     private RunScopedVisitor GetVisitorOf(IClusterSession run) => new(visitor, () => owner?.HasCreated(run) == true);
 

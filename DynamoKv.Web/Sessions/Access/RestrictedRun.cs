@@ -25,7 +25,7 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public bool IsTestCluster => run.IsTestCluster;
 
-    public Coursework? Coursework => run.Coursework;
+    public RunPrivacy Privacy => run.Privacy;
 
     public string Name => run.Name;
 

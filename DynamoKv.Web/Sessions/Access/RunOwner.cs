@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using DynamoKv.Web.Sessions.Archive;
 using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Sessions.Access;
@@ -20,24 +21,36 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
     /// </summary>
     public string BrowserKey { get; set; } = RandomNumberGenerator.GetHexString(32);
 
+    /// <summary>Returns true if the browser is a teacher's. Without this function, every run stays private.</summary>
+    public Func<bool>? IsTeacher { get; init; }
+
+    /// <summary>Called with each run that the browser creates or forks, unless the browser is a teacher's.</summary>
+    public Action<IClusterSession>? OnStudentRunCreated { get; init; }
+
     public void ClaimOwnership(string run) => owners.SetOwner(run, BrowserKey);
 
-    /// <summary>Records that this browser created a run. See <see cref="RunScopedVisitor"/>.</summary>
+    /// <summary>
+    /// Records that this browser created or forked a run. Only a teacher's run becomes public, and only if it is
+    /// neither coursework nor the fork of a private run. See also <see cref="RunScopedVisitor"/>.
+    /// </summary>
     public void RecordCreation(IClusterSession run)
     {
-        var created = AuthorizedRun.Unwrap(run);
+        var (created, isTeacher) = (AuthorizedRun.Unwrap(run), IsTeacher?.Invoke() == true);
         owners.SetCreator(created, BrowserKey);
-        if (created is SimulationSession { Coursework: not null } simulation)
+        var privacy = created.Privacy.Claim(KeyHash, mayPublish: isTeacher);
+        (created as SimulationSession)?.SetPrivacy(privacy);
+        (created as RecordedSession)?.Privacy = privacy;
+        if (!isTeacher)
         {
-            simulation.SetCoursework(new Coursework(KeyHash));
+            OnStudentRunCreated?.Invoke(created);
         }
     }
 
-    /// <summary>Returns true if this browser created the run. Coursework keeps its creator in the archive.</summary>
+    /// <summary>Returns true if this browser created the run. A private run keeps its creator in the archive.</summary>
     public bool HasCreated(IClusterSession run) =>
-        owners.IsCreator(run, BrowserKey) || (run is not ReservedRun && Owns(run.Coursework));
+        owners.IsCreator(run, BrowserKey) || (run is not ReservedRun && Owns(run.Privacy));
 
-    public bool Owns(Coursework? coursework) => coursework?.Owner is { } hash && hash == KeyHash;
+    public bool Owns(RunPrivacy? privacy) => privacy?.Owner is { } hash && hash == KeyHash;
 
     /// <summary>The run last shown on this browser's home page, or null if none has been shown.</summary>
     public string? HomeRunName
@@ -48,9 +61,9 @@ public sealed class RunOwner(RunOwnershipRegistry owners)
 
     private string KeyHash => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(BrowserKey)));
 
-    // A student keeps control of coursework that the teacher has reopened.
+    // A student keeps control of a run that the teacher has reopened.
     public bool IsOwnedByAnotherVisitor(string run) =>
-        owners.IsOwnedByAnotherBrowser(run, BrowserKey) && !Owns(owners.FindCoursework(run));
+        owners.IsOwnedByAnotherBrowser(run, BrowserKey) && !Owns(owners.FindPrivacy(run));
 
     /// <summary>Returns the run, wrapped as read-only if another visitor owns it.</summary>
     public IClusterSession RestrictAccess(IClusterSession run) =>

@@ -33,7 +33,7 @@ public sealed class RunOwnershipRegistry(IRunRegistry registry, HostingMode host
         _ownerByRun[run] = browserKey;
     }
 
-    public Coursework? FindCoursework(string run) => registry.Find(run)?.Coursework;
+    public RunPrivacy? FindPrivacy(string run) => registry.Find(run)?.Privacy;
 
     public string? GetHomeRun(string browserKey) => _homeRunByBrowser.GetValueOrDefault(browserKey);
 

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace DynamoKv.Web.Sessions.Access;
 
-/// <summary>The optional password that a user needs to start a class or to take one over.</summary>
+/// <summary>The optional password that identifies a teacher.</summary>
 /// <param name="password">The configured password. Null or empty means that the server has none.</param>
 public sealed class TeacherPassword(string? password)
 {

@@ -38,6 +38,7 @@ internal sealed class RecordedSession : IManagedRun
         Action<string> release, TimeProvider time, PlacementHistory? placements = null)
     {
         (Name, _storedRun, Scenario, _events, _readOnlyReason, _releaseName, _time) = (name, stored, file, log, readOnlyReason, release, time);
+        Privacy = RunPrivacy.Of(stored);
         _placements = placements ?? RecordedPlacements.FromSimulatedLog(file, stored.Seed, log);
         Options = file.Cluster.Node with { Quorum = _placements.Latest.Quorum };
         _log = new ClusterEventLog(log, [ClusterSnapshot.Before(file.Cluster.Members.Select(member => member.Id))]);
@@ -56,7 +57,7 @@ internal sealed class RecordedSession : IManagedRun
             name, Describe(recording, time), recording.Scenario, recording.Log, RealRunReason, release, time,
             RecordedPlacements.FromLog(recording.Scenario, recording.Log))
     {
-        (Recording, FaultWindows) = (recording, recording.Outcome.Faults);
+        (Recording, FaultWindows, Privacy) = (recording, recording.Outcome.Faults, RunPrivacy.Unclaimed);
         Current = Current with { Playback = Current.Playback with { HasReachedEnd = true } };
     }
 
@@ -81,7 +82,7 @@ internal sealed class RecordedSession : IManagedRun
 
     public ArchiveStatus ArchiveStatus => new(Recording is null ? _storedRun.Id : null, null);
 
-    public Coursework? Coursework => Recording is null ? Coursework.Of(_storedRun) : null;
+    public RunPrivacy Privacy { get; set; }
 
     public HashRing Ring => _placements.Latest.Current;
 

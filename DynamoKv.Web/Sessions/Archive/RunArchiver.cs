@@ -177,7 +177,7 @@ internal sealed class RunArchiver : IArchivableRun
         Assertions = _state.Scenario.Assertions.Length,
         LatestQuorum = LatestPlacement.Quorum,
         LatestMembers = [.. LatestPlacement.Current.Members.Select(member => member.Id)],
-        IsCoursework = _state.Coursework is not null,
-        Owner = _state.Coursework?.Owner,
+        IsPrivate = !_state.Privacy.IsPublic,
+        Owner = _state.Privacy.StoredOwner,
     };
 }

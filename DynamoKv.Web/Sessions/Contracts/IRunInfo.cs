@@ -30,8 +30,8 @@ public interface IRunInfo : IClusterState
     /// <summary>Whether another visitor owns the run, in which case changes are made in a fork.</summary>
     bool IsOwnedByAnotherVisitor => false;
 
-    /// <summary>The mark that keeps the run private during a class, or null for any other run.</summary>
-    Coursework? Coursework => null;
+    /// <summary>Who may see the run on a server that has a teacher.</summary>
+    RunPrivacy Privacy { get; }
 
     /// <summary>The actions that are unavailable in this run, and why.</summary>
     SessionRestrictions Restrictions { get; }

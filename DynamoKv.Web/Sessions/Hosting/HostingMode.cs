@@ -16,6 +16,9 @@ public sealed record HostingMode(bool AllowsRemoteClients)
     /// <summary>True if the server opened a class at startup, which the teacher password takes over.</summary>
     public bool HasOwnClass { get; init; }
 
+    /// <summary>True if a password or access tokens tell teachers from students, even between classes.</summary>
+    public bool IdentifiesTeachers { get => field || HasOwnClass; init; }
+
     /// <summary>
     /// Returns the form of an address that users share. The static site puts the query in the fragment, because some
     /// hosts limit a query's length or drop it in a redirect. <c>fragment-query.js</c> reads such links on both hosts.

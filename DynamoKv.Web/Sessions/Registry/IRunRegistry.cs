@@ -6,7 +6,7 @@ using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Web.Sessions.Registry;
 
-/// <summary>Finds, opens and closes the runs on this server.</summary>
+/// <summary>Finds, opens and closes the runs on this server. A new run is private until it is claimed.</summary>
 public interface IRunRegistry
 {
     IClusterSession Main { get; }
@@ -39,13 +39,12 @@ public interface IRunRegistry
     /// <exception cref="OperationCanceledException">The replay was canceled.</exception>
     IClusterSession CreateAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor);
 
-    /// <summary>Starts a run that is marked as <see cref="Coursework"/> before any other user can find it.</summary>
+    /// <summary>Starts the run of a lesson or a challenge, which stays private even if a teacher creates it.</summary>
     /// <inheritdoc cref="Create(ScenarioFile, ulong?)" path="/exception"/>
-    IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) => Create(file, seed);
+    IClusterSession CreateCoursework(ScenarioFile file, ulong? seed);
 
-    /// <summary>Like <see cref="CreateAtEvent"/>, for a run that is marked as <see cref="Coursework"/>.</summary>
-    IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        CreateAtEvent(file, eventCount, monitor);
+    /// <summary>Like <see cref="CreateAtEvent"/>, for the run of a lesson or a challenge.</summary>
+    IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor);
 
     /// <summary>
     /// Replays a stored run so that it can continue, which takes about as long as the original simulation. If the

@@ -45,7 +45,7 @@ internal sealed class MainRunSupervisor
     public IManagedRun Restart(RunCreationOptions plan)
     {
         var previous = _current;
-        if (TryReplace(previous, _sessions.Create(Name, plan)))
+        if (TryReplace(previous, _sessions.Create(Name, plan with { Privacy = RunPrivacy.Public })))
         {
             previous.Dispose();
         }
@@ -154,7 +154,8 @@ internal sealed class MainRunSupervisor
         }
 
         var plan = RunCreationOptionsFactory.ForDefaultRun(_options, _options.Seed);
-        return _sessions.Create(Name, plan with { ReplacementReason = reason, IsTransient = !_ownsDataFolder }, _observer);
+        plan = plan with { Privacy = RunPrivacy.Public, ReplacementReason = reason, IsTransient = !_ownsDataFolder };
+        return _sessions.Create(Name, plan, _observer);
     }
 
     private void Restore(RestoringRun placeholder, RunArchiveService archive)

@@ -20,7 +20,7 @@ public sealed class PageRunTracker(IRunRegistry registry, int maxRuns, Func<stri
     /// <summary>Closes a reserved run that this user controls. Returns false for any other run.</summary>
     public Func<string, bool>? TryCloseReservedRun { get; init; }
 
-    /// <summary>Returns true if the user is a teacher, who may close any student's coursework.</summary>
+    /// <summary>Returns true if the user is a teacher, who may close any private run.</summary>
     public Func<bool>? IsTeacher { get; init; }
 
     /// <summary>The visitor who owns this tab's runs, or null if any visitor may modify any run.</summary>
@@ -58,7 +58,7 @@ public sealed class PageRunTracker(IRunRegistry registry, int maxRuns, Func<stri
             return;
         }
 
-        if (registry.Find(name)?.Coursework is null || IsTeacher?.Invoke() != true)
+        if (registry.Find(name) is not { Privacy.IsPublic: false } || IsTeacher?.Invoke() != true)
         {
             Owner?.EnsureCanClose(name);
         }

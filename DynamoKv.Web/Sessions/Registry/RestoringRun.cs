@@ -45,6 +45,8 @@ internal sealed class RestoringRun(StoredRun stored, ScenarioFile file, TimeProv
 
     public SessionMode Mode => SessionMode.Simulation;
 
+    public RunPrivacy Privacy => RunPrivacy.Public;
+
     public string Title => stored.Title;
 
     public ulong? Seed => stored.Seed;

@@ -25,8 +25,8 @@ internal sealed record RunCreationOptions(ScenarioFile Scenario, ulong Seed)
     /// <summary>The archived run that is being resumed, or null for a new run.</summary>
     public StoredRun? ArchivedRun { get; init; }
 
-    /// <inheritdoc cref="IRunInfo.Coursework"/>
-    public Coursework? Coursework { get; init; }
+    /// <inheritdoc cref="IRunInfo.Privacy"/>
+    public RunPrivacy Privacy { get; init; } = RunPrivacy.Unclaimed;
 
     /// <summary>The snapshots inherited from the parent run, one per checkpoint, or null if there are none.</summary>
     public IReadOnlyList<ClusterSnapshot>? ParentCheckpoints { get; init; }

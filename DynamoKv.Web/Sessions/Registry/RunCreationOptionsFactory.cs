@@ -29,7 +29,7 @@ internal static class RunCreationOptionsFactory
         {
             Replay = run => ReplayAndVerify(run, stored, archive, monitor),
             ArchivedRun = stored,
-            Coursework = Coursework.Of(stored),
+            Privacy = RunPrivacy.Of(stored),
         };
 
     /// <summary>Returns options that run a scenario for the given number of events, or to its end.</summary>

@@ -87,10 +87,10 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
         Add(PlanReplay(file, eventCount, monitor));
 
     public IClusterSession CreateCoursework(ScenarioFile file, ulong? seed) =>
-        Add(Plan(file, seed) with { Coursework = Coursework.Unowned });
+        Add(Plan(file, seed) with { Privacy = RunPrivacy.Coursework });
 
     public IClusterSession CreateCourseworkAtEvent(ScenarioFile file, long eventCount, ReplayMonitor monitor) =>
-        Add(PlanReplay(file, eventCount, monitor) with { Coursework = Coursework.Unowned });
+        Add(PlanReplay(file, eventCount, monitor) with { Privacy = RunPrivacy.Coursework });
 
     public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null)
     {
@@ -237,7 +237,12 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
     }
 
     private static RunCreationOptions PlanTestCluster(WorldCase worldCase, TestSuiteSession? suite) =>
-        new(TestClusterScenario.ForRun(worldCase), worldCase.File.Seed) { TestCase = worldCase, TestSuite = suite };
+        new(TestClusterScenario.ForRun(worldCase), worldCase.File.Seed)
+        {
+            TestCase = worldCase,
+            TestSuite = suite,
+            Privacy = RunPrivacy.Public,
+        };
 
     private RunCreationOptions Plan(ScenarioFile file, ulong? seed)
     {

@@ -125,7 +125,7 @@ internal sealed class SimulationControls(
             Cancellation = monitor?.Cancellation ?? CancellationToken.None,
             ParentArchiveStatus = archiver.StatusHolder,
             ForkEvent = eventNumber,
-            Coursework = state.Coursework,
+            Privacy = state.Privacy.ForFork(),
         };
         if (copy.Steps <= MaxInlineForkSteps)
         {

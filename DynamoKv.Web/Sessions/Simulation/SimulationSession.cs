@@ -98,7 +98,7 @@ public sealed class SimulationSession : IManagedRun
     public ImmutableArray<ActivePlannedFault> ActiveScenarioFaultParts =>
         _state.ReadUnderLock(() => _state.Run.ActiveScenarioFaultParts);
 
-    public Coursework? Coursework => _state.Coursework;
+    public RunPrivacy Privacy => _state.Privacy;
 
     public bool IsTestCluster => TestCluster is not null;
 
@@ -235,12 +235,12 @@ public sealed class SimulationSession : IManagedRun
         }
     }
 
-    /// <summary>Replaces the mark with which the run was created, in the archive too.</summary>
-    internal void SetCoursework(Coursework? coursework)
+    /// <summary>Replaces the privacy with which the run was created, in the archive too.</summary>
+    internal void SetPrivacy(RunPrivacy privacy)
     {
         lock (_state.Gate)
         {
-            _state.Coursework = coursework;
+            _state.Privacy = privacy;
             if (!_state.IsClosed && Archiver.StatusHolder.Status.ArchiveId is not null)
             {
                 Archiver.SaveInterventions();

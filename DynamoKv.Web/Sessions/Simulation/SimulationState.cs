@@ -17,7 +17,7 @@ internal sealed class SimulationState
     public SimulationState(string name, RunCreationOptions plan, SimulationRun run)
     {
         (Name, Scenario, Run, Runner) = (name, plan.Scenario, run, new ScenarioRunner(plan.Scenario, run));
-        Coursework = plan.Coursework;
+        Privacy = plan.Privacy;
         _nodeOptions = run.Scenario.Node with { Quorum = run.PlacementAt(long.MaxValue).Quorum };
         var founders = run.PlacementAt(0).Current.Members.Select(member => member.Id);
         Log = new ClusterEventLog(run.Log, plan.ParentCheckpoints ?? [ClusterSnapshot.Before(founders)], Gate, OnEvent);
@@ -41,7 +41,7 @@ internal sealed class SimulationState
     public NodeOptions NodeOptions => _nodeOptions;
 
     /// <summary>Safe to read without the lock.</summary>
-    public Coursework? Coursework { get; set; }
+    public RunPrivacy Privacy { get; set; }
 
     public bool IsPaused { get; set; }
 

@@ -1,5 +1,6 @@
 // Stores the credentials that identify a browser as a teacher or student of a class.
 using System.Text.Json;
+using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.UI.Classrooms.Model;
 using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
@@ -13,15 +14,23 @@ public sealed record ClassMembership(string Code, string Secret);
 /// Keeps this browser's class credentials in local storage, never in a cookie, path or query. Only a student's
 /// credential can leave the browser in a link, and only in its fragment. There is one instance per circuit.
 /// </summary>
-public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
+public sealed class ClassMemberships(IJSRuntime browser, TeacherSignIns signIns) : IAsyncDisposable
 {
     private const string TeacherStorageKey = "dynamokv-teaches";
     private const string MemberStorageKey = "dynamokv-takes-part";
+    private const string TicketStorageKey = "dynamokv-teacher-ticket";
 
     private IJSObjectReference? _module;
+    private string? _ticket;
     private int _changeCount;
 
     public bool IsLoaded { get; private set; }
+
+    /// <summary>True if this browser has entered the teacher password, whether or not it teaches a class.</summary>
+    public bool IsSignedIn => _ticket is { } ticket && signIns.IsValid(ticket);
+
+    /// <summary>True if this browser must enter the teacher password before it starts or takes over a class.</summary>
+    public bool NeedsPassword => signIns.IsRequired && !IsSignedIn;
 
     /// <summary>The credential for the class that this browser teaches, or null if there is none.</summary>
     public ClassMembership? TeacherMembership { get; private set; }
@@ -37,9 +46,10 @@ public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
         _module ??= await browser.InvokeAsync<IJSObjectReference>("import", "./js/class.js");
         var teacher = ParseMembership(await _module.InvokeAsync<string?>("read", TeacherStorageKey));
         var member = ParseMembership(await _module.InvokeAsync<string?>("read", MemberStorageKey));
+        var ticket = signIns.IsRequired ? await _module.InvokeAsync<string?>("read", TicketStorageKey) : null;
         if (before == _changeCount)
         {
-            (TeacherMembership, StudentMembership) = (teacher, member);
+            (TeacherMembership, StudentMembership, _ticket) = (teacher, member, ticket);
         }
 
         IsLoaded = true;
@@ -78,6 +88,29 @@ public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
             ? (joined, member)
             : null;
 
+    /// <summary>Returns false if the input is not the teacher password.</summary>
+    public async ValueTask<bool> TrySignInAsync(string input)
+    {
+        if (signIns.TrySignIn(input) is not { } ticket)
+        {
+            return false;
+        }
+
+        _ticket = ticket;
+        await StoreTextAsync(TicketStorageKey, ticket);
+        return true;
+    }
+
+    /// <summary>Ends the sign-in in every tab of this browser.</summary>
+    public async ValueTask SignOutAsync()
+    {
+        if (_ticket is { } ticket)
+        {
+            signIns.SignOut(ticket);
+            await StoreTextAsync(TicketStorageKey, null);
+        }
+    }
+
     public async ValueTask SaveTeacherAsync(Classroom classroom)
     {
         TeacherMembership = new ClassMembership(classroom.Code.Text, classroom.TeacherKey);
@@ -105,12 +138,15 @@ public sealed class ClassMemberships(IJSRuntime browser) : IAsyncDisposable
         }
     }
 
-    private async ValueTask StoreAsync(string name, ClassMembership? membership)
+    private ValueTask StoreAsync(string name, ClassMembership? membership) =>
+        StoreTextAsync(name, membership is null ? null : JsonSerializer.Serialize(membership));
+
+    private async ValueTask StoreTextAsync(string name, string? text)
     {
         _changeCount++;
         if (_module is { } module)
         {
-            await SafeJsInterop.TryInvokeAsync(() => module.InvokeVoidAsync("keep", name, membership is null ? null : JsonSerializer.Serialize(membership)));
+            await SafeJsInterop.TryInvokeAsync(() => module.InvokeVoidAsync("keep", name, text));
         }
     }
 

@@ -10,7 +10,7 @@ namespace DynamoKv.Web.UI.Classrooms;
 public sealed class ClassVisitor(ClassroomRegistry classrooms, ClassMemberships memberships) : IVisitorAccessor
 {
     /// <inheritdoc/>
-    public Visitor Current => memberships.TeacherMembership is not null && classrooms.All.Any(memberships.IsTeacherOf)
+    public Visitor Current => memberships.IsSignedIn || memberships.FindTaughtClass(classrooms) is not null
         ? Visitor.Anonymous
         : Visitor.Anonymous with { Scopes = AccessScope.Read, IsStudent = true };
 }

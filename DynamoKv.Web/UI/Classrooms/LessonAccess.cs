@@ -7,12 +7,13 @@ using DynamoKv.Web.UI.Shared.Interop;
 namespace DynamoKv.Web.UI.Classrooms;
 
 /// <summary>
-/// Decides what a browser may see of the lessons, and change in them, while classes are open. A denial reason is
-/// user-facing, and null if the action is allowed. There is one instance per circuit.
+/// Decides what a browser may see of the lessons, and change in them, and whether it is a teacher's. A denial reason
+/// is user-facing, and null if the action is allowed. There is one instance per circuit.
 /// </summary>
 /// <remarks>
 /// Without a teacher password, a student can start a class too, so a teacher is trusted only if every older class is
 /// unattended. With a password, every class was started by a teacher, so the teacher of any open class is trusted.
+/// Between classes, the password identifies a teacher, or else an access token with the admin scope does.
 /// </remarks>
 public sealed class LessonAccess(
     ClassroomRegistry classrooms, ClassMemberships memberships, TeacherPassword password, IVisitorAccessor visitor,
@@ -20,14 +21,18 @@ public sealed class LessonAccess(
 {
     private static readonly char[] AddressSeparators = ['/', '?', '&', '=', '#'];
 
+    private bool IsAdmin => visitor.Current.Scopes.HasFlag(AccessScope.Admin);
+
     /// <summary>Rereads the browser's credentials, which another tab may have changed.</summary>
     public ValueTask RefreshAsync() => SafeJsInterop.TryInvokeAsync(memberships.LoadAsync);
 
     /// <summary>Applies to answer sheets, to lectures, and to the source text of lessons.</summary>
     public string? GetAnswersDenialReason() =>
-        GetProtectedClasses().Count == 0 || IsTrusted() ? null
+        IsTrusted() ? null
+        : visitor.Current.HasSignedIn && !IsAdmin ? ClassAccessText.NeedsAdminScope
+        : password.IsSet ? ClassAccessText.NeedsPassword
+        : GetProtectedClasses().Count == 0 ? null
         : classrooms.All.Any(memberships.IsTeacherOf) ? ClassAccessText.OlderClassIsOpen
-        : password.IsSet ? ClassAccessText.ClassIsOpenWithPassword
         : ClassAccessText.ClassIsOpen;
 
     /// <summary>Applies to saving and deleting lessons.</summary>
@@ -47,15 +52,22 @@ public sealed class LessonAccess(
         GetProtectedClasses().TakeWhile(classroom => classroom.Code != asking),
         state => question.HasDemonstration && state.CurrentPrediction!.Definition.StepId == question.StepId);
 
-    /// <summary>Returns true if this browser may see other users' lesson, challenge and homework runs.</summary>
-    public bool SeesAllCoursework() => !classrooms.IsCourseworkPrivate(hosting) || IsTrusted();
+    /// <summary>Returns true if this browser may see other users' private runs.</summary>
+    public bool SeesAllRuns() => !classrooms.HidesPrivateRuns(hosting) || IsTrusted();
 
     /// <summary>Returns true if this browser belongs to a teacher, and not to a student who started a class.</summary>
     public bool IsTrusted()
     {
         var open = classrooms.All;
-        return open.Any(memberships.IsTeacherOf) && (password.IsSet
-            || open.TakeWhile(classroom => !memberships.IsTeacherOf(classroom)).All(older => older.IsUnattended));
+        if (password.IsSet)
+        {
+            return open.Any(memberships.IsTeacherOf) || (memberships.IsSignedIn && IsAdmin);
+        }
+
+        return open.Count == 0
+            ? hosting.IdentifiesTeachers && IsAdmin
+            : open.Any(memberships.IsTeacherOf)
+                && open.TakeWhile(classroom => !memberships.IsTeacherOf(classroom)).All(older => older.IsUnattended);
     }
 
     /// <summary>

@@ -33,16 +33,14 @@ public static class PageServices
     public static IServiceCollection AddPageServices(this IServiceCollection services)
     {
         services.AddMudServices();
-        services.AddScoped(provider => new CourseworkFilter(
-            provider.GetRequiredService<IRunRegistry>(), provider.GetRequiredService<LessonAccess>().SeesAllCoursework,
-            provider.GetRequiredService<RunOwner>()));
+        services.AddScoped(CreatePrivateRunFilter);
         services.AddScoped(provider => new AuthorizedRunRegistry(
-            provider.GetRequiredService<CourseworkFilter>(), provider.GetRequiredService<IVisitorAccessor>(),
+            provider.GetRequiredService<PrivateRunFilter>(), provider.GetRequiredService<IVisitorAccessor>(),
             provider.GetRequiredService<RunOwner>()));
         services.AddScoped(CreatePageRunTracker);
         services.TryAddSingleton(new HostingMode(AllowsRemoteClients: false));
         services.AddSingleton<RunOwnershipRegistry>();
-        services.AddScoped<RunOwner>();
+        services.AddScoped(CreateRunOwner);
         services.AddScoped(
             provider =>
                 new HomeRunSelector(
@@ -68,7 +66,7 @@ public static class PageServices
         services.AddScoped<ClassMemberships>();
         services.AddScoped<ClassProgressReporter>();
         services.TryAddSingleton(TeacherPassword.None);
-        services.AddScoped<LessonAccess>();
+        services.AddSingleton<TeacherSignIns>().AddScoped<LessonAccess>().AddScoped<StudentRunTracker>();
         services.AddScoped<BrowserSettings>();
         services.AddScoped<BrowserStorage>();
         services.AddScoped<ScenarioDraftCache>();
@@ -90,6 +88,20 @@ public static class PageServices
         services.AddScoped<ExperimentRunOpener>();
         return services;
     }
+
+    private static PrivateRunFilter CreatePrivateRunFilter(IServiceProvider provider) => new(
+        provider.GetRequiredService<IRunRegistry>(), provider.GetRequiredService<LessonAccess>().SeesAllRuns,
+        provider.GetRequiredService<RunOwner>())
+    {
+        IsOwnClassRun = provider.GetRequiredService<StudentRunTracker>().IsExploring,
+    };
+
+    private static RunOwner CreateRunOwner(IServiceProvider provider) =>
+        new(provider.GetRequiredService<RunOwnershipRegistry>())
+        {
+            IsTeacher = provider.GetRequiredService<LessonAccess>().IsTrusted,
+            OnStudentRunCreated = provider.GetRequiredService<StudentRunTracker>().Track,
+        };
 
     private static ExperimentPreviews CreateExperimentPreviews(IServiceProvider provider) => new(
         provider.GetRequiredService<HostingMode>().HasServer ? new PreviewLimits() : PreviewLimits.StaticSite,

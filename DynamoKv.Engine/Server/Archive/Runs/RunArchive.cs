@@ -21,7 +21,7 @@ public sealed class RunArchive(ArchiveDatabase database)
         virtual_us AS VirtualUs, events, recorded, log_hash AS LogHash,
         parent, fork_event AS ForkEvent, is_over AS IsOver, stopped_because AS StoppedBecause, verdicts, figures, bytes,
         quorum_n AS QuorumN, quorum_r AS QuorumR, quorum_w AS QuorumW, assertions,
-        is_coursework AS IsCoursework, owner, members, latest_n AS LatestN, latest_r AS LatestR, latest_w AS LatestW
+        is_coursework AS IsPrivate, owner, members, latest_n AS LatestN, latest_r AS LatestR, latest_w AS LatestW
         FROM runs LEFT JOIN run_details ON run = id
         """;
 
@@ -186,7 +186,7 @@ public sealed class RunArchive(ArchiveDatabase database)
     private static void SaveDetails(SqliteConnection connection, StoredRun run) => connection.Execute(
         """
         INSERT OR REPLACE INTO run_details (run, is_coursework, owner, members, latest_n, latest_r, latest_w)
-        SELECT @Id, @IsCoursework, @Owner, @Members, @LatestN, @LatestR, @LatestW WHERE @IsCoursework IS NOT NULL
+        SELECT @Id, @IsPrivate, @Owner, @Members, @LatestN, @LatestR, @LatestW WHERE @IsPrivate IS NOT NULL
         """,
         RunRow.FromRun(run, [], JsonOptions));
 

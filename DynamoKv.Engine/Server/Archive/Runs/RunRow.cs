@@ -56,7 +56,7 @@ internal sealed class RunRow
 
     public long? Assertions { get; set; }
 
-    public bool? IsCoursework { get; set; }
+    public bool? IsPrivate { get; set; }
 
     public string? Owner { get; set; }
 
@@ -94,7 +94,7 @@ internal sealed class RunRow
         QuorumR = run.Quorum?.R,
         QuorumW = run.Quorum?.W,
         Assertions = run.Assertions,
-        IsCoursework = run.IsCoursework,
+        IsPrivate = run.IsPrivate,
         Owner = run.Owner,
         Members = run.LatestMembers is { } members
             ? JsonSerializer.Serialize(members.Select(member => member.Value), json)
@@ -128,7 +128,7 @@ internal sealed class RunRow
         Bytes = Bytes,
         Quorum = ToQuorum(QuorumN, QuorumR, QuorumW),
         Assertions = (int?)Assertions,
-        IsCoursework = IsCoursework,
+        IsPrivate = IsPrivate,
         Owner = Owner,
         LatestMembers = Members is null
             ? null

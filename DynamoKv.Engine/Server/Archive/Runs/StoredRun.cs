@@ -66,10 +66,10 @@ public sealed record StoredRun
     /// <summary>The members that the run has reached, or null if they were not stored.</summary>
     internal IReadOnlyList<NodeId>? LatestMembers { get; init; }
 
-    /// <summary>Whether the run may contain a student's work, or null if that was not stored.</summary>
-    internal bool? IsCoursework { get; init; }
+    /// <summary>Whether only the run's owner and the teacher may see it, or null if that was not stored.</summary>
+    internal bool? IsPrivate { get; init; }
 
-    /// <summary>The hash that identifies the owner of coursework, or null if the owner is unknown.</summary>
+    /// <summary>The value that identifies the run's owner, or null if the owner is unknown.</summary>
     internal string? Owner { get; init; }
 
     /// <summary>The number of assertions in the scenario, or null if it was not stored.</summary>

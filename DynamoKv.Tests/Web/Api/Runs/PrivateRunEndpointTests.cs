@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.Api.Runs;
 
-/// <summary>Tests that no route shows coursework to another student while a class is open.</summary>
+/// <summary>Tests that no route shows a private run to another student.</summary>
 public sealed partial class PrivateRunEndpointTests(PrivateRunEndpointTests.Server server)
     : IClassFixture<PrivateRunEndpointTests.Server>, IDisposable
 {
@@ -48,7 +48,7 @@ public sealed partial class PrivateRunEndpointTests(PrivateRunEndpointTests.Serv
 
     [Slow]
     [Fact]
-    public async Task No_other_route_mentions_a_private_run_until_the_class_ends()
+    public async Task No_other_route_mentions_a_private_run_even_after_the_class_ends()
     {
         Solve(isClosed: false);
         Solve(isClosed: true);
@@ -65,7 +65,25 @@ public sealed partial class PrivateRunEndpointTests(PrivateRunEndpointTests.Serv
         }
 
         Classrooms.End(classroom);
-        Assert.Contains(Title, (await server.GetAsync("/api/v1/runs")).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(Title, (await server.GetAsync("/api/v1/runs")).Text, StringComparison.Ordinal);
+        var asTeacher = await server.GetAsync("/api/v1/runs", ("Authorization", $"Bearer {Password}"));
+        Assert.Contains(Title, asTeacher.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/api/v1/runs", null)]
+    [InlineData("/api/v1/runs?preset=test", null)]
+    [InlineData("/api/v1/runs", """{"scenario": "dynamokv: 1\nname: script\nuntil: 1s", "play": "to_end"}""")]
+    [InlineData("/api/v1/runs/main/control", """{"action": "fork"}""")]
+    public async Task A_script_can_read_the_run_that_it_creates_during_a_class(string path, string? body)
+    {
+        Classrooms.Start();
+        using var content = body is null ? null : new StringContent(body, Encoding.UTF8, "application/json");
+
+        var created = await server.SendAsync(HttpMethod.Post, path, content);
+
+        Assert.Equal(201, created.Status);
+        Assert.Equal(200, (await server.GetAsync(created["url"].GetString()!)).Status);
     }
 
     private static string Fill(string pattern) => RouteParameter().Replace(pattern, "A");

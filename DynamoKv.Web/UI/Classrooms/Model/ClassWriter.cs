@@ -26,11 +26,16 @@ internal sealed class ClassWriter(
 
     /// <summary>Writes records, along with any that earlier writes left unsaved. Returns false on a failure.</summary>
     /// <param name="canRetry">Whether the change takes effect even if the write fails.</param>
-    public bool Write(IReadOnlyDictionary<string, string?> records, bool canRetry = true)
+    /// <param name="isActivity">Whether the write advances <see cref="ChangedAt"/>.</param>
+    public bool Write(IReadOnlyDictionary<string, string?> records, bool canRetry = true, bool isActivity = true)
     {
         lock (_gate)
         {
-            Volatile.Write(ref _changedAtTicks, time.GetUtcNow().UtcTicks);
+            if (isActivity)
+            {
+                Volatile.Write(ref _changedAtTicks, time.GetUtcNow().UtcTicks);
+            }
+
             var all = new Dictionary<string, string?>(_unsaved);
             foreach (var (key, value) in records)
             {

@@ -61,8 +61,8 @@ public sealed class ClassroomRegistry : IDisposable
     /// <summary>Generates an unguessable secret for a student or teacher.</summary>
     public static string GenerateId() => RandomNumberGenerator.GetHexString(IdLength, lowercase: true);
 
-    /// <summary>Returns true if only its owner and the teacher may see a lesson, challenge or homework run.</summary>
-    public bool IsCourseworkPrivate(HostingMode hosting) => hosting.HasOwnClass || Count > 0;
+    /// <summary>Returns true if only its owner and the teacher may see a run that is not public.</summary>
+    public bool HidesPrivateRuns(HostingMode hosting) => hosting.IdentifiesTeachers || Count > 0;
 
     /// <summary>Starts a class. Returns null if the server has reached its class limit.</summary>
     public Classroom? Start()

@@ -20,6 +20,9 @@ public sealed partial class ClassroomRuns
         return session is not null;
     }
 
+    /// <summary>Makes the class delete a student's run when it ends. The run uses none of the class's slots.</summary>
+    internal void AddStudentRun(IClusterSession run) => Stored.Add(run, isTeachers: false);
+
     /// <summary>Closes the students' runs and deletes them from the archive.</summary>
     internal void DeleteStudentRuns()
     {

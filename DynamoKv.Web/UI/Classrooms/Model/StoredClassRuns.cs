@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
@@ -19,6 +20,9 @@ internal sealed class StoredClassRuns(
     private readonly Dictionary<long, IDisposable> _teacherPins = [];
     private readonly HashSet<long> _studentIds = [];
 
+    // A run has no archive ID if it is a recording or the disk was full, and gets a new one if its copy is deleted.
+    private readonly ConditionalWeakTable<IClusterSession, object?> _studentSessions = [];
+
     /// <exception cref="JsonException">A record is corrupt.</exception>
     public void Restore(IReadOnlyDictionary<string, string> records)
     {
@@ -30,6 +34,11 @@ internal sealed class StoredClassRuns(
 
     public void Add(IClusterSession session, bool isTeachers)
     {
+        if (!isTeachers)
+        {
+            _studentSessions.AddOrUpdate(session, null);
+        }
+
         (session as SimulationSession)?.EnsureArchived();
         if (session.ArchiveStatus.ArchiveId is { } id && new RunRecord(id, isTeachers) is var run && Track(run))
         {
@@ -61,9 +70,35 @@ internal sealed class StoredClassRuns(
         }
     }
 
-    /// <summary>Deletes the students' stored runs, and first closes any that were reopened outside the class.</summary>
+    /// <summary>Keeps the runs of a browser that counted as a student until it entered the teacher password.</summary>
+    public void ReleaseStudentRuns(Func<RunPrivacy, bool> matches)
+    {
+        foreach (var session in registry.All.Where(session => matches(session.Privacy)))
+        {
+            _studentSessions.Remove(session);
+        }
+
+        foreach (var run in registry.StoredRuns?.All.Where(run => matches(RunPrivacy.Of(run))) ?? [])
+        {
+            lock (_gate)
+            {
+                if (_studentIds.Remove(run.Id))
+                {
+                    Write(run.Id, null);
+                }
+            }
+        }
+    }
+
+    /// <summary>Deletes the students' stored runs, and first closes any that are open or were reopened.</summary>
     public void DeleteStudentRuns()
     {
+        foreach (var session in registry.All.Where(session => _studentSessions.TryGetValue(session, out _)))
+        {
+            (session as IDisposable)?.Dispose();
+            Add(session, isTeachers: false);
+        }
+
         long[] ids;
         lock (_gate)
         {
@@ -95,8 +130,10 @@ internal sealed class StoredClassRuns(
         }
     }
 
+    // A former student who opens a page must not keep a forgotten class from expiring.
     private void Write(long id, string? value) => writer.Write(
-        new Dictionary<string, string?> { [KeyPrefix + id.ToString(CultureInfo.InvariantCulture)] = value });
+        new Dictionary<string, string?> { [KeyPrefix + id.ToString(CultureInfo.InvariantCulture)] = value },
+        isActivity: false);
 
     private sealed record RunRecord(long Id, bool IsTeachers);
 }

@@ -123,6 +123,10 @@ public sealed partial class TeachPage
         {
             await OnMembershipsLoadedAsync();
         }
+        else if (Memberships.NeedsPassword)
+        {
+            _errorMessage = ClassAccessText.NeedsPassword;
+        }
         else if (Classrooms.Start() is { } classroom)
         {
             (_errorMessage, _teacherKey, _showsMaterials) = (null, classroom.TeacherKey, false);
@@ -137,7 +141,7 @@ public sealed partial class TeachPage
 
     private async Task TakeOverAsync(Classroom classroom)
     {
-        _errorMessage = RunsDeniedReason;
+        _errorMessage = RunsDeniedReason ?? (Memberships.NeedsPassword ? ClassAccessText.NeedsPassword : null);
         if (_errorMessage is null)
         {
             classroom.ReplaceTeacherKey();

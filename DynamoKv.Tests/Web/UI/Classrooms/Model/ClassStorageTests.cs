@@ -195,6 +195,22 @@ public sealed class ClassStorageTests : IDisposable
     }
 
     [Fact]
+    public void A_run_that_a_student_started_outside_the_class_pages_ends_with_the_class_after_a_restart()
+    {
+        var before = StartHost();
+        var classroom = StartClass(before);
+        var run = before.Runs.Create(null);
+        classroom.Runs.AddStudentRun(run);
+        var id = run.ArchiveStatus.ArchiveId!.Value;
+        var host = StartHost(before);
+        Assert.NotNull(host.Runs.StoredRuns!.Find(id));
+
+        host.Classrooms.End(host.Classrooms.Find(classroom.Code)!);
+
+        Assert.Null(host.Runs.StoredRuns.Find(id));
+    }
+
+    [Fact]
     public void The_files_never_contain_secrets_and_contain_no_student_data_after_the_class_ends()
     {
         var host = StartHost();

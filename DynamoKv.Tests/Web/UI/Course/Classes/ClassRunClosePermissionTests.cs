@@ -24,7 +24,7 @@ public sealed class ClassRunClosePermissionTests : ComponentTestBase
         await memberships.SaveMemberAsync(classroom.Code, "id-1");
         runs.Close(mine.Name);
         Assert.Null(Harness.Runs.Find(mine.Name));
-        Assert.Throws<RunReservedException>(() => runs.Close(other.Name));
+        Assert.Throws<ArgumentException>(() => runs.Close(other.Name)); // The run is hidden from Ann.
 
         await memberships.SaveTeacherAsync(classroom);
         runs.Close(other.Name);

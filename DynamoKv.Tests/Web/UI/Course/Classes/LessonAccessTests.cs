@@ -2,6 +2,7 @@
 using Bunit;
 using DynamoKv.Tests.Assignments;
 using DynamoKv.Tests.Storage;
+using DynamoKv.Tests.UI.Classrooms.Model;
 using DynamoKv.Web.Hosting.Configuration;
 using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Sessions.Access;
@@ -322,7 +323,8 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
     public void Only_the_teacher_compares_the_run_of_an_open_question_by_default(bool isTeacher)
     {
         var classroom = StartLessonClass();
-        var (older, question) = (Harness.Runs.Create(null), Harness.Runs.Create(null));
+        var older = classroom.Runs.StartTeacherRun(() => Harness.Runs.Create(null));
+        var question = classroom.Runs.OpenForTeacher(() => Harness.Runs.Create(null));
         OpenVoting(classroom);
         classroom.Apply(now => now.SetPredictionRun(new(question.Name, 1, 2) { PredictionNumber = 1 }));
         if (isTeacher)
@@ -366,6 +368,31 @@ public sealed class LessonAccessTests : ClassroomPageTestBase
         Teach(Classrooms.Start()!);
 
         Assert.NotNull(Open(AnswerSheet).WaitForElement(".sheet .says"));
+    }
+
+    [Theory]
+    [InlineData(AnswerSheet)]
+    [InlineData(Editor)]
+    [InlineData("/lessons/lecture/play?of=class-test")]
+    public void With_a_password_answers_need_the_teacher_between_classes(string address)
+    {
+        BunitContext.Services.AddSingleton(new TeacherPassword(Password));
+
+        AssertRefused(Open(address), ClassAccessText.NeedsPassword);
+    }
+
+    [Theory]
+    [InlineData(AccessScope.Read | AccessScope.Write, false)]
+    [InlineData(AccessScope.Read | AccessScope.Admin, true)]
+    public void With_tokens_the_admin_scope_identifies_a_teacher_between_classes(AccessScope scopes, bool isTeacher)
+    {
+        BunitContext.Services.AddSingleton(new HostingMode(AllowsRemoteClients: true) { IdentifiesTeachers = true });
+        Visitor.Scopes = scopes;
+
+        var access = BunitContext.Services.GetRequiredService<LessonAccess>();
+
+        Assert.Equal(isTeacher ? null : ClassAccessText.NeedsAdminScope, access.GetAnswersDenialReason());
+        Assert.Equal(isTeacher, access.SeesAllRuns());
     }
 
     [Slow]

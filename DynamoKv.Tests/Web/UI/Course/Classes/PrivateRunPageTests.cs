@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace DynamoKv.Tests.UI.Course.Classes;
 
-/// <summary>Tests that the pages hide other students' coursework while a class is open.</summary>
+/// <summary>Tests that the pages hide other students' runs while a class is open.</summary>
 public sealed class PrivateRunPageTests : ClassroomPageTestBase
 {
     private const string SecretNode = "secret-node";
@@ -66,7 +66,7 @@ public sealed class PrivateRunPageTests : ClassroomPageTestBase
     {
         Open(address).WaitForElement(content);
 
-        Assert.True(BunitContext.Services.GetRequiredService<RunOwner>().Owns(Harness.Runs.All[^1].Coursework));
+        Assert.True(BunitContext.Services.GetRequiredService<RunOwner>().Owns(Harness.Runs.All[^1].Privacy));
     }
 
     private void Solve()

@@ -2,14 +2,17 @@ using Dapper;
 using DynamoKv.Engine.Archive;
 using DynamoKv.Engine.Archive.Runs;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Tests.Sessions.Recordings;
 using DynamoKv.Web.Sessions.Access;
 using DynamoKv.Web.Sessions.Hosting;
+using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.Sessions.Registry;
+using DynamoKv.Web.Sessions.Simulation;
 
 namespace DynamoKv.Tests.Sessions.Access;
 
-/// <summary>Tests who can see and delete coursework during a class.</summary>
-public sealed class CourseworkFilterTests : IDisposable
+/// <summary>Tests who can see and delete private runs during a class.</summary>
+public sealed class PrivateRunFilterTests : IDisposable
 {
     private static readonly ScenarioFile Homework = ScenarioReader.Require("dynamokv: 1\nname: homework\nuntil: 5s\n");
 
@@ -17,7 +20,7 @@ public sealed class CourseworkFilterTests : IDisposable
     private SessionTestHarness _server;
     private RunOwnershipRegistry _owners;
 
-    public CourseworkFilterTests() => (_server, _owners) = StartServer();
+    public PrivateRunFilterTests() => (_server, _owners) = StartServer();
 
     public void Dispose()
     {
@@ -88,12 +91,62 @@ public sealed class CourseworkFilterTests : IDisposable
         Assert.Equal(["main", presented.Name], Student("bob").All.Select(run => run.Name));
     }
 
-    [Fact]
-    public void A_Lab_run_stays_public()
+    [Theory]
+    [InlineData("default", true)]
+    [InlineData("demo", true)]
+    [InlineData("bundled demo", true)]
+    [InlineData("file", true)]
+    [InlineData("link", true)]
+    [InlineData("recording", true)]
+    [InlineData("fork of main", true)]
+    [InlineData("lesson", false)]
+    [InlineData("challenge", false)]
+    [InlineData("fork of a lesson", false)]
+    [InlineData("file with moves", false)]
+    [InlineData("link with moves", false)]
+    public void A_students_run_is_private_however_it_was_created(string way, bool isPublicForTeacher)
     {
-        var run = Student("ann").Create(null);
+        var (anns, teachers) = (Create(Tab("ann"), way).Name, Create(Tab("teacher"), way).Name);
 
-        Assert.NotNull(Student("bob").Find(run.Name));
+        Assert.NotNull(Tab("ann").Find(anns));
+        Assert.NotNull(Tab("teacher").Find(anns));
+        Assert.Null(Tab("bob").Find(anns));
+        Assert.Equal(isPublicForTeacher, Tab("bob").Find(teachers) is not null);
+    }
+
+    [Fact]
+    public void A_run_or_fork_that_no_caller_claims_is_hidden()
+    {
+        _server.Runs.Create(Homework, null);
+        _server.Main.Fork(0);
+
+        Assert.Equal("main", Assert.Single(Tab("bob").All).Name);
+    }
+
+    [Fact]
+    public void The_teachers_fork_of_a_students_run_is_private()
+    {
+        var teacher = Tab("teacher");
+
+        var fork = teacher.Adopt(teacher.Find(Tab("ann").Create(null).Name)!.Fork(0));
+
+        Assert.Null(Tab("bob").Find(fork.Name));
+    }
+
+    [Fact]
+    public void A_stored_run_stays_public_unless_the_last_release_stored_it()
+    {
+        var run = Tab("teacher").Create(Homework, null);
+        run.Controls!.Apply(new PauseAction(SessionTestHarness.NodeA));
+        var id = run.ArchiveStatus.ArchiveId!.Value;
+        _server.Runs.Close(run.Name);
+        Assert.NotNull(Filter("bob").StoredRuns!.Find(id));
+
+        // This is how 0.12.0 stored a student's run of a scenario file.
+        _archive.Change(connection => connection.Execute("UPDATE run_details SET is_coursework = 0, owner = NULL"));
+
+        AssertHidden(Filter("bob"), id);
+        Assert.NotNull(Filter("teacher").Open(id).Controls);
     }
 
     [Fact]
@@ -107,6 +160,27 @@ public sealed class CourseworkFilterTests : IDisposable
         Assert.Null(_server.Runs.Find(run.Name));
     }
 
+    private static IClusterSession Create(AuthorizedRunRegistry runs, string way)
+    {
+        var monitor = new ReplayMonitor(_ => { }, TestContext.Current.CancellationToken);
+        return way switch
+        {
+            "default" => runs.Create(null),
+            "demo" => runs.CreateDemo(null),
+            "bundled demo" => runs.Create(BuiltInScenarios.Default.Find("demo-anti-entropy")!.ParseResult.File!, null),
+            "file" => runs.Create(Homework, null),
+            "link" => runs.CreateAtEvent(Homework, 5, monitor),
+            "recording" => ((IRunRegistry)runs).OpenRecording(SampleRecording.Default),
+            "fork of main" => runs.Adopt(runs.Main.Fork(0)),
+            "lesson" => runs.CreateCoursework(Homework, null),
+            "challenge" => runs.CreateCourseworkAtEvent(Homework, 5, monitor),
+            "fork of a lesson" => runs.Adopt(Solve(runs).Fork(0)),
+            "file with moves" => runs.Create(Solve(runs).SaveAsScenario()!, null),
+            "link with moves" => runs.CreateAtEvent(Solve(runs).SaveAsScenario()!, 5, monitor),
+            _ => throw new ArgumentOutOfRangeException(nameof(way)),
+        };
+    }
+
     private static IClusterSession Solve(AuthorizedRunRegistry student)
     {
         var run = student.CreateCoursework(Homework, null);
@@ -115,7 +189,7 @@ public sealed class CourseworkFilterTests : IDisposable
         return run;
     }
 
-    private void AssertHidden(CourseworkFilter runs, long id)
+    private void AssertHidden(PrivateRunFilter runs, long id)
     {
         var (stored, archive) = (_server.Runs.StoredRuns!.Find(id)!, runs.StoredRuns!);
         Assert.DoesNotContain(archive.All, run => run.Id == id);
@@ -133,9 +207,13 @@ public sealed class CourseworkFilterTests : IDisposable
         return (server, new RunOwnershipRegistry(server.Runs, new HostingMode(AllowsRemoteClients: true)));
     }
 
-    private RunOwner Owner(string browser) => new(_owners) { BrowserKey = browser };
+    private RunOwner Owner(string browser) =>
+        new(_owners) { BrowserKey = browser, IsTeacher = () => browser == "teacher" };
 
-    private CourseworkFilter Filter(string browser) => new(_server.Runs, () => browser == "teacher", Owner(browser));
+    private PrivateRunFilter Filter(string browser) => new(_server.Runs, () => browser == "teacher", Owner(browser));
+
+    // Without a teacher password or tokens, every browser has all scopes.
+    private AuthorizedRunRegistry Tab(string browser) => new(Filter(browser), new FakeVisitor(), Owner(browser));
 
     private AuthorizedRunRegistry Student(string browser) => new(
         Filter(browser),

@@ -8,20 +8,23 @@ using DynamoKv.Web.Sessions.Simulation;
 namespace DynamoKv.Web.Sessions.Access;
 
 /// <summary>
-/// The registry as one browser tab or API request sees it. Other users' <see cref="Coursework"/> does not exist here,
-/// whether it is open or archived, unless a class is presenting it. Pages and routes find runs only through this class.
+/// The registry as one browser tab or API request sees it. Other users' private runs do not exist here, whether they
+/// are open or archived, unless a class is presenting them. Pages and routes find runs only through this class.
 /// </summary>
-/// <param name="seesAll">Returns true if the user is a teacher, or if no class makes coursework private.</param>
+/// <param name="seesAll">Returns true if the user is a teacher, or if the server has no teacher.</param>
 /// <param name="owner">Identifies the browser, or null for a user who owns no run.</param>
-internal sealed class CourseworkFilter(IRunRegistry registry, Func<bool> seesAll, RunOwner? owner = null) : IRunRegistry
+internal sealed class PrivateRunFilter(IRunRegistry registry, Func<bool> seesAll, RunOwner? owner = null) : IRunRegistry
 {
     private volatile bool _hasShownOthersWork;
+
+    /// <summary>Returns true for a run that a class keeps for this student, who may be on another device.</summary>
+    public Func<IClusterSession, bool>? IsOwnClassRun { get; init; }
 
     public IClusterSession Main => registry.Main;
 
     public IReadOnlyList<IClusterSession> All => [.. registry.All.Where(IsVisible)];
 
-    public RunArchiveService? StoredRuns => field ??= registry.StoredRuns?.Filter(run => IsVisible(Coursework.Of(run)));
+    public RunArchiveService? StoredRuns => field ??= registry.StoredRuns?.Filter(run => IsVisible(RunPrivacy.Of(run)));
 
     /// <summary>True if this filter has returned a run that it would hide now. The caller may still hold it.</summary>
     public bool HasShownHiddenRuns => _hasShownOthersWork && !seesAll();
@@ -75,14 +78,15 @@ internal sealed class CourseworkFilter(IRunRegistry registry, Func<bool> seesAll
     IClusterSession IRunRegistry.OpenRecording(RunRecording recording) => registry.OpenRecording(recording);
 
     private bool IsHidden(long archiveId) =>
-        registry.StoredRuns?.Find(archiveId) is { } run && !IsVisible(Coursework.Of(run));
+        registry.StoredRuns?.Find(archiveId) is { } run && !IsVisible(RunPrivacy.Of(run));
 
     // A class reserves exactly the runs that its teacher presents.
-    private bool IsVisible(IClusterSession run) => run is ReservedRun || IsVisible(run.Coursework);
+    private bool IsVisible(IClusterSession run) =>
+        run is ReservedRun || IsOwnClassRun?.Invoke(run) == true || IsVisible(run.Privacy);
 
-    private bool IsVisible(Coursework? coursework)
+    private bool IsVisible(RunPrivacy privacy)
     {
-        if (coursework is null || owner?.Owns(coursework) == true)
+        if (privacy.IsPublic || owner?.Owns(privacy) == true)
         {
             return true;
         }

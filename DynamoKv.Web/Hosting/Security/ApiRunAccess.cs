@@ -7,12 +7,12 @@ using DynamoKv.Web.UI.Classrooms.Model;
 
 namespace DynamoKv.Web.Hosting.Security;
 
-/// <summary>Decides who sees coursework in the HTTP API. A request comes from no browser, so it owns no run.</summary>
-internal sealed class ApiCourseworkAccess(
+/// <summary>Decides who sees private runs in the API. A request comes from no browser, so it owns no run.</summary>
+internal sealed class ApiRunAccess(
     ServerOptions options, HostingMode hosting, ClassroomRegistry classrooms, IRunRegistry runs)
 {
     public IRunRegistry GetRuns(HttpContext http) =>
-        new CourseworkFilter(runs, () => !classrooms.IsCourseworkPrivate(hosting) || IsTeacher(http));
+        new PrivateRunFilter(runs, () => !classrooms.HidesPrivateRuns(hosting) || IsTeacher(http));
 
     // On a server with access tokens, the bearer token cannot be the teacher password.
     private bool IsTeacher(HttpContext http) => options.Tokens.IsAuthenticationDisabled
