@@ -13,6 +13,20 @@ namespace DynamoKv.Tests.UI.Lab;
 public sealed class ClusterControlsTests : LabTestBase
 {
     [Fact]
+    public void Another_run_starts_without_the_open_join_form()
+    {
+        Open();
+        Page.OpenDrawer(LabControlText.TabCluster);
+        Page.Interact(page => page.Find("#add-member").Click());
+        Page.WaitForElement(".members form");
+
+        Page.Interact(_ => Workspace.Forker.OpenNewRun());
+
+        Page.WaitForAssertion(() => Assert.Empty(Page.FindAll(".members form")));
+        Assert.Single(Page.FindAll("#add-member"));
+    }
+
+    [Fact]
     public async Task A_node_joins_and_leaves_with_one_click_each()
     {
         Open();

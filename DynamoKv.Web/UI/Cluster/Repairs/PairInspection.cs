@@ -69,6 +69,7 @@ internal sealed class PairInspection(RunWorkspace workspace, ReplicaPair pair)
         if (response is CommandAnswer.Refused refused)
         {
             Failure = TextTemplate.Format(RepairText.CompareFailed, refused.Reason);
+            (Result, Rows) = (null, []);
         }
         else if (response is CommandAnswer.Compared compared)
         {

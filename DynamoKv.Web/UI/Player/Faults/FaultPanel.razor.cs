@@ -95,6 +95,7 @@ public sealed partial class FaultPanel : IDisposable
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
+        _partitionSide.RemoveWhere(node => !Snapshot.Nodes.ContainsKey(node));
         if (_lastPageSelection != Selected)
         {
             (_lastPageSelection, _selectedNode) = (Selected, Selected);

@@ -148,6 +148,7 @@ public sealed partial class RequestPanel
         if (RunGeneration != _lastGeneration)
         {
             (_lastGeneration, _lastQuorum, _entryNodeName) = (RunGeneration, null, string.Empty);
+            _valueText = string.Empty;
         }
 
         if (Quorum != _lastQuorum)
@@ -232,6 +233,7 @@ public sealed partial class RequestPanel
 
         _requestedKey = key;
         _isWaiting = true;
+        var generation = RunGeneration;
         try
         {
             await OnKeySelected.InvokeAsync(key);
@@ -249,7 +251,11 @@ public sealed partial class RequestPanel
             _isWaiting = false;
         }
 
-        if (_response is not null)
+        if (generation != RunGeneration)
+        {
+            (_response, _errorMessage) = (null, null); // The response and its context belong to another run.
+        }
+        else if (_response is not null)
         {
             ContextCache.RecordResponse(key, _response);
         }

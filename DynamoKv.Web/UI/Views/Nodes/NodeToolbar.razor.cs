@@ -8,6 +8,7 @@ namespace DynamoKv.Web.UI.Views.Nodes;
 public sealed partial class NodeToolbar
 {
     private NodeId? _currentNodeId;
+    private Key? _currentKey;
     private NodeId? _linkTarget;
     private Key _requestedKey;
     private string? _keyText;
@@ -41,6 +42,15 @@ public sealed partial class NodeToolbar
         if (_currentNodeId != Context.Selection.Node)
         {
             (_currentNodeId, _linkTarget, _keyText, _response, _errorMessage) = (Context.Selection.Node, null, null, null, null);
+        }
+
+        if (_currentKey != Context.Selection.Key)
+        {
+            (_currentKey, _keyText) = (Context.Selection.Key, null);
+            if (_currentKey != _requestedKey)
+            {
+                (_response, _errorMessage) = (null, null);
+            }
         }
     }
 
@@ -95,6 +105,11 @@ public sealed partial class NodeToolbar
         if (_response is not null)
         {
             Context.Contexts?.RecordResponse(key, _response);
+        }
+
+        if (Context.Selection.Node != node.Id)
+        {
+            (_response, _errorMessage) = (null, null); // The toolbar now shows another node.
         }
     }
 }

@@ -74,7 +74,7 @@ public sealed partial class VersionsView
         if (_historyProjection is null || _graph?.Key != key)
         {
             _historyProjection = CreateProjection(key);
-            _showsAllVersions = false;
+            (_showsAllVersions, _comparedDots) = (false, []);
         }
 
         Context.Session.RequestKeyRows(key);

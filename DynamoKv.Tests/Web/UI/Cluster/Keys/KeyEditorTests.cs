@@ -110,6 +110,20 @@ public sealed class KeyEditorTests : ComponentTestBase
     }
 
     [Fact]
+    public void Discarding_an_edit_also_discards_its_error()
+    {
+        var page = Open(Harness.Main);
+        page.Interact(it => it.Find("#key-expires").Change("AfterSeconds"));
+        page.Interact(it => it.Find("#key-seconds").Input("soon"));
+        page.Interact(it => it.Find("#key-save").Click());
+        page.WaitForAssertion(() => Assert.NotEmpty(page.Find(".write-result").TextContent));
+
+        page.Interact(it => it.Find("#key-discard").Click());
+
+        page.WaitForAssertion(() => Assert.Empty(page.Find(".write-result").TextContent));
+    }
+
+    [Fact]
     public void An_unsaved_edit_survives_a_look_at_another_key_and_replaces_only_what_it_saw()
     {
         WriteSibling(WriteContent.Text("old"));

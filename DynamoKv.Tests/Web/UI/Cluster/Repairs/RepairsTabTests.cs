@@ -123,6 +123,25 @@ public sealed class RepairsTabTests : ComponentTestBase
     }
 
     [Fact]
+    public void A_comparison_that_fails_does_not_show_the_result_of_the_one_before()
+    {
+        var cluster = StartWithStaleC();
+        var page = Open(cluster);
+        page.Interact(it => it.Find(PairAC).Click());
+        AdvanceUntil(page, ".differing-keys");
+
+        page.Interact(it =>
+        {
+            it.Find(PairAC).Click();
+            cluster.Session.Controls!.Apply(new CrashAction(new NodeId("C"), CrashLoss.Memory));
+        });
+        cluster.Advance(30);
+        AdvanceUntil(page, ".pair-comparison [role=alert]");
+
+        Assert.Empty(GetTexts(page, ".differing-keys, .merkle"));
+    }
+
+    [Fact]
     public void A_double_click_sends_one_command()
     {
         var cluster = StartWithStaleC();

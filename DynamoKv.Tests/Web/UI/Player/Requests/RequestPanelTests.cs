@@ -75,6 +75,24 @@ public sealed class RequestPanelTests : ComponentTestBase
     }
 
     [Fact]
+    public async Task Another_run_gets_neither_the_value_nor_a_late_response_of_the_previous_one()
+    {
+        var (panel, response) = (RenderPanel(), new TaskCompletionSource<ClientResponse?>());
+        panel.Render(with => with.Add(it => it.Submit, (_, _) => response.Task));
+        panel.Find("#request-key").Input("cart");
+        panel.Find("#request-value").Input("milk");
+        var put = panel.Find("form").SubmitAsync();
+
+        panel.Render(with => with.Add(it => it.RunGeneration, 1).Add(it => it.ContextCache, new CausalContextCache()));
+        response.SetResult(EventLogBuilder.WriteResponse);
+        await put;
+
+        Assert.Empty(panel.FindAll(".answer-line"));
+        Assert.Empty(panel.Find("#request-value").GetAttribute("value") ?? "");
+        Assert.Null(panel.Instance.ContextCache.Get(Engine.Primitives.Key.Of("cart")));
+    }
+
+    [Fact]
     public void Pressing_enter_in_the_key_field_sends_a_get()
     {
         var panel = RenderPanel();

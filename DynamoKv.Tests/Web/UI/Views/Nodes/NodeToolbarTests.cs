@@ -158,6 +158,24 @@ public sealed class NodeToolbarTests : ViewTestBase
         Assert.Same(context, put.Context);
     }
 
+    [Theory]
+    [InlineData("C", 1)]
+    [InlineData("D", 0)]
+    public async Task A_late_response_is_shown_only_for_its_node(string node, int expected)
+    {
+        var response = new TaskCompletionSource<ClientResponse?>();
+        Host.RequestHandler = _ => response.Task;
+        var tools = RenderTools(GetLatestContext(NodeCSelection with { Key = Key.Of("cart") }));
+        var get = FindButton(tools, "Get").ClickAsync(new());
+
+        var next = GetLatestContext(new Selection { Node = new NodeId(node), Key = Key.Of("cart") });
+        tools.Render(with => with.Add(it => it.Context, next with { HasTools = true }));
+        response.SetResult(null);
+        await get;
+
+        Assert.Equal(expected, tools.FindAll(".answer-line").Count);
+    }
+
     [Fact]
     public void Get_is_disabled_with_a_reason_when_no_key_is_entered() =>
         Assert.Equal(NodeToolText.NoKey, GetDisabledReason(RenderTools(GetLatestContext(NodeCSelection)), "Get"));

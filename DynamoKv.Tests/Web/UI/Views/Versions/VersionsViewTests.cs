@@ -319,6 +319,41 @@ public sealed class VersionsViewTests : ViewTestBase
     }
 
     [Fact]
+    public async Task The_next_conflict_of_a_key_starts_without_the_last_choice_and_result()
+    {
+        var selection = new Selection { Key = await CreateSiblingsAsync() };
+        var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext(selection)));
+        Host.RequestHandler = async request => await Harness.SubmitAsync(request with { Operation = default });
+        view.Find(".reconcile input").Input("merged");
+        var click = view.FindAll(".reconcile button")[^1].ClickAsync(new());
+        AdvanceTicks(20);
+        await click;
+        view.Render(with => with.Add(it => it.Context, GetLatestContext(selection)));
+        Assert.Single(view.FindAll(".reconcile .verdict"));
+
+        await CreateSiblingsAsync();
+        view.Render(with => with.Add(it => it.Context, GetLatestContext(selection)));
+
+        Assert.Empty(view.Find(".reconcile input").GetAttribute("value") ?? "");
+        Assert.Empty(view.FindAll(".reconcile .verdict, .siblings-changed"));
+    }
+
+    [Fact]
+    public async Task A_choice_is_not_written_over_siblings_that_arrived_after_it()
+    {
+        var selection = new Selection { Key = await CreateSiblingsAsync() };
+        var view = BunitContext.Render<VersionsView>(with => with.Add(it => it.Context, GetLatestContext(selection)));
+        view.Find(".reconcile button").Click();
+
+        await CreateSiblingsAsync();
+        view.Render(with => with.Add(it => it.Context, GetLatestContext(selection)));
+        view.FindAll(".reconcile button")[^1].Click();
+
+        Assert.Empty(Host.Requests);
+        Assert.Equal(VersionsText.ReconcileChanged, view.Find(".siblings-changed").TextContent);
+    }
+
+    [Fact]
     public async Task Keeping_one_sibling_writes_its_exact_bytes_content_type_and_metadata()
     {
         var json = new WriteContent("{\n  \"milk\": 2 }"u8.ToArray(), "application/json") { Metadata = "kept" };

@@ -107,6 +107,12 @@ public sealed partial class KeyEditor
         _isMergeable = _shown.Siblings.Concat(Replicas.Versions.Siblings).Any(JsonValueText.IsMergeable);
     }
 
+    private Task ReloadAsync()
+    {
+        (_isWritten, _result) = (false, null);
+        return DiscardAsync(Replicas);
+    }
+
     private Task DiscardAsync(KeyReplicas replicas)
     {
         Show(replicas);
