@@ -27,9 +27,7 @@ public static class ClientResponseFormatter
         ClientResponse.Changed => TextTemplate.Format(RequestText.ResultChanged, key),
         ClientResponse.TooManySiblings many => TextTemplate.Format(RequestText.ResultTooManySiblings, key, many.Count, many.Limit),
         ClientResponse.QuorumMissed missed => FormatQuorumFailure(missed),
-        ClientResponse.TimedOut timedOut => TextTemplate.Format(
-            timedOut.Kind == OperationKind.Get ? RequestText.ResultReadTimedOut : RequestText.ResultWriteTimedOut,
-            TextTemplate.Format("{0:0.##} s", timedOut.Waited.TotalSeconds)),
+        ClientResponse.TimedOut timedOut => FormatTimeout(timedOut),
         ClientResponse.Overloaded busy => TextTemplate.Format(RequestText.ResultBusy, busy.Coordinator, busy.Limit),
         ClientResponse.Refused refused => TextTemplate.Format(
             RequestText.ResultRejected, refused.Reason),
@@ -109,6 +107,19 @@ public static class ClientResponseFormatter
         { Siblings.Length: 1 } => TextTemplate.Format(RequestText.ResultRead, key, FormatTruncatedValue(versions.Siblings[0], MaxReadBytes)),
         _ => TextTemplate.Format(RequestText.ResultSiblings, key, versions.Siblings.Length),
     };
+
+    // Only the coordinator knows whether it reached a quorum. A timeout of the client or the entry node has no counts.
+    private static string FormatTimeout(ClientResponse.TimedOut timedOut)
+    {
+        var template = (timedOut.Kind, timedOut.Replicas.Required) switch
+        {
+            (OperationKind.Get, 0) => RequestText.ResultReadUnanswered,
+            (OperationKind.Get, _) => RequestText.ResultReadTimedOut,
+            (_, 0) => RequestText.ResultWriteUnanswered,
+            _ => RequestText.ResultWriteTimedOut,
+        };
+        return TextTemplate.Format(template, TextTemplate.Format("{0:0.##} s", timedOut.Waited.TotalSeconds));
+    }
 
     private static string FormatQuorumFailure(ClientResponse.QuorumMissed missed)
     {

@@ -257,6 +257,22 @@ public sealed class RequestPanelTests : ComponentTestBase
             StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(OperationKind.Get, 0, "No response to the read")]
+    [InlineData(OperationKind.Put, 0, "No response to the write")]
+    [InlineData(OperationKind.Delete, 0, "No response to the write")]
+    [InlineData(OperationKind.Get, 2, "The read did not reach a quorum")]
+    [InlineData(OperationKind.Put, 2, "The write did not reach a quorum")]
+    public void Only_the_timeout_of_a_coordinator_blames_the_quorum(OperationKind kind, int required, string expected)
+    {
+        var timedOut = new ClientResponse.TimedOut(
+            EventLogBuilder.FirstOperationId, EventLogBuilder.C, new Participation([], [], [], [], required), kind,
+            TimeSpan.FromSeconds(2));
+
+        Assert.StartsWith(
+            expected, ClientResponseFormatter.FormatSummary(EventLogBuilder.Cart, timedOut), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_timeout_after_forwarding_does_not_name_the_unresponsive_node_as_coordinator()
     {
