@@ -1,6 +1,8 @@
 using System.Text.Json;
 using System.Web;
+using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Projections;
+using DynamoKv.Engine.Projections.Series;
 using DynamoKv.Engine.Scenarios.Reports;
 using DynamoKv.Engine.Scenarios.Running;
 
@@ -28,7 +30,8 @@ internal static class ReplayHtmlRenderer
             _ = AppendStory(page, story, log);
         }
 
-        page.Append(CultureInfo.InvariantCulture, $"<p>{HtmlEncode(FormatRunSummary(record))}</p>\n");
+        var inProgress = record.Real is null ? CountInProgress(outcome.History, log) : 0;
+        page.Append(CultureInfo.InvariantCulture, $"<p>{HtmlEncode(FormatRunSummary(record, inProgress))}</p>\n");
         if (record.Real is { OverloadedBecause: { } overload })
         {
             page.Append("<p><b class=\"bad\">Overloaded.</b> ").Append(HtmlEncode(overload)).Append("</p>\n");
@@ -147,11 +150,35 @@ internal static class ReplayHtmlRenderer
         .Append("</script>\n</body></html>\n")
         .ToString();
 
-    private static string FormatRunSummary(RunRecord record) => string.Create(
+    // The history has no end for an operation in progress, nor for one that its node lost in a crash.
+    private static int CountInProgress(History history, IReadOnlyList<LogEntry> log)
+    {
+        var open = history.Operations
+            .Where(one => one.Outcome == HistoryOutcome.Info
+                && one.Attempts[^1] is { Returned: null, AbandonedAt: null })
+            .Select(one => one.Attempts[^1].Operation).ToList();
+        if (open.Count == 0)
+        {
+            return 0;
+        }
+
+        var requests = new RequestTracker();
+        foreach (var entry in log)
+        {
+            requests.Add(entry);
+        }
+
+        return open.Except(requests.Attempts.Where(one => one.End is not null).Select(one => one.Operation.ToString()))
+            .Count();
+    }
+
+    private static string FormatRunSummary(RunRecord record, int inProgress) => string.Create(
         CultureInfo.InvariantCulture,
         $"{record.VirtualSeconds:0.###} s {(record.Real is null ? "of simulated time" : "on real processes")}, "
         + $"{record.LogLines:N0} events. "
-        + $"Operations: {record.Figures.Done:N0} succeeded, {record.Figures.Failed:N0} failed, {record.Figures.Unknown:N0} with unknown outcome. Log hash: {record.Hash}.");
+        + $"Operations: {record.Figures.Done:N0} succeeded, {record.Figures.Failed:N0} failed, "
+        + $"{record.Figures.Unknown - inProgress:N0} with unknown outcome, {inProgress:N0} in progress. "
+        + $"Log hash: {record.Hash}.");
 
     private static string RenderVerdict(VerdictRecord verdict) => verdict.AsExpected switch
     {

@@ -130,6 +130,8 @@ public sealed class ScenarioFaultEndpointTests(SharedServer server) : IAsyncLife
         Assert.Equal((0, 1), (figures.GetProperty("done").GetInt32(), figures.GetProperty("unknown").GetInt32()));
         var head = server.Runs.All.Single(open => run.EndsWith($"/{open.Name}", StringComparison.Ordinal)).Current.Head;
         Assert.Equal(OperationState.Unknown, Assert.Single(head.Operations).State);
+        var replay = await server.GetAsync(run + "/export/html");
+        Assert.Contains("1 with unknown outcome, 0 in progress", replay.Text, StringComparison.Ordinal);
         await server.SendAsync(HttpMethod.Delete, run + "/faults/x");
         Assert.Equal("milk", (await server.GetAsync(run + "/data/cart"))["value"].GetString());
         var later = Math.Ceiling((await server.GetAsync(run))["now"].GetDouble()) + 1;
@@ -147,6 +149,17 @@ public sealed class ScenarioFaultEndpointTests(SharedServer server) : IAsyncLife
 
         put.AssertProblem(504, "dropped the request");
         Assert.Equal(1, (await server.GetAsync(run + "/verdicts"))["figures"].GetProperty("failed").GetInt32());
+    }
+
+    [Fact]
+    public async Task The_replay_does_not_call_requests_in_progress_unknown()
+    {
+        var run = await StartAsync("network: { client: 100ms }\nworkload: { clients: 20, rate: { open: 50/s } }");
+        await SeekAsync(run, 2);
+
+        var replay = await server.GetAsync(run + "/export/html");
+
+        Assert.Matches(" 0 with unknown outcome, [1-9][0-9]* in progress", replay.Text);
     }
 
     [Fact]
