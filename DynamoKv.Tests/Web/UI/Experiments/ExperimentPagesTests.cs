@@ -43,13 +43,29 @@ public sealed class ExperimentPagesTests : ComponentTestBase
         Assert.Empty(page.FindAll(".saved-experiments"));
 
         await page.InvokeAsync(() => _scheduler.Enqueue("figure-3", ExperimentKind.Published, "Quick"));
-        Assert.Equal(["figure-3"], page.FindAll("tbody th").Select(cell => cell.TextContent));
+        Assert.Equal(["figure-3"], page.FindAll("tbody th a").Select(cell => cell.TextContent));
         Assert.Contains($"… {ExperimentText.Queued}", page.Find("tbody tr").TextContent, StringComparison.Ordinal);
 
         page.Find("button[aria-label^='Cancel experiment']").Click();
         Assert.Contains($"■ {ExperimentText.Cancelled}", page.Find("tbody tr").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Experiments_of_one_name_show_their_number_and_date_and_are_deleted_only_after_a_confirmation()
+    {
+        var first = _scheduler.Enqueue("figure-3", ExperimentKind.Published, "Quick");
+        var second = _scheduler.Enqueue("figure-3", ExperimentKind.Published, "Full");
+        _scheduler.Cancel(first);
+        var page = BunitContext.Render<GalleryPage>();
+        Assert.Matches($@"^No\. {second}, saved 2\d{{3}}-\d\d-\d\d \d\d:\d\d UTC$", page.Find(".saved-at").TextContent);
+
         page.Find("button[aria-label^='Delete experiment']").Click();
-        Assert.Empty(page.FindAll("tbody tr"));
+        Assert.Equal($"Permanently delete experiment {first} (figure-3)?", page.Find(".sure > span").TextContent);
+        Assert.Equal(2, _scheduler.GetAll().Count);
+
+        page.Find(".sure button").Click();
+        Assert.Equal(second, Assert.Single(_scheduler.GetAll()).Id);
+        Assert.Single(page.FindAll("tbody tr"));
     }
 
     [Fact]

@@ -10,6 +10,10 @@ internal sealed record ExperimentTableRow(StoredExperiment Experiment, string Ve
 {
     private const string MissingValue = "–";
 
+    /// <summary>Distinguishes experiments that have the same name.</summary>
+    public string NumberAndDate => TextTemplate.Format(
+        ExperimentText.NumberAndDate, Experiment.Id, DateTimeOffset.FromUnixTimeMilliseconds(Experiment.BegunAt));
+
     public static ExperimentTableRow Create(StoredExperiment stored, ExperimentScheduler scheduler)
     {
         var experiment = scheduler.GetExperiment(stored);
@@ -31,6 +35,6 @@ internal sealed record ExperimentTableRow(StoredExperiment Experiment, string Ve
         }
 
         var (low, high) = (TextTemplate.Format(format, known.Min()), TextTemplate.Format(format, known.Max()));
-        return low == high ? low : $"{low} … {high}";
+        return low == high ? low : TextTemplate.Format(ExperimentText.Range, low, high);
     }
 }
