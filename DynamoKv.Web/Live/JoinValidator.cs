@@ -39,7 +39,7 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
             _warnings.Clear();
         }
 
-        return Task.WhenAll(GetJoiningNodes(target, command).Select(join => ProbeAsync(join, cancellation)));
+        return Task.WhenAll(GetJoiningNodes(target, command).Select(join => ProbeAsync(target, join, cancellation)));
     }
 
     private IEnumerable<NodeCommand.StageJoin> GetJoiningNodes(NodeId target, NodeCommand command) =>
@@ -53,7 +53,7 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
             _ => [],
         };
 
-    private async Task<Result> ProbeAsync(NodeCommand.StageJoin join, CancellationToken cancellation)
+    private async Task<Result> ProbeAsync(NodeId target, NodeCommand.StageJoin join, CancellationToken cancellation)
     {
         var (node, address) = (join.Node, join.Address);
         if (seeds is null)
@@ -73,6 +73,14 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
         catch (SeedSilentException error) when (error.IsOtherCluster || error.IsTooOld)
         {
             return new Result(error.Message, null);
+        }
+        catch (SeedSilentException error) when (join.Rack is null && RequiresRack(target))
+        {
+            // The planner would report only the missing rack, which the node itself would have supplied.
+            return new Result(
+                $"Node {node} did not respond. {error.Message} Check the address, or start {node} with --no-join. To "
+                + "plan the join before the node runs, specify its rack.",
+                null);
         }
         catch (SeedSilentException error)
         {
@@ -131,6 +139,9 @@ internal sealed class JoinValidator(MemberDirectory members, ISeedRequestSender?
         return $"{node} already belongs to a separate cluster with {contents}, so adding it would merge the two "
             + $"clusters. Stop {node}, then restart it with an empty data folder and --seeds.";
     }
+
+    private bool RequiresRack(NodeId planner) =>
+        MembershipRules.RequiresRack(GetStatus(planner)?.Membership.Members.Select(member => member.Record) ?? []);
 
     private NodeSnapshot? GetStatus(NodeId node) => members.Read(node, member => member.Snapshot);
 

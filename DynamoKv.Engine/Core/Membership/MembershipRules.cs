@@ -30,6 +30,11 @@ internal static class MembershipRules
         return FindMisspelledRack(view, staged, after) ?? ValidateRacks(before, after, replicas);
     }
 
+    /// <summary>Returns true if every current member has a rack, so that a joining node needs one too.</summary>
+    public static bool RequiresRack(IEnumerable<MemberRecord> members) =>
+        members.Where(record => record.IsInCurrentRing).ToList() is [_, ..] current
+        && current.TrueForAll(record => record.Rack is not null);
+
     // The ring compares racks exactly, so a second spelling would put two replicas of a key in one real rack. A
     // spelling that is already in use stays valid, so that a cluster that has both can still add and replace members.
     private static string? FindMisspelledRack(
@@ -54,7 +59,7 @@ internal static class MembershipRules
     // A key's replicas span up to N racks. A membership change must not reduce that number.
     private static string? ValidateRacks(List<MemberRecord> before, List<MemberRecord> after, int replicas)
     {
-        if (after.Count == 0 || before.Count == 0 || before.Any(record => record.Rack is null))
+        if (after.Count == 0 || !RequiresRack(before))
         {
             return null;
         }

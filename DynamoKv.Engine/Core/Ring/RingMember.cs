@@ -9,6 +9,8 @@ public sealed record RingMember(NodeId Id, int Tokens = RingMember.DefaultTokens
 
     public const int MaxTokens = 65_536;
 
+    internal const int MaxRackLength = 63;
+
     /// <summary>
     /// Returns the median token count, which gives a new member a fair share of the ring, or
     /// <see cref="DefaultTokens"/> if there are no members.

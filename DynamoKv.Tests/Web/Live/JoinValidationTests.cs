@@ -51,6 +51,21 @@ public sealed class JoinValidationTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task With_racks_a_silent_address_is_named_before_the_missing_rack()
+    {
+        _cluster.StartNode(N4, HashRing.Build([new RingMember(N4, 8, "east")], new RingOptions()));
+        await _cluster.WaitUntilAsync(N4, _ => _cluster[N4].GetNodeStatus(N4) is { Membership.Members.Length: 1 });
+        var join = new NodeCommand.StageJoin(default, UnreachableNode, "http://nobody", 8, null);
+        Task<CommandAnswer> SendToN4Async(NodeCommand command) =>
+            WithTimeout(_cluster[N4].SendCommandAsync(N4, command, CancellationToken.None));
+
+        Assert.Matches(
+            "^Node nobody did not respond.*http://nobody.*specify its rack",
+            Assert.IsType<CommandAnswer.Refused>(await SendToN4Async(join)).Reason);
+        Assert.IsType<CommandAnswer.PlanShown>(await SendToN4Async(join with { Rack = "west" }));
+    }
+
+    [Fact]
     public async Task The_warning_ends_when_the_planned_node_responds()
     {
         await StageJoinAsync(N4, "http://n4");

@@ -12,7 +12,6 @@ internal sealed record JoinNodeRequest(NodeId Node, string Address, int Tokens, 
     public const int MaxNodes = 100;
 
     private const int MaxAddressLength = 255;
-    private const int MaxRackLength = 63;
 
     /// <summary>True if the request does not specify a token count.</summary>
     public bool HasDefaultTokens { get; init; }
@@ -87,8 +86,9 @@ internal sealed record JoinNodeRequest(NodeId Node, string Address, int Tokens, 
 
     public static string? ReadRack(JsonElement body) => body.GetOptionalString("rack") switch
     {
-        { Length: > MaxRackLength and var length } =>
-            throw ApiException.BadRequest($"The rack name is {length} characters long. The limit is {MaxRackLength}."),
+        { Length: > RingMember.MaxRackLength and var length } =>
+            throw ApiException.BadRequest(
+                $"The rack name is {length} characters long. The limit is {RingMember.MaxRackLength}."),
         var rack => rack,
     };
 

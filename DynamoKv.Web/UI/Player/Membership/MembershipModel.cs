@@ -61,6 +61,9 @@ internal sealed class MembershipModel
     public string SuggestedName =>
         NodeNameGenerator.GetNextName([.. Rows.Select(row => row.Id), .. Records.Select(record => record.Id)]);
 
+    /// <summary>The rack for a new simulated node, or null if the cluster has no racks.</summary>
+    public string? SuggestedRack => RackChooser.FindSmallest([.. Records]);
+
     private IEnumerable<MemberRecord> Records => Newest?.Members.Select(member => member.Record) ?? [];
 
     /// <summary>The planned nodes that the cluster does not know yet.</summary>

@@ -21,7 +21,8 @@ internal sealed class MembershipShortcuts(RunForker forks, PageTaskRunner tasks)
             NodeNameGenerator.GetNextName([.. snapshot.Nodes.Keys.Union(members.Select(member => member.Id))]));
         var tokens = RingMember.EvenTokens(
             members.Where(member => member.Phase == MemberPhase.Joined).Select(member => member.Tokens));
-        return (new NodeCommand.StageJoin(default, node, "", tokens, null), TextTemplate.Format(MembershipText.Joining, node));
+        var join = new NodeCommand.StageJoin(default, node, "", tokens, RackChooser.FindSmallest(members));
+        return (join, TextTemplate.Format(MembershipText.Joining, node));
     });
 
     public void RemoveNode() => Change((planner, snapshot) =>

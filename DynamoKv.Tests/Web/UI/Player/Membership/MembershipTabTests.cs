@@ -125,6 +125,45 @@ public sealed class MembershipTabTests : ComponentTestBase
         Assert.Null(FindPlan("A"));
     }
 
+    [Theory]
+    [InlineData("10.0.0.5:8081")]
+    [InlineData("htp://node-4:8081")]
+    [InlineData("http://node-4:8081/path")]
+    public void An_invalid_address_is_named_before_any_command_is_sent(string address)
+    {
+        var joins = new List<NodeCommand.StageJoin>();
+        var form = BunitContext.Render<JoinNodeForm>(with => with
+            .Add(it => it.SuggestedName, "F").Add(it => it.DefaultTokenCount, 8).Add(it => it.SuggestedRack, "east")
+            .Add(it => it.NeedsAddress, true).Add(it => it.OnJoin, joins.Add));
+
+        form.Interact(it => it.FindAll("input")[1].Input(address));
+        form.Interact(it => it.Find("form").Submit());
+
+        Assert.Equal(
+            TextTemplate.Format(MembershipText.InvalidAddress, address), form.Find("[role=alert]").TextContent);
+        Assert.Empty(joins);
+    }
+
+    [Theory]
+    [InlineData("", "west")]
+    [InlineData(" north ", "north")]
+    public async Task With_racks_a_node_joins_the_typed_rack_or_the_smallest_one(string typed, string expected)
+    {
+        _cluster = new SimulatedCluster(Harness.Runs, 3, isSloppy: true, cluster => cluster with
+        {
+            Racks = [("east", cluster.Nodes[..2]), ("west", cluster.Nodes[2..])],
+        });
+        _cluster.Advance(3);
+        await _page.InvokeAsync(() => BunitContext.Services.GetRequiredService<NavigationManager>()
+            .NavigateTo($"cluster/membership?run={_cluster.Session.Name}"));
+
+        Click("#add-member");
+        await _page.InteractAsync(it => it.Find(".join-rack input").Input(typed));
+        await CompleteAsync(() => _page.Find(".members form").SubmitAsync());
+
+        Assert.Equal(expected, Assert.Single(FindPlan("A")!.Staged).Rack);
+    }
+
     [Fact]
     public void A_lost_member_is_replaced_only_after_typing_its_name()
     {
