@@ -23,6 +23,7 @@ public sealed partial class KeyList : IDisposable
     private string _appliedPrefix = "";
     private string? _problem;
     private Action? _cancelLoad;
+    private ElementReference _newKeyButton;
     private bool _isLoading;
     private bool _isNamingKey;
 
@@ -161,7 +162,11 @@ public sealed partial class KeyList : IDisposable
         }
     }
 
-    private void CancelNewKey() => (_isNamingKey, _problem) = (false, null);
+    private async Task CancelNewKeyAsync()
+    {
+        (_isNamingKey, _problem) = (false, null);
+        await SafeJsInterop.TryStartScriptAsync(() => _newKeyButton.FocusAsync(), () => _lifetime.IsCanceled);
+    }
 
     private void OpenNewKey(string name)
     {

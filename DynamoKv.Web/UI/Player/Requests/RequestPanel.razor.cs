@@ -113,6 +113,9 @@ public sealed partial class RequestPanel
     private bool ShowsNextPut =>
         PutDisabledReason is null && KnownContext is { } context && !ReferenceEquals(context, _dismissedContext);
 
+    /// <summary>Marks the buttons while a request is in flight. A disabled button would lose the focus.</summary>
+    private string? BusyAttribute => _isWaiting ? "true" : null;
+
     private string? ReadDisabledReason => ReadRestriction ?? Gate?.GetDenialReason(ActKind.Get);
 
     private string? PutDisabledReason => AccessDeniedReason ?? Gate?.GetDenialReason(ActKind.Put);

@@ -66,8 +66,8 @@ public sealed partial class NodeToolbar
     private string? GetReadDisabledReason(NodeView node) => Context.Session.Restrictions.ReadsDisabledReason
         ?? Gate?.GetDenialReason(ActKind.Get) ?? GetRequestDisabledReason(node);
 
-    private string? GetRequestDisabledReason(NodeView node) => _isWaiting ? NodeToolText.RequestInProgress
-        : node.Condition == NodeCondition.Down ? TextTemplate.Format(FaultText.IsDown, node.Id)
+    private string? GetRequestDisabledReason(NodeView node) =>
+        node.Condition == NodeCondition.Down ? TextTemplate.Format(FaultText.IsDown, node.Id)
         : KeyFieldText.Length == 0 ? NodeToolText.NoKey : null;
 
     private string? GetWriteDisabledReason(NodeView node) => Context.WritesDisabledReason ?? Gate?.GetDenialReason(ActKind.Put) ?? GetRequestDisabledReason(node);
@@ -85,6 +85,11 @@ public sealed partial class NodeToolbar
 
     private async Task SendRequestAsync(Func<Key, ClientRequest> createRequest)
     {
+        if (_isWaiting)
+        {
+            return;
+        }
+
         _response = null;
         if (Node is not { } node || !Key.TryCreate(KeyFieldText, out var key, out _errorMessage))
         {

@@ -110,7 +110,7 @@ public sealed class KeyEditorTests : ComponentTestBase
     }
 
     [Fact]
-    public void Discarding_an_edit_also_discards_its_error()
+    public void Discarding_an_edit_also_discards_its_error_and_moves_the_focus()
     {
         var page = Open(Harness.Main);
         page.Interact(it => it.Find("#key-expires").Change("AfterSeconds"));
@@ -121,6 +121,7 @@ public sealed class KeyEditorTests : ComponentTestBase
         page.Interact(it => it.Find("#key-discard").Click());
 
         page.WaitForAssertion(() => Assert.Empty(page.Find(".write-result").TextContent));
+        page.WaitForAssertion(() => BunitContext.JSInterop.VerifyFocusAsyncInvoke());
     }
 
     [Fact]

@@ -93,6 +93,25 @@ public sealed class RequestPanelTests : ComponentTestBase
     }
 
     [Fact]
+    public void While_a_request_is_in_flight_the_buttons_stay_focusable_and_send_nothing()
+    {
+        var panel = RenderPanel();
+        panel.Render(with => with.Add(it => it.Submit, (_, request) =>
+        {
+            _sentRequests.Add(request);
+            return new TaskCompletionSource<ClientResponse?>().Task;
+        }));
+        panel.Find("#request-key").Input("cart");
+
+        panel.Find("form").Submit();
+        panel.Find("form").Submit();
+        panel.Find(".button-row button").Click();
+
+        Assert.Equal(3, panel.FindAll(".button-row button[aria-disabled=true]:not([disabled])").Count);
+        Assert.Single(_sentRequests);
+    }
+
+    [Fact]
     public void Pressing_enter_in_the_key_field_sends_a_get()
     {
         var panel = RenderPanel();

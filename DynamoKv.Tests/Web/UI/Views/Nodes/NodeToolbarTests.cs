@@ -167,6 +167,8 @@ public sealed class NodeToolbarTests : ViewTestBase
         Host.RequestHandler = _ => response.Task;
         var tools = RenderTools(GetLatestContext(NodeCSelection with { Key = Key.Of("cart") }));
         var get = FindButton(tools, "Get").ClickAsync(new());
+        await tools.Find("form [aria-disabled=true]:not([disabled])").ClickAsync(new());
+        Assert.Single(Host.Requests);
 
         var next = GetLatestContext(new Selection { Node = new NodeId(node), Key = Key.Of("cart") });
         tools.Render(with => with.Add(it => it.Context, next with { HasTools = true }));

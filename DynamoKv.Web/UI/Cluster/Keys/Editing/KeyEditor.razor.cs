@@ -34,6 +34,10 @@ public sealed partial class KeyEditor
     [Parameter, EditorRequired]
     public Func<Task<KeyReplicas?>> ReadAfterWrite { get; set; } = null!;
 
+    /// <summary>Raised when an action removes its own button, so that the parent can take the focus.</summary>
+    [Parameter]
+    public EventCallback OnButtonRemoved { get; set; }
+
     [CascadingParameter]
     private Dictionary<Key, UnsavedEdit> UnsavedEdits { get; set; } = [];
 
@@ -110,7 +114,7 @@ public sealed partial class KeyEditor
     private Task ReloadAsync()
     {
         (_isWritten, _result) = (false, null);
-        return DiscardAsync(Replicas);
+        return Task.WhenAll(DiscardAsync(Replicas), OnButtonRemoved.InvokeAsync());
     }
 
     private Task DiscardAsync(KeyReplicas replicas)
@@ -159,7 +163,7 @@ public sealed partial class KeyEditor
     private Task ReplaceWithTextAsync()
     {
         _draft.ReplaceWithText();
-        return Task.WhenAll(MarkEditedAsync(), _stored.WriteTextAsync(_draft.Text));
+        return Task.WhenAll(MarkEditedAsync(), _stored.WriteTextAsync(_draft.Text), OnButtonRemoved.InvokeAsync());
     }
 
     private async Task SaveAsync()
@@ -176,7 +180,8 @@ public sealed partial class KeyEditor
         if (!_isBusy && DeleteDisabledReason is null)
         {
             var context = _shown.IsEmpty ? null : Context; // A corrupt row has no versions.
-            await WriteAsync(new ClientRequest.Delete(default, Key, RequestOptions.None, context), KeyText.Deleted);
+            var delete = new ClientRequest.Delete(default, Key, RequestOptions.None, context);
+            await Task.WhenAll(WriteAsync(delete, KeyText.Deleted), OnButtonRemoved.InvokeAsync());
         }
     }
 
