@@ -25,12 +25,16 @@ internal static class ChromiumLauncher
     /// </summary>
     public const float LongTimeoutMs = 200_000;
 
+    /// <summary>A name for loopback that the browser does not treat as a secure context, unlike localhost.</summary>
+    public const string InsecureHost = "class.test";
+
     private static readonly string[] ExecutableNames = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
 
     private static readonly string[] LaunchFlags =
     [
         "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
         "--disable-background-networking", "--disable-component-update", "--disable-sync",
+        "--no-proxy-server", $"--host-resolver-rules=MAP {InsecureHost} 127.0.0.1",
     ];
 
     public static string? ConfiguredMode => Environment.GetEnvironmentVariable(ModeVariableName);

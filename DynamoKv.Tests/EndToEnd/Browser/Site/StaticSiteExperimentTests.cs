@@ -79,6 +79,22 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
     }
 
     [Fact]
+    public async Task The_page_and_its_workers_start_over_plain_http_under_another_host_name()
+    {
+        var address = new UriBuilder(fixture.Address) { Host = ChromiumLauncher.InsecureHost }.Uri.AbsoluteUri;
+        await using var watched = await OpenGalleryAsync(address);
+        Assert.False(await watched.Page.EvaluateAsync<bool>("isSecureContext"));
+        await watched.Page.EvaluateAsync(CountWorkerResultsScript);
+
+        await OpenExperimentAsync(watched.Page, Small);
+
+        await ExpectNativeResultsAsync(watched.Page, Small);
+        // If no worker could start, the page would compute the same results itself.
+        Assert.NotEqual(0, await watched.Page.EvaluateAsync<int>("workerResults.finished"));
+        watched.AssertNoErrors();
+    }
+
+    [Fact]
     public async Task The_page_computes_the_experiment_if_no_worker_can_start()
     {
         await using var host = new StaticFileHost(fixture.Folder);

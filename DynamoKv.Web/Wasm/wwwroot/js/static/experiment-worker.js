@@ -1,4 +1,5 @@
 // A Web Worker that simulates one run at a time, with the same runtime files and assemblies as the page.
+import './plain-http.js';
 import { dotnet } from '../../_framework/dotnet.js';
 
 // The worker can receive a cancellation only between slices.
