@@ -1,4 +1,4 @@
-// Normalizes the URL, switches to a downloaded update, and reports browser or host problems at startup. Uses ES5 syntax because old browsers must run this file too.
+// Normalizes the URL, switches to a downloaded update, and starts the app or reports why it cannot start. Uses ES5 syntax because old browsers must run this file too.
 (function () {
   var base = document.baseURI;
   document.querySelector('base').href = base; // make the base absolute so that navigation does not change it
@@ -13,14 +13,31 @@
       if (!heading) return; // the app has already started
       heading.textContent = title;
       document.getElementById('loading-detail').textContent = detail;
+      document.querySelector('.loading-bar').hidden = true;
     }
     if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', render);
     else render();
   }
 
-  var isUnsupported = typeof WebAssembly !== 'object' || typeof BigInt64Array === 'undefined' || !('replaceAll' in String.prototype) || !('fetch' in window);
-  if (isUnsupported) {
-    showError('This browser is too old to run the simulation.', 'Use Chrome 111, Edge 111, Firefox 121, Safari 16.4 or later.');
+  // Exception handling with exnref is the newest browser feature that the runtime needs.
+  function supportsExnref() {
+    return WebAssembly.validate(new Uint8Array([
+      0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0, // a module
+      1, 4, 1, 0x60, 0, 0, 3, 2, 1, 0, // with one function,
+      10, 10, 1, 8, 1, 1, 0x69, // which has a local of type exnref
+      0x1f, 0x40, 0, 0x0b, 0x0b // and an empty try_table
+    ]));
+  }
+
+  var serverAdvice = ' If that is not possible, ask your teacher for a link to a DynamoKv server.';
+  if (typeof WebAssembly !== 'object') {
+    showError('WebAssembly is turned off in this browser.', 'The simulation needs it. Allow WebAssembly for this site, or use another browser.' + serverAdvice);
+    return;
+  }
+
+  if (!supportsExnref()) {
+    var versions = 'The simulation needs at least Chrome 137, Edge 137, Firefox 131 or Safari 18.4.';
+    showError('This browser is too old to run the simulation.', versions + ' Update your browser, or use another one. On an iPhone or iPad, update the system to 18.4 or later.' + serverAdvice);
     return;
   }
 
@@ -56,4 +73,9 @@
   }
   window.addEventListener('unhandledrejection', onFailure);
   window.addEventListener('error', onFailure, true);
+
+  // Starting here, instead of automatically, spares an unsupported browser the download of the runtime.
+  document.addEventListener('DOMContentLoaded', function () {
+    if (window.Blazor) window.Blazor.start(); // onFailure has already reported a missing script
+  });
 })();
