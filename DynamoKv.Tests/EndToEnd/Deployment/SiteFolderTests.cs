@@ -56,6 +56,18 @@ public sealed class SiteFolderTests : IDisposable
     }
 
     [Fact]
+    public async Task Leaves_out_source_maps_and_their_compressed_copies()
+    {
+        string[] files = ["app.js", "app.js.br", "app.js.map", "app.js.map.br", "app.js.map.gz"];
+        Array.ForEach(files, file => Write($"staging/wwwroot/_framework/{file}", "new"));
+
+        var (exitCode, output) = await WriteSiteAsync("site");
+
+        Assert.True(exitCode == 0, output);
+        Assert.Equal(["app.js", "app.js.br"], files.Where(file => File.Exists($"{_root}/site/_framework/{file}")));
+    }
+
+    [Fact]
     public async Task Keeps_every_file_that_an_earlier_publish_did_not_write()
     {
         string[] own =

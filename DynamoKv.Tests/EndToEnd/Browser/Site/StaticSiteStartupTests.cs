@@ -46,4 +46,11 @@ public sealed class StaticSiteStartupTests(StaticSiteFixture fixture) : BrowserT
 
         await Expect(watched.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("files are missing");
     }
+
+    [Theory]
+    [InlineData("*.map")]
+    [InlineData("System.Drawing.Common.*")]
+    [InlineData("Z.Blazor.Diagrams*")]
+    public void Has_no_files_that_a_browser_never_uses(string pattern) =>
+        Assert.Empty(Directory.GetFileSystemEntries(fixture.Folder, pattern, SearchOption.AllDirectories));
 }
