@@ -1,6 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using DynamoKv.Web.Sessions.Experiments;
 using DynamoKv.Web.Sessions.Simulation;
+using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.Wasm;
@@ -11,14 +13,14 @@ internal sealed class BrowserPreviewRunner : IPreviewRunner
     /// <summary>Limits memory, because each worker has its own runtime and heap.</summary>
     private const int MaxWorkers = 4;
 
-    private readonly Lazy<Task<IJSObjectReference>> _module;
+    private readonly ScriptModule _script;
     private readonly PrecomputedRuns _precomputed;
     private Task _lastRunInPage = Task.CompletedTask;
     private int _lastRunId;
 
     public BrowserPreviewRunner(IJSRuntime browser)
     {
-        _module = new(() => browser.InvokeAsync<IJSObjectReference>("import", "./js/static/experiments.js").AsTask());
+        _script = new ScriptModule(browser, "./js/static/experiments.js");
         _precomputed = new PrecomputedRuns(DownloadAsync);
         Concurrency = ChooseWorkerCount((IJSInProcessRuntime)browser);
     }
@@ -44,6 +46,7 @@ internal sealed class BrowserPreviewRunner : IPreviewRunner
     }
 
     /// <summary>Phones and tablets report many cores, but close a tab that uses the memory of several runtimes.</summary>
+    [SuppressMessage("Usage", "BL0016", Justification = "Every browser has these members, and no script is loaded.")]
     private static int ChooseWorkerCount(IJSInProcessRuntime browser)
     {
         using var touchScreen = browser.Invoke<IJSInProcessObjectReference>("matchMedia", "(pointer: coarse)");
@@ -69,16 +72,21 @@ internal sealed class BrowserPreviewRunner : IPreviewRunner
     }
 
     /// <summary>Returns null if the run was canceled, or if the browser cannot start a worker.</summary>
+    [SuppressMessage("Usage", "BL0016", Justification = "The exception is the run's error, which the page shows.")]
     private async Task<PreviewRunResult?> RunInWorkerAsync(PreviewRun run)
     {
-        var module = await _module.Value;
+        if (await _script.LoadAsync() is not { } module)
+        {
+            return null;
+        }
+
         var id = ++_lastRunId;
         var request = JsonSerializer.Serialize(
             PreviewRunRequest.Create(run.Cell, run.Key.Seed), PreviewJson.Default.PreviewRunRequest);
         var response = module.InvokeAsync<byte[]?>("run", id, request).AsTask();
         if (await Task.WhenAny(response, run.Canceled) != response)
         {
-            await module.InvokeVoidAsync("cancel", id);
+            await _script.CallAsync("cancel", id);
         }
 
         var json = await response;
@@ -86,5 +94,5 @@ internal sealed class BrowserPreviewRunner : IPreviewRunner
     }
 
     private async Task<byte[]?> DownloadAsync(string path) =>
-        await (await _module.Value).InvokeAsync<byte[]?>("download", path);
+        (await _script.CallAsync<byte[]?>("download", path)).Value;
 }

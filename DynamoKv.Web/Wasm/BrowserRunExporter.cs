@@ -5,12 +5,13 @@ using DynamoKv.Engine.Simulation.Logging;
 using DynamoKv.Web.Sessions.Export;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
+using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.Wasm;
 
 /// <summary>Generates run exports in the browser, because the static site has no API to download them from.</summary>
-internal sealed class BrowserRunExporter(IRunRegistry runs, IReplayPageRenderer replayRenderer, IJSObjectReference browser)
+internal sealed class BrowserRunExporter(IRunRegistry runs, IReplayPageRenderer replayRenderer, ScriptModule script)
 {
     /// <summary>Called from JavaScript to download a run.</summary>
     /// <param name="format">The export format, as named in the API: log, scenario, shiviz or html.</param>
@@ -30,7 +31,7 @@ internal sealed class BrowserRunExporter(IRunRegistry runs, IReplayPageRenderer 
             "html" => ("html", "text/html", Encoding.UTF8.GetBytes(replayRenderer.Render(run))),
             _ => ("yaml", "application/yaml", Encoding.UTF8.GetBytes(source.AddHeaderComment(ScenarioWriter.Write(run.SaveAsScenario()!)))),
         };
-        await browser.InvokeVoidAsync("save", $"{source.FileName}.{extension}", type, bytes);
+        await script.CallAsync("save", $"{source.FileName}.{extension}", type, bytes);
     }
 
     private static async Task<byte[]> ExportLogAsync(RunExportSource source)

@@ -3,6 +3,7 @@ using DynamoKv.Web.Sessions.Export;
 using DynamoKv.Web.Sessions.Links;
 using DynamoKv.Web.Sessions.Registry;
 using DynamoKv.Web.Sessions.Simulation;
+using DynamoKv.Web.UI.Shared.Interop;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -17,19 +18,17 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, (SimulationSession Run, int Acts, RunRecipe Recipe)> _recipeCache = new(StringComparer.Ordinal);
-    private IJSObjectReference? _module;
+    private readonly ScriptModule _script = new(browser, "./js/static/keeper.js");
     private KeptRun[] _deferredRuns = [];
     private string _lastSavedJson = "";
-
-    private IJSObjectReference Module => _module ?? throw new InvalidOperationException("The run in the page URL must be loaded first.");
 
     /// <summary>Restores the runs named in the URL to their last positions in this tab.</summary>
     /// <returns>An error message if the URL's run cannot be restored; otherwise, null.</returns>
     public async Task<string?> RestoreLinkedRunsAsync(Action<double> reportProgress)
     {
-        _module = await browser.InvokeAsync<IJSObjectReference>("import", "./js/static/keeper.js");
-        await _module.InvokeVoidAsync("hearDownloads", DotNetObjectReference.Create(new BrowserRunExporter(runs, replays, _module)));
-        var saved = KeptRunJson.Deserialize(await _module.InvokeAsync<string?>("read"));
+        var exporter = DotNetObjectReference.Create(new BrowserRunExporter(runs, replays, _script));
+        await ScriptFailures.Of(browser).KeepTryingAsync(() => _script.CallAsync("hearDownloads", exporter));
+        var saved = KeptRunJson.Deserialize((await _script.CallAsync<string?>("read")).Value);
         var link = RunLink.Parse(navigation.ToBaseRelativePath(navigation.Uri));
         var before = saved.FirstOrDefault(run => run.Name == link.Run);
         var isSame = before is not null && (link.Recipe == before.Recipe || link.Recipe == RunRecipe.Default);
@@ -47,7 +46,7 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
     /// <summary>Restores the tab's other runs, then keeps the URL and storage current until the page closes.</summary>
     public async Task RunSaveLoopAsync()
     {
-        await Module.InvokeVoidAsync("keepPage");
+        await ScriptFailures.Of(browser).KeepTryingAsync(() => _script.CallAsync("keepPage"));
         foreach (var other in _deferredRuns)
         {
             await TryRestoreAsync(other, _ => { });
@@ -72,8 +71,11 @@ internal sealed class BrowserRunPersistence(SimulationOptions options, RunRegist
         var shown = open.FirstOrDefault(run => run.Name == named);
         var text = KeptRunJson.Serialize([.. open.Select(run => new KeptRun(run.Name, GetRecipe(run), run.Current.Playback.LastEvent, run.Current.Playback.Speed))]);
         var recipe = named is null ? null : shown is null ? "" : GetRecipe(shown).ToQueryString();
-        await Module.InvokeVoidAsync("keep", text == _lastSavedJson ? null : text, navigation.Uri, recipe);
-        _lastSavedJson = text;
+        if (_script.IsLoaded
+            && await _script.CallAsync("keep", text == _lastSavedJson ? null : text, navigation.Uri, recipe))
+        {
+            _lastSavedJson = text;
+        }
     }
 
     private RunRecipe GetRecipe(SimulationSession run)

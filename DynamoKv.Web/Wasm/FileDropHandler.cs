@@ -3,6 +3,7 @@ using DynamoKv.Web.Sessions.Library;
 using DynamoKv.Web.UI.Course.Homework;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Scenarios;
+using DynamoKv.Web.UI.Shared.Interop;
 using DynamoKv.Web.UI.Shared.Preferences;
 using DynamoKv.Web.UI.Shared.Texts;
 using Microsoft.AspNetCore.Components;
@@ -17,10 +18,11 @@ internal sealed class FileDropHandler(ScenarioDraftCache drafts, BrowserStorage 
     private const string LessonHeaderKey = "dynamokv_lesson:";
     private const long MaxFileBytes = SavedScenarioStore.MaxTextLength * 4L;
 
-    public async Task StartListeningAsync()
+    public Task StartListeningAsync()
     {
-        var module = await browser.InvokeAsync<IJSObjectReference>("import", "./js/static/keeper.js");
-        await module.InvokeVoidAsync("hearDrops", DotNetObjectReference.Create(this), AssignmentReader.MaxBytes);
+        var (script, receiver) = (new ScriptModule(browser, "./js/static/keeper.js"), DotNetObjectReference.Create(this));
+        return ScriptFailures.Of(browser).KeepTryingAsync(
+            () => script.CallAsync("hearDrops", receiver, AssignmentReader.MaxBytes));
     }
 
     /// <summary>Called from JavaScript to open a dropped file in the matching editor.</summary>

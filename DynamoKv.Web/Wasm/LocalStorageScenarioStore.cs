@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using DynamoKv.Web.Sessions.Library;
 using Microsoft.JSInterop;
 
@@ -7,6 +8,7 @@ namespace DynamoKv.Web.Wasm;
 /// Stores saved scenarios in the browser's local storage. Each scenario has its own entry and nothing is cached, so
 /// tabs see each other's changes and do not overwrite them.
 /// </summary>
+[SuppressMessage("Usage", "BL0016", Justification = "ReadOrDefault guards each read, and a delete follows a read.")]
 internal sealed class LocalStorageScenarioStore(IJSInProcessRuntime browser) : ITextStore
 {
     private const string Prefix = "dynamokv-scenario:";

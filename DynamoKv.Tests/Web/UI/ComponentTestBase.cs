@@ -35,7 +35,7 @@ public abstract class ComponentTestBase(bool usesCarts = false) : IAsyncLifetime
     public virtual ValueTask InitializeAsync()
     {
         BunitContext.JSInterop.Mode = JSRuntimeMode.Loose;
-        BunitContext.Services.AddPageServices();
+        BunitContext.Services.AddPageServices().FailOnBoundaryErrors();
         BunitContext.Services.AddSingleton<IVisitorAccessor>(Visitor);
         BunitContext.Services.AddSingleton<IRunRegistry>(Harness.Runs);
         BunitContext.Services.AddSingleton<TimeProvider>(Harness.Time);

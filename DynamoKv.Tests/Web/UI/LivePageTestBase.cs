@@ -32,7 +32,7 @@ public abstract class LivePageTestBase(LiveOptions? options = null, Quorum? quor
     public async ValueTask InitializeAsync()
     {
         BunitContext.JSInterop.Mode = JSRuntimeMode.Loose;
-        BunitContext.Services.AddPageServices();
+        BunitContext.Services.AddPageServices().FailOnBoundaryErrors();
         BunitContext.Services.AddSingleton<IVisitorAccessor>(Visitor);
         BunitContext.Services.AddSingleton<IRunRegistry>(new LiveRunRegistry(Harness[LocalNodeId]));
         BunitContext.Services.AddSingleton(TimeProvider.System);

@@ -37,8 +37,21 @@ public sealed class ShutdownNotifier(IHostApplicationLifetime lifetime)
         Task.WaitAll([.. _pages.Keys.Select(page => NotifyPageAsync(page, timeout.Token))]);
     }
 
-    private static Task NotifyPageAsync(IJSRuntime page, CancellationToken cancellation) => SafeJsInterop.TryInvokeAsync(
-        () => page.InvokeVoidAsync("document.documentElement.setAttribute", cancellation, "data-server", "stopped")).AsTask();
+    private static async Task NotifyPageAsync(IJSRuntime page, CancellationToken cancellation)
+    {
+        try
+        {
+            await page.InvokeVoidAsync("document.documentElement.setAttribute", cancellation, "data-server", "stopped");
+        }
+        catch (JSException)
+        {
+            // The page then reports a lost connection instead.
+        }
+        catch (Exception exception) when (SafeJsInterop.IsDisconnection(exception))
+        {
+            // The browser is gone, or did not respond in time.
+        }
+    }
 }
 
 /// <summary>Registers a circuit's page for shutdown notification while its browser is connected.</summary>

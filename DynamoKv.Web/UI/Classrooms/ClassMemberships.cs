@@ -20,7 +20,7 @@ public sealed class ClassMemberships(IJSRuntime browser, TeacherSignIns signIns)
     private const string MemberStorageKey = "dynamokv-takes-part";
     private const string TicketStorageKey = "dynamokv-teacher-ticket";
 
-    private IJSObjectReference? _module;
+    private readonly ScriptModule _script = new(browser, "./js/class.js");
     private string? _ticket;
     private int _changeCount;
 
@@ -43,13 +43,16 @@ public sealed class ClassMemberships(IJSRuntime browser, TeacherSignIns signIns)
     {
         using var pending = PendingScripts.Of(browser).Begin();
         var before = _changeCount;
-        _module ??= await browser.InvokeAsync<IJSObjectReference>("import", "./js/class.js");
-        var teacher = ParseMembership(await _module.InvokeAsync<string?>("read", TeacherStorageKey));
-        var member = ParseMembership(await _module.InvokeAsync<string?>("read", MemberStorageKey));
-        var ticket = signIns.IsRequired ? await _module.InvokeAsync<string?>("read", TicketStorageKey) : null;
+        if (await _script.CallAsync<string?>("read", TeacherStorageKey) is not (true, var teacher)
+            || await _script.CallAsync<string?>("read", MemberStorageKey) is not (true, var member))
+        {
+            return;
+        }
+
+        var ticket = signIns.IsRequired ? (await _script.CallAsync<string?>("read", TicketStorageKey)).Value : null;
         if (before == _changeCount)
         {
-            (TeacherMembership, StudentMembership, _ticket) = (teacher, member, ticket);
+            (TeacherMembership, StudentMembership, _ticket) = (ParseMembership(teacher), ParseMembership(member), ticket);
         }
 
         IsLoaded = true;
@@ -130,13 +133,7 @@ public sealed class ClassMemberships(IJSRuntime browser, TeacherSignIns signIns)
     }
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        if (_module is { } module)
-        {
-            await SafeJsInterop.TryInvokeAsync(module.DisposeAsync);
-        }
-    }
+    public ValueTask DisposeAsync() => _script.ReleaseAsync();
 
     private ValueTask StoreAsync(string name, ClassMembership? membership) =>
         StoreTextAsync(name, membership is null ? null : JsonSerializer.Serialize(membership));
@@ -144,10 +141,7 @@ public sealed class ClassMemberships(IJSRuntime browser, TeacherSignIns signIns)
     private async ValueTask StoreTextAsync(string name, string? text)
     {
         _changeCount++;
-        if (_module is { } module)
-        {
-            await SafeJsInterop.TryInvokeAsync(() => module.InvokeVoidAsync("keep", name, text));
-        }
+        await _script.CallAsync("keep", name, text);
     }
 
     private static Classroom? FindClassroom(ClassroomRegistry classrooms, ClassMembership? membership) =>

@@ -268,13 +268,20 @@ public sealed partial class LabPage : IAsyncDisposable
     /// <summary>Pauses and selects the default key first, so that the link reproduces what the user sees.</summary>
     private async Task CopyLinkAsync()
     {
-        if (State.IsPlaying)
+        var before = State;
+        if (before.IsPlaying)
         {
             Workspace.Playback.TogglePlayback();
         }
 
         _views.Select(ShownSelection);
-        await _exporter.CopyLinkAsync(Recipes.GetShareQueryString(Session));
+        var hasLink = await _exporter.CopyLinkAsync(Recipes.GetShareQueryString(Session));
+        if (!hasLink && before.IsPlaying && Workspace.Run.IsOpen && !State.IsPlaying)
+        {
+            // A paused page falls behind its run, and the user's next action would fork it.
+            Action resume = before.IsFollowing ? Workspace.Playback.JumpToLatest : Workspace.Playback.TogglePlayback;
+            resume();
+        }
     }
 
     private Task ExportAsync((ViewDescriptor View, string Format) export) =>

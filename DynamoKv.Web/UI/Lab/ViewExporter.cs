@@ -12,15 +12,18 @@ internal sealed class ViewExporter(
     DisplayedRun run, ViewArrangement views, DiagramClipboard clipboard, PageTaskRunner tasks, IJSRuntime browser,
     Action render)
 {
-    private IJSObjectReference? _module;
-
+    /// <summary>Returns false if the script failed, so that the user has no link.</summary>
     /// <param name="recipe">The part of the link that recreates the run. Empty if the run cannot be encoded.</param>
-    public async Task CopyLinkAsync(string recipe)
+    public async Task<bool> CopyLinkAsync(string recipe)
     {
-        if (await CallAsync<bool>("copyLink", recipe, LabText.CopyManually, RunPageText.CloseCopyDialog))
+        var (succeeded, isCopied) =
+            await CallAsync<bool>("copyLink", recipe, LabText.CopyManually, RunPageText.CloseCopyDialog);
+        if (isCopied)
         {
             tasks.ShowInfo(recipe.Length > 0 ? LabText.CopiedWithScenario : LabText.Copied);
         }
+
+        return succeeded;
     }
 
     public async Task ExportAsync(ViewDescriptor view, string format, KeyboardMap keys)
@@ -40,7 +43,7 @@ internal sealed class ViewExporter(
         }
 
         var fileName = TextTemplate.Format("{0}-{1}-{2}", run.Session.Name, view.UrlName, run.State.Cursor);
-        var missing = await CallAsync<string?>("exportView", view.UrlName, format, fileName);
+        var (succeeded, missing) = await CallAsync<string?>("exportView", view.UrlName, format, fileName);
         if (isTemporaryTable)
         {
             views.TableViews.Remove(view.Kind);
@@ -50,7 +53,7 @@ internal sealed class ViewExporter(
         {
             "table" => LabText.NoTable,
             "picture" => keys.AppendShortcutHint(LabText.SwitchToDiagram, ShortcutAction.Table),
-            _ => format == "csv" && view.Kind == ViewKind.Log ? LabText.CsvOfLog : null,
+            _ => succeeded && format == "csv" && view.Kind == ViewKind.Log ? LabText.CsvOfLog : null,
         };
         if (notice is not null)
         {
@@ -58,15 +61,6 @@ internal sealed class ViewExporter(
         }
     }
 
-    /// <summary>Calls a function in <c>export.js</c>. Returns default if the browser has disconnected.</summary>
-    private async Task<T?> CallAsync<T>(string function, params object?[] arguments)
-    {
-        T? result = default;
-        await SafeJsInterop.TryInvokeAsync(async () =>
-        {
-            _module ??= await browser.InvokeAsync<IJSObjectReference>("import", "./js/export.js");
-            result = await _module.InvokeAsync<T>(function, arguments);
-        });
-        return result;
-    }
+    private Task<(bool Succeeded, T? Value)> CallAsync<T>(string function, params object?[] arguments) =>
+        ScriptModule.CallOnceAsync<T>(browser, "./js/export.js", function, arguments);
 }

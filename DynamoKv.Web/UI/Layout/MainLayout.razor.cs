@@ -82,37 +82,59 @@ public sealed partial class MainLayout : IAsyncDisposable
     protected override void OnInitialized() => Settings.Changed += RequestRender;
 
     /// <inheritdoc/>
-    protected override Task OnAfterRenderAsync(bool firstRender) =>
-        firstRender ? SafeJsInterop.TryInvokeAsync(ReadSettingsAsync).AsTask() : Task.CompletedTask;
-
-    private async ValueTask ReadSettingsAsync()
+    protected override async Task OnAfterRenderAsync(bool firstRender)
     {
+        if (!firstRender)
+        {
+            return;
+        }
+
         var scriptStart = _helpShortcutScript.EnsureStartedAsync(Browser, () => [_helpShortcutScript.CreateCallbackTarget(this)]);
-        await Settings.LoadAsync();
-        await Memberships.LoadAsync(); // Load first: only the teacher may control a class's runs.
-        await LoadOwnerKeyAsync(); // Outside a class, only a run's owner may control it.
-        _isSystemDark = await _theme.GetSystemDarkModeAsync();
-        await _theme.WatchSystemDarkModeAsync(OnSystemThemeChangedAsync);
+        await ScriptFailures.Of(Browser).KeepTryingAsync(TryLoadStoredStateAsync);
+        await SafeJsInterop.TryInvokeAsync(WatchSystemThemeAsync);
         await scriptStart;
         _isReady = true;
         StateHasChanged();
     }
 
-    private async Task LoadOwnerKeyAsync()
+    /// <summary>Until this succeeds, the visitor has the default settings, no class and a temporary key.</summary>
+    private async Task<bool> TryLoadStoredStateAsync()
+    {
+        var hasSettings = await Settings.TryLoadAsync();
+        await Memberships.LoadAsync(); // Load first: only the teacher may control a class's runs.
+        var hasOwnerKey = await TryLoadOwnerKeyAsync(); // Outside a class, only a run's owner may control it.
+        if (_isReady)
+        {
+            StateHasChanged();
+        }
+
+        return hasSettings && Memberships.IsLoaded && hasOwnerKey;
+    }
+
+    private async Task<bool> TryLoadOwnerKeyAsync()
     {
         if (!HostingMode.HasServer)
         {
-            return;
+            return true;
         }
 
-        if (await Storage.ReadAsync(OwnerStorageKey) is { Length: > 0 } key)
+        var (isRead, key) = await Storage.TryReadAsync(OwnerStorageKey);
+        if (key is { Length: > 0 })
         {
             Owner.BrowserKey = key;
         }
-        else
+        else if (isRead)
         {
             await Storage.WriteAsync(OwnerStorageKey, Owner.BrowserKey);
         }
+
+        return isRead;
+    }
+
+    private async ValueTask WatchSystemThemeAsync()
+    {
+        _isSystemDark = await _theme.GetSystemDarkModeAsync();
+        await _theme.WatchSystemDarkModeAsync(OnSystemThemeChangedAsync);
     }
 
     private Task OnSystemThemeChangedAsync(bool isDark)

@@ -25,7 +25,7 @@ public sealed class LiveStartTests : IAsyncDisposable
     public LiveStartTests()
     {
         _context.JSInterop.Mode = JSRuntimeMode.Loose;
-        _context.Services.AddPageServices();
+        _context.Services.AddPageServices().FailOnBoundaryErrors();
         _context.Services.AddSingleton<IVisitorAccessor>(_visitor);
     }
 

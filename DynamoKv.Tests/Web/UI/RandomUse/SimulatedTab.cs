@@ -43,7 +43,7 @@ internal sealed class SimulatedTab : IDisposable
         _context.JSInterop.Setup<bool>(_ => true).SetResult(true); // Copying and saving succeed.
         _context.Services.AddSingleton(Library).AddSingleton(QuorumMetrics).AddSingleton(previews).AddPageServices()
             .AddSingleton<IVisitorAccessor>(new FakeVisitor()).AddSingleton<IRunRegistry>(server.Runs)
-            .AddSingleton<TimeProvider>(_time);
+            .AddSingleton<TimeProvider>(_time).FailOnBoundaryErrors();
     }
 
     public string Address => Navigation.Uri;

@@ -28,11 +28,9 @@ public abstract class TeacherComponent : ClassroomComponent
     {
         if (ClassSnapshot is { HasEnded: false } state)
         {
-            await SafeJsInterop.TryInvokeAsync(async () =>
-            {
-                await using var module = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/class.js");
-                await module.InvokeVoidAsync("saveTable", Csv.ByteOrderMark + ClassResultsCsv.Format(state), TextTemplate.Format("class-{0}.csv", state.Code));
-            });
+            await ScriptModule.CallOnceAsync(
+                Browser, "./js/class.js", "saveTable", Csv.ByteOrderMark + ClassResultsCsv.Format(state),
+                TextTemplate.Format("class-{0}.csv", state.Code));
         }
     }
 

@@ -92,9 +92,8 @@ public sealed partial class TextEditor : IAsyncDisposable
         if (firstRender)
         {
             await _editorScript.EnsureStartedAsync(
-                Browser, () => [_textArea, _gutter, _editorScript.CreateCallbackTarget(this), SavedScenarioStore.MaxTextLength, CaretMoved.HasDelegate]);
-            (_displayedRevision, _saved) = (Revision, (DraftKey, SavedText));
-            await _editorScript.InvokeVoidAsync("open", Text, DraftKey, SavedText);
+                Browser, () => [_textArea, _gutter, _editorScript.CreateCallbackTarget(this), SavedScenarioStore.MaxTextLength, CaretMoved.HasDelegate],
+                OpenAsync);
         }
         else if (_displayedRevision != Revision)
         {
@@ -112,5 +111,11 @@ public sealed partial class TextEditor : IAsyncDisposable
             _markedLines = ErrorLines;
             await _editorScript.InvokeVoidAsync("mark", ErrorLines);
         }
+    }
+
+    private async Task OpenAsync()
+    {
+        (_displayedRevision, _saved) = (Revision, (DraftKey, SavedText));
+        await _editorScript.InvokeVoidAsync("open", Text, DraftKey, SavedText);
     }
 }

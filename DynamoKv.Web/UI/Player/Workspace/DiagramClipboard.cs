@@ -11,13 +11,14 @@ internal sealed class DiagramClipboard(DisplayedRun run, PageTaskRunner tasks, I
     /// <param name="caption">The text to draw above the diagram.</param>
     public async Task CopyAsync(string selector, string caption)
     {
-        bool? isCopied = null;
-        await SafeJsInterop.TryInvokeAsync(async () =>
+        var fileName = TextTemplate.Format("{0}-{1}", run.Session.Name, run.State.Cursor);
+        var (succeeded, isCopied) = await ScriptModule.CallOnceAsync<bool?>(
+            browser, "./js/export.js", "copyPicture", selector, caption, fileName);
+        if (!succeeded)
         {
-            await using var module = await browser.InvokeAsync<IJSObjectReference>("import", "./js/export.js");
-            var fileName = TextTemplate.Format("{0}-{1}", run.Session.Name, run.State.Cursor);
-            isCopied = await module.InvokeAsync<bool?>("copyPicture", selector, caption, fileName);
-        });
+            return;
+        }
+
         tasks.ShowInfo(isCopied switch
         {
             true => RunPageText.ImageCopied,

@@ -20,6 +20,7 @@ namespace DynamoKv.Web.UI.Player.Workspace;
 internal sealed class RunWorkspace : IAsyncDisposable
 {
     private readonly BrowserScript _script = new("./js/page.js", "listen");
+    private readonly Func<Exception, Task> _dispatchException;
     private Task _frameLoopTask = Task.CompletedTask;
 
     public RunWorkspace(
@@ -27,6 +28,7 @@ internal sealed class RunWorkspace : IAsyncDisposable
         NavigationManager navigation, BrowserUrlSync addressBar, IJSRuntime browser, BrowserPresence presence,
         ISnackbar snackbar, TimeProvider time)
     {
+        _dispatchException = page.DispatchExceptionAsync;
         Tasks = new PageTaskRunner(snackbar, page.DispatchExceptionAsync);
         Run = new DisplayedRun(addressBar, time);
         Url = new PageUrl(Run, navigation, addressBar, page.BuildUrl);
@@ -96,7 +98,7 @@ internal sealed class RunWorkspace : IAsyncDisposable
     /// <summary>Starts the frame loop and the keyboard listener. Call once, after the first render.</summary>
     public Task StartAsync(Func<KeyboardMap> keys, PageShell? shell)
     {
-        _frameLoopTask = FrameLoop.RunAsync(Tasks.PageClosedToken);
+        _frameLoopTask = RunFrameLoopAsync();
         return Keyboard.ListenAsync(keys, shell);
     }
 
@@ -109,5 +111,18 @@ internal sealed class RunWorkspace : IAsyncDisposable
         Run.Dispose();
         await _script.DisposeAsync();
         Tasks.Dispose();
+    }
+
+    /// <summary>Passes an exception to the page, which would otherwise freeze without a message.</summary>
+    private async Task RunFrameLoopAsync()
+    {
+        try
+        {
+            await FrameLoop.RunAsync(Tasks.PageClosedToken);
+        }
+        catch (Exception error) when (!Tasks.PageClosedToken.IsCancellationRequested)
+        {
+            await _dispatchException(error);
+        }
     }
 }

@@ -2,7 +2,10 @@ using Microsoft.JSInterop;
 
 namespace DynamoKv.Web.UI.Shared.Interop;
 
-/// <summary>Runs JavaScript interop calls and ignores failures caused by a disconnected browser.</summary>
+/// <summary>
+/// Runs the browser calls of Blazor and MudBlazor that a page can do without, such as moving the focus. The project's
+/// own scripts are called through <see cref="ScriptModule"/>, which reports their failures.
+/// </summary>
 internal static class SafeJsInterop
 {
     /// <summary>Starts a script, ignoring JavaScript errors if its element has been removed from the page.</summary>
@@ -24,9 +27,13 @@ internal static class SafeJsInterop
         {
             await call();
         }
-        catch (Exception exception) when (exception is JSDisconnectedException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception exception) when (exception is JSException || IsDisconnection(exception))
         {
-            // The tab was closed or lost its connection during the call.
+            // The element was removed before the call arrived, or the browser is gone.
         }
     }
+
+    /// <summary>Returns true if the tab was closed or lost its connection during a call.</summary>
+    public static bool IsDisconnection(Exception exception) =>
+        exception is JSDisconnectedException or OperationCanceledException or ObjectDisposedException;
 }

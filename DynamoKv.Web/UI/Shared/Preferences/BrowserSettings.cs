@@ -7,44 +7,44 @@ namespace DynamoKv.Web.UI.Shared.Preferences;
 /// <summary>The user's display settings, persisted in the browser. There is one instance per circuit.</summary>
 public sealed class BrowserSettings(IJSRuntime browser) : IAsyncDisposable
 {
-    private IJSObjectReference? _module;
+    private readonly ScriptModule _script = new(browser, "./js/settings.js");
+    private bool _isLoaded;
 
     public ViewSettings Current { get; private set; } = new();
 
     public event Action? Changed;
 
-    /// <summary>Loads the settings from the browser. Only the first call has an effect.</summary>
-    public async ValueTask LoadAsync()
+    /// <summary>Loads the settings from the browser, unless they are loaded. Returns false if that fails.</summary>
+    public async Task<bool> TryLoadAsync()
     {
-        if (_module is null)
+        if (!_isLoaded)
         {
             using var pending = PendingScripts.Of(browser).Begin();
-            _module = await browser.InvokeAsync<IJSObjectReference>("import", "./js/settings.js");
-            Current = ViewSettings.FromJson(await _module.InvokeAsync<string?>("read"));
-            await ApplyAsync(_module);
+            if (await _script.CallAsync<string?>("read") is (true, var json))
+            {
+                (Current, _isLoaded) = (ViewSettings.FromJson(json), true);
+                await ApplyAsync();
+            }
         }
+
+        return _isLoaded;
     }
 
     public async Task UpdateAsync(Func<ViewSettings, ViewSettings> update)
     {
         Current = update(Current);
         Changed?.Invoke();
-        if (_module is { } module)
+        if (_isLoaded)
         {
-            await SafeJsInterop.TryInvokeAsync(() => module.InvokeVoidAsync("keep", Current.ToJson()));
-            await SafeJsInterop.TryInvokeAsync(() => ApplyAsync(module));
+            await _script.CallAsync("keep", Current.ToJson());
+            await ApplyAsync();
         }
     }
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        if (_module is { } module)
-        {
-            await SafeJsInterop.TryInvokeAsync(module.DisposeAsync);
-        }
-    }
+    public ValueTask DisposeAsync() => _script.ReleaseAsync();
 
-    private ValueTask ApplyAsync(IJSObjectReference module) =>
-        module.InvokeVoidAsync("apply", Current.IsStill, Current.HasLetterKeys, Current.IsProjector, Current.Keys.Shortcuts.First(line => line.Action == ShortcutAction.Help).Keys[0]);
+    private Task<bool> ApplyAsync() => _script.CallAsync(
+        "apply", Current.IsStill, Current.HasLetterKeys, Current.IsProjector,
+        Current.Keys.Shortcuts.First(line => line.Action == ShortcutAction.Help).Keys[0]);
 }

@@ -208,11 +208,7 @@ public sealed partial class TopologyView
     {
         var link = _selectedLinkId;
         _selectedLinkId = null;
-        await SafeJsInterop.TryInvokeAsync(async () =>
-        {
-            await using var page = await Browser.InvokeAsync<IJSObjectReference>("import", "./js/page.js");
-            await page.InvokeVoidAsync("focusOn", GetLinkElementId(link!));
-        });
+        await ScriptModule.CallOnceAsync(Browser, "./js/page.js", "focusOn", GetLinkElementId(link!));
     }
 
     private async Task SelectItemAsync(BoardItem item)
