@@ -20,6 +20,7 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
     public const string MainName = "main";
 
     private readonly Lock _gate = new(); // Guards _userRuns and _reservations, so that lookups see both consistently.
+    private readonly ArchiveOpenGate _openGate = new();
     private readonly UserRunTable _userRuns;
     private readonly RunReservations _reservations;
     private readonly SimulationSessionFactory _sessions;
@@ -94,6 +95,7 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
 
     public IClusterSession Open(long archiveId, ReplayMonitor? monitor = null)
     {
+        using var turn = _openGate.Enter(archiveId, monitor?.Cancellation ?? CancellationToken.None);
         var run = StoredRuns?.Find(archiveId)
             ?? throw new KeyNotFoundException($"Stored run {RunArchiveService.FormatRunName(archiveId)} was not found.");
         if (All.FirstOrDefault(session => session.ArchiveStatus.ArchiveId == archiveId) is { } open)

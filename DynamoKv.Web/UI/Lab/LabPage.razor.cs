@@ -124,7 +124,7 @@ public sealed partial class LabPage : IAsyncDisposable
         _checker = new ScenarioChecker(run, playback, tasks, StateHasChanged);
         _navigator = new EventNavigator(run, playback, _views, _checker, tasks);
         _exporter = new ViewExporter(run, _views, Workspace.Clipboard, tasks, Browser, StateHasChanged);
-        _missingRun = new MissingRunRecovery(run, tasks, Registry, Runs);
+        _missingRun = new MissingRunRecovery(run, tasks, Links);
         _predictions = new ClassPredictionRunner(
             run, playback, _views, tasks, Subjects, Registry, Runs, NavigateToClassRun);
         _presenter = new(run, _views, () => Class is null ? null : Memberships.FindTaughtClass(Classrooms));
@@ -164,8 +164,8 @@ public sealed partial class LabPage : IAsyncDisposable
             Class = Memberships.TeacherMembership!.Code; // Keep the teacher in the class even if the link omits the class code.
         }
 
-        Workspace.Run.Show((Branch is null ? null : Runs.Find(Branch)) ?? Runs.Find(Run), RequestedEvent);
-        _missingRun.Update(Run, Branch);
+        Workspace.Run.Show(Runs.Find(Branch ?? Run), RequestedEvent);
+        _missingRun.Update(Branch ?? Run);
         _views.ReadQuery(
             ViewsQuery ?? (Class is null ? ViewCatalog.Format(ViewCatalog.Overview) : null), SelectionQuery, KeyQuery);
         _views.CounterexampleVerdict = Failures.TakeViolation(Run) ?? _views.CounterexampleVerdict;
@@ -290,10 +290,9 @@ public sealed partial class LabPage : IAsyncDisposable
     private Task ReopenAsync()
     {
         var eventNumber = RequestedEvent;
-        return _missingRun.ReopenAsync((storedName, name) =>
+        return _missingRun.ReopenAsync(name =>
         {
-            var isBranch = Branch is not null && (storedName == Branch || Workspace.Run.IsOpen);
-            var (run, branch) = isBranch ? (Run, name) : (name, null);
+            var (run, branch) = Branch is not null ? (Run, name) : (name, null);
             var address = new LabUrl(run, branch, eventNumber, _views.VisibleViews, Selection);
             Workspace.Url.NavigateTo(address.Format(), replace: true);
             OnParametersSet(); // Blazor skips this call if the run kept its name, because the URL is unchanged.

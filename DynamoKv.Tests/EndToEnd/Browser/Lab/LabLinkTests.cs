@@ -58,8 +58,8 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
             new BrowserNewContextOptions { Permissions = ["clipboard-read", "clipboard-write"] });
         await LabPageDriver.WaitUntilReadyAsync(sender.Page);
         var link = await CopyLinkAsync(sender.Page);
-        fixture.Runs.DeleteStored(run.ArchiveStatus.ArchiveId ?? 0);
         fixture.Runs.Close(run.Name);
+        fixture.Runs.DeleteStored(fixture.Runs.StoredRuns!.Find(run.Name)!.Id);
 
         await using var recipient = await MonitoredBrowserPage.OpenAsync(fixture, link[fixture.Address.Length..]);
         await LabPageDriver.WaitUntilReadyAsync(recipient.Page);
@@ -85,9 +85,8 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
         await LabPageDriver.WaitForViewsAsync(page, "Flow");
         await Expect(page.Locator(".note-bad").First).ToContainTextAsync("“soon”");
 
-        await LabPageDriver.NavigateAsync(page, fixture, $"/lab/{run.Name}?b=run-9999&e=40");
-        await Expect(page.Locator(".note-bad")).ToContainTextAsync("“run-9999” no longer exists");
-        await HomePageDriver.ExpectEventAsync(page, 40);
+        await page.GotoAndWaitAsync(fixture.Address + $"/lab/{run.Name}?b=run-9999&e=40");
+        await Expect(page.GetByText("no run named “run-9999”")).ToBeVisibleAsync();
 
         await page.GotoAndWaitAsync(fixture.Address + "/lab/run-9999?e=40");
         await Expect(page.GetByRole(AriaRole.Heading, new() { Name = RunPageText.UnknownRunTitle })).ToBeVisibleAsync();
@@ -102,21 +101,18 @@ public sealed class LabLinkTests(BrowserFixture fixture) : BrowserTest
         var run = LabPageDriver.CreateRun(fixture);
         var branch = run.Controls!.Fork(run.LastEvent / 2);
         branch.Controls!.StepForward();
-        var last = branch.LastEvent;
         fixture.Runs.Close(branch.Name);
         await using var watched = await MonitoredBrowserPage.OpenAsync(fixture, $"/lab/{run.Name}?b={branch.Name}&e=30&v=log");
         var page = watched.Page;
         await LabPageDriver.WaitUntilReadyAsync(page);
-        await Expect(page.GetByText($"saved at event {last}")).ToBeVisibleAsync();
 
-        await page.GetByRole(AriaRole.Button, new() { Name = LabText.Reopen }).ClickAsync();
         await LabPageDriver.OpenDrawerAsync(page, LabControlText.TabEvents);
         await Expect(page.Locator(".branch.is-here .branch-name")).ToHaveTextAsync(branch.Name);
         await HomePageDriver.ExpectEventAsync(page, 30);
         await Expect(page.Locator(".note-bad")).ToHaveCountAsync(0);
 
         fixture.Runs.Close(run.Name);
-        await page.GotoAndWaitAsync(fixture.Address + $"/lab/{run.Name}?e=40&v=log");
+        await page.EvaluateAsync("address => Blazor.navigateTo(address)", $"lab/{run.Name}?e=40&v=log");
         await Expect(page.GetByRole(AriaRole.Heading, new() { Name = LabText.ClosedTitle })).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = LabText.Reopen }).ClickAsync();
         await LabPageDriver.WaitUntilReadyAsync(page);

@@ -67,8 +67,7 @@ public sealed class SharedRunBrowserTests(BrowserFixture fixture) : BrowserTest
         var link = page.Url;
 
         await using var second = await first.RestartAsync(() => Expect(page.GetByText(ShellText.StoppedTitle)).ToBeVisibleAsync());
-        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = LabText.ClosedTitle })).ToBeVisibleAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = LabText.Reopen }).ClickAsync();
+        await Expect(page.GetByText(ShellText.StoppedTitle)).ToBeHiddenAsync(); // The page has reloaded.
 
         await LabPageDriver.WaitUntilReadyAsync(page);
         await HomePageDriver.ExpectEventAsync(page, leftPosition);
