@@ -13,6 +13,8 @@ internal sealed partial class Gradebook
     // Moodle writes a hyphen for a missing grade, and must get it back unchanged.
     private const string NoGrade = "-";
 
+    private const string ReadOnly = "(read only)";
+
     private static readonly string[] IdColumns =
         ["SIS User ID", "SIS Login ID", "ID number", "Username", "Email address", "ID", "Identifier"];
 
@@ -20,6 +22,8 @@ internal sealed partial class Gradebook
 
     private static readonly string[] OtherColumns =
         ["Section", "Notes", "Group", "Institution", "Department", "Status", "Maximum Grade", "Feedback comments"];
+
+    private static readonly string[] Exemptions = ["EX", "Excused", "N/A"];
 
     private readonly List<List<string>> _rows;
     private readonly Dictionary<string, int> _indexes = [];
@@ -44,10 +48,20 @@ internal sealed partial class Gradebook
 
     public string ColumnName => _rows[0][_column];
 
-    /// <summary>The points that the platform expects for the whole assignment, if the file says so.</summary>
-    public decimal? MaxPoints => ParsePoints(PointsRow?[_column] ?? Cell(_rows[^1], "Maximum Grade"));
+    /// <summary>
+    /// The selected column's maximum, or null if the file has none. Canvas writes 0 for extra credit, and "1,000"
+    /// could be 1 or 1000, so neither counts.
+    /// </summary>
+    public decimal? MaxPoints =>
+        MaxPointsCell is not [_, '.' or ',', _, _, _] && ParsePoints(MaxPointsCell) is > 0 and var max ? max : null;
 
-    private List<string>? PointsRow => _rows.Take(3).FirstOrDefault(row => row[0].Trim() == "Points Possible");
+    private string MaxPointsCell => PointsRow?[_column].Trim()
+        ?? (IsWorksheetGrade ? Cell(_rows[Students.First().Row], "Maximum Grade") : "");
+
+    private bool IsWorksheetGrade => IsWorksheet && _column == IndexOf("Grade");
+
+    private List<string>? PointsRow =>
+        _rows.Take(3).FirstOrDefault(row => row.Exists(cell => AreSame(cell, "Points Possible")));
 
     /// <exception cref="GradingException">The text is not a gradebook.</exception>
     public static Gradebook Parse(string text)
@@ -67,6 +81,9 @@ internal sealed partial class Gradebook
         return decimal.TryParse(number, CultureInfo.InvariantCulture, out var points) ? points : null;
     }
 
+    /// <summary>Canvas writes "EX" for an excused student, and "N/A" if the student cannot be graded.</summary>
+    public static bool IsExemption(string grade) => Exemptions.Any(mark => AreSame(mark, grade));
+
     /// <summary>Selects the column that has the assignment's name or ID. Returns false if there is none.</summary>
     /// <exception cref="GradingException">Several columns match.</exception>
     public bool TrySelectAssignment(string[] names)
@@ -80,10 +97,21 @@ internal sealed partial class Gradebook
     /// <exception cref="GradingException">Several columns match.</exception>
     public bool TrySelectColumn(string name) => TrySelect([name], _ => true);
 
+    /// <summary>Checks that the platform would import the selected column as points.</summary>
+    /// <exception cref="GradingException">The column holds something else, such as a scale or letters.</exception>
+    public void RequirePoints()
+    {
+        if (FindColumnProblem() is { } problem)
+        {
+            throw new GradingException($"The column '{ColumnName}' cannot take points, because {problem}. Grade the "
+                + "assignment in points on your platform and export it again, or choose another column with --column.");
+        }
+    }
+
     /// <summary>Adds and selects a column. Canvas expects assignments before its read-only totals.</summary>
     public void AddColumn(string name, decimal maxPoints)
     {
-        _column = PointsRow?.FindLastIndex(cell => cell != "(read only)") + 1 ?? _rows[0].Count;
+        _column = PointsRow?.FindLastIndex(cell => cell != ReadOnly) + 1 ?? _rows[0].Count;
         _rows.ForEach(row => row.Insert(_column, ""));
         _indexes.Clear();
         _rows[0][_column] = name;
@@ -146,8 +174,12 @@ internal sealed partial class Gradebook
         .Equals(right.Trim().Replace(" ", "", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase);
 
     // Canvas writes "Week 3 (1234)", and Moodle writes "Assignment: Week 3 (Real)".
-    [GeneratedRegex(@"^Assignment: | \(([0-9]+|Real)\)$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"^Assignment: | \(([0-9]+|Real|Percentage|Letter)\)$", RegexOptions.IgnoreCase)]
     private static partial Regex Decoration();
+
+    // Moodle exports a grade once for each selected display type, and only "Real" is in points.
+    [GeneratedRegex(@" \((Percentage|Letter|Feedback)\)$", RegexOptions.IgnoreCase)]
+    private static partial Regex OtherDisplayType();
 
     [GeneratedRegex(@"^(Grade|Feedback comments)$| \((Real|Percentage|Letter|Feedback)\)$", RegexOptions.IgnoreCase)]
     private static partial Regex MoodleGradeColumn();
@@ -159,10 +191,27 @@ internal sealed partial class Gradebook
         ? !NameColumns.Concat(IdColumns).Any(other => AreSame(other, name))
         : MoodleGradeColumn().IsMatch(name.Trim());
 
+    private string? FindColumnProblem() =>
+        IdColumns.Concat(NameColumns).Any(name => AreSame(name, ColumnName)) ? "it identifies the students"
+        : MaxPointsCell == ReadOnly ? "it is read-only"
+        : OtherDisplayType().IsMatch(ColumnName.Trim()) ? "its display type is not Real"
+        : IsWorksheetGrade && IndexOf("Scale") >= 0 ? "the assignment is graded on a scale"
+        : Students.FirstOrDefault(HasOtherGrade) is { } student
+            ? $"{student.Name} has the grade '{GetGrade(student)}', which is not a number"
+        : null;
+
+    private bool HasOtherGrade(RosterStudent student) =>
+        GetGrade(student) is { } grade && !IsExemption(grade) && ParsePoints(grade) is null;
+
     private bool TrySelect(string[] names, Func<string, bool> isAllowed)
     {
         var matches = _rows[0].Index().Where(column => isAllowed(column.Item) && names.Any(name =>
             AreSame(name, column.Item) || AreSame(name, Decoration().Replace(column.Item.Trim(), "")))).ToList();
+        if (matches.FindAll(column => !OtherDisplayType().IsMatch(column.Item.Trim())) is [_, ..] inPoints)
+        {
+            matches = inPoints;
+        }
+
         _column = matches.FirstOrDefault().Index;
         return matches.Count <= 1 ? matches.Count == 1 : throw new GradingException(
             $"Several columns match: {string.Join(", ", matches.Select(column => column.Item))}. Choose one with --column.");

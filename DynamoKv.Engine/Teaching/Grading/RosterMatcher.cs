@@ -8,14 +8,15 @@ internal sealed class RosterMatcher
     private const int MaxReasonLength = 200;
 
     private readonly Gradebook _book;
+    private readonly GradebookScaling _scaling;
     private readonly List<RosterStudent> _students;
     private readonly ILookup<string, RosterStudent> _byId;
     private readonly ILookup<string, RosterStudent> _byName;
     private readonly ILookup<string, RosterStudent> _byPlatformId;
 
-    public RosterMatcher(Gradebook book)
+    public RosterMatcher(Gradebook book, GradebookScaling scaling)
     {
-        (_book, _students) = (book, [.. book.Students]);
+        (_book, _scaling, _students) = (book, scaling, [.. book.Students]);
         _byId = _students
             .SelectMany(
                 student => student.Ids.SelectMany(id => new[] { id, id.Split('@')[0] }).Select(StudentIds.Normalize).Distinct(),
@@ -40,6 +41,13 @@ internal sealed class RosterMatcher
 
     private List<string> Enter(RosterStudent student, GradeRow[] files)
     {
+        var exported = _book.GetGrade(student);
+        if (exported is not null && Gradebook.IsExemption(exported))
+        {
+            var unused = files is [] ? "" : $" Not entered: {string.Join(", ", files.Select(row => row.File))}.";
+            return [$"Excused: {student.Name} keeps the grade {exported}.{unused}"];
+        }
+
         if (files.MaxBy(row => (row.IsGraded, row.Points)) is not { } best)
         {
             return [$"Missing: {student.Name} has no matching file. The grade is unchanged."];
@@ -50,7 +58,6 @@ internal sealed class RosterMatcher
             .. files.Where(row => !row.IsGraded)
                 .Select(row => $"Not graded: {row.File} of {student.Name}. {GradeText.Shorten(row.Reason, MaxReasonLength)}"),
         ];
-        var exported = _book.GetGrade(student);
         if (exported is not null && !best.IsGraded)
         {
             return [.. notes, $"Kept: {student.Name} has no file that could be graded, and keeps the grade {exported}."];
@@ -61,12 +68,13 @@ internal sealed class RosterMatcher
             notes.Add($"Resubmission: {student.Name} has {files.Length} files. The highest score counts: {best.File}.");
         }
 
-        if (exported is not null && Gradebook.ParsePoints(exported) != best.Points)
+        var points = _scaling.Apply(best.Points);
+        if (exported is not null && Gradebook.ParsePoints(exported) != points)
         {
-            notes.Add($"Replaced: {student.Name} had {exported}, and now has {GradeSheet.FormatPoints(best.Points)}.");
+            notes.Add($"Replaced: {student.Name} had {exported}, and now has {GradeSheet.FormatPoints(points)}.");
         }
 
-        _book.SetPoints(student, best.Points);
+        _book.SetPoints(student, points);
         return notes;
     }
 

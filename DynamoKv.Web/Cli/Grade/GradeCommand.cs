@@ -42,6 +42,15 @@ internal sealed class GradeCommand : OfflineCommand
     private readonly Option<string> _columnOption = CliOptions.CreateString(
         "--column", "name", "Column of the roster to fill in. Default: the one named after the assignment, or a new one.");
 
+    private readonly Option<decimal?> _outOfOption = CliOptions.Create<decimal?>(
+        "--out-of",
+        "points",
+        "Maximum of the column, to which the points are scaled. Required for an existing column that states none.",
+        text => decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var max)
+            && max is > 0 and { Scale: <= 2 }
+            ? max
+            : throw CliOptions.CreateInvalidValueError("--out-of", text, "a positive number such as 100 or 12.5"));
+
     private readonly Option<RestrictedMove[]> _allowOption = CliOptions.Create(
         "--allow",
         "moves",
@@ -67,7 +76,9 @@ internal sealed class GradeCommand : OfflineCommand
     {
         Add(_assignmentArgument);
         Add(_submissionsArgument);
-        AddOptions(_folderOption, _rosterOption, _columnOption, _allowOption, _timeoutOption, _parallelismOption, _jsonOption);
+        AddOptions(
+            _folderOption, _rosterOption, _columnOption, _outOfOption, _allowOption, _timeoutOption, _parallelismOption,
+            _jsonOption);
     }
 
     public override string HelpNotes => """
@@ -211,13 +222,16 @@ internal sealed class GradeCommand : OfflineCommand
         new(result.GetValue(_timeoutOption) ?? (DefaultTimeout + (items * DefaultTimeoutPerItem)), TimeProvider.System);
 
     private RosterFile? OpenRoster(ParseResult result, ISubmissionGrader grader, GradeFolder output) =>
-        (result.GetValue(_rosterOption), result.GetValue(_columnOption)) switch
+        (result.GetValue(_rosterOption), result.GetValue(_columnOption), result.GetValue(_outOfOption)) switch
         {
-            (null, null) => null,
-            (null, _) => throw InputFile.CreateError($"Option --column requires --roster. {HelpHint}"),
-            var (path, _) when File.Exists(path) && output.ResultPaths.Any(moved => RealPath.IsWithin(path, moved)) =>
+            (null, null, null) => null,
+            (null, var column, _) => throw InputFile.CreateError(
+                $"Option {(column is null ? "--out-of" : "--column")} requires --roster. {HelpHint}"),
+            var (path, _, _) when File.Exists(path)
+                && output.ResultPaths.Any(moved => RealPath.IsWithin(path, moved)) =>
                 throw InputFile.CreateError($"The results would replace '{path}'. Choose another folder with --out."),
-            var (path, column) => RosterFile.Open(path, column, grader, result.GetRequiredValue(_assignmentArgument)),
+            var (path, column, outOf) =>
+                RosterFile.Open(path, column, outOf, grader, result.GetRequiredValue(_assignmentArgument)),
         };
 
     private async Task<int> GradeAsync(ParseResult result, CommandContext context, CancellationToken cancellationToken)

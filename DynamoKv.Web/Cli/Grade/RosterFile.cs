@@ -3,10 +3,12 @@ using DynamoKv.Engine.Grading;
 namespace DynamoKv.Web.Cli.Grade;
 
 /// <summary>Implements --roster. The file is checked before grading starts, and is never changed.</summary>
-internal sealed class RosterFile(Gradebook book, List<string> notes)
+internal sealed class RosterFile(Gradebook book, GradebookScaling scaling, List<string> notes)
 {
     /// <param name="column">The column that the teacher chose, or null to find or add the assignment's column.</param>
-    public static RosterFile Open(string path, string? column, ISubmissionGrader grader, string assignmentPath)
+    /// <param name="outOf">The column's maximum, if the teacher gave one.</param>
+    public static RosterFile Open(
+        string path, string? column, decimal? outOf, ISubmissionGrader grader, string assignmentPath)
     {
         string[] names = grader is HomeworkGrader { Assignment: var assignment }
             ? [assignment.Title, assignment.Id]
@@ -15,20 +17,20 @@ internal sealed class RosterFile(Gradebook book, List<string> notes)
         {
             List<string> notes = [];
             var book = Gradebook.Parse(Decode(ReadBytes(path), notes));
-            if (!(column is null ? book.TrySelectAssignment(names) : book.TrySelectColumn(column)))
+            if (column is null ? book.TrySelectAssignment(names) : book.TrySelectColumn(column))
             {
-                book.AddColumn(
-                    column is null ? names[0] : throw new GradingException($"No column is named '{column}'. Copy its name from the header."),
-                    grader.MaxPoints);
-                notes.Add("That column is new. To fill in an existing column instead, name it with --column.");
+                book.RequirePoints();
+                return new(book, GradebookScaling.ForColumn(book, grader.MaxPoints, outOf), notes);
             }
 
-            if (book.MaxPoints is { } expected && expected != grader.MaxPoints)
-            {
-                notes.Add($"Warning: the gradebook expects {expected} points, but the assignment has {grader.MaxPoints}. Points were not scaled.");
-            }
-
-            return new(book, notes);
+            var scaling = new GradebookScaling(grader.MaxPoints, outOf ?? grader.MaxPoints);
+            book.AddColumn(
+                column is null ? names[0]
+                    : throw new GradingException($"No column is named '{column}'. Copy its name from the header."),
+                scaling.ColumnPoints);
+            notes.Add($"That column is new, and its maximum is {GradeSheet.FormatPoints(scaling.ColumnPoints)}. "
+                + "To fill in an existing column instead, name it with --column.");
+            return new(book, scaling, notes);
         }
         catch (Exception error) when (error is GradingException or TextEncodingException)
         {
@@ -39,9 +41,12 @@ internal sealed class RosterFile(Gradebook book, List<string> notes)
     /// <summary>Writes the gradebook with the points, and returns the notes for the teacher.</summary>
     public string[] Write(GradeSheet sheet, GradeFolder output)
     {
-        var review = new RosterMatcher(book).Fill(sheet.Rows);
+        var review = new RosterMatcher(book, scaling).Fill(sheet.Rows);
         var path = output.WriteGradebook(book.ToCsv());
-        return [$"Each student's highest score is in the column '{book.ColumnName}' of {path}.", .. notes, .. review];
+        var scaled = !scaling.ChangesPoints ? "" : ", scaled from a maximum of "
+            + $"{GradeSheet.FormatPoints(scaling.AssignmentPoints)} to {GradeSheet.FormatPoints(scaling.ColumnPoints)}";
+        var summary = $"Each student's highest score is in the column '{book.ColumnName}' of {path}{scaled}.";
+        return [summary, .. notes, .. review];
     }
 
     // A spreadsheet on Windows saves CSV in Windows-1252. Zero bytes mean UTF-16 or a binary file instead.

@@ -36,7 +36,7 @@ public sealed class CoursePlatformTests : IDisposable
             ("raybob_12_5003_week.yaml", Write(Solve("s1"))));
 
         Assert.Equal(Header + "\"Lee, Ann\",11,s1,A,5,9\r\n\"Ray, Bob\",12,s2,A,EX,8\r\n", Read("out/gradebook.csv"));
-        Assert.Contains("Missing: Ray, Bob", output, StringComparison.Ordinal);
+        Assert.Contains("Excused: Ray, Bob keeps the grade EX.", output, StringComparison.Ordinal);
         Assert.Contains("Ray, Bob uploaded it, but it has the ID of Lee, Ann.", output, StringComparison.Ordinal);
     }
 
@@ -51,6 +51,7 @@ public sealed class CoursePlatformTests : IDisposable
     {
         var output = await GradeAsync(
             Format("", "-", "-", "-"),
+            ["--out-of", "5"],
             ("Ann Lee_101_assignsubmission_file/a.yaml", Write(Solve("S1"))),
             ("Bob Ray_102_assignsubmission_file/final.pdf", "%PDF"),
             ("submission_metadata.yml", "a: 1"));
@@ -70,13 +71,17 @@ public sealed class CoursePlatformTests : IDisposable
         const string Header = "Student,ID,SIS User ID,Week 3 (77)\r\n";
 
         var output = await GradeAsync(
-            Header + "Ann,11,s1,2\r\nBob,12,s2,EX\r\nCem,13,s3,4\r\nDan,14,s4,5.00\r\n",
+            Header + "Ann,11,s1,2\r\nBob,12,s2,3\r\nCem,13,s3,4\r\nDan,14,s4,5.00\r\nEve,15,s5,\r\n",
+            ["--out-of", "5"],
             ("ann_11_5001_a.yaml", Write(Solve("s1"))),
             ("bob_12_5002_b.pdf", "%PDF"),
             ("cem_13_5003_c.yaml", Write(new("week-2", "s3"))),
             ("dan_14_5004_d.yaml", Write(Solve("s4"))));
 
-        Assert.Equal(Header + "Ann,11,s1,5\r\nBob,12,s2,EX\r\nCem,13,s3,4\r\nDan,14,s4,5\r\n", Read("out/gradebook.csv"));
+        Assert.Equal(
+            Header + "Ann,11,s1,5\r\nBob,12,s2,3\r\nCem,13,s3,4\r\nDan,14,s4,5\r\nEve,15,s5,\r\n",
+            Read("out/gradebook.csv"));
+        Assert.Contains("Missing: Eve", output, StringComparison.Ordinal);
         Assert.All(
             ["Replaced: Ann had 2, and now has 5.", "Not graded: bob_12_5002_b.pdf", "Not graded: cem_13_5003_c.yaml"],
             note => Assert.Contains(note, output, StringComparison.Ordinal));
@@ -88,7 +93,7 @@ public sealed class CoursePlatformTests : IDisposable
     [InlineData("Identifier,Online text,Feedback comments,Grade", "s1,-A1,+ good,", "s1,'-A1,+ good,5")]
     public async Task Only_the_cells_that_students_write_are_escaped(string header, string row, string expected)
     {
-        await GradeAsync($"{header}\r\n{row}\r\n", ("a", Write(Solve("s1"))));
+        await GradeAsync($"{header}\r\n{row}\r\n", ["--out-of", "5"], ("a", Write(Solve("s1"))));
 
         Assert.Equal($"{header}\r\n{expected}\r\n", Read("out/gradebook.csv"));
     }
@@ -102,8 +107,8 @@ public sealed class CoursePlatformTests : IDisposable
             Header + "Participant 101,Ann Lee,,10.00\r\nParticipant 102,Ann Lee,,10.00\r\n",
             ("Ann Lee_102_assignsubmission_file/a.yaml", Write(Solve("s1"))));
 
-        Assert.Equal(Header + "Participant 101,Ann Lee,,10.00\r\nParticipant 102,Ann Lee,5,10.00\r\n", Read("out/gradebook.csv"));
-        Assert.Contains("expects 10.00 points", output, StringComparison.Ordinal);
+        Assert.Equal(Header + "Participant 101,Ann Lee,,10.00\r\nParticipant 102,Ann Lee,10,10.00\r\n", Read("out/gradebook.csv"));
+        Assert.Contains("scaled from a maximum of 5 to 10.", output, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -114,7 +119,8 @@ public sealed class CoursePlatformTests : IDisposable
         const string Roster = "Identifier,Full name,Email address,Grade\r\n"
             + "Participant 7,Bob Ray,bob@example.org,\r\nParticipant 101,Ann Lee,ann@example.org,\r\n";
 
-        var output = await GradeAsync(Roster, ("Team Red_7_assignsubmission_file/a.yaml", Write(Solve(student))));
+        var output = await GradeAsync(
+            Roster, ["--out-of", "5"], ("Team Red_7_assignsubmission_file/a.yaml", Write(Solve(student))));
 
         Assert.Equal(Roster, Read("out/gradebook.csv"));
         Assert.Contains("Unmatched: Team Red_7_assignsubmission_file/a.yaml.", output, StringComparison.Ordinal);
@@ -124,7 +130,9 @@ public sealed class CoursePlatformTests : IDisposable
     public async Task An_anonymous_submission_is_matched_by_participant_number()
     {
         await GradeAsync(
-            "Identifier,Grade\r\nParticipant 7,\r\n", ("Participant_7_assignsubmission_file/a.yaml", Write(Solve("s1"))));
+            "Identifier,Grade\r\nParticipant 7,\r\n",
+            ["--out-of", "5"],
+            ("Participant_7_assignsubmission_file/a.yaml", Write(Solve("s1"))));
 
         Assert.Equal("Identifier,Grade\r\nParticipant 7,5\r\n", Read("out/gradebook.csv"));
     }
@@ -148,6 +156,7 @@ public sealed class CoursePlatformTests : IDisposable
 
         var output = await GradeAsync(
             "Databases, \"Fall\r\n\r\nExported: today\r\nFull name;ID number;Week 3\r\nZoë Müller;s1;\r\n",
+            ["--out-of", "5"],
             ("a", Write(Solve("s1"))));
 
         Assert.Equal("Full name;ID number;Week 3\r\nZoë Müller;s1;5\r\n", Read("out/gradebook.csv"));
@@ -167,7 +176,7 @@ public sealed class CoursePlatformTests : IDisposable
     {
         const string Header = "Student,ID,SIS User ID,Week 3 (77),Retake (78)\r\n";
 
-        await GradeAsync(Header + "Ann,11,s1,2,\r\n", ["--column", "retake"], ("a", Write(Solve("s1"))));
+        await GradeAsync(Header + "Ann,11,s1,2,\r\n", ["--column", "retake", "--out-of", "5"], ("a", Write(Solve("s1"))));
 
         Assert.Equal(Header + "Ann,11,s1,2,5\r\n", Read("out/gradebook.csv"));
     }
