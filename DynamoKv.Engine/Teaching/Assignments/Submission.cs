@@ -7,6 +7,8 @@ internal sealed record Submission(string AssignmentId, string Student)
     /// <summary>The current version of the submission file format.</summary>
     public const int Format = 1;
 
+    public SubmissionOrigin Origin { get; init; } = SubmissionOrigin.Unknown;
+
     /// <summary>The answers, by item id. An item that the student has not started is absent.</summary>
     public ImmutableSortedDictionary<string, ItemAnswer> Answers { get; init; } =
         ImmutableSortedDictionary.Create<string, ItemAnswer>(StringComparer.Ordinal);

@@ -7,12 +7,16 @@ using DynamoKv.Engine.Scenarios.Text;
 namespace DynamoKv.Engine.Assignments;
 
 /// <summary>
-/// Parses submission files, which are untrusted. It reads only the fields that hold a student's moves and answers, and
-/// ignores all others.
+/// Parses submission files, which are untrusted. It reads only the fields that hold a student's moves and answers and
+/// their origin, and ignores all others.
 /// </summary>
 internal static class SubmissionReader
 {
     public const string VersionField = "dynamokv_submission";
+
+    public const string ProgramVersionField = "dynamokv_version";
+
+    public const string AssignmentHashField = "assignment_hash";
 
     public const int MaxBytes = 256 << 10;
 
@@ -37,7 +41,12 @@ internal static class SubmissionReader
         var student = new ConvertingCodec<string, string>(
             ScalarCodecs.Text, id => new ConversionResult<string>(id.Trim(), StudentIds.FindProblem(id)), id => id);
         var submission = new Submission(
-            ReadField(root, "assignment", SharedLessonCodecs.Name, scope), ReadField(root, "student", student, scope));
+            ReadField(root, "assignment", SharedLessonCodecs.Name, scope), ReadField(root, "student", student, scope))
+        {
+            Origin = SubmissionOrigin.FromFields(
+                (root.Find(ProgramVersionField) as TextNode.Scalar)?.Value,
+                (root.Find(AssignmentHashField) as TextNode.Scalar)?.Value),
+        };
         foreach (var (name, node) in ReadEntries(root, "items", Assignment.MaxItems, scope))
         {
             var answer = submission.Answers.ContainsKey(name.Value)

@@ -11,7 +11,9 @@ internal static class SubmissionWriter
         string[] lines =
         [
             $"{SubmissionReader.VersionField}: {Submission.Format}",
+            .. WriteOptional(SubmissionReader.ProgramVersionField, submission.Origin.Version),
             $"assignment: {Quote(submission.AssignmentId)}",
+            .. WriteOptional(SubmissionReader.AssignmentHashField, submission.Origin.AssignmentHash),
             $"student: {Quote(submission.Student)}",
             .. Nest("items", submission.Answers.SelectMany(item => Nest(item.Key, Write(item.Value)))),
         ];
@@ -39,6 +41,9 @@ internal static class SubmissionWriter
         ],
         _ => [],
     };
+
+    private static string[] WriteOptional(string name, string? value) =>
+        value is null ? [] : [$"{name}: {Quote(value)}"];
 
     /// <summary>Indents lines below a field name. A field without lines is omitted.</summary>
     private static string[] Nest(string name, IEnumerable<string> lines) =>

@@ -19,4 +19,7 @@ internal sealed record GradeRow(
 
     /// <inheritdoc cref="SubmissionGrade.UnknownItems"/>
     public ImmutableArray<string> UnknownItems { get; init; } = [];
+
+    /// <inheritdoc cref="SubmissionGrade.Review"/>
+    public OriginReview? Review { get; init; }
 }

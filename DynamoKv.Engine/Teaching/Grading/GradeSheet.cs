@@ -14,7 +14,8 @@ internal sealed class GradeSheet
 
     private readonly ISubmissionGrader _grader;
 
-    public GradeSheet(ISubmissionGrader grader, IReadOnlyList<GradeRow> rows)
+    /// <param name="version">The version of DynamoKv that graded the rows.</param>
+    public GradeSheet(ISubmissionGrader grader, IReadOnlyList<GradeRow> rows, string version)
     {
         _grader = grader;
         var byContent = rows.Where(row => row.ContentHash is not null).ToLookup(row => row.ContentHash);
@@ -25,7 +26,7 @@ internal sealed class GradeSheet
         var variants = VariantEvidence.Review(rows).ToList();
         Rows = [.. rows.Select((row, index) => row with
         {
-            Reason = row.Reason + duplicates[index] + variants[index]
+            Reason = row.Reason + duplicates[index] + variants[index] + row.Review?.Flag(version)
                 + (row.UnknownItems.IsEmpty ? "" : $" Unknown items: {ListItems(row.UnknownItems)}."),
         })];
         Notes = duplicates.Count(note => note.Length > 0) is > 0 and var count
@@ -43,6 +44,8 @@ internal sealed class GradeSheet
             Notes = Notes.Add($"Warning: {FormatCount(unknown, "file answers", "files answer")} items that the assignment "
                 + $"does not have: {ListItems(rows.SelectMany(row => row.UnknownItems))}. If you renamed an item, restore its ID.");
         }
+
+        Notes = Notes.AddRange(OriginReview.Summarize(rows, version));
     }
 
     public ImmutableArray<GradeRow> Rows { get; }

@@ -38,8 +38,20 @@ internal sealed class HomeworkGrader(Assignment assignment) : ISubmissionGrader
             Feedback = [.. assignment.Items.SelectMany(item => QuestionFeedback.For(item, variant, submission.Answers.GetValueOrDefault(item.Id)))],
             Evidence = VariantEvidence.Collect(assignment, submission),
             UnknownItems = [.. submission.Answers.Keys.Except(ItemIds)],
+            Review = new(
+                submission.Origin, submission.Origin.HasAssignmentChanged(assignment),
+                score.Items.Any(item => submission.Answers.ContainsKey(item.Item.Id) && UsesProduction(item))),
         };
     }
+
+    // A variant or a student's settings can change the profile, which only the replay shows.
+    private static bool UsesProduction(ItemScore score) =>
+        score.Replays.Any(replay => OriginReview.IsProduction(replay.Scenario)) || score.Item switch
+        {
+            AssignmentItem.OfChallenge item => OriginReview.IsProduction(item.Challenge.Scenario),
+            AssignmentItem.OfLesson item => OriginReview.IsProduction(item.Lesson.Scenario),
+            _ => false,
+        };
 
     private static GradedReplay CreateReplay(ItemReplay replay) => new(
         replay.Name, replay.Scenario,

@@ -73,11 +73,15 @@ internal sealed class ScenarioGrader : ISubmissionGrader
     public Task<SubmissionGrade> GradeAsync(byte[] content, CancellationToken cancellationToken)
     {
         string[] differences = [];
+        OriginReview? review = null;
         SubmissionGrade grade;
         try
         {
             var submitted = SubmittedScenario.Read(content, _versions[0]);
             differences = [.. SubmittedScenario.DescribeDifferences(submitted, _versions)];
+            review = new(
+                SubmissionOrigin.FromScenario(content), HasAssignmentChanged: false,
+                _starts.Any(start => OriginReview.IsProduction(start.File)));
             grade = GradeAllRuns(ScenarioMoves.Of(submitted), cancellationToken);
         }
         catch (GradingException error)
@@ -85,7 +89,8 @@ internal sealed class ScenarioGrader : ISubmissionGrader
             grade = SubmissionGrade.Fail(error.Message);
         }
 
-        return Task.FromResult(grade with { Reason = string.Join(' ', [grade.Reason, .. differences]) });
+        var reason = string.Join(' ', [grade.Reason, .. differences]);
+        return Task.FromResult(grade with { Reason = reason, Review = review });
     }
 
     private static void Validate(ScenarioFile assignment, int cells)

@@ -25,5 +25,8 @@ internal sealed record SubmissionGrade(bool IsSolved, decimal Points, string Rea
     /// <summary>The answered items that the assignment does not have.</summary>
     public ImmutableArray<string> UnknownItems { get; init; } = [];
 
+    /// <summary>Where the work comes from, or null if the file holds no work for the assignment.</summary>
+    public OriginReview? Review { get; init; }
+
     public static SubmissionGrade Fail(string reason) => new(IsSolved: false, 0, reason) { IsGraded = false };
 }

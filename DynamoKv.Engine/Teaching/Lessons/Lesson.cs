@@ -1,6 +1,7 @@
 // The lesson model: a lesson and its captions.
 using DynamoKv.Engine.Lessons.Steps;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Scenarios.Text;
 using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Lessons;
@@ -60,6 +61,9 @@ public sealed record Lesson
 
     /// <summary>The seed with which the questions were varied for one student, or 0 if they were not.</summary>
     internal int QuestionSeed { get; init; }
+
+    /// <summary>The parsed file, or null if the lesson was not read from one.</summary>
+    internal TextNode? Source { get; init; }
 
     public ImmutableArray<string> ViewsAt(int step) => Steps.Take(step).SelectMany(before => new[] { before.Views, (before as LessonStep.Prediction)?.ViewsThen ?? [] })
         .Append(Steps[step].Views).LastOrDefault(views => views.Length > 0, Views);

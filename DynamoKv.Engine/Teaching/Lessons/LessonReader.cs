@@ -47,6 +47,6 @@ internal static class LessonReader
         }
 
         var problems = scope.ProblemsInSourceOrder;
-        return new LessonReading(problems.IsEmpty ? lesson : null, problems);
+        return new LessonReading(problems.IsEmpty ? lesson with { Source = root } : null, problems);
     }
 }

@@ -254,7 +254,7 @@ internal sealed class GradeCommand : OfflineCommand
             $"Grading {FormatCount(files.Count, "file", "files")}...", CancellationToken.None);
         var parallelism = result.GetValue(_parallelismOption) ?? Math.Min(Environment.ProcessorCount, MaxParallelism);
         var rows = await new GradingBatch(grader, output, timeLimit).RunAsync(files, parallelism, cancellationToken);
-        var sheet = new GradeSheet(grader, rows);
+        var sheet = new GradeSheet(grader, rows, BuildInfo.Current.Version);
         var isComplete = rows.Length == files.Count;
         var sheetPath = output.WriteSheet(sheet.ToCsv(), isComplete);
         if (!isComplete)

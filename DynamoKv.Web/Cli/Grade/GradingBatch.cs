@@ -105,6 +105,7 @@ internal sealed class GradingBatch(ISubmissionGrader grader, GradeFolder output,
             IsGraded = grade.IsGraded,
             Evidence = grade.Evidence,
             UnknownItems = grade.UnknownItems,
+            Review = grade.Review,
         };
     }
 }

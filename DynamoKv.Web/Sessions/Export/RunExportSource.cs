@@ -1,5 +1,7 @@
 using DynamoKv.Engine.Archive.Runs;
+using DynamoKv.Engine.Assignments;
 using DynamoKv.Web.Sessions.Archive;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.Sessions.Export;
 
@@ -18,7 +20,8 @@ internal sealed record RunExportSource(string Title, ulong? Seed, string FileNam
         new(stored.Title, stored.Seed, BuildFileName(stored.Title, stored.Seed, name), stored.Events, from => archive.ReadLog(stored.Id, from));
 
     public string AddHeaderComment(string scenario) =>
-        string.Create(CultureInfo.InvariantCulture, $"# Reproduces {Title} (seed {Seed}) exactly, up to event {LastEvent}.\n{scenario}");
+        FormattableString.Invariant($"# Reproduces {Title} (seed {Seed}) exactly, up to event {LastEvent}.\n")
+        + SubmissionOrigin.FormatScenarioComment(BuildInfo.Current.Version) + scenario;
 
     // Events that are appended after enumeration starts are not included.
     private static IEnumerable<LogEntry> EnumerateEvents(IClusterLog session, long from)

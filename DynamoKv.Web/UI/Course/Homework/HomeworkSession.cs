@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Engine.Scenarios.Shapes;
+using DynamoKv.Web.Sessions.Hosting;
 
 namespace DynamoKv.Web.UI.Course.Homework;
 
@@ -50,6 +51,10 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
             Changed?.Invoke();
         }
     }
+
+    /// <summary>Returns the file to hand in, which records the version and the open assignment.</summary>
+    public string WriteSubmission(StudentWork work) => SubmissionWriter.Write(
+        work.Submission with { Origin = new(BuildInfo.Current.Version, AssignmentHasher.Hash(Assignment!)) });
 
     public async Task OpenLinkAsync(string address)
     {
@@ -185,7 +190,9 @@ internal sealed class HomeworkSession(HomeworkStorage storage, AssignmentSources
             }
         }
 
-        var imported = TextTemplate.Format(HomeworkPageText.Imported, submission.Student);
+        var hasChanged = submission.Origin.HasAssignmentChanged(Assignment!);
+        var imported = TextTemplate.Format(
+            hasChanged ? HomeworkPageText.ImportedAfterChange : HomeworkPageText.Imported, submission.Student);
         Notice = skipped.Count > 0
             ? HomeworkNotice.Error(HomeworkPageText.AnswersSkipped) with { Details = [.. skipped] }
             : Conflicts.IsEmpty ? new(imported, IsError: false)

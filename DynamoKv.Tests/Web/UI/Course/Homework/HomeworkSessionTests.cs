@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Assignments;
 using DynamoKv.Tests.Assignments;
+using DynamoKv.Web.Sessions.Hosting;
 using DynamoKv.Web.UI.Course.Homework;
 
 namespace DynamoKv.Tests.UI.Course.Homework;
@@ -102,6 +103,21 @@ public sealed class HomeworkSessionTests : IAsyncDisposable
 
         Assert.Contains(message, session.Notice!.Text, StringComparison.Ordinal);
         Assert.Equal((Text, "Ann"), (session.AssignmentText, session.Work!.Submission.Student));
+    }
+
+    [Fact]
+    public async Task A_download_records_its_origin_and_opening_it_reports_a_changed_assignment()
+    {
+        var session = await StartAsync(_browser, "Ann");
+        var file = session.WriteSubmission(session.Work!);
+        Assert.Equal(BuildInfo.Current.Version, SubmissionReader.Read(file).Submission!.Origin.Version);
+        await OpenAsync(session, file);
+        Assert.DoesNotContain("has changed", session.Notice!.Text, StringComparison.Ordinal);
+
+        await OpenAsync(session, Text.Replace("id: a,", "id: a, count: 2,", StringComparison.Ordinal));
+        await OpenAsync(session, file);
+
+        Assert.Contains("has changed", session.Notice!.Text, StringComparison.Ordinal);
     }
 
     [Fact]
