@@ -51,4 +51,24 @@ public sealed class ChallengeBrowserTests(BrowserFixture fixture) : BrowserTest
         await Expect(page.Locator(".score-foot").First).ToBeInViewportAsync();
         watched.AssertNoErrors();
     }
+
+    [Fact]
+    public async Task On_a_phone_Fix_it_starts_with_its_task_and_settings_and_draws_the_ring_after_a_test()
+    {
+        await using var watched = await MonitoredBrowserPage.OpenAsync(
+            fixture, "/challenges/fresh-reads",
+            new BrowserNewContextOptions { ViewportSize = new ViewportSize { Width = 375, Height = 667 } });
+        var page = watched.Page;
+        var test = page.GetByRole(AriaRole.Button, new() { Name = ChallengeText.Test, Exact = true });
+
+        await Expect(page.Locator(".lesson-prose")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Expect(test).ToBeInViewportAsync();
+        await Expect(page.Locator(".lesson-stage")).ToBeHiddenAsync();
+        await test.ClickAsync();
+
+        await Expect(page.Locator(".picture-surface[data-size] svg.ring"))
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        await Expect(page.Locator(".challenge-verdict")).ToBeInViewportAsync();
+        watched.AssertNoErrors();
+    }
 }

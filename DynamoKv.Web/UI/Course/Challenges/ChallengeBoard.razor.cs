@@ -60,6 +60,9 @@ public sealed partial class ChallengeBoard : IAsyncDisposable
     private LessonActionGate Gate => new(Allowed);
     private bool IsSettled => Run.IsOpen && !State.IsPlaying && _fixIt is not { IsTesting: true };
 
+    /// <summary>True while a Fix it challenge has no run to replay, and draws only an idle cluster.</summary>
+    private bool HasNothingToShow => _fixIt is not null && Verdict?.Replay is null && _stage.Error is null;
+
     private NodeView? SelectedNode =>
         Run.Selection.Node is { } id ? Run.Session.Current.Head.Nodes.GetValueOrDefault(id) : null;
 
