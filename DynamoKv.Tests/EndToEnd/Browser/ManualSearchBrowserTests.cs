@@ -66,6 +66,26 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
     }
 
     [Fact]
+    public async Task A_heading_with_the_action_outranks_one_with_only_the_object()
+    {
+        (string Query, string Page, string Section)[] tasks =
+        [
+            ("restore a backup", "operate/backup", "restore-a-node"),
+            ("how do I restore from backups", "operate/backup", "restore-a-node"),
+            ("recover from a backup", "operate/backup", "disaster-recovery"),
+            ("restart a node", "operate/upgrade", "rolling-restart"),
+            ("roll back an upgrade", "operate/upgrade", "rollback"),
+            ("make a backup", "operate/backup", "backup"),
+        ];
+        await using var watched = await OpenAsync();
+
+        foreach (var (query, path, section) in tasks)
+        {
+            Assert.Equal((query, GetAddress(path, section)), (query, (await SearchAsync(watched.Page, query))[0]));
+        }
+    }
+
+    [Fact]
     public async Task The_error_of_a_failed_request_finds_its_explanation()
     {
         await using var watched = await OpenAsync();
@@ -139,7 +159,7 @@ public sealed class ManualSearchBrowserTests(BrowserFixture fixture) : BrowserTe
         await box.FillAsync("restore a backup");
         await Expect(page.Locator(".matching-sections")).ToContainTextAsync("Restore a node");
         var manual = await page.Context.RunAndWaitForPageAsync(() => box.PressAsync("Enter"));
-        await manual.WaitForURLAsync(address => address.Contains("operate/backup", StringComparison.Ordinal));
+        await manual.WaitForURLAsync(address => address.EndsWith("#restore-a-node", StringComparison.Ordinal));
         watched.AssertNoErrors();
     }
 

@@ -4,6 +4,8 @@ import MiniSearch from './lib/minisearch.js';
 const maxResults = 10;
 const maxQueryLength = 500;
 const rerankedResults = 100;
+const maxTaskTerms = 4;
+const taskBoost = 2;
 const excerptLength = 170;
 const excerptLead = 40;
 
@@ -41,7 +43,7 @@ function search(index, sections, query) {
   });
   const phrases = getPhrases(query);
   return hits.slice(0, rerankedResults)
-    .map(hit => rerank(hit, sections[hit.id], queryTerms.length, phrases))
+    .map(hit => rerank(hit, sections[hit.id], queryTerms, phrases))
     .sort((left, right) => right.score - left.score)
     .slice(0, maxResults)
     .map(({ section: { address, page, heading }, line, terms }) =>
@@ -50,10 +52,10 @@ function search(index, sections, query) {
 
 // MiniSearch ignores the order and distance of words. A section ranks higher if its heading and one paragraph or table
 // row have most of the query's words, or repeat a part of the query, as they do for a pasted error message.
-function rerank(hit, section, queryTermCount, phrases) {
+function rerank(hit, section, queryTerms, phrases) {
   const terms = new Set(hit.terms);
   const measure = text => {
-    const share = new Set(tokenize(text).filter(term => terms.has(term))).size / Math.max(queryTermCount, terms.size);
+    const share = new Set(tokenize(text).filter(term => terms.has(term))).size / Math.max(queryTerms.length, terms.size);
     const words = normalize(text);
     return share + Math.min(phrases.filter(phrase => words.includes(phrase)).length, 4) / 2;
   };
@@ -61,7 +63,15 @@ function rerank(hit, section, queryTermCount, phrases) {
     .reduce((left, right) => right.closeness > left.closeness ? right : left, { line: '', closeness: -1 });
   const title = section.heading ?? section.page;
   const line = measure(title) >= best.closeness ? section.lines[0] ?? '' : best.line;
-  return { section, terms, line, score: hit.score * (1 + measure(`${title} ${best.line}`)) ** 3 };
+  const boost = isHeadingOfTask(title, queryTerms, terms) ? taskBoost : 1;
+  return { section, terms, line, score: hit.score * (1 + measure(`${title} ${best.line}`)) ** 3 * boost };
+}
+
+// A short query names a task with the action first, and so does a heading, at most after an adjective. For "restore a
+// backup", such a heading must outrank one that names only the object, however often that section repeats it.
+function isHeadingOfTask(title, queryTerms, foundTerms) {
+  return queryTerms.length <= maxTaskTerms && queryTerms.every(term => foundTerms.has(term)) &&
+    tokenize(title).slice(0, 2).includes(queryTerms[0]);
 }
 
 // Returns every three consecutive words of the query, or the whole query if it has two.
@@ -75,9 +85,10 @@ function normalize(text) {
   return ` ${(text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join(' ')} `;
 }
 
-// A name is found as a whole, by each of its segments, and by each of its words.
+// A name is found as a whole, by each of its segments, and by each of its words. "Roll back" is one word, because
+// its stem would otherwise match a rolling upgrade.
 function tokenize(text) {
-  return (text.match(namePattern) ?? []).flatMap(name => {
+  return (text.replace(/\broll(?:s|ed|ing)? back\b/gi, 'rollback').match(namePattern) ?? []).flatMap(name => {
     const parts = [name, ...name.split(/[.:]/), ...name.split(/[-_.:]|(?<=\p{Ll})(?=\p{Lu})/u)];
     return [...new Set(parts.map(part => part.toLowerCase()))].filter(part => !stopWords.has(part)).map(stem);
   });
