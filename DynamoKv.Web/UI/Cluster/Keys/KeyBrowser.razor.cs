@@ -91,8 +91,7 @@ public sealed partial class KeyBrowser : IAsyncDisposable
         if (_shouldFocusDetails)
         {
             _shouldFocusDetails = false;
-            await SafeJsInterop.TryStartScriptAsync(
-                () => _details.FocusAsync(preventScroll: true), () => _lifetime.IsCanceled);
+            await SafeJsInterop.TryInvokeAsync(() => _details.FocusAsync(preventScroll: true));
         }
     }
 

@@ -165,7 +165,7 @@ public sealed partial class KeyList : IDisposable
     private async Task CancelNewKeyAsync()
     {
         (_isNamingKey, _problem) = (false, null);
-        await SafeJsInterop.TryStartScriptAsync(() => _newKeyButton.FocusAsync(), () => _lifetime.IsCanceled);
+        await SafeJsInterop.TryInvokeAsync(() => _newKeyButton.FocusAsync());
     }
 
     private void OpenNewKey(string name)

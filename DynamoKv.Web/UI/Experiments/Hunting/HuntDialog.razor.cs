@@ -97,7 +97,7 @@ public sealed partial class HuntDialog : IDisposable
         if (_focusedStage != _stage && _heading.Context is not null)
         {
             _focusedStage = _stage;
-            await SafeJsInterop.TryStartScriptAsync(() => _heading.FocusAsync(), () => _lifetime.IsCanceled);
+            await SafeJsInterop.TryInvokeAsync(() => _heading.FocusAsync());
         }
     }
 

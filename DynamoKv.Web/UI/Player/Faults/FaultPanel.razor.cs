@@ -7,7 +7,7 @@ using DynamoKv.Web.UI.Views.Nodes;
 namespace DynamoKv.Web.UI.Player.Faults;
 
 /// <summary>Injects and heals node, disk and network faults.</summary>
-public sealed partial class FaultPanel : IDisposable
+public sealed partial class FaultPanel
 {
     /// <summary>The element ID of the node selector, which is the first control.</summary>
     public const string NodeFieldId = "fault-node";
@@ -28,7 +28,6 @@ public sealed partial class FaultPanel : IDisposable
     private ElementReference _nodeGroup;
     private ElementReference _partitionGroup;
     private ElementReference _activeGroup;
-    private bool _isDisposed;
 
     [Parameter, EditorRequired]
     public ClusterSnapshot Snapshot { get; set; } = null!;
@@ -90,9 +89,6 @@ public sealed partial class FaultPanel : IDisposable
         GetDisabledReason(LifecycleDisabledReason ?? Gate?.GetDenialReason(choice.Action) ?? choice.DisabledReason);
 
     /// <inheritdoc/>
-    public void Dispose() => _isDisposed = true;
-
-    /// <inheritdoc/>
     protected override void OnParametersSet()
     {
         _partitionSide.RemoveWhere(node => !Snapshot.Nodes.ContainsKey(node));
@@ -104,7 +100,7 @@ public sealed partial class FaultPanel : IDisposable
 
     /// <summary>Applies an action that disables or removes its button, so the button's group takes the focus.</summary>
     private Task ApplyFromAsync(ElementReference group, ScenarioAction action) => Task.WhenAll(
-        SafeJsInterop.TryStartScriptAsync(() => group.FocusAsync(preventScroll: true), () => _isDisposed).AsTask(),
+        SafeJsInterop.TryInvokeAsync(() => group.FocusAsync(preventScroll: true)).AsTask(),
         OnAction.InvokeAsync(action));
 
     private Task SelectNodeAsync(ChangeEventArgs change)

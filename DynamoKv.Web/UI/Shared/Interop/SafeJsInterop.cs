@@ -8,19 +8,6 @@ namespace DynamoKv.Web.UI.Shared.Interop;
 /// </summary>
 internal static class SafeJsInterop
 {
-    /// <summary>Starts a script, ignoring JavaScript errors if its element has been removed from the page.</summary>
-    public static ValueTask TryStartScriptAsync(Func<ValueTask> call, Func<bool> isElementRemoved) => TryInvokeAsync(async () =>
-    {
-        try
-        {
-            await call();
-        }
-        catch (JSException) when (isElementRemoved())
-        {
-            // The user opened another view before the script started.
-        }
-    });
-
     public static async ValueTask TryInvokeAsync(Func<ValueTask> call)
     {
         try

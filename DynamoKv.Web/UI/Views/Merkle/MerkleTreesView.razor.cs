@@ -167,7 +167,7 @@ public sealed partial class MerkleTreesView : IDisposable
 
     /// <summary>Takes the focus from a button that disappears once its action has taken effect.</summary>
     private ValueTask FocusPictureAsync() =>
-        SafeJsInterop.TryStartScriptAsync(() => _picture.FocusAsync(preventScroll: true), () => _lifetime.IsCanceled);
+        SafeJsInterop.TryInvokeAsync(() => _picture.FocusAsync(preventScroll: true));
 
     private async Task CrashAsync(NodeId node)
     {
