@@ -5,7 +5,7 @@ namespace DynamoKv.Benchmarks.Serving;
 /// <param name="Failed">The number of operations that failed or timed out.</param>
 /// <param name="DurationSeconds">The duration of the round.</param>
 /// <param name="LatenciesMicroseconds">The latency of each successful request, in ascending order.</param>
-internal sealed record LoadRoundResult(long Succeeded, long Failed, double DurationSeconds, int[] LatenciesMicroseconds)
+public sealed record LoadRoundResult(long Succeeded, long Failed, double DurationSeconds, int[] LatenciesMicroseconds)
 {
     /// <summary>The number of successful operations per second.</summary>
     public double Throughput => Succeeded / DurationSeconds;

@@ -1,5 +1,6 @@
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving.Bulk;
+using DynamoKv.Benchmarks.Serving.Cpu;
 using DynamoKv.Benchmarks.Serving.Overload;
 using DynamoKv.Benchmarks.Serving.Soak;
 using DynamoKv.Web.RealRuns.Processes;

@@ -1,4 +1,5 @@
 using DynamoKv.Benchmarks.Serving.Bulk;
+using DynamoKv.Benchmarks.Serving.Cpu;
 using DynamoKv.Benchmarks.Serving.Overload;
 
 namespace DynamoKv.Benchmarks.Serving;
@@ -36,19 +37,21 @@ public sealed record ServeOptions
           --keys N         Number of keys for large, size and expiry (default: 1000000), and for bulk
           --value-size N   Bytes per value for bulk. Without this option and --keys, bulk measures
                            {string.Join(", and then ", BulkDataSet.Defaults)}.
-          --workloads A,B  Workloads (default: all). For cpu: puts, gets. For large, also batches.
+          --workloads A,B  Workloads (default: all). For large: puts, gets, batches.
                            For size, also {Workload.BatchedGets.Name}.
+                           For cpu: {string.Join(", ", GetWorkloadNames("cpu"))}
+                           (client-puts and client-gets use the .NET client, with every node's address)
                            For overload: {string.Join(", ", OverloadBenchmark.WorkloadNames)}
                            For bulk: {string.Join(", ", GetWorkloadNames(BulkBenchmark.Name))}
           --against A,B    Baselines for large: valkey, etcd, none, or the path of another build of DynamoKv, which is
                            a .dll, an executable or a script that ends with exec (default: valkey and etcd, if they
-                           are on the PATH). Another build also applies to trouble, latency, overload and bulk.
+                           are on the PATH). Another build also applies to trouble, latency, overload, cpu and bulk.
           --cores A,B      Cores that the nodes share in overload: 1, 2 or both (default: 2,1)
-          --connections N  Connections at 1x for overload (default: found by doubling), and in total for cpu
-                           (default: {CpuPerOperationBenchmark.DefaultConnections})
-          --per-node N     Connections per node for cpu, instead of --connections
+          --connections N  Connections at 1x for overload (default: found by doubling)
+          --per-node A,B   Connections per node for cpu (default: {CpuWorkload.SinglePeakPerNode} for single requests
+                           or {CpuWorkload.BatchPeakPerNode} for batches, and then {CpuWorkload.ModeratePerNode})
           --chart FILE     Writes an SVG chart of overload, for the fewest cores measured
-          --nodes A,B      Cluster sizes for cpu (default: 3,5,9)
+          --nodes A,B      Cluster sizes for cpu, which all run at the same time (default: 3,5,9)
           --minutes N      Duration of soak, which checks that resources level off (default: {DefaultSoakMinutes})
         """;
 
@@ -78,11 +81,11 @@ public sealed record ServeOptions
     /// <summary>The numbers of cores that the nodes share under overload, in the order of measurement.</summary>
     public IReadOnlyList<int> Cores { get; private init; } = [2, 1];
 
-    /// <summary>The number of connections for overload at 1x and for cpu, or null for each part's default.</summary>
+    /// <summary>The number of connections for overload at 1x, or null to search for it.</summary>
     public int? Connections { get; private init; }
 
-    /// <summary>The number of connections to each node for cpu, or null to use a total.</summary>
-    public int? ConnectionsPerNode { get; private init; }
+    /// <summary>The numbers of connections per node for cpu, or null for each workload's defaults.</summary>
+    public IReadOnlyList<int>? ConnectionsPerNode { get; private init; }
 
     public string? ChartPath { get; private init; }
 
@@ -121,11 +124,12 @@ public sealed record ServeOptions
         }
 
         options = parts.Count == 0 ? options : options with { Parts = [.. parts.Distinct().OrderBy(IsNotLarge)] };
-        options.RequirePart(arguments, "--against", "large", "trouble", "latency", "overload", BulkBenchmark.Name);
+        options.RequirePart(
+            arguments, "--against", "large", "trouble", "latency", "overload", "cpu", BulkBenchmark.Name);
         options.RequirePart(arguments, "--keys", "large", "size", "expiry", BulkBenchmark.Name);
         options.RequirePart(arguments, "--value-size", BulkBenchmark.Name);
         options.RequirePart(arguments, "--workloads", "large", "size", "overload", "cpu", BulkBenchmark.Name);
-        options.RequirePart(arguments, "--connections", "overload", "cpu");
+        options.RequirePart(arguments, "--connections", "overload");
         options.RequirePart(arguments, "--per-node", "cpu");
         options.RequirePart(arguments, "--cores", "overload");
         options.RequirePart(arguments, "--chart", "overload");
@@ -170,13 +174,10 @@ public sealed record ServeOptions
             "--against" => this with { Baselines = [.. TakeList().Where(name => name != "none")] },
             "--cores" => this with { Cores = [.. TakeList().SelectMany(ParseCores).Distinct()] },
             "--connections" => this with { Connections = TakeNumber(1, SaturationSearch.MaxConnections) },
-            "--per-node" => this with { ConnectionsPerNode = TakeNumber(1, SaturationSearch.MaxConnections) },
+            "--per-node" => this with { ConnectionsPerNode = TakeNumbers(1, SaturationSearch.MaxConnections) },
             "--minutes" => this with { SoakMinutes = TakeNumber(1, MaxSoakMinutes) },
             "--chart" => this with { ChartPath = TakeValue() },
-            "--nodes" => this with
-            {
-                ClusterSizes = [.. TakeList().Select(size => ParseNumber(size, MinNodes, MaxNodes)).Distinct()],
-            },
+            "--nodes" => this with { ClusterSizes = TakeNumbers(MinNodes, MaxNodes) },
             _ => throw new FormatException($"Unknown option '{option}'."),
         };
 
@@ -191,6 +192,8 @@ public sealed record ServeOptions
         int[] ParseCores(string text) => text == "both" ? [2, 1] : [ParseNumber(text, 1, 2)];
 
         int TakeNumber(int min, int max) => ParseNumber(TakeValue(), min, max);
+
+        int[] TakeNumbers(int min, int max) => [.. TakeList().Select(text => ParseNumber(text, min, max)).Distinct()];
 
         int ParseNumber(string text, int min, int max) =>
             int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -217,8 +220,6 @@ public sealed record ServeOptions
                 ? $"--against {store} applies only to large."
             : !hasCurves && (ChartPath is not null || Connections is not null)
                 ? "--chart and --connections do not apply to the ledger. Add another workload."
-            : Connections is not null && ConnectionsPerNode is not null
-                ? "Specify either --connections or --per-node, not both."
             : ChartPath is not null && OtherBuilds.Count > 1 ? "--chart can show only one other build."
             : null;
     }
@@ -232,7 +233,7 @@ public sealed record ServeOptions
         "large" => [.. Workload.All.Select(workload => workload.Name)],
         "size" => [.. NodeFootprintBenchmark.Workloads.Select(workload => workload.Name)],
         "overload" => OverloadBenchmark.WorkloadNames,
-        "cpu" => [.. CpuPerOperationBenchmark.Loads.Select(load => load.Name)],
+        "cpu" => [.. CpuWorkload.All.Select(workload => workload.Name)],
         BulkBenchmark.Name => [.. BulkOperation.All.Select(operation => operation.Name)],
         _ => [],
     };

@@ -44,12 +44,21 @@ internal static class ClusterLoads
     /// <summary>Large puts are last, because they leave the most background work.</summary>
     public static IReadOnlyList<ClusterLoad> All { get; } = [Batches, Puts, Gets, LargeGets, LargePuts];
 
+    /// <summary>Returns the key that <see cref="Puts"/> writes for a sequence number.</summary>
+    public static string FormatPutKey(long number) => FormatKey("put", WrittenKeys, number);
+
+    /// <summary>Returns the key that <see cref="Gets"/> reads for a sequence number.</summary>
+    public static string FormatGetKey(long number) => FormatKey("small", SmallReadKeys, number);
+
+    private static string FormatKey(string prefix, KeySequence keys, long number) =>
+        $"{prefix}-{keys.GetIndex(number):D8}";
+
     private static ReadOnlyMemory<byte> BuildPut(long number) => LoadRequests.BuildJsonRequest(
-        "PUT " + LoadRequests.FormatPath($"put-{WrittenKeys.GetIndex(number):D8}"),
+        "PUT " + LoadRequests.FormatPath(FormatPutKey(number)),
         $"{{\"value\":\"{LoadRequests.FormatValue(number)}\"}}");
 
     private static LoadRequestFactory CreateGetFactory(string prefix, KeySequence keys, string query) =>
-        number => LoadRequests.BuildBareGet(LoadRequests.FormatPath($"{prefix}-{keys.GetIndex(number):D8}") + query);
+        number => LoadRequests.BuildBareGet(LoadRequests.FormatPath(FormatKey(prefix, keys, number)) + query);
 
     // Overwrites one buffer, because allocating a megabyte per request would take CPU time from the nodes.
     private static LoadRequestFactory CreateReusingPutFactory(string prefix, KeySequence keys, int bytes)

@@ -62,7 +62,13 @@ public sealed class ServeOptionsTests
     public void Cluster_sizes_keep_their_order() => Assert.Equal([9, 3], Parse("cpu --nodes 9,3").ClusterSizes);
 
     [Fact]
-    public void Connections_can_be_set_per_node() => Assert.Equal(240, Parse("cpu --per-node 240").ConnectionsPerNode);
+    public void Cpu_accepts_several_loads_and_another_build()
+    {
+        var options = Parse("cpu --per-node 240,30 --against old/DynamoKv.Web.dll");
+
+        Assert.Equal([240, 30], options.ConnectionsPerNode);
+        Assert.Equal(["old/DynamoKv.Web.dll"], options.OtherBuilds);
+    }
 
     [Fact]
     public void A_part_without_a_selected_workload_is_skipped() =>
@@ -91,8 +97,8 @@ public sealed class ServeOptionsTests
     [InlineData("huge", "Unknown part 'huge'")]
     [InlineData("size --against etcd", "--against applies only to large")]
     [InlineData("trouble --against etcd", "--against etcd applies only to large")]
-    [InlineData("cpu --workloads batches", "Unknown workload 'batches'")]
-    [InlineData("cpu --connections 90 --per-node 240", "not both")]
+    [InlineData("overload --workloads client-puts", "Unknown workload 'client-puts'")]
+    [InlineData("cpu --connections 90", "--connections applies only to overload")]
     [InlineData("overload --per-node 240", "--per-node applies only to cpu")]
     [InlineData("large --value-size 100", "--value-size applies only to bulk")]
     [InlineData("bulk --rounds 3", "it has no rounds")]
