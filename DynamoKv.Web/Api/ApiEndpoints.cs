@@ -93,6 +93,7 @@ public static class ApiEndpoints
     {
         DataEndpoints.Map(routes);
         BatchEndpoints.Map(routes);
+        RoutingEndpoints.Map(routes);
         KeyListingEndpoints.Map(routes);
         KeyPlacementEndpoints.Map(routes);
         ClusterEndpoints.Map(routes);

@@ -22,6 +22,7 @@ namespace DynamoKv.Web.Api;
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
 [JsonSerializable(typeof(StatusAnswer))]
 [JsonSerializable(typeof(RingAnswer))]
+[JsonSerializable(typeof(RoutingTableAnswer))]
 [JsonSerializable(typeof(StorageAnswer))]
 [JsonSerializable(typeof(ClusterAnswer))]
 [JsonSerializable(typeof(PutAnswer))]

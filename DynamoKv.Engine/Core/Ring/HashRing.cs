@@ -24,6 +24,7 @@ public sealed class HashRing
     // Indexed by list length, then by partition.
     private readonly ImmutableArray<NodeId>[]?[] _preferenceListCache =
         new ImmutableArray<NodeId>[]?[MaxCachedListLength + 1];
+    private ImmutableDictionary<int, RoutingTable> _routingTables = ImmutableDictionary<int, RoutingTable>.Empty;
 
     private HashRing(
         ImmutableArray<RingMember> members, RingOptions options, NodeId[]? assignment, TokenTable? table = null)
@@ -207,6 +208,10 @@ public sealed class HashRing
 
         return shares;
     }
+
+    /// <summary>Returns the table for clients. It is cached, because every response has its version.</summary>
+    internal RoutingTable GetRoutingTable(int replicas) => ImmutableInterlocked.GetOrAdd(
+        ref _routingTables, replicas, static (count, ring) => new RoutingTable(ring, count), this);
 
     private RingRange GetPartitionRange(int partition)
     {

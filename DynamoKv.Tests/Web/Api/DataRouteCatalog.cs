@@ -76,7 +76,7 @@ internal static class DataRouteCatalog
 
         "getLiveness", "getLivenessHeaders", "getReadiness", "getReadinessHeaders", "getServerInfo", "listResources",
         "getRing", "getQuorum", "getPreferenceList", "listGossipMembers", "getGossipStatus", "listGossipRumors",
-        "injectFault", "listFaults", "healFault",
+        "getRoutingTable", "injectFault", "listFaults", "healFault",
 
         // These describe simulations.
         "listRuns", "startRun", "getRun", "controlRun", "deleteRun", "compareRuns", "getRunLog", "getRunVerdicts",

@@ -100,6 +100,7 @@ internal static class DataEndpoints
 
     private static async Task<IResult> PutAsync(ApiRequestContext call)
     {
+        RoutingEndpoints.AddOffer(call);
         var options = ParseWriteOptions(call);
         var conditions = Preconditions.Parse(call.Http.Request.Headers);
         var (content, contextText) = await ReadContentAsync(call);
@@ -116,6 +117,7 @@ internal static class DataEndpoints
 
     private static async Task<IResult> GetAsync(ApiRequestContext call)
     {
+        RoutingEndpoints.AddOffer(call);
         var get = new ClientRequest.Get(default, call.Key, ParseReadOptions(call));
         var isRaw = call.Query.GetFlag(ApiQueryParameters.RawValue.Name);
         var response = await call.Client.SubmitAsync(get, call.CancellationToken);
@@ -125,6 +127,7 @@ internal static class DataEndpoints
 
     private static async Task<IResult> DeleteAsync(ApiRequestContext call)
     {
+        RoutingEndpoints.AddOffer(call);
         var options = ParseWriteOptions(call);
         var context = ParseContext(call.Key, await ReadDeleteContextAsync(call.Http));
         var delete = new ClientRequest.Delete(default, call.Key, options, context);

@@ -147,7 +147,8 @@ public sealed class RunEndpointTests(ServerFixture server) : IClassFixture<Serve
             ["/data/{key}", "/data:batch", "/keys", "/keys/{key}/preference-list", "/keys/{key}/replicas", "/status", "/ring", "/storage", "/cluster", "/info", "/events",
                 "/hints", "/hints/deliver", "/vector-clock", "/vector-clock/compare/{target_node}", "/export", "/import",
                 "/cluster/join", "/cluster/leave", "/cluster/plan", "/cluster/commit", "/cluster/clear", "/cluster/forget", "/cluster/quorum",
-                "/merkle-tree", "/merkle-tree/compare/{target_node}", "/merkle-tree/sync", "/vector-clock/sync", "/faults", "/faults/{id}"];
+                "/merkle-tree", "/merkle-tree/compare/{target_node}", "/merkle-tree/sync", "/vector-clock/sync", "/faults", "/faults/{id}",
+                "/routing-table"];
         string[] gossip = ["/gossip/members", "/gossip/status", "/gossip/rumors", "/gossip/join", "/gossip/leave"];
         string[] expected =
         [
