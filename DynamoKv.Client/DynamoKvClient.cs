@@ -9,8 +9,8 @@ namespace DynamoKv.Client;
 /// <summary>A DynamoKv client that fails over between nodes and retries the requests that are safe to retry.</summary>
 /// <remarks>
 /// Create one client per cluster and share it, because it holds the connections, the health of the nodes, the
-/// retry budget and the actors of mergeable types. It reports traces to the activity source <c>DynamoKv.Client</c>,
-/// without keys, values or tokens.
+/// routing table, the retry budget and the actors of mergeable types. It reports traces to the activity source
+/// <c>DynamoKv.Client</c>, without keys, values or tokens.
 /// </remarks>
 public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
 {
@@ -20,7 +20,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     private volatile bool _isDisposed;
 
     /// <summary>Creates a client with the default options.</summary>
-    /// <param name="nodes">The addresses of one or more nodes, or of a load balancer.</param>
+    /// <param name="nodes">The address of every node, or of a load balancer.</param>
     /// <exception cref="ArgumentException">An address is invalid, or there is none.</exception>
     public DynamoKvClient(params Uri[] nodes)
         : this(CreateOptions(nodes))
@@ -34,7 +34,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         var settings = ClientSettingsValidator.ValidateAndCopy(options);
         _ownedHttpClient = new HttpClient(HttpHandlerFactory.Create(settings)) { Timeout = Timeout.InfiniteTimeSpan };
         _transport = new HttpNodeTransport(_ownedHttpClient, settings);
-        _runner = new RetryRunner(settings, SystemRandom);
+        _runner = new RetryRunner(settings, _transport, SystemRandom);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
         SerializerOptions = options.SerializerOptions;
     }
@@ -53,7 +53,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         ArgumentNullException.ThrowIfNull(httpClient);
         var settings = ClientSettingsValidator.ValidateAndCopy(options);
         _transport = new HttpNodeTransport(httpClient, settings);
-        _runner = new RetryRunner(settings, SystemRandom);
+        _runner = new RetryRunner(settings, _transport, SystemRandom);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
         SerializerOptions = options.SerializerOptions;
     }
@@ -61,7 +61,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     internal DynamoKvClient(DynamoKvClientOptions options, INodeTransport transport, Random random)
     {
         _transport = transport;
-        _runner = new RetryRunner(ClientSettingsValidator.ValidateAndCopy(options), random);
+        _runner = new RetryRunner(ClientSettingsValidator.ValidateAndCopy(options), transport, random);
         Cache = new MergeableCache(options.MaxCacheBytes, options.TimeProvider);
         SerializerOptions = options.SerializerOptions;
     }
@@ -80,7 +80,10 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         OperationValidator.ValidateRead(key, options);
-        var call = new RetriedCall<GetResult>("get", (node, token) => _transport.GetAsync(node, key, options, token));
+        var call = new RetriedCall<GetResult>("get", (node, token) => _transport.GetAsync(node, key, options, token))
+        {
+            Key = key,
+        };
         return AddLastDeleteAsync(key, _runner.RunAsync(call, cancellationToken));
     }
 
@@ -140,10 +143,14 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
         return RunBatchAsync([.. operations], cancellationToken);
     }
 
-    /// <summary>Closes the client's connections, unless the caller supplied the <see cref="HttpClient"/>.</summary>
+    /// <summary>
+    /// Cancels a fetch of the routing table, and closes the client's connections, unless the caller supplied the
+    /// <see cref="HttpClient"/>.
+    /// </summary>
     public void Dispose()
     {
         _isDisposed = true;
+        _runner.Dispose();
         _ownedHttpClient?.Dispose();
     }
 
@@ -164,6 +171,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
             value is null ? "delete" : "put",
             (node, token) => _transport.WriteAsync(node, context, value, options, token))
         {
+            Key = context.Key,
             OnTimeout = static cause => new WriteResponse(WriteOutcome.Unknown) { Cause = cause },
             FindUnknownCause = static response => response.Cause,
         };

@@ -8,6 +8,7 @@ namespace DynamoKv.Client;
 public sealed class DynamoKvClientOptions
 {
     /// <summary>The addresses of one or more nodes, or of a load balancer. An address may include a path.</summary>
+    /// <remarks>List every node, so that the client can send each request to a replica of its key.</remarks>
     public IList<Uri> Nodes { get; } = [];
 
     /// <summary>The access token, if the cluster requires one.</summary>

@@ -36,6 +36,9 @@ internal sealed class NodeRotation(Uri[] addresses, TimeProvider time, double st
 
     public Uri this[int node] => addresses[node];
 
+    /// <summary>Returns the node whose address is this very instance. Comparing addresses by value is slow.</summary>
+    public int IndexOf(Uri address) => addresses.AsSpan().IndexOf<Uri>(address, ReferenceEqualityComparer.Instance);
+
     /// <summary>
     /// Returns the next eligible node, or -1 if none is eligible. If all eligible nodes are being avoided, returns the
     /// one whose avoidance ends first, or a silent one as a last resort, so that a single address is always used.
@@ -71,6 +74,19 @@ internal sealed class NodeRotation(Uri[] addresses, TimeProvider time, double st
 
             _next = chosen < 0 ? _next : (chosen + 1) % Count;
             return chosen;
+        }
+    }
+
+    /// <summary>
+    /// Returns false if the node's last attempt failed, or if it has answered nothing for so long that the next attempt
+    /// would be a follow-up.
+    /// </summary>
+    public bool IsResponsive(int node)
+    {
+        lock (_gate)
+        {
+            return _records[node] is { AvoidedUntil: null, WaitingSince: var since }
+                && (since is null || Now - since < FollowUpGap);
         }
     }
 

@@ -5,6 +5,11 @@ namespace DynamoKv.Client.Retries;
 /// <param name="SendAsync">Makes one attempt on a node.</param>
 internal readonly record struct RetriedCall<T>(string Name, Func<Uri, CancellationToken, Task<T>> SendAsync)
 {
+    /// <summary>The key of a single get or write, by which the request is routed. Null for other requests.</summary>
+    public string? Key { get; init; }
+
+    public bool IsWrite => OnTimeout is not null;
+
     /// <summary>
     /// Converts an attempt timeout to an unknown outcome. Every request that writes must set it, because the runner
     /// otherwise retries after a timeout.

@@ -1,23 +1,39 @@
 using System.Runtime.ExceptionServices;
+using DynamoKv.Client.Routing;
+using DynamoKv.Client.Transport;
 
 namespace DynamoKv.Client.Retries;
 
-/// <summary>Runs the attempts of a request, with timeouts, failover and backoff.</summary>
+/// <summary>Runs the attempts of a request, with routing, timeouts, failover and backoff.</summary>
 /// <remarks>
 /// Only an attempt that throws is repeated. A write that may have been applied returns, so it is never sent twice.
 /// </remarks>
-internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
+internal sealed class RetryRunner : IDisposable
 {
-    private readonly NodeRotation _nodes = new([.. options.Nodes], options.TimeProvider, random.NextDouble());
+    private readonly DynamoKvClientOptions _options;
+    private readonly INodeTransport _transport;
+    private readonly NodeRotation _nodes;
+    private readonly ReplicaRouter _router;
 
-    public BackoffPolicy Policy { get; } = new(options.Retry, options.TimeProvider, random);
+    public RetryRunner(DynamoKvClientOptions options, INodeTransport transport, Random random)
+    {
+        (_options, _transport) = (options, transport);
+        _nodes = new NodeRotation([.. options.Nodes], options.TimeProvider, random.NextDouble());
+        _router = new ReplicaRouter(_nodes, options.TimeProvider, (node, token) => _ = FetchTableAsync(node, token));
+        Policy = new BackoffPolicy(options.Retry, options.TimeProvider, random);
+        transport.OnResponse = (address, offer) => _router.RecordResponse(_nodes.IndexOf(address), offer);
+    }
+
+    public BackoffPolicy Policy { get; }
 
     public async Task<T> RunAsync<T>(RetriedCall<T> call, CancellationToken cancellationToken)
     {
+        // The choice precedes the span, so that a fetch that it starts is not traced as a part of this request.
+        var first = call.Key is { } key ? _router.Choose(key, call.IsWrite) : _nodes.Choose();
         using var activity = ClientTracing.Start(call.Name, call.BatchSize);
         try
         {
-            var attempts = new RequestAttempts(_nodes, Policy, options.TimeProvider, _nodes.Choose());
+            var attempts = new RequestAttempts(_nodes, Policy, _options.TimeProvider, first);
             while (true)
             {
                 cancellationToken.ThrowIfCancellationRequested();
@@ -54,9 +70,28 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
         }
     }
 
+    public void Dispose() => _router.Dispose();
+
+    // A failed fetch says nothing about the node's health, and spends nothing from the retry budget.
+    private async Task FetchTableAsync(int node, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var fetch = _transport.FetchTableAsync(_nodes[node], cancellationToken);
+            if (await fetch.ConfigureAwait(ISimulationContext.IsActive) is { } map)
+            {
+                _router.Install(map);
+            }
+        }
+        catch (Exception error) when (error is OperationCanceledException or ObjectDisposedException)
+        {
+            // A later fetch has replaced this one, or the client or its HttpClient was disposed.
+        }
+    }
+
     private async Task<T> AttemptAsync<T>(RetriedCall<T> call, Uri node, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(options.AttemptTimeout, options.TimeProvider);
+        using var timeout = new CancellationTokenSource(_options.AttemptTimeout, _options.TimeProvider);
         using var link = cancellationToken.UnsafeRegister(
             static source => ((CancellationTokenSource)source!).Cancel(), timeout);
         try
@@ -66,13 +101,13 @@ internal sealed class RetryRunner(DynamoKvClientOptions options, Random random)
         catch (OperationCanceledException canceled)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var seconds = options.AttemptTimeout.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+            var seconds = _options.AttemptTimeout.TotalSeconds.ToString(CultureInfo.InvariantCulture);
             var reason = timeout.IsCancellationRequested
                 ? $"{node} did not respond within {seconds} s."
                 : $"The HttpClient timed out or was disposed before {node} responded.";
-            var advice = call.OnTimeout is null
-                ? "Check the node, or increase the timeout."
-                : "A write may have been applied, so read the key before you write it again.";
+            var advice = call.IsWrite
+                ? "A write may have been applied, so read the key before you write it again."
+                : "Check the node, or increase the timeout.";
             var error = new DynamoKvException(DynamoKvError.Timeout, $"{reason} {advice}", canceled) { Node = node };
             return call.OnTimeout is { } toUnknownOutcome ? toUnknownOutcome(error) : throw error;
         }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using DynamoKv.Client.Routing;
 
 namespace DynamoKv.Client.Transport;
 
@@ -9,11 +10,16 @@ internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions o
     private readonly TimeProvider _time = options.TimeProvider;
     private readonly ConditionalWeakTable<Uri, string> _apiRoots = [];
 
+    public Action<Uri, RoutingOffer?>? OnResponse { get; set; }
+
+    public Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken) =>
+        SendAsync(node, NodeRequests.CreateTableFetch, RoutingResponses.ToMap, cancellationToken);
+
     public Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken) =>
         SendAsync(
             node,
             root => NodeRequests.CreateGet(root, key, options),
-            exchange => NodeResults.ToRead(exchange, key),
+            exchange => NodeResults.ToRead(ReportOffer(exchange), key),
             cancellationToken);
 
     public Task<WriteResponse> WriteAsync(
@@ -21,7 +27,7 @@ internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions o
         SendAsync(
             node,
             root => NodeRequests.CreateWrite(root, context, value, options),
-            exchange => NodeResults.ToWrite(exchange, context.Key, isDelete: value is null),
+            exchange => NodeResults.ToWrite(ReportOffer(exchange), context.Key, isDelete: value is null),
             cancellationToken);
 
     public Task<ListedKeys> ListKeysAsync(
@@ -34,6 +40,18 @@ internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions o
             root => NodeRequests.CreateBatch(root, operations),
             exchange => NodeResults.ToBatch(exchange, operations),
             cancellationToken);
+
+    // A server error without an offer can come from a proxy, or from a node that is starting or stopping.
+    private HttpExchange ReportOffer(HttpExchange exchange)
+    {
+        var offer = RoutingResponses.FindOffer(exchange);
+        if (offer is not null || exchange.Status < 500)
+        {
+            OnResponse?.Invoke(exchange.Node, offer);
+        }
+
+        return exchange;
+    }
 
     private async Task<T> SendAsync<T>(
         Uri node,

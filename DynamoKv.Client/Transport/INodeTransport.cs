@@ -1,3 +1,5 @@
+using DynamoKv.Client.Routing;
+
 namespace DynamoKv.Client.Transport;
 
 /// <summary>Makes exactly one attempt of a request on one node, without retries.</summary>
@@ -7,6 +9,12 @@ namespace DynamoKv.Client.Transport;
 /// </remarks>
 internal interface INodeTransport
 {
+    /// <summary>Called with the address and the offer, if any, when a node responds to a get or write.</summary>
+    Action<Uri, RoutingOffer?>? OnResponse { get; set; }
+
+    /// <summary>Returns the node's routing table, or null after any failure.</summary>
+    Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken);
+
     Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken);
 
     /// <summary>Puts the value, or deletes the key if the value is null.</summary>

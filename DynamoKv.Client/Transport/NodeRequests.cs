@@ -91,6 +91,8 @@ internal static class NodeRequests
         return request;
     }
 
+    public static HttpRequestMessage CreateTableFetch(string root) => Create(HttpMethod.Get, $"{root}/routing-table");
+
     public static void AddHeader(HttpRequestMessage request, string header, string? text, string subject)
     {
         if (text is not null)

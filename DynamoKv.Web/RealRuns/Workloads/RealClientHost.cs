@@ -18,8 +18,7 @@ internal sealed class RealClientHost : IClientHost
     private readonly IEntryNodes _entryNodes;
     private readonly IClientCuts? _cuts;
     private readonly IRequestSender _sender;
-    private readonly HashRing _ring;
-    private readonly int _replicaCount;
+    private readonly Placement _placement;
     private readonly ClientLatencySampler _latency;
     private readonly AttemptLog _log = new();
     private readonly LatencyRecorder _lateness = new();
@@ -29,7 +28,8 @@ internal sealed class RealClientHost : IClientHost
     public RealClientHost(Scenario scenario, IEntryNodes entryNodes, IClientCuts? cuts, IRequestSender sender)
     {
         (_entryNodes, _cuts, _sender) = (entryNodes, cuts, sender);
-        (_ring, _replicaCount) = (HashRing.Build(scenario.Members, scenario.Ring), scenario.Node.Quorum.N);
+        var ring = HashRing.Build(scenario.Members, scenario.Ring);
+        _placement = new Placement(ring, Next: null, Epoch: 0) { Quorum = scenario.Node.Quorum };
         RootRandom = new DeterministicRandom(scenario.Seed);
         Nodes = new NodeTable(scenario.Members);
         _latency = new ClientLatencySampler(scenario.Network.Client, Nodes, RootRandom);
@@ -92,10 +92,14 @@ internal sealed class RealClientHost : IClientHost
 
     public bool IsUp(int node) => _entryNodes.IsRunning(Nodes[node], Now);
 
-    public ImmutableArray<NodeId> GetPrimaries(Key key) => _ring.PreferenceListOf(key, _replicaCount);
+    public ImmutableArray<NodeId> GetPrimaries(Key key) =>
+        _placement.Current.PreferenceListOf(key, _placement.Quorum.N);
 
     // WorkloadSupport refuses a scenario whose clients would have to follow a change.
     public Placement? GetNewestPlacement() => null;
+
+    // The clients keep the table of the initial ring. After a join or a leave, that can cost a hop.
+    public Placement? FindPlacement(int node) => IsUp(node) ? _placement : null;
 
     public OperationId PeekNextOperationId(int node) => new(Nodes[node], _log.NextNumber);
 

@@ -45,7 +45,8 @@ internal static class WorkloadGrammar
             CreateRetryCodec(), part => part.Retry!,
             (part, retry) => part with { Retry = retry }),
         WorkloadFields.Define("request", "Options for every request.", ScriptGrammar.RequestOptionsCodec, part => part.Request, (part, request) => part with { Request = request }),
-        WorkloadFields.Define("coordination", "Where clients send requests: to any node (`server_driven`) or to a primary replica of the key (`client_driven`). See the Dynamo paper, section 6.4.",
+        WorkloadFields.Define("coordination", "Where clients send requests: to any node (`server_driven`) or to a primary replica of the key (`client_driven`). See the Dynamo paper, section 6.4. "
+            + "`dotnet_client` ignores it.",
             ScalarCodecs.Choice(("server_driven", Coordination.ServerDriven), ("client_driven", Coordination.ClientDriven)), part => part.Coordination,
             (part, coordination) => part with { Coordination = coordination }),
         WorkloadFields.Define("follow_membership",
@@ -135,10 +136,9 @@ internal static class WorkloadGrammar
             + "10. Clients stop retrying when the budget is empty.",
             ScalarCodecs.Fraction, retry => retry.Budget, (retry, share) => retry with { Budget = share }),
         RetryFields.Define("policy",
-            "How clients choose nodes and retry. With `dotnet_client`, the .NET client's own code decides: it avoids "
-            + "a node that failed, and never repeats a write whose outcome is unknown. "
-            + "With `timeouts`, they retry every request that got no "
-            + "response, but none that a node refused.",
+            "How clients choose nodes and retry. With `dotnet_client`, the .NET client's own code decides: it prefers "
+            + "the key's replicas, avoids a node that failed, and never repeats a write whose outcome is unknown. "
+            + "With `timeouts`, they retry every request that got no response, but none that a node refused.",
             ScalarCodecs.Choice(
                 ("timeouts", RetryPolicyKind.Timeouts), ("dotnet_client", RetryPolicyKind.DotNetClient)),
             retry => retry.Policy, (retry, policy) => retry with { Policy = policy }),

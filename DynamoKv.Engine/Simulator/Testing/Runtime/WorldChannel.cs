@@ -16,6 +16,7 @@ internal sealed class WorldChannel(
 
     // The requests that can still take effect, in the order in which they were sent.
     private readonly List<WorldConnection> _unfinished = [];
+    private readonly DeterministicRandom _fetchRandom = engine.RootRandom.Stream("test/fetches");
     private int _waitingClients;
     private int _downNodes;
 
@@ -39,6 +40,24 @@ internal sealed class WorldChannel(
     public Task<ChannelReply> ScanAsync(
         string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken) =>
         OpenAsync(client, node, request: null, (prefix, after), isAttempt: false, cancellationToken);
+
+    public Placement? FindPlacement(NodeId node) => engine.GetProcess(node).ReportedPlacement;
+
+    public Task<Placement?> FetchPlacementAsync(string client, NodeId node)
+    {
+        var reply = new TaskCompletionSource<Placement?>();
+        if (scheduler.TryEnter())
+        {
+            var latency = engine.Scenario.Network.Client;
+            ScheduledCallback.Schedule(engine, latency.Draw(_fetchRandom) + latency.Draw(_fetchRandom), () =>
+            {
+                var placement = faults.IsDisconnected(client, node) ? null : FindPlacement(node);
+                scheduler.Post(() => reply.SetResult(placement));
+            });
+        }
+
+        return reply.Task;
+    }
 
     public bool TakeResponseLoss(string client, Key key)
     {

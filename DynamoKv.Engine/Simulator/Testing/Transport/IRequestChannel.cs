@@ -26,6 +26,15 @@ internal interface IRequestChannel
     /// </summary>
     bool TakeResponseLoss(string client, Key key);
 
+    /// <summary>Returns the placement that a node knows, or null if the node has none or is not running.</summary>
+    Placement? FindPlacement(NodeId node);
+
+    /// <summary>
+    /// Asks a node for its placement, and returns null if that fails. This is not one of the client's requests: nothing
+    /// counts or records it, it uses up no fault, and a run does not wait for it.
+    /// </summary>
+    Task<Placement?> FetchPlacementAsync(string client, NodeId node);
+
     /// <summary>Asks one node for a page of the cluster's keys. The reply is never a <c>Responded</c>.</summary>
     Task<ChannelReply> ScanAsync(
         string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken);

@@ -1,4 +1,5 @@
 using DynamoKv.Client;
+using DynamoKv.Client.Routing;
 using DynamoKv.Client.Transport;
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
@@ -9,12 +10,22 @@ namespace DynamoKv.Engine.Testing.Transport;
 /// <remarks>Every await resumes on the simulation's synchronization context.</remarks>
 internal sealed class SimulatedNodeTransport(string client, IRequestChannel channel) : INodeTransport
 {
+    public Action<Uri, RoutingOffer?>? OnResponse { get; set; }
+
+    // A simulated fetch always ends after one round trip, so it has no wait to cancel.
+    public async Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken) =>
+        SimulatedAddresses.Find(node, channel.Nodes) is { } id
+        && await channel.FetchPlacementAsync(client, id) is { } placement
+            ? SimulatedRouting.ToMap(placement)
+            : null;
+
     public async Task<GetResult> GetAsync(
         Uri node, string key, GetOptions? options, CancellationToken cancellationToken)
     {
         _ = NodeRequests.EscapeKey(key);
         var request = new OperationParser(node, channel.Options).ParseGet(key, options);
         var reply = await SendAsync(node, request, conditions: null, cancellationToken);
+        ReportOffer(node, reply);
         var result = ToResult(node, new BatchOperation.Get(key), reply);
         return result.Read ?? throw result.Error!;
     }
@@ -29,6 +40,7 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
         var parser = new OperationParser(node, channel.Options);
         var request = parser.ParseWrite(context.Key, token, value, contentType, options);
         var reply = await SendAsync(node, request, parser.ParseConditions(options), cancellationToken);
+        ReportOffer(node, reply);
         var result = ToResult(
             node, value is null ? new BatchOperation.Delete(context) : new BatchOperation.Put(context, value), reply);
         return result.Write ?? throw result.Error!;
@@ -96,7 +108,15 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
             _ => (parser.ParseGet(operation.Key, options: null), null),
         };
 
-    // Versions are merged first, because a tombstone on one node may supersede a value on another.
+    private void ReportOffer(Uri node, ChannelReply reply)
+    {
+        if (reply is ChannelReply.Responded && SimulatedAddresses.Find(node, channel.Nodes) is { } id
+            && channel.FindPlacement(id) is { } placement)
+        {
+            OnResponse?.Invoke(node, SimulatedRouting.FindOffer(id, placement));
+        }
+    }
+
     /// <summary>Runs the operations concurrently, except that operations on the same key run in order.</summary>
     private async Task<LineOutcome[]> RunBatchAsync(
         Uri node, IReadOnlyList<BatchOperation> operations, CancellationToken cancellationToken)

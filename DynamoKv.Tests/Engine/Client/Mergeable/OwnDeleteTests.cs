@@ -1,6 +1,7 @@
 using DynamoKv.Client;
 using DynamoKv.Client.Mergeable;
 using DynamoKv.Client.Mergeable.Caching;
+using DynamoKv.Client.Routing;
 using DynamoKv.Client.Transport;
 using DynamoKv.Engine.Testing;
 
@@ -120,6 +121,8 @@ public sealed class OwnDeleteTests
 
         public bool LosesPuts { get; set; }
 
+        public Action<Uri, RoutingOffer?>? OnResponse { get; set; }
+
         public IDynamoKvClient CreateClient(bool isDecorated)
         {
             var options = new DynamoKvClientOptions { Nodes = { new("http://localhost") }, TimeProvider = world.Time };
@@ -143,6 +146,9 @@ public sealed class OwnDeleteTests
             value is null ? _writes.DeleteAsync(context, options, cancellationToken)
             : LosesPuts ? Task.FromResult(new WriteResponse(WriteOutcome.Unknown))
             : _writes.PutAsync(context, value, options, cancellationToken);
+
+        public Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
 
         public Task<ListedKeys> ListKeysAsync(
             Uri node, string? prefix, string? cursor, CancellationToken cancellationToken) =>

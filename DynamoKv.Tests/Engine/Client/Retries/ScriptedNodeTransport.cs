@@ -1,4 +1,5 @@
 using DynamoKv.Client;
+using DynamoKv.Client.Routing;
 using DynamoKv.Client.Transport;
 
 namespace DynamoKv.Tests.Client.Retries;
@@ -23,12 +24,38 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
     /// <summary>The host of each attempt, one letter each.</summary>
     public string Hosts => string.Concat(Attempts.Select(attempt => attempt.Host));
 
+    /// <summary>Chooses the offer in a host's successful response to a get or write.</summary>
+    public Func<string, RoutingOffer?> Offers { get; set; } = _ => null;
+
+    /// <summary>The result of a fetch, or null if it fails.</summary>
+    public ReplicaMap? Map { get; set; }
+
+    public bool FetchHangs { get; set; }
+
+    public List<(string Host, CancellationToken Token)> Fetches { get; } = [];
+
+    public Action<Uri, RoutingOffer?>? OnResponse { get; set; }
+
+    public Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken)
+    {
+        Fetches.Add((node.Host, cancellationToken));
+        var response = new TaskCompletionSource<ReplicaMap?>();
+        cancellationToken.Register(() => response.TrySetCanceled(cancellationToken));
+        if (!FetchHangs)
+        {
+            time.CreateTimer(_ => response.TrySetResult(Map), null, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+        }
+
+        return response.Task;
+    }
+
     public Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken) =>
-        RespondAsync(node, options, _ => Read(key), cancellationToken);
+        RespondAsync(node, options, _ => WithOffer(node, Read(key)), cancellationToken);
 
     public Task<WriteResponse> WriteAsync(
         Uri node, KeyContext context, BinaryData? value, WriteOptions? options, CancellationToken cancellationToken) =>
-        RespondAsync(node, new SentWrite(context, value, options), Write, cancellationToken);
+        RespondAsync(
+            node, new SentWrite(context, value, options), reply => WithOffer(node, Write(reply)), cancellationToken);
 
     public Task<ListedKeys> ListKeysAsync(
         Uri node, string? prefix, string? cursor, CancellationToken cancellationToken) =>
@@ -45,6 +72,12 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
             ? new DynamoKvException(DynamoKvError.ConnectionLost, "lost") { RetryAfter = reply.RetryAfter }
             : null,
     };
+
+    private T WithOffer<T>(Uri node, T result)
+    {
+        OnResponse?.Invoke(node, Offers(node.Host));
+        return result;
+    }
 
     private GetResult Read(string key) => new(
         KeyContext.FromToken(key, $"read-{Attempts.Count}"),

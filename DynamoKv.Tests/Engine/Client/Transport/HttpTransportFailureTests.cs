@@ -25,6 +25,40 @@ public sealed class HttpTransportFailureTests : IDisposable
     public void Dispose() => _http?.Dispose();
 
     [Theory]
+    [InlineData(200, """{"version":"v","new":1,"ranges":[{"end":4294967295,"replicas":["A"]}]}""", "v")]
+    [InlineData(404, """{"status":404,"error":"e","detail":"e"}""", null)]
+    [InlineData(200, "<html>Welcome</html>", null)]
+    [InlineData(200, "", null)]
+    [InlineData(200, "[]", null)]
+    [InlineData(200, """{"ranges":[{"end":1,"replicas":["A"]}]}""", null)]
+    [InlineData(200, """{"version":"v","ranges":[]}""", null)]
+    [InlineData(200, """{"version":"v","ranges":[{"end":1,"replicas":[]}]}""", null)]
+    [InlineData(200, """{"version":"v","ranges":[{"end":1,"replicas":[null]}]}""", null)]
+    [InlineData(200, """{"version":"v","ranges":[{"end":-1,"replicas":["A"]}]}""", null)]
+    public async Task Only_a_complete_routing_table_is_accepted(int status, string body, string? version)
+    {
+        using var server = new CannedResponseServer(Format(status, body));
+
+        Assert.Equal(version, (await Transport.FetchTableAsync(server.Address, Token))?.Version);
+    }
+
+    [Theory]
+    [InlineData(503, "X-Dynamo-Node: A\r\nX-Dynamo-Routing-Table: v\r\n", "A")]
+    [InlineData(404, "", "no offer")]
+    [InlineData(502, "", null)]
+    public async Task A_response_is_reported_unless_it_is_a_server_error_without_an_offer(
+        int status, string headers, string? expected)
+    {
+        using var server = new CannedResponseServer(Format(status, "", headers));
+        var (transport, reported) = (Transport, (string?)null);
+        transport.OnResponse = (_, offer) => reported = offer?.Node ?? "no offer";
+
+        await FailsAsync(transport.GetAsync(server.Address, "k", null, Token));
+
+        Assert.Equal(expected, reported);
+    }
+
+    [Theory]
     [InlineData(502, "<html><h1>Bad Gateway</h1></html>", DynamoKvError.UnexpectedResponse, true)]
     [InlineData(503, """{"applied":"no"}""", DynamoKvError.UnexpectedResponse, true)]
     [InlineData(200, "<html>Welcome</html>", DynamoKvError.UnexpectedResponse, true)]

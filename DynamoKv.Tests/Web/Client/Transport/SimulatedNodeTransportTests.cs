@@ -150,6 +150,10 @@ public sealed class SimulatedNodeTransportTests(SimulatedNodeTransportTests.List
             bool isConditionCheck,
             CancellationToken cancellationToken) => Task.FromResult(reply(request));
 
+        public Placement? FindPlacement(NodeId node) => null;
+
+        public Task<Placement?> FetchPlacementAsync(string client, NodeId node) => throw new NotSupportedException();
+
         public bool TakeResponseLoss(string client, Key key) => false;
 
         public Task<ChannelReply> ScanAsync(

@@ -184,6 +184,10 @@ public sealed class RetryParityTests(SimulatedNodeTransportTests.Listener listen
             });
         }
 
+        public Placement? FindPlacement(NodeId node) => null;
+
+        public Task<Placement?> FetchPlacementAsync(string client, NodeId node) => throw new NotSupportedException();
+
         public bool TakeResponseLoss(string client, Key key) => false;
 
         public Task<ChannelReply> ScanAsync(

@@ -1,20 +1,22 @@
 using DynamoKv.Client;
 using DynamoKv.Client.Retries;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Runtime.Workloads;
 
 namespace DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
-/// <summary>What one <see cref="DynamoKvClient"/> remembers: the health of its nodes, and its retry budget.</summary>
+/// <summary>What one <see cref="DynamoKvClient"/> remembers about its addresses, and its retry budget.</summary>
 internal sealed class DotNetClientInstance
 {
+    private readonly IClientHost _host;
     private readonly TimeProvider _time;
     private readonly DeterministicRandom _random;
     private readonly BackoffPolicy _policy;
-    private (int[] Members, NodeRotation Rotation)? _known;
+    private DotNetAddressList? _addresses;
 
-    public DotNetClientInstance(ClientRetry retry, Func<Instant> now, DeterministicRandom random)
+    public DotNetClientInstance(ClientRetry retry, IClientHost host, DeterministicRandom random)
     {
-        (_time, _random) = (new RunTimeProvider(now), random);
+        (_host, _time, _random) = (host, new RunTimeProvider(host), random);
         var options = new ClientRetryOptions
         {
             MaxAttempts = retry.Max + 1,
@@ -26,35 +28,35 @@ internal sealed class DotNetClientInstance
     }
 
     /// <summary>Starts a request. Nodes are identified by their indexes in the node table.</summary>
-    /// <param name="members">The client's addresses. When they change, it forgets the health of the nodes.</param>
-    /// <param name="preferred">The nodes to choose from for the first attempt. If empty, all members.</param>
-    public DotNetRequest Start(int[] members, int[] preferred)
+    /// <param name="members">The client's addresses. When they change, it forgets what it has learned.</param>
+    /// <param name="via">The node for the first attempt, or null to let the client choose.</param>
+    public DotNetRequest Start(int[] members, ClientRequest request, int? via)
     {
-        if (_known?.Members.AsSpan().SequenceEqual(members) != true)
+        if (_addresses is null || !_addresses.Nodes.AsSpan().SequenceEqual(members))
         {
-            _known = (members, CreateRotation(members));
+            _addresses = CreateAddresses(members);
         }
 
-        var rotation = _known!.Value.Rotation;
-        var first = preferred is [] ? rotation.Choose() : rotation.Choose(node => preferred.Contains(members[node]));
+        var addresses = _addresses;
+        var first = via is null
+            ? addresses.Router.Choose(request.Key.Text, isWrite: request.Kind != OperationKind.Get)
+            : addresses.Rotation.Choose(address => members[address] == via);
         if (first < 0)
         {
             // A script step can name a node that is not a member.
-            int[] extended = [preferred[0], .. members];
-            return new DotNetRequest(new RequestAttempts(CreateRotation(extended), _policy, _time, 0), extended);
+            (addresses, first) = (CreateAddresses([via!.Value, .. members]), 0);
         }
 
-        return new DotNetRequest(new RequestAttempts(rotation, _policy, _time, first), members);
+        return new DotNetRequest(new RequestAttempts(addresses.Rotation, _policy, _time, first), addresses);
     }
 
-    private NodeRotation CreateRotation(int[] nodes) =>
-        new([.. nodes.Select(_ => AttemptFailure.Address)], _time, _random.NextDouble());
+    private DotNetAddressList CreateAddresses(int[] nodes) => new(_host, nodes, _time, _random.NextDouble());
 
-    private sealed class RunTimeProvider(Func<Instant> now) : TimeProvider
+    private sealed class RunTimeProvider(IClientHost host) : TimeProvider
     {
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-        public override long GetTimestamp() => now().Microseconds * TimeSpan.TicksPerMicrosecond;
+        public override long GetTimestamp() => host.Now.Microseconds * TimeSpan.TicksPerMicrosecond;
     }
 
     private sealed class JitterSource(DeterministicRandom source) : Random

@@ -3,15 +3,17 @@ using DynamoKv.Client.Retries;
 namespace DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
 /// <summary>Asks the .NET client's own rules what to do with one request of a scenario's client.</summary>
-/// <param name="nodes">The index in the node table of each of the client's addresses.</param>
-internal sealed class DotNetRequest(RequestAttempts attempts, int[] nodes)
+internal sealed class DotNetRequest(RequestAttempts attempts, DotNetAddressList addresses)
 {
     /// <summary>Starts an attempt, and returns the index of its node in the node table.</summary>
     public int StartAttempt()
     {
         attempts.MarkSent();
-        return nodes[attempts.Node];
+        return addresses.Nodes[attempts.Node];
     }
+
+    /// <summary>Tells the client that the node has responded to the current attempt.</summary>
+    public void RecordResponse() => addresses.RecordResponse(attempts.Node);
 
     /// <summary>Ends an attempt, and returns the delay before the next one, or null if there is none.</summary>
     /// <param name="failure">Null if the attempt has a known result.</param>

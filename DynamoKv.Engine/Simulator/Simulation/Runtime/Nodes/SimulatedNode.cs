@@ -41,6 +41,9 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>The node's view of key placement, or null if the node is down or not in a cluster.</summary>
     public Placement? Placement => _node?.Scope.Placement;
 
+    /// <summary>The placement that the node would tell a client now. A paused node tells none.</summary>
+    public Placement? ReportedPlacement => IsPaused ? null : Placement;
+
     public NodeClock Clock { get; } = new();
 
     private ProtocolProfile Profile => world.Scenario.Profile;

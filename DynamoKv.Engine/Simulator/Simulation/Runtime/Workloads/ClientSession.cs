@@ -83,6 +83,7 @@ internal sealed partial class ClientSession(IClientHost host, NamedClientPool cl
             RecordRead(reply);
         }
 
+        _dotNetRequest?.RecordResponse();
         if (_dotNetRequest?.EndAttempt(reply.Failure) is { } pause)
         {
             ScheduleRetry(request, pause);

@@ -31,6 +31,9 @@ internal interface IClientHost
     /// <summary>Returns the newest placement that a running node knows, or null if none is available.</summary>
     Placement? GetNewestPlacement();
 
+    /// <summary>Returns the placement that a node would tell a client now, or null if it cannot tell one.</summary>
+    Placement? FindPlacement(int node);
+
     /// <summary>Returns the ID that the node's next operation will have, without reserving the ID.</summary>
     OperationId PeekNextOperationId(int node);
 

@@ -26,7 +26,7 @@ internal sealed class NamedClientPool
             if (retry.FollowsDotNetClient)
             {
                 _instances = [.. Enumerable.Range(0, retry.Instances)
-                    .Select(_ => new DotNetClientInstance(retry, () => host.Now, random))];
+                    .Select(_ => new DotNetClientInstance(retry, host, random))];
             }
             else
             {
@@ -178,7 +178,7 @@ internal sealed class NamedClientPool
     public CausalContext? GetStepContext(string step) => _scriptRunner.GetContext(step);
 
     /// <summary>Starts a request under the .NET client's rules. Returns null if the clients do not use them.</summary>
-    public DotNetRequest? StartDotNetRequest(LogicalOperation operation)
+    public DotNetRequest? StartDotNetRequest(LogicalOperation operation, ClientRequest request)
     {
         if (_instances.Length == 0)
         {
@@ -187,11 +187,8 @@ internal sealed class NamedClientPool
 
         // Operations take turns, because "clients: auto" may create fewer clients than there are instances.
         var instance = _instances[operation.Number % _instances.Length];
-        var members = Membership.GetMembers();
-        int[] preferred = operation.Step?.Via is not null ? [operation.FirstNodeIndex]
-            : Options.Coordination == Coordination.ClientDriven ? FindPrimaries(members, operation.Definition.Key)
-            : [];
-        return instance.Start(members, preferred);
+        int? via = operation.Step?.Via is null ? null : operation.FirstNodeIndex;
+        return instance.Start(Membership.GetMembers(), request, via);
     }
 
     /// <summary>Returns the index of the node to send an attempt to, or null if the client gives up.</summary>
@@ -222,11 +219,5 @@ internal sealed class NamedClientPool
         var session = new ClientSession(_host, this, _sessions.Count, name);
         _sessions.Add(session);
         return session;
-    }
-
-    private int[] FindPrimaries(int[] members, Key key)
-    {
-        var primaries = Membership.GetPrimaries(key);
-        return Array.FindAll(members, node => primaries.Contains(_host.Nodes[node]));
     }
 }

@@ -23,6 +23,8 @@ internal sealed class SimulatedClientHost(SimulationWorld world, ClientRouter ro
 
     public Placement? GetNewestPlacement() => world.Membership.GetNewestPlacement();
 
+    public Placement? FindPlacement(int node) => world.Processes[node].ReportedPlacement;
+
     public OperationId PeekNextOperationId(int node) => router.PeekNextOperationId(node);
 
     public void Submit(string client, LogicalOperation operation, int attempt, ClientRequest request) =>

@@ -67,6 +67,40 @@ public sealed class DotNetClientRulesTests
         Assert.Equal(follows, records.Any(record => record.Operation!.Value.Entry == new NodeId("D")));
     }
 
+    [Fact]
+    public void Requests_go_to_the_replicas_in_the_latest_table_that_the_client_has_fetched()
+    {
+        var file = ScenarioReader.Require("""
+            dynamokv: 2
+            name: routing
+            until: 9s
+            cluster: { nodes: 5, gossip: { every: 100ms } }
+            workload: { clients: auto, rate: { open: 50/s, arrivals: uniform }, mix: { get: 0.5, put: 0.5 },
+              keys: { count: 1000 }, retry: { max: 1 } }
+            faults: [ { id: out, at: 1s, leave: { node: C } } ]
+            """);
+        using var run = RunClientScenario(file.ToScenario(), 10_000);
+        var (before, after) = (run.PlacementAt(0).Current, run.Ring);
+
+        // The second fetch starts five seconds after the first. Node C, which has left, keeps its turn.
+        Assert.False(after.HasMember(C));
+        Assert.Equal(run.Workload.Asked, run.ClientRecords.Count);
+        Assert.All(Select(0.2, 1), record => Assert.True(Follows(before, record)));
+        Assert.All(Select(4, 5), record => Assert.True(IsAtReplica(before, record, 3)));
+        Assert.All(Select(5.2, 9), record => Assert.True(Follows(after, record)));
+        Assert.Contains(Select(5.2, 9), record => !IsAtReplica(before, record, 3));
+
+        List<ClientRecord> Select(double from, double to) => [.. run.ClientRecords.Where(record =>
+            record.Invoked.SinceStart.TotalSeconds is var at && at >= from && at < to
+            && record.Operation!.Value.Entry != C)];
+
+        static bool Follows(HashRing ring, ClientRecord record) =>
+            IsAtReplica(ring, record, record.Kind == OperationKind.Get ? 3 : 1);
+
+        static bool IsAtReplica(HashRing ring, ClientRecord record, int count) =>
+            ring.PreferenceListOf(record.Key, count).Contains(record.Operation!.Value.Entry);
+    }
+
     [Theory]
     [InlineData("", "Clients: one attempt per request.")]
     [InlineData(", retry: { policy: timeouts }", "Clients: retries after every timeout, even of writes.")]
