@@ -21,7 +21,7 @@ internal sealed partial class CausalLedger
         IEnumerable<(OperationId Operation, Key Key, SiblingSet Versions)> copies = sent.Message switch
         {
             Message.ReplicaPut put => [(put.Operation, put.Key, put.Versions)],
-            Message.BulkPut bulk => bulk.Rows.Select(row => (new OperationId(bulk.Operation.Entry, row.Number), row.Key, row.Versions)),
+            Message.BulkPut bulk => bulk.Rows.Select(row => (row.GetOperation(bulk.Operation), row.Key, row.Versions)),
             _ => [],
         };
         foreach (var (operation, key, versions) in copies)

@@ -13,5 +13,5 @@ internal readonly record struct CommitFence(long Incarnation, long RingEpoch)
 {
     /// <summary>Returns true if a message is a request. Requests do not depend on the sender's stored data.</summary>
     public static bool IsRequest(Message message) =>
-        message is Message.BulkPut or Message.ReplicaPut or Message.ReplicaGet or Message.ForwardedRequest;
+        message is Message.BulkPut or Message.ReplicaPut or Message.ReplicaGet or Message.OfForwarding;
 }

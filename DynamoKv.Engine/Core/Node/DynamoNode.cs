@@ -133,6 +133,7 @@ internal sealed class DynamoNode : INodeRoles
         {
             // A request reaches its coordinator (4.5).
             case Message.ForwardedRequest forwarded: _router.Handle(forwarded, sender); break;
+            case Message.ForwardedBatch batch: _router.Handle(batch); break;
             case Message.ForwardedResponse forwarded: _router.Handle(forwarded); break;
 
             // The coordinator writes to the replicas (4.5), or to fallback nodes (4.6).

@@ -13,7 +13,7 @@ internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, boo
 
     /// <summary>
     /// Returns the newest <see cref="WireVersion"/> that both this node and a peer support, or null while they are not
-    /// connected. Simulated nodes always have the current one.
+    /// connected. Simulated nodes are always connected.
     /// </summary>
     public Func<NodeId, int?> GetWireVersion { get; init; } = static _ => WireVersion.Current;
 

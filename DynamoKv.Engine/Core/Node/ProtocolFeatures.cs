@@ -9,7 +9,7 @@ internal enum ProtocolFeatures
     /// <summary>Queued requests reach the node as one input (docs/adr/0036).</summary>
     RequestBatching = 1,
 
-    /// <summary>Batched puts with the same replicas share one message (docs/adr/0036).</summary>
+    /// <summary>Batched puts with the same coordinator or replicas share one message (docs/adr/0036).</summary>
     BulkPuts = 2,
 
     /// <summary>Replica requests carry the digest of the coordinator's row (docs/adr/0036).</summary>

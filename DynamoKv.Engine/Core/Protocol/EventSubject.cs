@@ -37,6 +37,11 @@ internal static class EventSubject
         _ => KeyOf(what) == key,
     };
 
+    /// <summary>Returns true if an event belongs to an operation, which may share a message with others.</summary>
+    public static bool BelongsTo(TraceEvent what, OperationId operation) => what is WorldEvent.MessageSent sent
+        ? MessageSubject.OperationsOf(sent.Message).Contains(operation)
+        : OperationOf(what) == operation;
+
     /// <summary>Returns the client operation that caused an event, or null if none is known.</summary>
     public static OperationId? OperationOf(TraceEvent what) => what switch
     {

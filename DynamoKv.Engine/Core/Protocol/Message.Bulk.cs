@@ -4,6 +4,19 @@ namespace DynamoKv.Engine.Protocol;
 public closed partial record Message
 {
     /// <summary>
+    /// Forwards the requests that entered a node together and have the same coordinator. Each acts as a
+    /// <see cref="ForwardedRequest"/>, and gets its own response. Only the entry node sends this message.
+    /// </summary>
+    /// <param name="Operation">The first request's operation ID.</param>
+    public sealed record ForwardedBatch(
+        OperationId Operation, ImmutableArray<ClientRequest> Requests, Instant EnteredAt)
+        : OfForwarding(Operation, EnteredAt)
+    {
+        internal ImmutableArray<ForwardedRequest> Unpack() => ImmutableArray.CreateRange(
+            Requests, static (request, at) => new ForwardedRequest(request.Operation, request, at), EnteredAt);
+    }
+
+    /// <summary>
     /// Replicates several puts that share the same replicas. Each row acts as a durable <see cref="ReplicaPut"/>. Sent
     /// only to nodes that support bulk writes.
     /// </summary>
@@ -18,12 +31,26 @@ public closed partial record Message
 }
 
 /// <summary>One put within a bulk write.</summary>
-/// <param name="Number">The operation number. All rows share the same entry node.</param>
+/// <param name="Number">The operation number on the put's entry node.</param>
 /// <param name="Position">The key's ring position, so that replicas need not hash the key again.</param>
 /// <param name="Versions">All versions that the coordinator holds after the put.</param>
 /// <param name="Replaces">The row that these versions supersede.</param>
-public readonly record struct BulkRow(long Number, Key Key, RingPosition Position, SiblingSet Versions, ReplacedRow Replaces = default);
+public readonly record struct BulkRow(long Number, Key Key, RingPosition Position, SiblingSet Versions, ReplacedRow Replaces = default)
+{
+    /// <summary>The put's entry node, or null if it is that of the bulk write's first put.</summary>
+    public NodeId? Entry { get; init; }
+
+    internal OperationId GetOperation(OperationId bulk) => new(Entry ?? bulk.Entry, Number);
+
+    internal RefusedRow Refuse(RefusalReason reason) => new(Number, reason) { Entry = Entry };
+}
 
 /// <summary>Identifies a put that a replica rejected within a bulk write.</summary>
 /// <param name="Number">The put's operation number.</param>
-public readonly record struct RefusedRow(long Number, RefusalReason Reason);
+public readonly record struct RefusedRow(long Number, RefusalReason Reason)
+{
+    /// <inheritdoc cref="BulkRow.Entry"/>
+    public NodeId? Entry { get; init; }
+
+    internal OperationId GetOperation(OperationId bulk) => new(Entry ?? bulk.Entry, Number);
+}

@@ -14,17 +14,21 @@ public closed partial record Message
         public override OperationId? About => Operation;
     }
 
-    /// <summary>
-    /// Forwards a client request to its coordinator. Only a node that withholds the key forwards it again.
-    /// </summary>
+    /// <summary>The base type of the messages that carry client requests to their coordinator.</summary>
     /// <param name="EnteredAt">
-    /// The time at which the request entered the cluster, used to discard expired requests.
+    /// The time at which the requests entered the cluster, used to discard expired requests.
     /// </param>
-    public sealed record ForwardedRequest(OperationId Operation, ClientRequest Request, Instant EnteredAt) : OfOperation(Operation)
+    public closed record OfForwarding(OperationId Operation, Instant EnteredAt) : OfOperation(Operation)
     {
         /// <summary>The send time on a real node's monotonic clock, or zero if not set.</summary>
         internal Instant SentAt { get; init; }
     }
+
+    /// <summary>
+    /// Forwards a client request to its coordinator. Only a node that withholds the key forwards it again.
+    /// </summary>
+    public sealed record ForwardedRequest(OperationId Operation, ClientRequest Request, Instant EnteredAt)
+        : OfForwarding(Operation, EnteredAt);
 
     /// <summary>Carries the coordinator's response back to the node that forwarded the request.</summary>
     public sealed record ForwardedResponse(OperationId Operation, ClientResponse Response) : OfOperation(Operation);

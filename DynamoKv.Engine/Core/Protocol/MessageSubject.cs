@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Protocol;
 
-/// <summary>Extracts the keys that a message refers to, ignoring paging cursors.</summary>
+/// <summary>Extracts the keys and client operations that a message refers to, ignoring paging cursors.</summary>
 internal static class MessageSubject
 {
     /// <summary>Returns the message's key, or null unless the message has exactly one key.</summary>
@@ -14,9 +14,19 @@ internal static class MessageSubject
         _ => null,
     };
 
+    /// <summary>Lists the client operations that a message carries or answers by name.</summary>
+    public static IEnumerable<OperationId> OperationsOf(Message message) => message switch
+    {
+        Message.ForwardedBatch batch => batch.Requests.Select(request => request.Operation),
+        Message.BulkPut bulk => bulk.Rows.Select(row => row.GetOperation(bulk.Operation)),
+        Message.OfOperation single => [single.Operation],
+        _ => [],
+    };
+
     /// <summary>Returns true if a message refers to the given key.</summary>
     public static bool Names(Message message, Key key) => message switch
     {
+        Message.ForwardedBatch batch => batch.Requests.Any(request => request.Key == key),
         Message.BulkPut bulk => bulk.Rows.Any(row => row.Key == key),
         Message.KeysListed listed => listed.Keys.Any(row => row.Key == key),
         Message.SwapVersions swap => swap.Offered.Any(row => row.Key == key) || swap.Wanted.Contains(key),

@@ -26,6 +26,9 @@ public sealed record Scenario
     /// <summary>Only random runs use this.</summary>
     internal ImmutableArray<WrongPresumption> WrongPresumptions { get; init; } = [];
 
+    /// <summary>The nodes that exchange only the messages of the last release. Only random runs use this.</summary>
+    internal ImmutableArray<NodeId> NodesWithOldestWireVersion { get; init; } = [];
+
     public NetworkOptions Network { get; init; } = new();
 
     public DiskOptions Disk { get; init; } = new();

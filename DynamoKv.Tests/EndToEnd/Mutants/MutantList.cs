@@ -118,6 +118,8 @@ internal static class MutantList
             "!bulk.IsCompleted && bulk.QuorumCounter.State == QuorumState.Reached", "!bulk.IsCompleted", 1),
         new("A bulk put includes keys that belong to different replicas", "Core/Node/Bulk/BulkWriteBatcher.cs",
             "NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas)", "true", 50),
+        new("A replica's rejection of a forwarded put names the wrong entry node", "Core/Protocol/Message.Bulk.cs",
+            "new(Number, reason) { Entry = Entry }", "new(Number, reason)", 1),
         new("A replica assumes that its row matches the coordinator's digest", "Core/Node/Replicas/LocalReplica.cs",
             "Digests.Find(key) == digest", "Digests.Find(key) > 0", 1),
         new("A replica acknowledges a bulk put before committing it", "Core/Node/CommitFence.cs",

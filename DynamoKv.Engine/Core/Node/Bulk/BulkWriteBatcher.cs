@@ -4,26 +4,22 @@ using DynamoKv.Engine.Node.Writes;
 
 namespace DynamoKv.Engine.Node.Bulk;
 
-/// <summary>Groups the writes of a <see cref="RequestBatch"/> into bulk writes by replica set.</summary>
+/// <summary>Groups the writes of a <see cref="RequestBatch"/> into bulk writes by replica set and start time.</summary>
 /// <remarks>
 /// Only writes with default options are grouped, and only while all their replicas are reachable and the ring is
 /// stable. To a replica, a delete is a put of a tombstone.
 /// </remarks>
 internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector, VersionFactory versionFactory, BulkWriteCoordinator bulkWrites)
 {
-    /// <summary>The number of queued puts at which a bulk write is sent, so that replicas can start early.</summary>
+    /// <summary>The number of puts at which a bulk write is sent.</summary>
     public const int MaxPuts = 256;
 
-    /// <summary>The total size of queued values at which a bulk write is sent.</summary>
+    /// <summary>The total size of values at which a bulk write is sent.</summary>
     public const int MaxBytes = 64 * 1024;
 
     // A null value means that puts for that preference list must be sent individually.
-    private readonly Dictionary<NodeId[], PreferenceListGroup?> _groupsByPreferenceList = new(NodeListComparer.Instance);
+    private readonly Dictionary<GroupKey, PreferenceListGroup?> _groups = [];
     private readonly List<PendingBulkWrite> _openBulkWrites = [];
-    // All puts must come from the same node, because a bulk message omits node IDs from its operations.
-    private NodeId _entryNode;
-    private Instant _startedAt; // The puts share a timeout, so they must have started together.
-    private long _valueBytes;
     private int _lastBulkWriteSize; // The initial capacity for the next bulk write.
 
     /// <summary>The number of puts stored locally but not yet sent.</summary>
@@ -35,9 +31,8 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     /// </summary>
     public bool TryAdd(ClientRequest.Put put, NodeId entry, ImmutableArray<NodeId> primaries)
     {
-        SendUnlessSameOrigin(entry, scope.Now);
         if (put.OnlyIfAbsent || put.Options != RequestOptions.None
-            || GetOrCreateGroup(put, primaries) is not { } group)
+            || FindGroup(put, entry, primaries, scope.Now) is not { } group)
         {
             return false;
         }
@@ -55,10 +50,9 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     /// <summary>Does the same for an operation with default options that has started, and has read if needed.</summary>
     public bool TryAdd(CoordinatedOperation operation, WriteIntent write)
     {
-        SendUnlessSameOrigin(operation.Entry, operation.StartedAt);
-
         // The ring may have changed during the read.
-        if (GetOrCreateGroup(operation.Request, scope.GetPrimaryReplicas(operation.Key)) is not { } group)
+        var primaries = scope.GetPrimaryReplicas(operation.Key);
+        if (FindGroup(operation.Request, operation.Entry, primaries, operation.StartedAt) is not { } group)
         {
             return false;
         }
@@ -72,46 +66,54 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     {
         foreach (var bulk in _openBulkWrites)
         {
-            _lastBulkWriteSize = bulk.Puts.Count;
-            bulkWrites.Start(bulk);
+            Send(bulk);
         }
 
         _openBulkWrites.Clear();
-        _groupsByPreferenceList.Clear();
-        (UnsentPutCount, _valueBytes) = (0, 0);
+        _groups.Clear();
     }
 
-    private void SendUnlessSameOrigin(NodeId entry, Instant startedAt)
+    private void Send(PendingBulkWrite bulk)
     {
-        if (entry != _entryNode || startedAt != _startedAt)
-        {
-            Send();
-            (_entryNode, _startedAt) = (entry, startedAt);
-        }
+        (bulk.IsSent, _lastBulkWriteSize) = (true, bulk.Puts.Count);
+        UnsentPutCount -= bulk.Puts.Count;
+        bulkWrites.Start(bulk);
     }
 
     private void Add(ClientRequest request, PreferenceListGroup group, WriteIntent write)
     {
-        var position = scope.GetRingPosition(request.Key);
+        var (position, bulk) = (scope.GetRingPosition(request.Key), group.BulkWrite);
         if (versionFactory.CreateAndStore(request, group.FirstOperation, write) is { } version)
         {
-            group.BulkWrite.Puts.Add(new BulkWriteItem(request, group, position, version));
-            _valueBytes += version.Versions.TotalValueBytes;
-            if (++UnsentPutCount == MaxPuts || _valueBytes >= MaxBytes)
+            bulk.Puts.Add(new BulkWriteItem(request, group, position, version));
+            bulk.ValueBytes += version.Versions.TotalValueBytes;
+            UnsentPutCount++;
+            if (bulk.Puts.Count == MaxPuts || bulk.ValueBytes >= MaxBytes)
             {
-                Send();
+                _openBulkWrites.Remove(bulk);
+                Send(bulk);
             }
         }
     }
 
-    private PreferenceListGroup? GetOrCreateGroup(ClientRequest request, ImmutableArray<NodeId> primaries)
+    private PreferenceListGroup? FindGroup(
+        ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Instant startedAt)
     {
-        var list = ImmutableCollectionsMarshal.AsArray(primaries)!;
-        if (!_groupsByPreferenceList.TryGetValue(list, out var group))
+        CoreInvariant.Assert(entry == request.Operation.Entry, "a relayed request must not join a bulk write", entry);
+        var key = new GroupKey(ImmutableCollectionsMarshal.AsArray(primaries)!, startedAt, Entry: null);
+        var group = GetOrCreateGroup(key, request);
+        return group?.BulkWrite.OnlyEntry is { } only && only != entry
+            ? GetOrCreateGroup(key with { Entry = entry }, request)
+            : group;
+    }
+
+    private PreferenceListGroup? GetOrCreateGroup(GroupKey key, ClientRequest request)
+    {
+        if (!_groups.TryGetValue(key, out var group) || group is { BulkWrite.IsSent: true })
         {
-            var first = selector.CreateOperation(request, _entryNode, _startedAt);
+            var first = selector.CreateOperation(request, request.Operation.Entry, key.StartedAt);
             group = IsEligibleForBulk(first) ? new PreferenceListGroup(first, GetOrCreateBulkWrite(first)) : null;
-            _groupsByPreferenceList.Add(list, group);
+            _groups[key] = group;
         }
 
         return group;
@@ -135,18 +137,46 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     private bool CanSendBulkPut(NodeId peer) =>
         scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts) && scope.Environment.GetWireVersion(peer) is not null;
 
+    private bool CanMixEntryNodes(ImmutableArray<NodeId> replicas)
+    {
+        foreach (var replica in replicas)
+        {
+            if (replica != scope.Self && scope.Environment.GetWireVersion(replica) is not >= WireVersion.BulkForwarding)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
     private PendingBulkWrite GetOrCreateBulkWrite(CoordinatedOperation operation)
     {
         var replicas = operation.Replicas.Nodes;
         foreach (var bulk in _openBulkWrites)
         {
-            if (NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas))
+            if (bulk.StartedAt == operation.StartedAt && (bulk.OnlyEntry ?? operation.Entry) == operation.Entry
+                && NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas))
             {
                 return bulk;
             }
         }
 
-        _openBulkWrites.Add(new PendingBulkWrite(operation.CreateWriteQuorumCounter(), _lastBulkWriteSize));
+        _openBulkWrites.Add(new PendingBulkWrite(operation.CreateWriteQuorumCounter(), _lastBulkWriteSize)
+        {
+            StartedAt = operation.StartedAt,
+            OnlyEntry = CanMixEntryNodes(replicas) ? null : operation.Entry,
+        });
         return _openBulkWrites[^1];
+    }
+
+    /// <summary>Identifies a group. The entry node is set only if the list's first group excludes that node.</summary>
+    private readonly record struct GroupKey(NodeId[] PreferenceList, Instant StartedAt, NodeId? Entry)
+    {
+        public bool Equals(GroupKey other) => StartedAt == other.StartedAt && Entry == other.Entry
+            && NodeListComparer.Instance.Equals(PreferenceList, other.PreferenceList);
+
+        public override int GetHashCode() =>
+            NodeListComparer.Instance.GetHashCode(PreferenceList) ^ StartedAt.GetHashCode();
     }
 }

@@ -58,12 +58,12 @@ internal sealed class BulkWriteCoordinator(NodeScope scope, WriteCoordinator wri
             return;
         }
 
-        var reasons = message.Refused.ToLookup(row => row.Number, row => row.Reason);
+        var reasons = message.Refused.ToLookup(row => row.GetOperation(message.Operation), row => row.Reason);
         foreach (var id in Split(bulk))
         {
-            if (reasons.Contains(id.Number))
+            if (reasons.Contains(id))
             {
-                writes.Handle(new Message.ReplicaPutRefused(id, reasons[id.Number].First()), sender);
+                writes.Handle(new Message.ReplicaPutRefused(id, reasons[id].First()), sender);
             }
             else
             {
@@ -103,11 +103,15 @@ internal sealed class BulkWriteCoordinator(NodeScope scope, WriteCoordinator wri
 
     private static ImmutableArray<BulkRow> BuildRows(ReadOnlySpan<BulkWriteItem> puts)
     {
-        var rows = new BulkRow[puts.Length];
+        var (rows, firstEntry) = (new BulkRow[puts.Length], puts[0].Request.Operation.Entry);
         for (var index = 0; index < rows.Length; index++)
         {
             ref readonly var put = ref puts[index];
-            rows[index] = new BulkRow(put.Request.Operation.Number, put.Request.Key, put.Position, put.Version.Versions, put.Version.Replaces);
+            var (entry, number) = put.Request.Operation;
+            rows[index] = new BulkRow(number, put.Request.Key, put.Position, put.Version.Versions, put.Version.Replaces)
+            {
+                Entry = entry == firstEntry ? null : entry,
+            };
         }
 
         return ImmutableCollectionsMarshal.AsImmutableArray(rows);
@@ -176,7 +180,7 @@ internal sealed class BulkWriteCoordinator(NodeScope scope, WriteCoordinator wri
         foreach (ref readonly var put in CollectionsMarshal.AsSpan(bulk.Puts))
         {
             var stored = put.Version.ToResponse(put.Request, scope.Self, put.Group.Replicas);
-            responses.Complete(put.Group.FirstOperation, stored);
+            responses.Complete(put.Group.FirstOperation, put.Request.Operation.Entry, stored);
         }
     }
 

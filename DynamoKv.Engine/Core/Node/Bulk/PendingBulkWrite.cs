@@ -13,6 +13,17 @@ internal sealed class PendingBulkWrite(QuorumCounter tally, int expectedCount)
 
     public QuorumCounter QuorumCounter { get; } = tally;
 
+    /// <summary>When the puts started. They share a timeout, so they must have started together.</summary>
+    public required Instant StartedAt { get; init; }
+
+    /// <summary>The entry node of all puts if a replica's wire version cannot mix them; otherwise, null.</summary>
+    public required NodeId? OnlyEntry { get; init; }
+
+    public long ValueBytes { get; set; }
+
+    /// <summary>True once the bulk write accepts no more puts.</summary>
+    public bool IsSent { get; set; }
+
     /// <summary>The ID of the first put, which identifies the bulk write.</summary>
     public OperationId Id => SplitOperationIds?[0] ?? Puts[0].Request.Operation;
 
@@ -34,7 +45,7 @@ internal readonly record struct BulkWriteItem(ClientRequest Request, PreferenceL
     /// <summary>Converts this put to an individual write, keeping the acknowledgements received so far.</summary>
     public PendingWrite ToPendingWrite()
     {
-        var operation = Group.FirstOperation with { Request = Request };
+        var operation = Group.FirstOperation.For(Request);
         var write = new PendingWrite(operation, operation.CreateWriteQuorumCounter(), Version);
         foreach (var replica in Group.BulkWrite.QuorumCounter.Succeeded)
         {
@@ -47,7 +58,7 @@ internal readonly record struct BulkWriteItem(ClientRequest Request, PreferenceL
 }
 
 /// <summary>The puts in a bulk write whose replicas have the same preference order.</summary>
-/// <param name="first">The first put's operation. The other puts differ only in their requests.</param>
+/// <param name="first">The first put's operation. The others differ only in their requests and entry nodes.</param>
 internal sealed class PreferenceListGroup(CoordinatedOperation first, PendingBulkWrite bulk)
 {
     private Participation? _participation;

@@ -20,6 +20,10 @@ internal sealed record CoordinatedOperation(
     /// <summary>True for a delete or put-if-absent that arrived in a batch with others (docs/adr/0036).</summary>
     public bool MayJoinBulkWrite { get; init; }
 
+    /// <summary>Returns the operation of a request in the same bulk write, which may have entered elsewhere.</summary>
+    public CoordinatedOperation For(ClientRequest request) =>
+        request.Operation == Id ? this : this with { Request = request, Entry = request.Operation.Entry };
+
     public QuorumCounter CreateWriteQuorumCounter() =>
         new(Replicas, Quorum.W, NextQuorum.W, Quorum.PrimariesWrite) { CountsEachReplicaOnce = CountsEachReplicaOnce };
 

@@ -28,8 +28,8 @@ internal sealed class ReplicaRole(
     public void Handle(Message.BulkPut message, NodeId sender)
     {
         ImmutableArray<RefusedRow> refused = IsSenderRingStale(message.RingEpoch, sender)
-            ? [.. message.Rows.Select(row => new RefusedRow(row.Number, RefusalReason.StaleRing))]
-            : StoreBulkRows(message.Operation.Entry, message.Rows.AsSpan());
+            ? [.. message.Rows.Select(row => row.Refuse(RefusalReason.StaleRing))]
+            : StoreBulkRows(message.Operation, message.Rows.AsSpan());
         scope.Outbox.Send(sender, new Message.BulkPutAnswered(message.Operation, refused));
     }
 
@@ -90,15 +90,16 @@ internal sealed class ReplicaRole(
         return epoch < scope.RingEpoch;
     }
 
-    private ImmutableArray<RefusedRow> StoreBulkRows(NodeId entry, ReadOnlySpan<BulkRow> rows)
+    private ImmutableArray<RefusedRow> StoreBulkRows(OperationId bulk, ReadOnlySpan<BulkRow> rows)
     {
         ImmutableArray<RefusedRow> refused = [];
-        foreach (var (number, key, position, versions, replaces) in rows)
+        foreach (ref readonly var row in rows)
         {
-            scope.RingCatalog.Positions.SetLastLookup(key, position);
-            if (!local.Merge(new OperationId(entry, number), key, versions, StoreReason.Replicated, replaces: replaces))
+            var operation = row.GetOperation(bulk);
+            scope.RingCatalog.Positions.SetLastLookup(row.Key, row.Position);
+            if (!local.Merge(operation, row.Key, row.Versions, StoreReason.Replicated, replaces: row.Replaces))
             {
-                refused = refused.Add(new RefusedRow(number, RefusalReason.DiskFull));
+                refused = refused.Add(row.Refuse(RefusalReason.DiskFull));
             }
         }
 

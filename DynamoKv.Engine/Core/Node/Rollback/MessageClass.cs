@@ -33,7 +33,7 @@ internal closed record MessageClass
     {
         Message.Gossip or Message.GossipReply or Message.Ping or Message.Pong => new Probe(),
 
-        Message.ForwardedRequest or Message.ForwardedResponse or Message.ReplicaGet
+        Message.ForwardedRequest or Message.ForwardedBatch or Message.ForwardedResponse or Message.ReplicaGet
             or Message.ReplicaGetRefused or Message.ReplicaPutRefused or Message.ExchangeRefused
             or Message.ReplicaPutAcknowledged or Message.BulkPutAnswered or Message.ReadRepairAcknowledged
             or Message.HintAcknowledged => new Control(),

@@ -185,6 +185,9 @@ internal sealed class RequestRouter(
         Forwarder.EndBatch();
     }
 
+    /// <summary>Routes a forwarded batch that the host did not merge with its other requests.</summary>
+    public void Handle(Message.ForwardedBatch message) => Handle(new RequestBatch([]) { Forwarded = message.Unpack() });
+
     private void Coordinate(ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries)
     {
         var isInBulkWrite = coordinator.IsBatchOpen && coordinator.TryAddToBulkWrite(request, entry, primaries);

@@ -5,7 +5,12 @@ namespace DynamoKv.Engine.Node.Routing;
 /// <summary>Delivers a response to the local client or to the node that forwarded the request.</summary>
 internal sealed class ResponseRouter(NodeScope scope)
 {
-    public void Complete(CoordinatedOperation operation, ClientResponse response, Sibling? discarded = null)
+    public void Complete(CoordinatedOperation operation, ClientResponse response, Sibling? discarded = null) =>
+        Complete(operation, operation.Entry, response, discarded);
+
+    /// <summary>Completes a request that shares its operation with the requests of other entry nodes.</summary>
+    public void Complete(
+        CoordinatedOperation operation, NodeId entry, ClientResponse response, Sibling? discarded = null)
     {
         scope.Admission?.RecordCompletedOperation(operation, response);
         RecordQuorumFailure(response);
@@ -14,13 +19,13 @@ internal sealed class ResponseRouter(NodeScope scope)
             scope.Outbox.Trace(new TraceEvent.OperationSettled(response) { Discarded = discarded });
         }
 
-        if (operation.Entry == scope.Self)
+        if (entry == scope.Self)
         {
             RespondToClient(response);
         }
         else
         {
-            scope.Outbox.Send(operation.Entry, new Message.ForwardedResponse(response.Operation, response));
+            scope.Outbox.Send(entry, new Message.ForwardedResponse(response.Operation, response));
         }
     }
 

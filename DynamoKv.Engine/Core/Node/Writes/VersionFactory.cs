@@ -56,7 +56,7 @@ internal sealed class VersionFactory(
         var self = new Participation(operation.Replicas.Nodes, [], [scope.Self], [], operation.RequiredResponses);
         var missed = new ClientResponse.QuorumMissed(
             request.Operation, scope.Self, self, request.Kind, MayBeSeen: false);
-        responses.Complete(operation, missed with { IsDiskFull = local.IsDiskFull });
+        responses.Complete(operation.For(request), missed with { IsDiskFull = local.IsDiskFull });
         return null;
     }
 
@@ -88,7 +88,7 @@ internal sealed class VersionFactory(
         var versions = local.Rules.Put(stored, write.Context, write.Content, write.IsTombstone, dot, scope.WallTime);
         if (ExceedsSiblingLimit(stored, versions))
         {
-            responses.Complete(operation, CreateTooManySiblingsResponse(request, operation, stored));
+            responses.Complete(operation.For(request), CreateTooManySiblingsResponse(request, operation, stored));
             return null;
         }
 

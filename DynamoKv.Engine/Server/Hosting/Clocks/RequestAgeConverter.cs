@@ -7,12 +7,12 @@ namespace DynamoKv.Engine.Hosting.Clocks;
 internal static class RequestAgeConverter
 {
     /// <summary>Replaces a forwarded request's arrival time with its age before the request is sent.</summary>
-    public static Message ToRelativeAge(Message message, Instant now) => message is Message.ForwardedRequest forwarded
+    public static Message ToRelativeAge(Message message, Instant now) => message is Message.OfForwarding forwarded
         ? forwarded with { EnteredAt = Instant.After(now - forwarded.EnteredAt) }
         : message;
 
     /// <summary>Converts a forwarded request's age back to an arrival time on the receiver's clock.</summary>
-    public static Message ToLocalTime(Message message, Instant now) => message is Message.ForwardedRequest forwarded
+    public static Message ToLocalTime(Message message, Instant now) => message is Message.OfForwarding forwarded
         ? forwarded with { EnteredAt = forwarded.EnteredAt > Instant.Zero ? now + -forwarded.EnteredAt.SinceStart : now }
         : message;
 }

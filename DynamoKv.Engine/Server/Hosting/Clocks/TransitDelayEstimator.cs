@@ -22,7 +22,7 @@ internal sealed class TransitDelayEstimator(HostClock clock)
     /// </summary>
     public Message AddSendTimestamp(Message message) => message switch
     {
-        Message.ForwardedRequest forwarded => forwarded with { SentAt = clock.Now },
+        Message.OfForwarding forwarded => forwarded with { SentAt = clock.Now },
         Message.OfMembership gossip => ClockMonitor.AddWallTime(gossip with { SentAt = clock.Now }, clock.WallTime),
         _ => ClockMonitor.AddWallTime(message, clock.WallTime),
     };
@@ -32,7 +32,7 @@ internal sealed class TransitDelayEstimator(HostClock clock)
     {
         var sent = message switch
         {
-            Message.ForwardedRequest forwarded => forwarded.SentAt,
+            Message.OfForwarding forwarded => forwarded.SentAt,
             Message.OfMembership gossip => gossip.SentAt,
             _ => Instant.Zero,
         };

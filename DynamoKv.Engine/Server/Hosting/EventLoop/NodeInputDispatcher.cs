@@ -182,6 +182,10 @@ internal sealed class NodeInputDispatcher
         {
             _forwardedRequests.Add(forwarded);
         }
+        else if (arrived is Message.ForwardedBatch batch)
+        {
+            _forwardedRequests.AddRange(batch.Unpack().AsSpan());
+        }
         else if (incarnation.Node.ShouldBatch(arrived))
         {
             _readResponses.Add(NodeInput.ResponseReceived(sender, new BatchedReadResponse(arrived)));

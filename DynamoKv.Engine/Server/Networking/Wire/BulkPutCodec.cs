@@ -25,11 +25,12 @@ internal static class BulkPutCodec
 
     public static void Write(WireWriter writer, Message.BulkPutAnswered answered)
     {
-        foreach (var (number, reason) in answered.Refused)
+        foreach (var row in answered.Refused)
         {
             var mark = writer.BeginMessage(2);
-            writer.WriteSInt64(1, number - answered.Operation.Number);
-            writer.WriteInt64(2, (int)reason);
+            writer.WriteSInt64(1, row.Number - answered.Operation.Number);
+            writer.WriteInt64(2, (int)row.Reason);
+            writer.WriteNodeId(3, row.Entry);
             writer.EndMessage(mark);
         }
     }
@@ -42,7 +43,10 @@ internal static class BulkPutCodec
         {
             var row = reader.ReadMessage(2);
             var (number, key, position) = (operation.Number + row.ReadSInt64(1), row.ReadKey(2), new RingPosition(checked((uint)row.ReadInt64(3))));
-            rows[index] = new BulkRow(number, key, position, row.ReadSiblingSet(4), OperationMessageCodec.ReadReplacedRow(ref row, 5));
+            rows[index] = new BulkRow(number, key, position, row.ReadSiblingSet(4), OperationMessageCodec.ReadReplacedRow(ref row, 5))
+            {
+                Entry = row.ReadNodeIdOrNull(7),
+            };
             row.SkipRemainingFields();
         }
 
@@ -53,7 +57,10 @@ internal static class BulkPutCodec
     {
         var operation = reader.OperationIdField(1);
         return new Message.BulkPutAnswered(operation, reader.ReadRepeated(
-            2, (ref WireReader row) => new RefusedRow(operation.Number + row.ReadSInt64(1), row.ReadEnum<RefusalReason>(2))));
+            2, (ref WireReader row) => new RefusedRow(operation.Number + row.ReadSInt64(1), row.ReadEnum<RefusalReason>(2))
+            {
+                Entry = row.ReadNodeIdOrNull(3),
+            }));
     }
 
     private static void WriteFields(WireWriter writer, Message.BulkPut bulk)
@@ -66,6 +73,7 @@ internal static class BulkPutCodec
             writer.WriteInt64(3, row.Position.Value);
             writer.WriteSiblingSet(4, row.Versions);
             OperationMessageCodec.Write(writer, 5, row.Replaces);
+            writer.WriteNodeId(7, row.Entry);
             writer.EndMessage(mark);
         }
 

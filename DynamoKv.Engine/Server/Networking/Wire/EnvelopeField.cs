@@ -18,6 +18,9 @@ internal static class EnvelopeField
     public const int BulkPut = 13;
     public const int BulkPutAnswered = 14;
     public const int ReplicaGetMatched = 15;
+    public const int ForwardedBatch = 16;
+    public const int MixedBulkPut = 17;
+    public const int MixedBulkPutAnswered = 18;
 
     public const int CompareHashes = 20;
     public const int HashesCompared = 21;

@@ -43,6 +43,7 @@ internal static class OperationMessageCodec
                 writer.WriteInstant(3, forwarded.EnteredAt);
                 writer.WriteInstant(4, forwarded.SentAt);
                 break;
+            case Message.ForwardedBatch batch: WriteBatch(writer, batch); break;
             case Message.ForwardedResponse forwarded: ClientResponseCodec.Write(writer, 2, forwarded.Response); break;
         }
 
@@ -58,8 +59,8 @@ internal static class OperationMessageCodec
         },
         EnvelopeField.ReplicaPutAcknowledged => new Message.ReplicaPutAcknowledged(reader.OperationIdField(1)),
         EnvelopeField.ReplicaPutRefused => new Message.ReplicaPutRefused(reader.OperationIdField(1), reader.ReadEnum<RefusalReason>(2)),
-        EnvelopeField.BulkPut => BulkPutCodec.ReadPut(ref reader),
-        EnvelopeField.BulkPutAnswered => BulkPutCodec.ReadResponse(ref reader),
+        EnvelopeField.BulkPut or EnvelopeField.MixedBulkPut => BulkPutCodec.ReadPut(ref reader),
+        EnvelopeField.BulkPutAnswered or EnvelopeField.MixedBulkPutAnswered => BulkPutCodec.ReadResponse(ref reader),
         EnvelopeField.ReplicaGet => new Message.ReplicaGet(reader.OperationIdField(1), reader.ReadKey(2), reader.ReadInt64(3))
         {
             Digest = reader.ReadFixed64(4),
@@ -79,6 +80,7 @@ internal static class OperationMessageCodec
                 reader.OperationIdField(1), ClientRequestCodec.Read(reader.ReadMessage(2)),
                 reader.ReadInstant(3))
             { SentAt = reader.ReadInstant(4) },
+        EnvelopeField.ForwardedBatch => ReadBatch(ref reader),
         EnvelopeField.ForwardedResponse => new Message.ForwardedResponse(reader.OperationIdField(1), ClientResponseCodec.Read(reader.ReadMessage(2))),
         _ => null,
     };
@@ -91,6 +93,29 @@ internal static class OperationMessageCodec
     }
 
     public static ReplacedRow ReadReplacedRow(ref WireReader reader, int field) => new(reader.ReadFixed64(field), reader.ReadInt64(field + 1));
+
+    private static void WriteBatch(WireWriter writer, Message.ForwardedBatch batch)
+    {
+        foreach (var request in batch.Requests)
+        {
+            ClientRequestCodec.Write(writer, 2, request);
+        }
+
+        writer.WriteInstant(3, batch.EnteredAt);
+        writer.WriteInstant(4, batch.SentAt);
+    }
+
+    private static Message.ForwardedBatch ReadBatch(ref WireReader reader)
+    {
+        var operation = reader.OperationIdField(1);
+        var requests = ImmutableArray.CreateBuilder<ClientRequest>(reader.CountOccurrences(2));
+        while (reader.TrySeekField(2))
+        {
+            requests.Add(ClientRequestCodec.Read(reader.ReadMessage(2)));
+        }
+
+        return new(operation, requests.DrainToImmutable(), reader.ReadInstant(3)) { SentAt = reader.ReadInstant(4) };
+    }
 
     private static void WriteEvidence(WireWriter writer, int field, AuditEvidence? evidence)
     {
@@ -112,12 +137,17 @@ internal static class OperationMessageCodec
     private static AuditEvidence ReadEvidence(WireReader reader) => new(
         reader.TrySeekField(1) ? reader.ReadSiblingSet(1) : null, MembershipMessageCodec.ReadHorizon(ref reader, 2));
 
+    // A peer that is rolled back while a message is queued would skip the rows' entry nodes, and confuse their
+    // operations. Such messages therefore have their own numbers, which that peer skips as a whole.
+    private static bool MixesEntryNodes(Message bulk) => WireVersion.RequiredFor(bulk) >= WireVersion.BulkForwarding;
+
     private static int GetFieldNumber(Message.OfOperation message) => message switch
     {
         Message.ReplicaPut => EnvelopeField.ReplicaPut,
         Message.ReplicaPutAcknowledged => EnvelopeField.ReplicaPutAcknowledged,
-        Message.BulkPut => EnvelopeField.BulkPut,
-        Message.BulkPutAnswered => EnvelopeField.BulkPutAnswered,
+        Message.BulkPut => MixesEntryNodes(message) ? EnvelopeField.MixedBulkPut : EnvelopeField.BulkPut,
+        Message.BulkPutAnswered =>
+            MixesEntryNodes(message) ? EnvelopeField.MixedBulkPutAnswered : EnvelopeField.BulkPutAnswered,
         Message.ReplicaGet => EnvelopeField.ReplicaGet,
         Message.ReplicaGetAnswered => EnvelopeField.ReplicaGetAnswered,
         Message.ReplicaGetMatched => EnvelopeField.ReplicaGetMatched,
@@ -126,6 +156,7 @@ internal static class OperationMessageCodec
         Message.ReplicaPutRefused => EnvelopeField.ReplicaPutRefused,
         Message.ReplicaGetRefused => EnvelopeField.ReplicaGetRefused,
         Message.ForwardedRequest => EnvelopeField.ForwardedRequest,
+        Message.ForwardedBatch => EnvelopeField.ForwardedBatch,
         Message.ForwardedResponse => EnvelopeField.ForwardedResponse,
     };
 }

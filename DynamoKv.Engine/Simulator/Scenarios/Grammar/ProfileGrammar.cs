@@ -22,7 +22,8 @@ internal static class ProfileGrammar
         Define("request_batching", ProtocolFeatures.RequestBatching,
             "Whether a node processes its queued requests together."),
         Define("bulk_puts", ProtocolFeatures.BulkPuts,
-            "Whether batched puts with the same replicas share one message. Has no effect without `request_batching`."),
+            "Whether batched puts with the same coordinator or replicas share one message. "
+            + "Has no effect without `request_batching`."),
         Define("bulk_deletes", ProtocolFeatures.BulkDeletes,
             "Whether batched deletes and puts with `only_if_absent` also share messages. "
             + "Has no effect without `bulk_puts`."),

@@ -65,6 +65,10 @@ internal static class MessageJson
     {
         switch (message)
         {
+            case Message.ForwardedBatch batch:
+                json.WriteOperation(batch.Operation);
+                json.WriteKeys(batch.Requests.Select(request => request.Key));
+                break;
             case Message.BulkPut bulk:
                 json.WriteOperation(bulk.Operation);
                 json.WriteKeys(bulk.Rows.Select(row => row.Key));

@@ -2,7 +2,8 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 
 /// <summary>
 /// Generates a random scenario with bulk puts and digest reads enabled, as on real nodes. Many clients and slow disks
-/// cause requests to queue up and be batched. Every fifth run adds bursts of deletes and puts-if-absent.
+/// cause requests to queue up and be batched. Every fifth run adds bursts of deletes and puts-if-absent. In every
+/// fourth run, some nodes have the oldest wire version.
 /// </summary>
 internal static class BulkScenarioGenerator
 {
@@ -11,6 +12,8 @@ internal static class BulkScenarioGenerator
     private const int FirstOperationNumber = 1000; // Above the numbers that the standard run uses.
 
     public static bool HasBursts(ulong seed) => seed % 5 == 2;
+
+    public static bool MixesWireVersions(ulong seed) => seed % 4 == 3;
 
     public static SwarmPlan Generate(ulong seed)
     {
@@ -21,6 +24,13 @@ internal static class BulkScenarioGenerator
             | ProtocolFeatures.EncodedRows | ProtocolFeatures.SendBeforeCommit);
         var workload = plan.Scenario.Workload! with { Clients = 12, OperationsPerSecond = 300, GetShare = 0.2 };
         var scenario = plan.Scenario with { Disk = disk, Workload = workload, Profile = profile };
+        if (MixesWireVersions(seed))
+        {
+            var random = new SwarmRandom(new DeterministicRandom(seed).Stream("wire versions"));
+            NodeId[] old = [random.Pick(scenario.Members).Id, random.Pick(scenario.Members).Id];
+            scenario = scenario with { NodesWithOldestWireVersion = [.. old] };
+        }
+
         return HasBursts(seed)
             ? plan with
             {

@@ -21,7 +21,9 @@ internal sealed class TestCluster : IDisposable
         _environment = NodeEnvironment.Plain with
         {
             Profile = new ProtocolProfile(features | ProtocolFeatures.BulkPuts), // Only a batch uses this feature.
-            GetWireVersion = peer => DisconnectedNodes.Contains(peer) ? null : WireVersion.Current,
+            GetWireVersion = peer => DisconnectedNodes.Contains(peer) ? null
+                : OldNodes.Contains(peer) ? WireVersion.Oldest
+                : WireVersion.Current,
         };
         NodeIds = [.. Enumerable.Range(0, nodes).Select(i => new NodeId(((char)('A' + i)).ToString()))];
         Ring = HashRing.Build(NodeIds.Select(name => new RingMember(name, 8)), new RingOptions());
@@ -47,6 +49,9 @@ internal sealed class TestCluster : IDisposable
 
     /// <summary>The nodes whose wire version their peers do not know. Messages still reach them.</summary>
     public HashSet<NodeId> DisconnectedNodes { get; } = [];
+
+    /// <summary>The nodes that their peers know to have the oldest wire version.</summary>
+    public HashSet<NodeId> OldNodes { get; } = [];
 
     /// <summary>Returns true to make a node's next write fail with a disk-full error.</summary>
     public Func<NodeId, bool> IsDiskFull { get; set; } = _ => false;
@@ -98,11 +103,13 @@ internal sealed class TestCluster : IDisposable
     /// <summary>Delivers the pending forwarded requests as one batch per receiver.</summary>
     public TestCluster DeliverForwardedAsBatch()
     {
-        var waiting = InFlightMessages.FindAll(sent => sent.Message is Message.ForwardedRequest);
+        var waiting = InFlightMessages.FindAll(sent => sent.Message is Message.OfForwarding);
         InFlightMessages.RemoveAll(waiting.Contains);
-        foreach (var requests in waiting.GroupBy(sent => sent.Receiver, sent => (Message.ForwardedRequest)sent.Message))
+        foreach (var messages in waiting.GroupBy(sent => sent.Receiver, sent => sent.Message))
         {
-            Step(requests.Key, NodeInput.RequestsReceived(new RequestBatch([]) { Forwarded = [.. requests] }));
+            var requests = messages.SelectMany(IEnumerable<Message.ForwardedRequest> (message) =>
+                message is Message.ForwardedBatch batch ? batch.Unpack().ToArray() : [(Message.ForwardedRequest)message]);
+            Step(messages.Key, NodeInput.RequestsReceived(new RequestBatch([]) { Forwarded = [.. requests] }));
         }
 
         return this;

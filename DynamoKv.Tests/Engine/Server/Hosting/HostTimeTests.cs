@@ -136,6 +136,8 @@ public sealed class HostTimeTests
         var arrived = RequestAgeConverter.ToLocalTime(RequestAgeConverter.ToRelativeAge(sent, new Instant(1_400)), new Instant(9_000_000));
 
         Assert.Equal(new Instant(9_000_000 - 400), ((Message.ForwardedRequest)arrived).EnteredAt);
+        var batch = RequestAgeConverter.ToRelativeAge(new Message.ForwardedBatch(put.Operation, [put], sent.EnteredAt), new Instant(1_400));
+        Assert.Equal(arrived, Assert.Single(((Message.ForwardedBatch)RequestAgeConverter.ToLocalTime(batch, new Instant(9_000_000))).Unpack()));
         Assert.Equal(new Message.Ping(), RequestAgeConverter.ToRelativeAge(new Message.Ping(), new Instant(1_400)));
     }
 

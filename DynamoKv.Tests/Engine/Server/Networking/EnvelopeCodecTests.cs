@@ -91,10 +91,17 @@ public sealed class EnvelopeCodecTests
         {
             var bytes = EncodeFrame(message);
             var frame = known.ParseFrom(bytes);
-            Assert.Equal(message.GetType().Name, Assert.Single(frame.Envelopes).KindCase.ToString());
+            var kind = Assert.Single(frame.Envelopes).KindCase.ToString();
+            Assert.Equal(message.GetType().Name, kind.Replace("Mixed", "", StringComparison.Ordinal));
             Assert.Equal(Convert.ToHexString(bytes), Convert.ToHexString(frame.ToByteArray()));
         });
     }
+
+    [Fact]
+    public void Exactly_the_messages_that_the_oldest_version_cannot_read_have_a_type_that_it_skips() =>
+        Assert.All(MessageSamples.All, message => Assert.Equal(
+            WireVersion.RequiredFor(message) > WireVersion.Oldest,
+            (int)Generated.Frame.Parser.ParseFrom(EncodeFrame(message)).Envelopes[0].KindCase is >= 16 and <= 18));
 
     [Fact]
     public void Field_numbers_match_the_Protobuf_schema()

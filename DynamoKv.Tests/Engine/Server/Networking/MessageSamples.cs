@@ -42,6 +42,7 @@ internal static class MessageSamples
     public static IReadOnlyList<Message> All { get; } =
     [
         .. CreateRequests().Select(request => new Message.ForwardedRequest(Operation, request, new Instant(-17)) { SentAt = new Instant(1_798_000_000_000_000) }),
+        new Message.ForwardedBatch(Operation, [.. CreateRequests()], new Instant(-17)) { SentAt = new Instant(5) },
         .. CreateResponses().Select(response => new Message.ForwardedResponse(Operation, response)),
         new Message.ReplicaPut(Operation, Key2, SampleSiblings, 12, B, IsDurable: false) { Replaces = new(ulong.MaxValue, 300) },
         new Message.ReplicaPut(new OperationId(A, 0), Key1, SiblingSet.Empty, 0),
@@ -49,6 +50,9 @@ internal static class MessageSamples
         .. Enum.GetValues<RefusalReason>().Select(reason => new Message.ReplicaPutRefused(Operation, reason)),
         new Message.BulkPut(
             Operation, [new(Operation.Number, Key1, default, SampleSiblings), new(7, Key2, new(uint.MaxValue), SampleSiblings, new(5, 0))], 12),
+        new Message.BulkPut(
+            Operation, [new(Operation.Number, Key1, default, SampleSiblings), new(7, Key2, default, SampleSiblings) { Entry = B }], 12),
+        new Message.BulkPutAnswered(Operation, [new(7, RefusalReason.DiskFull), new(7, RefusalReason.DiskFull) { Entry = B }]),
         new Message.BulkPutAnswered(Operation, []),
         new Message.BulkPutAnswered(
             Operation, [new(Operation.Number, RefusalReason.DiskFull), new(long.MaxValue, RefusalReason.StaleRing)]),

@@ -109,7 +109,7 @@ public sealed class HandshakeTests
     {
         await using var callee = await TransportTestNode.StartAsync("callee");
         using var caller = new RawFrameClient(callee.Address);
-        var newer = RawFrameClient.CreateIdentity("caller").CreateHello(ConnectionPurpose.Messages, CalleeId) with { Versions = new WireVersions(9, 4) };
+        var newer = RawFrameClient.CreateIdentity("caller").CreateHello(ConnectionPurpose.Messages, CalleeId) with { Versions = new WireVersions(9, WireVersion.Current + 1) };
 
         await caller.SendAsync(FrameField.Hello, newer.Encode());
 

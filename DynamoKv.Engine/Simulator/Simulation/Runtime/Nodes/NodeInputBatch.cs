@@ -14,6 +14,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
     private readonly List<Message.ForwardedRequest> _deferredForwardedRequests = [];
     private readonly List<QueuedNodeInput> _deferredResponses = [];
     private long _lastDeferredCause;
+    private int _deferredInputCount;
 
     public int StepCount => _stepBoundaries.Count;
 
@@ -29,19 +30,24 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
         if (batchesRequests && queued.Input.What is ClientRequest request)
         {
             _deferredRequests.Add(request);
-            _lastDeferredCause = queued.Cause;
+            RecordDeferral(queued);
         }
         else if (batchesRequests && queued.Input.What is Message.ForwardedRequest forwarded
             && forwarded.Operation.Entry == queued.Input.Sender) // A batch does not record who relayed a request.
         {
             _deferredForwardedRequests.Add(forwarded);
-            _lastDeferredCause = queued.Cause;
+            RecordDeferral(queued);
+        }
+        else if (batchesRequests && queued.Input.What is Message.ForwardedBatch batch)
+        {
+            _deferredForwardedRequests.AddRange(batch.Unpack().AsSpan());
+            RecordDeferral(queued);
         }
         else if (batchesRequests && queued.Input.What is Message message && node.ShouldBatch(message))
         {
             var response = new BatchedReadResponse(message);
             _deferredResponses.Add(queued with { Input = NodeInput.ResponseReceived(queued.Input.Sender, response) });
-            _lastDeferredCause = queued.Cause;
+            RecordDeferral(queued);
         }
         else
         {
@@ -56,7 +62,7 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
             Step(node, response, now);
         }
 
-        var count = _deferredRequests.Count + _deferredForwardedRequests.Count + _deferredResponses.Count;
+        var count = _deferredInputCount;
         if (count == 1 && _deferredRequests is [var only] && profile.Has(ProtocolFeatures.SingleRequestBypass))
         {
             Step(node, new QueuedNodeInput(NodeInput.RequestReceived(only), _lastDeferredCause), now);
@@ -67,13 +73,14 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
             {
                 Forwarded = [.. _deferredForwardedRequests],
             };
-            var cause = count == 1 ? _lastDeferredCause : 0; // Several requests have no single cause.
+            var cause = count == 1 ? _lastDeferredCause : 0; // Several inputs have no single cause.
             Step(node, new QueuedNodeInput(NodeInput.RequestsReceived(requests), cause), now);
         }
     }
 
     public void Clear()
     {
+        _deferredInputCount = 0;
         _stepBoundaries.Clear();
         _deferredRequests.Clear();
         _deferredResponses.Clear();
@@ -108,6 +115,9 @@ internal sealed class NodeInputBatch(bool isTracing, ProtocolProfile profile)
             }
         }
     }
+
+    private void RecordDeferral(in QueuedNodeInput queued) =>
+        (_lastDeferredCause, _deferredInputCount) = (queued.Cause, _deferredInputCount + 1);
 
     // A buffered row becomes durable if the same batch later flushes the row or writes the same key.
     private bool IsMadeDurableByBatch(int index) => _outbox.Traced[index] is TraceEvent.VersionsStored { Key: var key }

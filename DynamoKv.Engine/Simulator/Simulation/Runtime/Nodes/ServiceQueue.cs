@@ -4,8 +4,9 @@ namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 /// <summary>
 /// A node's request queue. Requests are served one at a time, even if their clients have given up. A batch of
-/// background rows takes one place in the queue, and is served without interruption. Service times come from dedicated
-/// random streams. If capacity is unlimited, a slow node delays each request separately, unless slow nodes queue.
+/// background rows or forwarded requests takes one place in the queue, and is served without interruption. Service
+/// times come from dedicated random streams. If capacity is unlimited, a slow node delays each request separately,
+/// unless slow nodes queue.
 /// </summary>
 internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process) : IScheduledTask
 {
@@ -36,7 +37,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
     public bool RequiresService(object? input) =>
         (world.Scenario.Service is not null || _delays.Count > 0 || _currentRequest is not null)
-        && (input is ClientRequest or Message.ForwardedRequest or Message.ReplicaGet or Message.ReplicaPut
+        && (input is ClientRequest or Message.OfForwarding or Message.ReplicaGet or Message.ReplicaPut
             or Message.BulkPut || CountChargedRows(input) > 0);
 
     public void Enqueue(in QueuedNodeInput request)
@@ -141,7 +142,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
         while (_currentRequest is null && !process.IsPaused && _queue.TryDequeue(out var next))
         {
             _remainingRows = CountChargedRows(next.Input.What);
-            Serve(next, _remainingRows > 0 ? SampleNextRow() : SampleServiceTime());
+            Serve(next, _remainingRows > 0 ? SampleNextRow() : SampleServiceTime(next.Input.What));
         }
     }
 
@@ -182,6 +183,10 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
 
         return time;
     }
+
+    private TimeSpan SampleServiceTime(object? input) => input is Message.ForwardedBatch batch
+        ? batch.Requests.Aggregate(TimeSpan.Zero, (sum, _) => sum + SampleServiceTime())
+        : SampleServiceTime();
 
     private TimeSpan SampleServiceTime()
     {

@@ -74,6 +74,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         var nodeRandom = world.RootRandom.Stream(string.Create(CultureInfo.InvariantCulture, $"node/{id}/{_incarnation}"));
         var environment = new NodeEnvironment(Profile, IsPeerDisconnected)
         {
+            GetWireVersion = peer => GetWireVersion(peer),
             QueuedRows = BackgroundRows is null ? null : BackgroundRows.Observe(world),
             IsWronglyPresumedLost = world.Scenario.WrongPresumptions.IsEmpty ? null : IsWronglyPresumedLost,
         };
@@ -209,6 +210,10 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     /// <summary>Sends a message. Messages to a member that was never started are discarded.</summary>
     public void Send(in OutgoingMessage outgoing, long cause)
     {
+        CoreInvariant.Assert(
+            world.Scenario.NodesWithOldestWireVersion.IsEmpty
+                || WireVersion.RequiredFor(outgoing.Message) <= GetWireVersion(outgoing.Receiver),
+            "a peer must be sent only what its wire version can read", outgoing.Message);
         if (world.Nodes.TryFind(outgoing.Receiver, out var receiver))
         {
             var message = Profile.Has(ProtocolFeatures.ClockChecks)
@@ -239,6 +244,11 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         world.Stores is MemoryStoreFactory memory && EncodesRows
             ? memory.Open(id, keepsBytes: true)
             : world.Stores.Open(id);
+
+    private int GetWireVersion(NodeId peer) =>
+        world.Scenario.NodesWithOldestWireVersion is var old && (old.Contains(id) || old.Contains(peer))
+            ? WireVersion.Oldest
+            : WireVersion.Current;
 
     // A crash closes the peer's connections, which this node notices unless the link is cut.
     private bool IsPeerDisconnected(NodeId peer) =>
@@ -320,11 +330,11 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
     // Node clocks can differ, so a forwarded request carries its arrival time in simulated time, and each node converts
     // to its own clock. A real host sends the request's age instead.
-    private QueuedNodeInput ConvertToLocalTime(in QueuedNodeInput waiting) => _clockOffset != TimeSpan.Zero && waiting.Input.What is Message.ForwardedRequest forwarded
+    private QueuedNodeInput ConvertToLocalTime(in QueuedNodeInput waiting) => _clockOffset != TimeSpan.Zero && waiting.Input.What is Message.OfForwarding forwarded
         ? waiting with { Input = NodeInput.MessageReceived(waiting.Input.Sender, forwarded with { EnteredAt = Clock.ToLocalTime(forwarded.EnteredAt, world.Now) }) }
         : waiting;
 
-    private Message ConvertToSimulatedTime(Message message) => _clockOffset != TimeSpan.Zero && message is Message.ForwardedRequest forwarded
+    private Message ConvertToSimulatedTime(Message message) => _clockOffset != TimeSpan.Zero && message is Message.OfForwarding forwarded
         ? forwarded with { EnteredAt = forwarded.EnteredAt + -_clockOffset }
         : message;
 

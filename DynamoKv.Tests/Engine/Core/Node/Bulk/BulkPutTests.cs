@@ -35,20 +35,6 @@ public sealed class BulkPutTests
         Assert.Equal(0, cluster.Deliver().Snapshot(A).PendingOperations);
     }
 
-    [Fact]
-    public void Forwarded_puts_are_batched_by_entry_node()
-    {
-        using var cluster = new TestCluster(5);
-        var nonReplicas = cluster.NodeIds.Except(cluster.GetReplicas("cart"));
-        var puts = nonReplicas.SelectMany(via => cluster.SubmitBatch(via, [CreatePut("cart", "milk"), CreatePut("cart", "eggs")])).ToList();
-
-        var bulks = cluster.DeliverForwardedAsBatch().InFlightMessages.Select(sent => Assert.IsType<Message.BulkPut>(sent.Message));
-
-        Assert.Equal([puts[0], puts[0], puts[2], puts[2]], bulks.Select(bulk => bulk.Operation));
-        cluster.Deliver();
-        Assert.Equal([1, 2, 3, 4], puts.Select(put => Assert.IsType<ClientResponse.Written>(cluster.Responses[put]).Dot.Counter));
-    }
-
     [Theory]
     [InlineData(true, true)]
     [InlineData(true, false)]
@@ -90,9 +76,10 @@ public sealed class BulkPutTests
         using var cluster = new TestCluster(5);
         var requests = CreatePuts(40).Where(put => !cluster.GetReplicas(put.Key.Text).Contains(A)).ToList();
         var puts = cluster.SubmitBatch(A, requests);
-        var coordinators = cluster.InFlightMessages.Skip(1).Select(sent => sent.Receiver).ToList();
+        var coordinators = requests.Skip(1).Select(put => cluster.GetReplicas(put.Key.Text)[0]).ToList();
 
-        cluster.DropMessages((message, _) => ((Message.ForwardedRequest)message).Operation != puts[0]).Deliver().AdvanceTime(ForwardTimeout);
+        cluster.Deliver((message, _) => message is not Message.ForwardedResponse || message.About == puts[0]);
+        cluster.AdvanceTime(ForwardTimeout);
 
         Assert.IsType<ClientResponse.Written>(cluster.Responses[puts[0]]);
         Assert.Equal(coordinators, puts[1..].Select(put => Assert.IsType<ClientResponse.TimedOut>(cluster.Responses[put]).Coordinator));

@@ -1,0 +1,121 @@
+using DynamoKv.Engine.Node.Routing;
+
+namespace DynamoKv.Tests.Node.Bulk;
+
+/// <summary>Tests that forwarded writes share messages on their way to the coordinator and to the replicas.</summary>
+public sealed class BulkForwardingTests
+{
+    private static readonly NodeId A = new("A");
+
+    [Fact]
+    public void A_batch_is_forwarded_in_one_message_per_coordinator()
+    {
+        using var cluster = new TestCluster(5);
+        var keys = Enumerable.Range(0, 100).Select(number => $"k{number}")
+            .Where(key => !cluster.GetReplicas(key).Contains(A)).ToList();
+
+        var puts = cluster.SubmitBatch(A, keys.Select(key => Put(key)));
+
+        Assert.Equal(cluster.NodeIds.Remove(A), cluster.InFlightMessages.Select(sent => sent.Receiver).Order());
+        cluster.Deliver();
+        Assert.Equal(
+            keys.Select(key => cluster.GetReplicas(key)[0]),
+            puts.Select(put => Assert.IsType<ClientResponse.Written>(cluster.Responses[put]).Coordinator));
+    }
+
+    [Theory]
+    [InlineData(1, ForwardBatcher.MaxRequests)]
+    [InlineData(ForwardBatcher.MaxBytes / 4, 4)]
+    public void A_forwarded_batch_is_limited_by_request_count_and_size(int bytes, int limit)
+    {
+        using var cluster = new TestCluster(5);
+
+        cluster.SubmitBatch(
+            cluster.GetNonReplica("cart"), Enumerable.Repeat(Put("cart", new string('v', bytes)), limit + 2));
+
+        Assert.Equal(
+            [limit, 2],
+            cluster.InFlightMessages.Select(sent => Assert.IsType<Message.ForwardedBatch>(sent.Message).Requests.Length));
+    }
+
+    [Fact]
+    public void Each_request_of_a_late_batch_expires_at_its_own_deadline()
+    {
+        using var cluster = new TestCluster(5);
+        var moment = TimeSpan.FromMilliseconds(100);
+        var brief = Put("cart", "eggs") with { Options = new RequestOptions(Timeout: moment) };
+        cluster.SubmitBatch(cluster.GetNonReplica("cart"), [Put("cart", "milk"), brief]);
+        var (_, coordinator, _) = Assert.Single(cluster.InFlightMessages);
+
+        cluster.AdvanceTime(moment).Deliver();
+
+        Assert.Equal("milk", Assert.Single(cluster.GetStoredVersions(coordinator, "cart").Siblings).ValueAsText());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_old_or_disconnected_coordinator_gets_single_requests(bool isOld)
+    {
+        using var cluster = new TestCluster(5);
+        (isOld ? cluster.OldNodes : cluster.DisconnectedNodes).Add(cluster.GetReplicas("cart")[0]);
+
+        var puts = cluster.SubmitBatch(cluster.GetNonReplica("cart"), [Put("cart"), Put("cart")]);
+
+        Assert.Equal(
+            puts, cluster.InFlightMessages.Select(sent => Assert.IsType<Message.ForwardedRequest>(sent.Message).Operation));
+    }
+
+    [Theory]
+    [InlineData(false, new[] { 4, 4 })]
+    [InlineData(true, new[] { 2, 2, 2, 2 })]
+    public void Puts_of_several_entry_nodes_share_a_message_unless_a_replica_is_old(bool isOld, int[] rowCounts)
+    {
+        using var cluster = new TestCluster(5);
+        var replica = cluster.GetReplicas("cart")[2];
+        cluster.OldNodes.UnionWith(cluster.NodeIds.Where(node => isOld && node == replica));
+
+        var puts = ForwardAlternately(cluster);
+
+        var bulks = cluster.InFlightMessages.Select(sent => Assert.IsType<Message.BulkPut>(sent.Message)).ToList();
+        Assert.Equal(rowCounts, bulks.Select(bulk => bulk.Rows.Length));
+        Assert.All(bulks, bulk => Assert.Equal(isOld, WireVersion.RequiredFor(bulk) == WireVersion.Oldest));
+        cluster.Deliver();
+        Assert.Equal(
+            [1, 2, 3, 4], puts.Select(put => Assert.IsType<ClientResponse.Written>(cluster.Responses[put]).Dot.Counter));
+        var stored = cluster.TraceEvents.Where(one => one.Node == replica).Select(one => one.What)
+            .OfType<TraceEvent.VersionsStored>().Select(one => one.Operation!.Value);
+        Assert.Contains(puts[^1], stored);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_refused_row_fails_only_its_own_put_although_operation_numbers_repeat(int fullReplica)
+    {
+        using var cluster = new TestCluster(5, new NodeOptions { Quorum = new Quorum(3, 1, 3) });
+        var rows = 0;
+        cluster.IsDiskFull = node => node == cluster.GetReplicas("cart")[fullReplica] && ++rows == 2;
+
+        var puts = ForwardAlternately(cluster);
+
+        // Another node would pass a misdirected response on, which would hide the mistake.
+        cluster.Deliver((message, to) => message is not Message.ForwardedResponse || to == message.About?.Entry);
+
+        Assert.Equal(
+            ["Written", "QuorumMissed", "Written", "Written"], puts.Select(put => cluster.Responses[put].GetType().Name));
+    }
+
+    // Both entry nodes use the numbers 1 and 2.
+    private static List<OperationId> ForwardAlternately(TestCluster cluster)
+    {
+        var entries = cluster.NodeIds.Except(cluster.GetReplicas("cart")).ToList();
+        List<OperationId> puts = [new(entries[0], 1), new(entries[1], 1), new(entries[0], 2), new(entries[1], 2)];
+        puts.ForEach(put => cluster.Step(put.Entry, NodeInput.RequestReceived(Put("cart") with { Operation = put })));
+        cluster.DeliverForwardedAsBatch();
+        return puts;
+    }
+
+    private static ClientRequest.Put Put(string key, string value = "v") =>
+        new(default, Key.Of(key), RequestOptions.None, WriteContent.Text(value), null, OnlyIfAbsent: false);
+}
