@@ -36,7 +36,7 @@ internal sealed record EntryFilter
         && (Kind is null || EntryKinds.Of(entry.What) == Kind)
         && (Node is not { } node || InvolvesNode(entry, node))
         && (Key is not { } key || Concerns(entry, key, find))
-        && (Operation is null || OperationOf(entry, find) == Operation)
+        && (Operation is not { } operation || BelongsTo(entry, operation, find))
         && (Text.Length == 0 || line(entry).Contains(Text, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Returns an entry's client operation. Deliveries and drops use that of the send event.</summary>
@@ -71,6 +71,10 @@ internal sealed record EntryFilter
             yield return next;
         }
     }
+
+    private static bool BelongsTo(LogEntry entry, OperationId operation, Func<long, LogEntry?> find) =>
+        (IsMessageOutcome(entry.What) ? find(entry.Cause) : entry) is { } subject
+        && EventSubject.BelongsTo(subject.What, operation);
 
     // Message outcome events carry only a message number. The send event contains the message.
     private static bool IsMessageOutcome(TraceEvent traceEvent) =>

@@ -41,5 +41,5 @@ public static class OperationEventFinder
     }
 
     public static bool BelongsToOperation(TraceEvent traceEvent, OperationId operation) =>
-        EventSubject.OperationOf(traceEvent) == operation;
+        EventSubject.BelongsTo(traceEvent, operation);
 }

@@ -21,7 +21,7 @@ internal sealed class KeyRequestTracker
     private readonly List<LogEntry> _lifecycle = [];
     private readonly List<(long Number, WorldEvent.FaultInjected Fault)> _cuts = [];
     private readonly List<TracedHint> _storedHints = [];
-    private readonly Dictionary<long, TracedRequest> _requestsByMessage = [];
+    private readonly Dictionary<long, List<TracedRequest>> _requestsByMessage = [];
     private readonly Dictionary<NodeId, NodeId> _lastSenders = []; // Of the key's background messages, by receiver.
     private readonly LastResult<RingRequests> _result = new();
     private (IClusterLog Log, Key Key)? _subject;
@@ -174,12 +174,14 @@ internal sealed class KeyRequestTracker
             case TraceEvent.RequestEntered { Request: var request } when request.Key == key:
                 Add(request, entry);
                 return true;
+            case WorldEvent.MessageSent sent:
+                return StartMessage(sent, entry);
             case WorldEvent.MessageDropped dropped:
                 return EndMessage(dropped.Number, entry);
             case WorldEvent.MessageDelivered delivered:
                 return EndMessage(delivered.Number, entry);
-            case WorldEvent.MessageDelayed delayed when _requestsByMessage.TryGetValue(delayed.Number, out var sender):
-                sender.Apply(entry);
+            case WorldEvent.MessageDelayed delayed when _requestsByMessage.TryGetValue(delayed.Number, out var owners):
+                owners.ForEach(owner => owner.Apply(entry));
                 return true;
             case WorldEvent.NodeCrashed crashed:
                 _requests.FindAll(one => one.Request.Operation.Entry == crashed.Node).ForEach(one => one.Abandon());
@@ -202,11 +204,6 @@ internal sealed class KeyRequestTracker
             default:
                 var traced = TracedRequest.GetOperation(entry.What) is { } operation ? Find(operation) : null;
                 traced?.Apply(entry);
-                if (traced is not null && entry.What is WorldEvent.MessageSent sent)
-                {
-                    _requestsByMessage[sent.Number] = traced;
-                }
-
                 if (traced is not null && entry.What is TraceEvent.HintKept)
                 {
                     _storedHints.Clear();
@@ -242,11 +239,24 @@ internal sealed class KeyRequestTracker
         return true;
     }
 
+    // Several requests can share a message.
+    private bool StartMessage(WorldEvent.MessageSent sent, LogEntry entry)
+    {
+        var owners = MessageSubject.OperationsOf(sent.Message).Select(Find).OfType<TracedRequest>().ToList();
+        if (owners.Count > 0)
+        {
+            owners.ForEach(owner => owner.Apply(entry));
+            _requestsByMessage[sent.Number] = owners;
+        }
+
+        return owners.Count > 0;
+    }
+
     private bool EndMessage(long number, LogEntry entry)
     {
-        _requestsByMessage.Remove(number, out var traced);
-        traced?.Apply(entry);
-        return traced is not null;
+        _requestsByMessage.Remove(number, out var owners);
+        owners?.ForEach(owner => owner.Apply(entry));
+        return owners is not null;
     }
 
     private LogEntry? FindAsk(OperationId operation) =>

@@ -5,9 +5,10 @@ internal static class MessageStyles
 {
     public static MessageStyle GetStyle(Message message) => message switch
     {
-        Message.ForwardedRequest => MessageStyle.Request,
-        Message.ReplicaPut => MessageStyle.ReplicaWrite,
+        Message.OfForwarding => MessageStyle.Request,
+        Message.ReplicaPut or Message.BulkPut => MessageStyle.ReplicaWrite,
         Message.ReplicaPutAcknowledged or Message.ReadRepairAcknowledged => MessageStyle.Acknowledgement,
+        Message.BulkPutAnswered { Refused.IsEmpty: true } => MessageStyle.Acknowledgement,
         Message.ReplicaGet => MessageStyle.ReplicaRead,
         Message.ReadRepair => MessageStyle.ReadRepair,
         Message.Ping or Message.Pong => MessageStyle.Ping,

@@ -26,7 +26,10 @@ public readonly record struct RingMessageLabel(string Text, bool CarriesValue)
         Message.ForwardedRequest { Request: ClientRequest.Delete } => new RingMessageLabel(RingText.ValueLabelDeleted, true),
         Message.ForwardedResponse { Response: ClientResponse.Read read } => Create(read.Versions),
         Message.ReplicaPutRefused or Message.ReplicaGetRefused => RejectionSymbol,
-        Message.TransferBatch { Rows.IsEmpty: false } batch => new RingMessageLabel(TextTemplate.Format(RingText.ValueLabelKeys, batch.Rows.Length), true),
+        Message.BulkPutAnswered { Refused.IsEmpty: false } => RejectionSymbol,
+        Message.ForwardedBatch batch => CountKeys(batch.Requests.DistinctBy(request => request.Key).Count()),
+        Message.BulkPut bulk => CountKeys(bulk.Rows.DistinctBy(row => row.Key).Count()),
+        Message.TransferBatch { Rows.IsEmpty: false } batch => CountKeys(batch.Rows.Length),
         _ => MessageStyles.GetStyle(message) is MessageStyle.Request or MessageStyle.ReplicaRead or MessageStyle.Transfer ? RequestSymbol : AcknowledgementSymbol,
     };
 
@@ -45,6 +48,9 @@ public readonly record struct RingMessageLabel(string Text, bool CarriesValue)
         [var one] => new RingMessageLabel(FormatContent(new WriteContent(one.Value, one.ContentType)), true),
         var several => new RingMessageLabel(TextTemplate.Format(RingText.ValueLabelVersions, several.Length), true),
     };
+
+    private static RingMessageLabel CountKeys(int count) =>
+        new(TextTemplate.Format(RingText.ValueLabelKeys, count), true);
 
     private static string FormatContent(WriteContent content) => StoredValueLabel.Truncate(
         ValuePreview.Decode(content.Value, content.ContentType, MaxDecodedBytes) ?? "",
