@@ -43,7 +43,15 @@ public sealed class ReleasedArchiveTests
         Assert.Equal(stored.GetProperty("log_hash").GetString(), Convert.ToHexStringLower(SHA256.HashData(log)));
         Assert.Equal(5, (await GetAsync("runs/stored-2/verdicts")).GetProperty("verdicts").GetArrayLength());
 
-        Assert.Equal("milk", (await GetAsync("data/cart")).GetProperty("value").GetString());
+        // The run follows the real clock, and at some moments a get is forwarded to a crashed replica and times out.
+        await Eventually.AssertAsync(
+            async () =>
+            {
+                using var response = await client.GetAsync("data/cart", cancellation);
+                var body = await response.Content.ReadFromJsonAsync<JsonElement>(cancellation);
+                return response.IsSuccessStatusCode && body.GetProperty("value").GetString() == "milk";
+            },
+            "the cart is read with its value");
         Assert.Equal("x", Assert.Single((await GetAsync("faults")).GetProperty("faults").EnumerateArray()).GetProperty("id").GetString());
 
         Assert.Equal("done", (await GetAsync("experiments/1")).GetProperty("state").GetString());
