@@ -120,9 +120,10 @@ internal sealed class RowPageScan(RowQuery query, ListingBudget budget)
         var keys = others.Union(stored.Keys).Order(Utf8KeyOrder.Instance).Take(limit);
         return step with { Rows = ReadEach(keys, key => others.Contains(key) ? ReadOther(key) : stored[key]) };
 
-        // A corrupt hint is reported like a corrupt row, without versions.
-        SiblingSet? ReadOther(Key key) =>
-            ReadKey(disk, rules, key, skipped) ?? (hinted.Contains(key) ? SiblingSet.Empty : null);
+        // A corrupt hint is reported like a corrupt row, without versions. An intact hint can have none too, because a
+        // synchronous read repair also stores what it has read of a missing key.
+        SiblingSet? ReadOther(Key key) => ReadKey(disk, rules, key, skipped)
+            ?? (hinted.Contains(key) && disk.HintsOf(key).Count == 0 ? SiblingSet.Empty : null);
     }
 
     private List<(Key Key, SiblingSet? Versions)> ReadEach(IEnumerable<Key> keys, Func<Key, SiblingSet?> read)

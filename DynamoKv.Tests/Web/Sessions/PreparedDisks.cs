@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Listings;
 using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Node.Transfers;
 using DynamoKv.Tests.Storage;
 
 namespace DynamoKv.Tests.Sessions;
@@ -43,15 +44,27 @@ internal sealed class PreparedDisks(Func<NodeId, NodeRow[]> rowsOf)
         Rows = new ClusterRowsStub((node, query, _) => Task.FromResult(Deliver(node, query, Read(node, query)))),
     };
 
+    // A listing reports a corrupt hint like a corrupt row.
+    private static DiskReader CreateDisk(NodeId node, NodeRow[] rows)
+    {
+        var store = new MemoryReplicaStore(node, new MemoryDisk());
+        var corrupt = rows.Where(row => row.Versions.IsEmpty).Select(row => row.Key).ToHashSet();
+        Array.ForEach(rows, row => store.Write(row.Key, row.Versions));
+        foreach (var key in corrupt)
+        {
+            store.WriteHint(new Hint(node, key, SiblingSet.Empty, default));
+        }
+
+        store.Commit();
+        return new DiskReader(
+            corrupt.Count == 0 ? store : new InstrumentedReplicaStore(store, () => false) { DamagedHintKeys = corrupt });
+    }
+
     private RowPage Read(NodeId node, RowQuery query)
     {
         if (!_disks.TryGetValue(node, out var disk))
         {
-            // A listing reports a hint without versions like a corrupt row.
-            var rows = rowsOf(node);
-            _disks[node] = disk = DiskReader.CopyOf(
-                node, rows.Select(row => KeyValuePair.Create(row.Key, row.Versions)),
-                rows.Where(row => row.Versions.IsEmpty).Select(row => new Hint(node, row.Key, row.Versions, default)));
+            _disks[node] = disk = CreateDisk(node, rowsOf(node));
         }
 
         Queries.Add(query);

@@ -69,7 +69,7 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
     public Hint? ReadHint(NodeId target, Key key) =>
         !DamagedHintKeys.Contains(key) && inner.ReadHint(target, key) is { } hint ? ReportHintReads([hint])[0] : null;
 
-    public IReadOnlyList<Hint> HintsOf(Key key) => inner.HintsOf(key);
+    public IReadOnlyList<Hint> HintsOf(Key key) => DamagedHintKeys.Contains(key) ? [] : inner.HintsOf(key);
 
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => ReportHintReads(inner.HintsFor(target, limit));
 
