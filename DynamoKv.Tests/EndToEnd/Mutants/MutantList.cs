@@ -4,9 +4,8 @@ namespace DynamoKv.Tests.Mutants;
 internal static class MutantList
 {
     public static ImmutableArray<Mutant> All { get; } =
-        [.. DurabilityMutants(), .. VersioningMutants(), .. QuorumMutants(), .. HintedHandoffMutants(),
-            .. RepairAndTransferMutants(), .. ReapingAndBufferingMutants(), .. ListingMutants(),
-            .. BulkWriteMutants().Select(mutant => mutant with { SwarmOptions = "--bulk true" }),
+        [.. DurabilityMutants(), .. VersioningMutants(), .. QuorumMutants(), .. HintMutants.All,
+            .. CopyMutants.All, .. ReapingAndBufferingMutants(), .. ListingMutants(),
             .. RollbackMutants().Select(mutant => mutant with { SwarmOptions = "--operators true" }),
             .. PresumptionMutants().Select(mutant => mutant with { SwarmOptions = "--presumptions true" })];
 
@@ -59,37 +58,6 @@ internal static class MutantList
             "++_lastCounter", "_lastCounter += _lastCounter % 16 == 15 ? 0 : 1", 2),
     ];
 
-    private static Mutant[] HintedHandoffMutants() =>
-    [
-        new("A hint is deleted before its delivery is acknowledged", "Core/Node/Handoff/HintedHandoffRole.cs",
-            "scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions));",
-            "scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions)); hints.Remove(hint); scope.Outbox.Trace(new TraceEvent.HintDelivered(target, hint.Key));",
-            2),
-        new("A stale acknowledgement deletes a hint that has since been updated", "Core/Node/Handoff/HintedHandoffRole.cs",
-            "is { } hint && hint.Versions.Digest == message.Digest)", "is { } hint)", 2),
-        new("A node stores one more hint than the limit allows", "Core/Node/Handoff/PlainHintPolicy.cs",
-            "stored.Count > hints.Options.MaxHints ||", "stored.Count > hints.Options.MaxHints + 1 ||", 23),
-        new("A replica omits its stored hints from read responses", "Core/Node/Replicas/ReplicaRole.cs",
-            "hints.MergeWithHints(stored, get.Key)", "stored", 2),
-        new("A stored hint ignores newer versions of its key", "Core/Node/Handoff/HintManager.cs",
-            "known is null ? versions : local.Rules.Merge(known.Versions, versions)", "known is null ? versions : known.Versions", 2),
-    ];
-
-    private static Mutant[] RepairAndTransferMutants() =>
-    [
-        new("Read repair sends the coordinator's versions instead of the merged versions", "Core/Node/Reads/ReadRepairer.cs",
-            "new Message.ReadRepair(id, key, read.MergedVersions, intended)", "new Message.ReadRepair(id, key, local.Read(key) ?? read.MergedVersions, intended)", 86),
-        new("Merkle tree leaves ignore tombstones", "Core/Node/Replicas/RowDigestIndex.cs",
-            "Forest.Set(scope.GetRingPosition(key), key, versions.Digest)", "Forest.Set(scope.GetRingPosition(key), key, versions.HasLiveValue ? versions.Digest : 0)", 19),
-        new("A Merkle tree misses half of the updates to a key", "Core/Node/Replicas/RowDigestIndex.cs",
-            "Forest.Set(scope.GetRingPosition(key), key, versions.Digest);",
-            "if (versions.Digest % 2 == 0) Forest.Set(scope.GetRingPosition(key), key, versions.Digest);", 1),
-        new("A transfer ends after its first batch", "Core/Node/Transfers/TransferReceiver.cs",
-            "var progress = stream.Progress.After(batch);", "var progress = stream.Progress.After(batch with { IsLast = true });", 22),
-        new("Transferred rows overwrite local versions instead of being merged", "Core/Node/Transfers/TransferReceiver.cs",
-            "local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)", "local.Replace(null, row.Key, row.Versions, StoreReason.Transferred)", 29),
-    ];
-
     private static Mutant[] ReapingAndBufferingMutants() =>
     [
         new("A tombstone is reaped although one member has not responded", "Core/Node/Reaping/ReapRound.cs",
@@ -108,22 +76,6 @@ internal static class MutantList
     [
         new("A node does not report the tombstones that it omits from a listing", "Core/Listings/RowPageBuilder.cs",
             "Omit(key, key);", "", 1),
-    ];
-
-    private static Mutant[] BulkWriteMutants() =>
-    [
-        new("A bulk put succeeds although a replica rejected some of its rows", "Core/Node/Bulk/BulkWriteCoordinator.cs",
-            "bulk.SplitOperationIds is null && message.Refused.IsEmpty", "bulk.SplitOperationIds is null", 1),
-        new("A bulk put succeeds as soon as the coordinator has stored it", "Core/Node/Bulk/BulkWriteCoordinator.cs",
-            "!bulk.IsCompleted && bulk.QuorumCounter.State == QuorumState.Reached", "!bulk.IsCompleted", 1),
-        new("A bulk put includes keys that belong to different replicas", "Core/Node/Bulk/BulkWriteBatcher.cs",
-            "NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas)", "true", 50),
-        new("A replica's rejection of a forwarded put names the wrong entry node", "Core/Protocol/Message.Bulk.cs",
-            "new(Number, reason) { Entry = Entry }", "new(Number, reason)", 1),
-        new("A replica assumes that its row matches the coordinator's digest", "Core/Node/Replicas/LocalReplica.cs",
-            "Digests.Find(key) == digest", "Digests.Find(key) > 0", 1),
-        new("A replica acknowledges a bulk put before committing it", "Core/Node/CommitFence.cs",
-            "message is Message.BulkPut or", "message is Message.BulkPut or Message.BulkPutAnswered or", 1),
     ];
 
     private static Mutant[] RollbackMutants() =>
