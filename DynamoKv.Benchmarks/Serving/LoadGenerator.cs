@@ -26,18 +26,20 @@ internal sealed class LoadGenerator(int port, LoadRequestFactory requestFactory)
 
     /// <summary>Sends requests for the specified duration.</summary>
     /// <param name="perSecond">The maximum request rate, or null for no limit.</param>
-    public async Task<LoadRoundResult> RunAsync(TimeSpan duration, double? perSecond = null)
+    /// <param name="until">Ends the round early when it finishes. The requests in flight still count.</param>
+    public async Task<LoadRoundResult> RunAsync(TimeSpan duration, double? perSecond = null, Task? until = null)
     {
         var (watch, count) = (Stopwatch.StartNew(), Workload.Connections);
         var tallies = await Task.WhenAll(Enumerable.Range(0, count).Select(index => Task.Run(async () =>
         {
             var tally = new RoundTally(RampUpDuration, RampUpDuration + duration, Workload.OperationsPerRequest);
-            await RunWorkerAsync(watch, tally, perSecond / count, (double)index / count);
+            await RunWorkerAsync(watch, tally, perSecond / count, (double)index / count, until);
             return tally;
         })));
+        var measured = until is { IsCompleted: true } ? watch.Elapsed - RampUpDuration : duration;
         return new LoadRoundResult(
             (long)Math.Round(tallies.Sum(tally => tally.Succeeded)), tallies.Sum(tally => tally.Failed),
-            duration.TotalSeconds, [.. tallies.SelectMany(tally => tally.LatenciesMicroseconds).Order()]);
+            measured.TotalSeconds, [.. tallies.SelectMany(tally => tally.LatenciesMicroseconds).Order()]);
     }
 
     /// <summary>Sends the first operations of the sequence, and repeats each request until it succeeds.</summary>
@@ -73,10 +75,10 @@ internal sealed class LoadGenerator(int port, LoadRequestFactory requestFactory)
 
     /// <summary>Sends requests on one connection until the round ends.</summary>
     /// <param name="phase">This worker's offset within the request interval, which prevents bursts.</param>
-    private async Task RunWorkerAsync(Stopwatch watch, RoundTally tally, double? perSecond, double phase)
+    private async Task RunWorkerAsync(Stopwatch watch, RoundTally tally, double? perSecond, double phase, Task? until)
     {
         using var connection = new LoadConnection(port, ReadResponse);
-        for (var next = phase; watch.Elapsed < tally.End; next++)
+        for (var next = phase; watch.Elapsed < tally.End && until is not { IsCompleted: true }; next++)
         {
             // Schedule by elapsed time. Timers use whole milliseconds, so a period of 4.9 ms would send about 20% too
             // many requests.

@@ -2,6 +2,7 @@ using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving.Bulk;
 using DynamoKv.Benchmarks.Serving.Cpu;
 using DynamoKv.Benchmarks.Serving.Overload;
+using DynamoKv.Benchmarks.Serving.Recovery;
 using DynamoKv.Benchmarks.Serving.Soak;
 using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
@@ -25,6 +26,13 @@ internal static class ServeCommand
     /// </summary>
     public static async Task<int> RunAsync(string[] arguments)
     {
+        if (arguments.Contains("--help"))
+        {
+            var help = arguments.Contains(RecoveryBenchmark.Name) ? RecoveryBenchmark.Help : ServeOptions.Usage;
+            await Console.Out.WriteLineAsync(help);
+            return 0;
+        }
+
         ServeOptions options;
         try
         {
@@ -36,7 +44,8 @@ internal static class ServeCommand
             return 2;
         }
 
-        if (options.Baselines?.Select(Baselines.FindProblem).OfType<string>().ToList() is [_, ..] problems)
+        var programs = (options.Baselines ?? []).Append(options.Build).OfType<string>();
+        if (programs.Select(Baselines.FindProblem).OfType<string>().ToList() is [_, ..] problems)
         {
             await Console.Error.WriteLineAsync(string.Join('\n', problems));
             return 2;
@@ -84,10 +93,10 @@ internal static class ServeCommand
                     "latency" => LinkLatencyBenchmark.RunAsync(table, options, folder.FullName),
                     "overload" => new OverloadBenchmark(Console.Out, options, warmUp).RunAsync(table, folder.FullName),
                     "cpu" => new CpuPerOperationBenchmark(Console.Out, options, warmUp).RunAsync(folder.FullName),
-                    "hints" => HintedHandoffBenchmark.RunAsync(table, folder.FullName),
                     "values" => LargeValueBenchmark.RunAsync(table, folder.FullName),
                     "forms" => RequestFormBenchmark.RunAsync(table, folder.FullName),
                     BulkBenchmark.Name => BulkBenchmark.RunAsync(table, options, folder.FullName),
+                    RecoveryBenchmark.Name => RecoveryBenchmark.RunAsync(table, options, folder.FullName),
                     "pinned" => CpuScalingBenchmark.RunAsync(table, folder.FullName),
                     "tail" => LatencyBreakdownBenchmark.RunAsync(warmUp, folder.FullName),
                     _ => NodeFootprintBenchmark.RunAsync(table, options, warmUp, folder.FullName),

@@ -1,6 +1,7 @@
 using DynamoKv.Benchmarks.Serving.Bulk;
 using DynamoKv.Benchmarks.Serving.Cpu;
 using DynamoKv.Benchmarks.Serving.Overload;
+using DynamoKv.Benchmarks.Serving.Recovery;
 
 namespace DynamoKv.Benchmarks.Serving;
 
@@ -19,13 +20,14 @@ public sealed record ServeOptions
 
     private static readonly string[] PartNames =
     [
-        "large", "memory", "durable", "batch", "trouble", "latency", "hints", "values", "size", "pinned", "tail",
-        "expiry", "overload", "cpu", "forms", BulkBenchmark.Name,
+        "large", "memory", "durable", "batch", "trouble", "latency", "values", "size", "pinned", "tail",
+        "expiry", "overload", "cpu", "forms", BulkBenchmark.Name, RecoveryBenchmark.Name,
     ];
 
     public static string Usage { get; } = $"""
         Usage: serve [<part>...] [<option>...]
                serve soak [--minutes N]
+               serve recovery --help
         Parts (default: all):
           {string.Join(", ", PartNames)}
           --rounds N       Rounds per system, or per load for overload (default: 5)
@@ -93,14 +95,17 @@ public sealed record ServeOptions
 
     public int SoakMinutes { get; private init; } = DefaultSoakMinutes;
 
-    /// <summary>False if the only part is bulk, which times each operation once.</summary>
-    internal bool HasRounds => Parts is not [BulkBenchmark.Name];
+    /// <summary>The build that recovery measures instead of this one.</summary>
+    public string? Build { get; private init; }
 
-    private int? KeyCount { get; init; }
+    /// <summary>False if the only parts are bulk and recovery, which time each operation once.</summary>
+    internal bool HasRounds => Parts.Except([BulkBenchmark.Name, RecoveryBenchmark.Name]).Any();
 
-    private int? ValueBytes { get; init; }
+    internal int? KeyCount { get; private init; }
 
-    private IReadOnlyList<string>? WorkloadNames { get; init; }
+    internal int? ValueBytes { get; private init; }
+
+    internal IReadOnlyList<string>? WorkloadNames { get; private init; }
 
     /// <summary>Parses the arguments that follow the command name.</summary>
     /// <exception cref="FormatException">An argument is invalid. The message is meant for the user.</exception>
@@ -126,9 +131,10 @@ public sealed record ServeOptions
         options = parts.Count == 0 ? options : options with { Parts = [.. parts.Distinct().OrderBy(IsNotLarge)] };
         options.RequirePart(
             arguments, "--against", "large", "trouble", "latency", "overload", "cpu", BulkBenchmark.Name);
-        options.RequirePart(arguments, "--keys", "large", "size", "expiry", BulkBenchmark.Name);
-        options.RequirePart(arguments, "--value-size", BulkBenchmark.Name);
-        options.RequirePart(arguments, "--workloads", "large", "size", "overload", "cpu", BulkBenchmark.Name);
+        options.RequirePart(arguments, "--keys", "large", "size", "expiry", BulkBenchmark.Name, RecoveryBenchmark.Name);
+        options.RequirePart(arguments, "--value-size", BulkBenchmark.Name, RecoveryBenchmark.Name);
+        options.RequirePart(arguments, "--build", RecoveryBenchmark.Name);
+        options.RequirePart(arguments, "--workloads", [.. PartNames.Where(part => GetWorkloadNames(part).Count > 0)]);
         options.RequirePart(arguments, "--connections", "overload");
         options.RequirePart(arguments, "--per-node", "cpu");
         options.RequirePart(arguments, "--cores", "overload");
@@ -143,7 +149,8 @@ public sealed record ServeOptions
 
         if (!options.HasRounds && arguments.Intersect(["--rounds", "--seconds", "--quick"]).Any())
         {
-            throw new FormatException("bulk times each operation once, so it has no rounds. Shorten it with --keys.");
+            throw new FormatException(
+                $"{options.Parts[0]} times each operation once, so it has no rounds. Shorten it with --keys.");
         }
 
         if (options.FindConflict() is { } conflict)
@@ -168,10 +175,11 @@ public sealed record ServeOptions
             "--rounds" => this with { Rounds = TakeNumber(1, MaxRounds) },
             "--seconds" => this with { RoundDuration = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
             "--warm-up" => this with { WarmUp = TimeSpan.FromSeconds(TakeNumber(1, MaxSeconds)) },
-            "--keys" => this with { KeyCount = TakeNumber(MinKeys, KeySequence.MaxCount) },
+            "--keys" => this with { KeyCount = TakeNumber(1, KeySequence.MaxCount) },
             "--value-size" => this with { ValueBytes = TakeNumber(1, BulkDataSet.MaxValueBytes) },
             "--workloads" => this with { WorkloadNames = [.. TakeList().Distinct()] },
             "--against" => this with { Baselines = [.. TakeList().Where(name => name != "none")] },
+            "--build" => this with { Build = TakeValue() },
             "--cores" => this with { Cores = [.. TakeList().SelectMany(ParseCores).Distinct()] },
             "--connections" => this with { Connections = TakeNumber(1, SaturationSearch.MaxConnections) },
             "--per-node" => this with { ConnectionsPerNode = TakeNumbers(1, SaturationSearch.MaxConnections) },
@@ -220,6 +228,8 @@ public sealed record ServeOptions
                 ? $"--against {store} applies only to large."
             : !hasCurves && (ChartPath is not null || Connections is not null)
                 ? "--chart and --connections do not apply to the ledger. Add another workload."
+            : KeyCount < MinKeys && Parts is not [RecoveryBenchmark.Name]
+                ? $"--keys requires at least {MinKeys}, except for recovery."
             : ChartPath is not null && OtherBuilds.Count > 1 ? "--chart can show only one other build."
             : null;
     }
@@ -235,6 +245,7 @@ public sealed record ServeOptions
         "overload" => OverloadBenchmark.WorkloadNames,
         "cpu" => [.. CpuWorkload.All.Select(workload => workload.Name)],
         BulkBenchmark.Name => [.. BulkOperation.All.Select(operation => operation.Name)],
+        RecoveryBenchmark.Name => [.. RecoveryRow.All.Select(row => row.Name)],
         _ => [],
     };
 

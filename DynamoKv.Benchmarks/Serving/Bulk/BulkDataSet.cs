@@ -2,7 +2,7 @@ using DynamoKv.Benchmarks.Processes;
 
 namespace DynamoKv.Benchmarks.Serving.Bulk;
 
-/// <summary>The keys and values of the "bulk" benchmark. Keys are scattered, and values do not compress.</summary>
+/// <summary>The keys and values of "bulk" and "recovery". Keys are scattered, and values do not compress.</summary>
 /// <param name="Count">The number of keys.</param>
 /// <param name="ValueBytes">The size of each value.</param>
 public sealed record BulkDataSet(int Count, int ValueBytes)
@@ -21,6 +21,9 @@ public sealed record BulkDataSet(int Count, int ValueBytes)
         Encoding.ASCII.GetBytes(RandomValues.Create(new DeterministicRandom(1), DistinctValues + MaxValueBytes));
 
     internal static IReadOnlyList<BulkDataSet> Defaults { get; } = [Create(null, null), Create(null, 100_000)];
+
+    /// <summary>Each generation has other values for the same keys.</summary>
+    public int Generation { get; init; }
 
     /// <summary>The start of every key.</summary>
     internal string Prefix { get; init; } = "order";
@@ -41,13 +44,13 @@ public sealed record BulkDataSet(int Count, int ValueBytes)
     // An odd factor maps different indexes to different numbers.
     public string GetKey(int index) => $"{Prefix}/{index % Tenants:D2}/{(uint)index * 2_654_435_761:x8}";
 
+    public ReadOnlySpan<byte> GetValue(int index) => Text.AsSpan((index + Generation) % DistinctValues, ValueBytes);
+
     internal static BulkDataSet Create(int? count, int? valueBytes)
     {
         var bytes = valueBytes ?? DefaultValueBytes;
         return new(count ?? Math.Clamp(MaxDefaultBytes / bytes, MinDefaultCount, DefaultCount), bytes);
     }
-
-    internal ReadOnlySpan<byte> GetValue(int index) => Text.AsSpan(index % DistinctValues, ValueBytes);
 
     /// <summary>Returns evenly spread indexes, or all of them if the set is smaller.</summary>
     internal List<int> Sample(int size) =>

@@ -30,9 +30,7 @@ public sealed record BulkOperation(string Name, string Label, double? Target = n
 
     public static BulkOperation Restore { get; } = new("restore", "restore --url into a new cluster", 1.6, Backup);
 
-    public static BulkOperation Join { get; } = new("join", "join of a fourth node");
-
     /// <summary>The operations that can be selected, in the order in which they run.</summary>
     public static IReadOnlyList<BulkOperation> All { get; } =
-        [Gets, Keys, ChangedKeys, Export, Backup, Undo, Deletes, FirstKeys, Restore, Join];
+        [Gets, Keys, ChangedKeys, Export, Backup, Undo, Deletes, FirstKeys, Restore];
 }

@@ -48,12 +48,11 @@ public sealed class BulkPass(string program, BulkDataSet data, string folder, Ac
             await TimeDeletesAsync(cluster);
         }
 
-        // The restore and the join need a cluster without the tombstones of the deletes.
-        if (IsSelected(BulkOperation.Restore) || IsSelected(BulkOperation.Join))
+        // The restore needs a cluster without the tombstones of the deletes.
+        if (IsSelected(BulkOperation.Restore))
         {
             using var cluster = await StartWarmClusterAsync("new");
             await TimeRestoreAsync(cluster);
-            await TimeJoinAsync(cluster);
         }
     }
 
@@ -165,11 +164,6 @@ public sealed class BulkPass(string program, BulkDataSet data, string folder, Ac
     {
         var node = cluster.Nodes[0].ClientAddress;
         var client = new BatchClient(node, data);
-        if (!IsSelected(BulkOperation.Restore))
-        {
-            await client.PutAsync(data.Indexes); // For the join.
-            await SettleAsync(cluster);
-        }
 
         // The option is needed because the cluster has the tombstones of its warm-up.
         await TimeAsync(BulkOperation.Restore, () => RestoreAsync(node, "--accept-other-cluster"), async () =>
@@ -177,16 +171,6 @@ public sealed class BulkPass(string program, BulkDataSet data, string folder, Ac
             await SettleAsync(cluster);
             await client.GetAsync(data.Indexes);
             await RequireSampleAsync(node);
-        });
-    }
-
-    private async Task TimeJoinAsync(RealCluster cluster)
-    {
-        using var join = new ClusterJoin(cluster);
-        await TimeAsync(BulkOperation.Join, join.RunAsync, async () =>
-        {
-            await join.RequireShareAsync(data.Count);
-            await RequireSampleAsync(join.Node.ClientAddress);
         });
     }
 

@@ -59,6 +59,14 @@ public sealed class ServeOptionsTests
     }
 
     [Fact]
+    public void Recovery_accepts_a_few_large_values_its_rows_and_another_build()
+    {
+        var options = Parse("recovery --keys 50 --value-size 1000000 --workloads hints,join --build old.dll");
+
+        Assert.Equal(("recovery", 50, "old.dll"), (options.Parts.Single(), options.Keys, options.Build));
+    }
+
+    [Fact]
     public void Cluster_sizes_keep_their_order() => Assert.Equal([9, 3], Parse("cpu --nodes 9,3").ClusterSizes);
 
     [Fact]
@@ -102,6 +110,9 @@ public sealed class ServeOptionsTests
     [InlineData("overload --per-node 240", "--per-node applies only to cpu")]
     [InlineData("large --value-size 100", "--value-size applies only to bulk")]
     [InlineData("bulk --rounds 3", "it has no rounds")]
+    [InlineData("recovery --quick", "it has no rounds")]
+    [InlineData("bulk --keys 999", "--keys requires at least 1000")]
+    [InlineData("bulk --build old.dll", "--build applies only to recovery")]
     [InlineData("cpu --nodes 2", "--nodes requires a whole number")]
     [InlineData("cpu --chart load.svg", "--chart applies only to overload")]
     [InlineData("overload --cores 3", "--cores requires a whole number")]
