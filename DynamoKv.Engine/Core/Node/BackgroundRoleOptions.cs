@@ -1,4 +1,6 @@
 // Options for background tasks: hinted handoff, anti-entropy, gossip, transfers and tombstone reaping.
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Node;
 
 /// <summary>Configures sloppy quorums and hinted handoff (Dynamo paper, section 4.6).</summary>
@@ -34,7 +36,12 @@ public sealed record AntiEntropyOptions
     /// <summary>The interval between anti-entropy exchanges. Peers are chosen in round-robin order.</summary>
     public TimeSpan Every { get; init; } = TimeSpan.FromSeconds(10);
 
-    public int BatchKeys { get; init; } = 100;
+    /// <summary>The maximum number of keys per message.</summary>
+    /// <remarks>Unless it is set, a real node sends up to 1,000 while it has no clients.</remarks>
+    public int BatchKeys { get => ExplicitBatchKeys ?? CopyLimits.SmallBatchKeys; init => ExplicitBatchKeys = value; }
+
+    /// <summary>The number that was set, or null if the protocol profile decides.</summary>
+    internal int? ExplicitBatchKeys { get; init; }
 
     /// <summary>The maximum rows read per step when building Merkle trees or checking for corruption.</summary>
     public int BuildRows { get; init; } = 1_000;
@@ -55,6 +62,7 @@ public sealed record AntiEntropyOptions
     public int Leaves { get; init; } = 65_536;
 
     /// <summary>The number of requests that an anti-entropy exchange sends between pauses.</summary>
+    /// <remarks>A real node pauses only as long as its clients need, so it ignores this and the next value.</remarks>
     public int BatchesPerStep { get; init; } = 8;
 
     /// <summary>The pause between the steps of an anti-entropy exchange.</summary>
@@ -90,7 +98,12 @@ public sealed record GossipOptions
 /// <summary>Configures range transfers (Dynamo paper, section 4.9).</summary>
 public sealed record TransferOptions
 {
-    public int BatchKeys { get; init; } = 100;
+    /// <summary>The maximum number of keys per message.</summary>
+    /// <remarks>Unless it is set, a real node sends up to 1,000 while it has no clients.</remarks>
+    public int BatchKeys { get => ExplicitBatchKeys ?? CopyLimits.SmallBatchKeys; init => ExplicitBatchKeys = value; }
+
+    /// <summary>The number that was set, or null if the protocol profile decides.</summary>
+    internal int? ExplicitBatchKeys { get; init; }
 
     /// <summary>The maximum number of keys that a node sends per second, or null for no limit.</summary>
     public int? KeysPerSecond { get; init; }

@@ -23,6 +23,9 @@ internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, boo
     /// <summary>True to keep all data after a rollback, even values that the cluster has reaped.</summary>
     public bool DeletedKeysMayReturn { get; init; }
 
+    /// <summary>Reports how long the node has worked. If it is null, recovery never waits for clients.</summary>
+    public Func<WorkTimes>? GetWorkTimes { get; init; }
+
     /// <summary>Null on real nodes, and in simulations in which background rows take no service time.</summary>
     public IQueuedRows? QueuedRows { get; init; }
 

@@ -36,6 +36,8 @@ internal sealed class NodeScope(
     public BackgroundAdmissionController? Admission =>
         field ??= Options.Admission is { } admission ? new BackgroundAdmissionController(this, admission) : null;
 
+    public RecoveryPacer Pacer => field ??= new RecoveryPacer(this);
+
     public bool RebuildsReplicas { get; } = environment.Profile.Has(ProtocolFeatures.ReplicaRebuild);
 
     /// <summary>True if the pending membership change removes this node.</summary>
@@ -113,6 +115,7 @@ internal sealed class NodeScope(
     {
         (Now, WallTime, Outbox) = (now, wallTime ?? now, outbox);
         Clocks.Advance(Now, WallTime);
+        Pacer.Observe();
     }
 
     public RingPosition GetRingPosition(Key key) => RingCatalog.Positions.GetPosition(key);

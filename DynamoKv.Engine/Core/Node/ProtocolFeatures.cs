@@ -56,4 +56,7 @@ internal enum ProtocolFeatures
 
     /// <summary>Batched deletes and puts-if-absent share messages, as batched puts do (docs/adr/0036).</summary>
     BulkDeletes = 65536,
+
+    /// <summary>Recovery keeps several large messages in flight, and yields to clients (docs/adr/0076).</summary>
+    PipelinedRecovery = 131072,
 }

@@ -22,10 +22,13 @@ internal sealed record ProtocolProfile(ProtocolFeatures Features)
         | ProtocolFeatures.ClockChecks | ProtocolFeatures.DisconnectDetection | ProtocolFeatures.SingleRequestBypass
         | ProtocolFeatures.ReplicaRebuild | ProtocolFeatures.EntryNodeReads | ProtocolFeatures.StartupAntiEntropy
         | ProtocolFeatures.SafeHints | ProtocolFeatures.RejoinAudit | ProtocolFeatures.DiskReserve
-        | ProtocolFeatures.SinglePathTransfers | ProtocolFeatures.BulkDeletes);
+        | ProtocolFeatures.SinglePathTransfers | ProtocolFeatures.BulkDeletes | ProtocolFeatures.PipelinedRecovery);
 
     /// <summary>The limits that apply if <see cref="ProtocolFeatures.ScanThrottling"/> is enabled.</summary>
     public ScanThrottle ScanThrottle { get; init; } = ScanThrottle.Production;
+
+    /// <summary>The limits that apply if <see cref="ProtocolFeatures.PipelinedRecovery"/> is enabled.</summary>
+    public CopyLimits CopyLimits { get; init; } = CopyLimits.Production;
 
     /// <summary>True if a key's future replica may take the place of an unreachable one (docs/adr/0011).</summary>
     public bool AllowsSubstituteOwners => Has(ProtocolFeatures.SafeHints);

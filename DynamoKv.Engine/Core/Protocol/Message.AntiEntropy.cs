@@ -53,7 +53,7 @@ public readonly record struct KeyVersions(Key Key, SiblingSet Versions);
 /// <summary>The reason an anti-entropy exchange did not complete.</summary>
 public enum ExchangeRefusal
 {
-    /// <summary>The peer is still building its Merkle trees.</summary>
+    /// <summary>The peer is still building its Merkle trees, or filling them from another replica.</summary>
     Building,
 
     /// <summary>The nodes have different memberships, so they disagree about their shared ranges.</summary>

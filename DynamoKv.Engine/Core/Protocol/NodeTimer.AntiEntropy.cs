@@ -16,6 +16,11 @@ internal closed partial record NodeTimer
     /// <summary>Resumes an anti-entropy exchange after a pause.</summary>
     public sealed record ExchangeRested(ExchangeId Exchange, int Step) : OfAntiEntropy;
 
+    /// <summary>Responds to a peer's request after a pause. The request's own rows were merged on arrival.</summary>
+    /// <param name="Merged">The number of those rows that changed a stored row.</param>
+    /// <param name="Rejected">The number of those rows that did not fit on the disk.</param>
+    public sealed record ExchangeResponseDue(Message.OfExchange Request, int Merged, int Rejected) : OfAntiEntropy;
+
     /// <summary>Continues building the Merkle trees.</summary>
     /// <param name="Build">The build number. The timer is ignored if a newer build has started.</param>
     public sealed record BuildTrees(long Build) : OfAntiEntropy;

@@ -11,6 +11,9 @@ internal closed partial record NodeTimer
     /// <summary>Triggers the next queued transfer batch to be sent.</summary>
     public sealed record ServeTransfers : OfTransfer;
 
+    /// <summary>Sends the requests that a target has postponed for its clients.</summary>
+    public sealed record TransfersRested : OfTransfer;
+
     /// <summary>Continues orphaned row cleanup. Only the timer with the latest number takes effect.</summary>
     public sealed record HandStraysOver(long Number) : OfTransfer;
 

@@ -172,7 +172,7 @@ internal sealed class NodeHost : INodeHost, IDisposable
     }
 
     private HostedIncarnation OpenIncarnation(ITransport transport) =>
-        HostedIncarnation.Open(Id, _nodeOptions, _options, _storeFactory, _clock.Elapsed, Counters, transport);
+        HostedIncarnation.Open(Id, _nodeOptions, _options, _storeFactory, _clock.Elapsed, Counters, transport, _time);
 
     private async Task<CommandAnswer> SendAndReportAsync(
         Func<long, NodeCommand> command, Action<NodeCommand> completed, CancellationToken cancellation)

@@ -29,6 +29,9 @@ public sealed record Scenario
     /// <summary>The nodes that exchange only the messages of the last release. Only random runs use this.</summary>
     internal ImmutableArray<NodeId> NodesWithOldestWireVersion { get; init; } = [];
 
+    /// <summary>The time that a node believes each input to take, so that recovery rests in random runs.</summary>
+    internal TimeSpan AssumedInputTime { get; init; }
+
     public NetworkOptions Network { get; init; } = new();
 
     public DiskOptions Disk { get; init; } = new();

@@ -1,94 +1,129 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.AntiEntropy;
 
 /// <summary>Drives one anti-entropy exchange from the initiator's side (Dynamo paper, section 4.7).</summary>
 /// <remarks>
-/// <para>The initiator sends one request at a time, and the peer's <see cref="AntiEntropyResponder"/> responds.</para>
+/// <para>The initiator sends requests, and the peer's <see cref="AntiEntropyResponder"/> responds.</para>
 /// <list type="number">
 /// <item>Compare hashes from the root down (<see cref="MerkleDescent"/>). Equal roots end the exchange.</item>
 /// <item>List the keys in the leaves that differ, and find the keys whose versions differ.</item>
-/// <item>Swap the versions of those keys, and merge them on both nodes.</item>
+/// <item>Swap the versions of those keys, and merge them on both nodes (<see cref="VersionSwap"/>).</item>
 /// </list>
 /// <para>
 /// Hashes do not show which node is ahead. The merge decides that: it drops superseded versions, and keeps concurrent
 /// versions as siblings (section 4.4). A tombstone is a version too, so deletes spread in the same way.
 /// </para>
+/// <para>The plain protocol sends one request at a time. A real node keeps several in flight (docs/adr/0076).</para>
 /// </remarks>
-/// <param name="view">The trees of all ranges that the two nodes share, joined under one root.</param>
-internal sealed class AntiEntropyExchange(
-    NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options, MerkleView view,
-    ExchangeParameters parameters, FutureReplicaFilter filter, ExchangeId id)
+internal sealed class AntiEntropyExchange
 {
+    // A response rarely has space for the keys of more leaves.
+    private const int MaxLeavesPerRequest = 256;
+
+    private readonly NodeScope _scope;
+    private readonly LocalReplica _localReplica;
+    private readonly AntiEntropyOptions _options;
+    private readonly MerkleView _view;
+    private readonly FutureReplicaFilter _filter;
+    private readonly ExchangeTerms _terms;
     private readonly ExchangeStatistics _statistics = new();
-    private readonly MerkleDescent _descent = new(view) { SkipsRange = filter.Skips };
-    private readonly Queue<DifferingKey> _keysToSynchronize = new();
-    private readonly ExchangeTerms _terms =
-        new(scope.RingEpoch, view.Shape, IsByHand: parameters.CommandNumber is not null);
-    private Message.OfExchange? _pendingRequest; // Null if no request is outstanding.
-    private ImmutableArray<Key> _remainingRequestedKeys = []; // The keys that did not fit in the last response.
+    private readonly MerkleDescent _descent;
+    private readonly VersionSwap _swap;
+    private readonly ExchangeWindow _window;
+
+    // The leaves that did not fit in a response, and the key after which the first of them resumes.
+    private readonly Queue<(ImmutableArray<MerkleAddress> Leaves, Key? After)> _unfinishedListings = new();
     private int _requestNumber;
-    private int _retryCount;
     private int _nextLeafIndex;
-    private Key? _keyCursor;
+    private bool _isResting;
     private bool _hasTracedDifferingBuckets;
-    private long _rejectedPulls, _rejectedPushes;
 
-    public ExchangeId Id => id;
+    /// <param name="view">The trees of all ranges that the two nodes share, joined under one root.</param>
+    public AntiEntropyExchange(
+        NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options,
+        MerkleView view, ExchangeParameters parameters, FutureReplicaFilter filter, ExchangeId id)
+    {
+        (_scope, _localReplica, _options, _view, _filter) = (scope, local, options, view, filter);
+        (Id, Parameters) = (id, parameters);
+        _terms = new ExchangeTerms(scope.RingEpoch, view.Shape, IsByHand: parameters.CommandNumber is not null);
+        _descent = new MerkleDescent(view) { SkipsRange = filter.Skips };
+        _swap = new VersionSwap(scope, local, responder, parameters, filter, _statistics);
+        _window = new ExchangeWindow(scope, options, parameters.Peer, _swap, _statistics);
+    }
 
-    public ExchangeParameters Parameters => parameters;
+    public ExchangeId Id { get; }
+
+    public ExchangeParameters Parameters { get; }
 
     public ComparisonCounts Counts => _statistics.Counts;
 
+    /// <summary>True once no request remains, and the response to every request has been merged.</summary>
     public bool IsComplete { get; private set; }
 
     /// <summary>True if this node will hold all the data found on the peer once the exchange completes.</summary>
     public bool PullsAllPeerData =>
-        parameters.ShouldPull(KeyDifference.Missing) && _rejectedPulls == 0 && !_descent.HasSkippedDifferences;
+        Parameters.ShouldPull(KeyDifference.Missing) && _swap.RejectedPulls == 0 && !_descent.HasSkippedDifferences;
+
+    private bool HasFoundAllLeaves => _descent.IsOver && !_window.AwaitsHashes;
+
+    private int MaxKeys => _options.ExplicitBatchKeys ?? _scope.Pacer.Limits.Keys;
 
     public void Start()
     {
-        scope.Outbox.Trace(new TraceEvent.ExchangeStarted(
-            id, parameters.Peer, view.RangeCount, view.KeyCount, _terms.IsByHand, parameters.IsDryRun));
-        SendNextRequest();
+        _scope.Outbox.Trace(new TraceEvent.ExchangeStarted(
+            Id, Parameters.Peer, _view.RangeCount, _view.KeyCount, _terms.IsByHand, Parameters.IsDryRun));
+        SendRequests();
     }
 
-    // Steps 2 and 3 alternate, so that only one batch of differing keys is in memory. Returns null at the end.
-    private Message.OfExchange? CreateNextRequest()
+    private void SendRequests()
     {
-        if (!_descent.IsOver)
+        while (_window.HasCapacity && CreateRequest(_requestNumber + 1) is { } request)
         {
-            return new Message.CompareHashes(id, _requestNumber, _terms, _descent.Next(options.BatchKeys));
+            _requestNumber++;
+            _window.Send(request);
         }
 
-        var hasKeysToSwap = _keysToSynchronize.Count > 0 || !_remainingRequestedKeys.IsEmpty;
-        return hasKeysToSwap ? CreateSwapRequest() : CreateListRequest();
+        IsComplete = _window.IsEmpty;
+    }
+
+    // Step 3 goes before step 2, so that few differing keys are in memory. Returns null if nothing can be requested.
+    private Message.OfExchange? CreateRequest(int step)
+    {
+        if (!HasFoundAllLeaves)
+        {
+            return _descent.IsOver ? null : new Message.CompareHashes(Id, step, _terms, _descent.Next(MaxKeys));
+        }
+
+        if (!_swap.HasKeys)
+        {
+            return CreateListRequest(step);
+        }
+
+        var (offered, wanted) = _swap.TakeBatch(MaxKeys);
+        return new Message.SwapVersions(Id, step, _terms, offered, wanted);
     }
 
     /// <summary>Handles a response from the peer. Late and duplicate responses are ignored.</summary>
     public void Handle(Message.OfAntiEntropy response)
     {
-        if (_pendingRequest is null || response.Step != _requestNumber)
+        switch (_window.FindRequest(response.Step), response)
         {
-            return;
-        }
-
-        RecordMessageSize(response);
-        switch (response)
-        {
-            case Message.HashesCompared compared:
+            case (Message.CompareHashes, Message.HashesCompared compared):
                 Descend(compared);
                 break;
-            case Message.KeysListed listed when _pendingRequest is Message.ListKeys request:
+            case (Message.ListKeys request, Message.KeysListed listed):
                 FindDifferingKeys(listed, request);
                 break;
-            case Message.VersionsSwapped swapped when _pendingRequest is Message.SwapVersions request:
-                MergePeerVersions(swapped, request);
+            case (Message.SwapVersions request, Message.VersionsSwapped swapped):
+                _swap.Merge(swapped, request);
                 break;
             default:
                 return;
         }
 
+        _window.RecordResponse(response);
         Advance();
     }
 
@@ -100,13 +135,21 @@ internal sealed class AntiEntropyExchange(
     }
 
     // Step 2: request the peer's keys in those leaves, each with a digest (a hash) of its versions.
-    private Message.ListKeys? CreateListRequest()
+    private Message.ListKeys? CreateListRequest(int step)
     {
-        ImmutableArray<MerkleAddress> leaves = [.. _descent.Leaves.Skip(_nextLeafIndex).Take(options.BatchKeys)];
-        return leaves.IsEmpty ? null : new Message.ListKeys(id, _requestNumber, _terms, leaves, _keyCursor);
+        if (!_unfinishedListings.TryDequeue(out var unfinished))
+        {
+            unfinished = ([], null);
+        }
+
+        var maxLeaves = _options.ExplicitBatchKeys ?? Math.Min(MaxKeys, MaxLeavesPerRequest);
+        var added = _descent.Leaves.Skip(_nextLeafIndex).Take(maxLeaves - unfinished.Leaves.Length).ToList();
+        _nextLeafIndex += added.Count;
+        var leaves = unfinished.Leaves.AddRange(added);
+        return leaves.IsEmpty ? null : new Message.ListKeys(Id, step, _terms, leaves, unfinished.After);
     }
 
-    // A full response ends within a leaf, at the key Reached, and the next request resumes After that key. This node
+    // A full response ends within a leaf, at the key Reached, and a later request resumes After that key. This node
     // lists its own keys between the same two points.
     private void FindDifferingKeys(Message.KeysListed listed, Message.ListKeys request)
     {
@@ -114,17 +157,19 @@ internal sealed class AntiEntropyExchange(
         var complete = Math.Min(listed.CompleteLeaves, request.Leaves.Length);
         for (var index = 0; index < complete; index++)
         {
-            localDigests.AddRange(view.KeysOf(request.Leaves[index], index == 0 ? request.After : null));
+            localDigests.AddRange(_view.KeysOf(request.Leaves[index], index == 0 ? request.After : null));
         }
 
-        if (listed.Reached is { } reached && complete < request.Leaves.Length)
+        if (complete < request.Leaves.Length)
         {
-            var partialLeaf = view.KeysOf(request.Leaves[complete], complete == 0 ? request.After : null);
-            localDigests.AddRange(partialLeaf.TakeWhile(entry => entry.Key.CompareTo(reached) <= 0));
+            _unfinishedListings.Enqueue((request.Leaves[complete..], listed.Reached));
+            if (listed.Reached is { } reached)
+            {
+                var partialLeaf = _view.KeysOf(request.Leaves[complete], complete == 0 ? request.After : null);
+                localDigests.AddRange(partialLeaf.TakeWhile(entry => entry.Key.CompareTo(reached) <= 0));
+            }
         }
 
-        _nextLeafIndex += complete;
-        _keyCursor = listed.Reached;
         CompareDigests(localDigests, listed.Keys);
     }
 
@@ -147,7 +192,7 @@ internal sealed class AntiEntropyExchange(
 
         foreach (var (key, _) in localDigests)
         {
-            if (unmatched.ContainsKey(key) && filter.MayPush(key))
+            if (unmatched.ContainsKey(key) && _filter.MayPush(key))
             {
                 RecordDifference(new DifferingKey(key, KeyDifference.Extra));
             }
@@ -157,195 +202,71 @@ internal sealed class AntiEntropyExchange(
     private void RecordDifference(DifferingKey differing)
     {
         var isReported = _statistics.RecordDifference(differing);
-        if (isReported && scope.Outbox.IsNotingChanges)
+        if (isReported && _scope.Outbox.IsNotingChanges)
         {
-            scope.Outbox.Trace(new TraceEvent.KeyDiffers(id, parameters.Peer, differing.Key, differing.Difference));
+            _scope.Outbox.Trace(new TraceEvent.KeyDiffers(Id, Parameters.Peer, differing.Key, differing.Difference));
         }
 
-        if (parameters.ShouldPull(differing.Difference) || parameters.ShouldPush(differing.Difference))
-        {
-            _keysToSynchronize.Enqueue(differing);
-        }
-    }
-
-    // Step 3: send this node's versions of the differing keys, and request the peer's.
-    private Message.SwapVersions CreateSwapRequest()
-    {
-        if (!_remainingRequestedKeys.IsEmpty)
-        {
-            return new Message.SwapVersions(id, _requestNumber, _terms, Offered: [], _remainingRequestedKeys);
-        }
-
-        var offered = ImmutableArray.CreateBuilder<KeyVersions>();
-        var wanted = ImmutableArray.CreateBuilder<Key>();
-        var remainingBytes = scope.ScanThrottle.PageBytes;
-        var batchSize = Math.Min(options.BatchKeys, _keysToSynchronize.Count);
-        for (var taken = 0; taken < batchSize && remainingBytes > 0; taken++)
-        {
-            var (key, difference) = _keysToSynchronize.Dequeue();
-            if (parameters.ShouldPull(difference) && !TrySkipPull())
-            {
-                wanted.Add(key);
-            }
-
-            var held = parameters.ShouldPush(difference) && filter.MayPush(key) ? local.Read(key) : null;
-            if (held is { IsEmpty: false } && !TrySkipPush(held))
-            {
-                offered.Add(new KeyVersions(key, held));
-                remainingBytes -= RowWeight.FromVersions(key, held).Bytes;
-            }
-        }
-
-        return new Message.SwapVersions(id, _requestNumber, _terms, offered.ToImmutable(), wanted.ToImmutable());
-    }
-
-    // Once a full disk has rejected a row, the exchange sends that node only deletes. Otherwise, every exchange would
-    // resend all the values that the node has missed. Its peers push the deletes in their own exchanges.
-    // A rejected delete does not stop the others, because only the receiver knows which of them free space.
-    private bool TrySkipPull()
-    {
-        var isSkipped = _rejectedPulls > 0 && local.IsDiskFull;
-        _rejectedPulls += isSkipped ? 1 : 0;
-        return isSkipped;
-    }
-
-    private bool TrySkipPush(SiblingSet versions)
-    {
-        var isSkipped = _rejectedPushes > 0 && scope.HasDiskReserve && !DiskReserveRules.HasDelete(versions);
-        _rejectedPushes += isSkipped ? 1 : 0;
-        return isSkipped;
-    }
-
-    // The initiator merges in the same way as the peer, so it reuses the method of its own responder.
-    private void MergePeerVersions(Message.VersionsSwapped swapped, Message.SwapVersions request)
-    {
-        var (pulled, rejectedBefore) = (0, responder.RejectedRowCount);
-        foreach (var (key, versions) in swapped.Rows)
-        {
-            var hasChanged = responder.MergeFromPeer(key, versions);
-            pulled += hasChanged ? 1 : 0;
-        }
-
-        _remainingRequestedKeys = GetKeysThatDidNotFit(swapped, request);
-        _rejectedPulls += responder.RejectedRowCount - rejectedBefore;
-        _rejectedPushes += swapped.Rejected;
-        _statistics.Counts = Counts with { Pulled = Counts.Pulled + pulled, Pushed = Counts.Pushed + swapped.Merged };
-    }
-
-    private ImmutableArray<Key> GetKeysThatDidNotFit(Message.VersionsSwapped swapped, Message.SwapVersions request)
-    {
-        var bytes = swapped.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
-        var isFull = bytes >= scope.ScanThrottle.PageBytes;
-        return isFull ? request.Wanted[(request.Wanted.IndexOf(swapped.Rows[^1].Key) + 1)..] : [];
+        _swap.Add(differing);
     }
 
     private void Advance()
     {
-        _pendingRequest = null;
-        var hasFoundDifferingLeaves = _descent.IsOver && _descent.Leaves.Count > 0;
-        if (hasFoundDifferingLeaves && !_hasTracedDifferingBuckets)
+        if (!_hasTracedDifferingBuckets && HasFoundAllLeaves && _descent.Leaves.Count > 0)
         {
             _hasTracedDifferingBuckets = true;
-            scope.Outbox.Trace(
-                new TraceEvent.BucketsDiffer(id, parameters.Peer, _descent.Leaves.Count, _descent.HashesCompared));
+            _scope.Outbox.Trace(
+                new TraceEvent.BucketsDiffer(Id, Parameters.Peer, _descent.Leaves.Count, _descent.HashesCompared));
         }
 
-        var isPauseDue = _requestNumber % options.BatchesPerStep == 0;
-        if (isPauseDue)
+        if (_isResting)
         {
-            scope.Outbox.Schedule(options.StepEvery, new NodeTimer.ExchangeRested(id, _requestNumber));
+            return;
+        }
+
+        var rest = GetRest();
+        _isResting = rest > TimeSpan.Zero;
+        if (_isResting)
+        {
+            _scope.Outbox.Schedule(rest, new NodeTimer.ExchangeRested(Id, _requestNumber));
         }
         else
         {
-            SendNextRequest();
+            SendRequests();
         }
     }
+
+    // The plain protocol rests at a fixed interval. A real node rests only as long as its clients need.
+    private TimeSpan GetRest() =>
+        _scope.Pacer.IsEnabled ? _scope.Pacer.GetRest(RecoveryPacer.MaxRest)
+        : _requestNumber % _options.BatchesPerStep == 0 ? _options.StepEvery
+        : TimeSpan.Zero;
 
     public void Handle(NodeTimer.ExchangeRested timer)
     {
-        if (_pendingRequest is null && timer.Step == _requestNumber)
+        if (_isResting && timer.Step == _requestNumber)
         {
-            SendNextRequest();
+            _isResting = false;
+            SendRequests();
         }
     }
 
-    private void SendNextRequest()
-    {
-        _requestNumber++;
-        _retryCount = 0;
-        _pendingRequest = CreateNextRequest();
-        IsComplete = _pendingRequest is null;
-        if (!IsComplete)
-        {
-            SendPendingRequest();
-        }
-    }
-
-    private void SendPendingRequest()
-    {
-        RecordMessageSize(_pendingRequest!);
-        scope.Outbox.Send(parameters.Peer, _pendingRequest!);
-        scope.Outbox.Schedule(options.AnswerWithin, new NodeTimer.ExchangeTimeout(id, _requestNumber));
-    }
-
-    /// <summary>Resends the outstanding request. Returns false if the retries are exhausted.</summary>
-    public bool Handle(NodeTimer.ExchangeTimeout timer)
-    {
-        if (_pendingRequest is null || timer.Step != _requestNumber)
-        {
-            return true;
-        }
-
-        if (AreRowsQueued())
-        {
-            scope.Outbox.Schedule(options.AnswerWithin, timer);
-            return true;
-        }
-
-        if (_retryCount == options.Retries)
-        {
-            return false;
-        }
-
-        _retryCount++;
-        SendPendingRequest();
-        return true;
-    }
-
-    // Only the simulator can report the nodes' queues. A real node always resends after a timeout.
-    // Rows that wait in either node's queue are not lost. An unreachable peer may never process its queue.
-    private bool AreRowsQueued()
-    {
-        if (scope.QueuedRows is not { } queued)
-        {
-            return false;
-        }
-
-        var isResponseQueued = queued.HasBatch(parameters.Peer, scope.Self, IsCurrent);
-        var isRequestQueued =
-            scope.IsReachable(parameters.Peer) && queued.HasBatch(scope.Self, parameters.Peer, IsCurrent);
-        return isResponseQueued || isRequestQueued;
-    }
-
-    private bool IsCurrent(Message message) =>
-        message is Message.OfAntiEntropy sent && sent.Exchange == id && sent.Step == _requestNumber;
+    /// <summary>Resends a request that has no response. Returns false if its retries are exhausted.</summary>
+    public bool Handle(NodeTimer.ExchangeTimeout timer) => _window.Handle(timer);
 
     public Comparison BuildResult()
     {
         var counts = _statistics.Counts;
-        var keys = view.KeyCount + (parameters.IsDryRun || parameters.Mode == SyncMode.Push ? counts.Missing : 0);
-        var stored = local.Statistics;
+        var keys = _view.KeyCount + (Parameters.IsDryRun || Parameters.Mode == SyncMode.Push ? counts.Missing : 0);
+        var stored = _localReplica.Statistics;
         var bytes = stored.Keys == 0 ? 0 : keys * stored.Bytes / stored.Keys;
         var listed = _statistics.DifferingKeys;
         return new Comparison(
-            scope.Self, parameters.Peer, parameters.IsDryRun, parameters.Mode, view.RangeCount, counts, listed,
+            _scope.Self, Parameters.Peer, Parameters.IsDryRun, Parameters.Mode, _view.RangeCount, counts, listed,
             listed.Length < counts.Differing, keys, bytes)
         {
-            RejectedPulls = _rejectedPulls,
-            RejectedPushes = _rejectedPushes,
+            RejectedPulls = _swap.RejectedPulls,
+            RejectedPushes = _swap.RejectedPushes,
         };
     }
-
-    private void RecordMessageSize(Message.OfAntiEntropy message) =>
-        _statistics.Counts = Counts with { Bytes = Counts.Bytes + ExchangeMessageSize.GetByteCount(message) };
 }

@@ -6,47 +6,94 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 /// <remarks>
 /// No state is kept between requests, so requests can be repeated and a failed peer leaves nothing to clean up.
 /// </remarks>
-internal sealed class AntiEntropyResponder(NodeScope scope, LocalReplica local, MerkleForestManager trees, AntiEntropyOptions options)
+internal sealed class AntiEntropyResponder(
+    NodeScope scope, LocalReplica local, MerkleForestManager trees, AntiEntropyOptions options)
 {
     /// <summary>The number of rows from peers that were rejected because the disk was full.</summary>
     public long RejectedRowCount { get; private set; }
 
-    /// <summary>Responds to an anti-entropy request.</summary>
-    /// <param name="isPaused">True to accept only manually started exchanges.</param>
-    public void Handle(Message.OfExchange request, NodeId sender, bool isPaused)
+    /// <summary>Responds to an anti-entropy request, after a rest if this node's clients need the time.</summary>
+    /// <param name="routineRefusal">The reason to refuse an exchange that was not started manually, if any.</param>
+    public void Handle(Message.OfExchange request, NodeId sender, ExchangeRefusal? routineRefusal)
     {
-        if (request.Exchange.Source != sender)
+        if (request.Exchange.Source != sender || TryRefuse(request, routineRefusal))
         {
             return;
         }
 
-        var view = trees.GetView(sender);
-        Message response = GetRejectionReason(request.Terms, view, isPaused) is { } reason
-            ? new Message.ExchangeRefused(request.Exchange, request.Step, reason)
-            : CreateResponse(request, view!);
-        scope.Outbox.Send(sender, response);
+        // Offered rows never wait, because reaping relies on no row being in transit for long.
+        var (merged, rejectedBefore) = (0, RejectedRowCount);
+        if (request is Message.SwapVersions swap)
+        {
+            merged = swap.Offered.Count(row => MergeFromPeer(row.Key, row.Versions));
+            request = swap with { Offered = [] };
+        }
+
+        var due = new NodeTimer.ExchangeResponseDue(request, merged, (int)(RejectedRowCount - rejectedBefore));
+        var rest = scope.Pacer.GetRest(options.AnswerWithin / 4);
+        if (rest > TimeSpan.Zero)
+        {
+            scope.Outbox.Schedule(rest, due);
+        }
+        else
+        {
+            Respond(due);
+        }
     }
 
-    private ExchangeRefusal? GetRejectionReason(ExchangeTerms terms, MerkleView? view, bool isPaused) =>
-        isPaused && !terms.IsByHand ? ExchangeRefusal.Paused
+    /// <summary>Responds after a rest, during which the trees may have been replaced.</summary>
+    public void Handle(NodeTimer.ExchangeResponseDue due)
+    {
+        if (!TryRefuse(due.Request, routineRefusal: null))
+        {
+            Respond(due);
+        }
+    }
+
+    private bool TryRefuse(Message.OfExchange request, ExchangeRefusal? routineRefusal)
+    {
+        var peer = request.Exchange.Source;
+        if (GetRejectionReason(request.Terms, trees.GetView(peer), routineRefusal) is not { } reason)
+        {
+            return false;
+        }
+
+        scope.Outbox.Send(peer, new Message.ExchangeRefused(request.Exchange, request.Step, reason));
+        return true;
+    }
+
+    private ExchangeRefusal? GetRejectionReason(ExchangeTerms terms, MerkleView? view, ExchangeRefusal? routine) =>
+        routine is not null && !terms.IsByHand ? routine
         : terms.RingEpoch != scope.RingEpoch || view is null || view.Shape != terms.Shape ? ExchangeRefusal.OtherRing
         : !trees.IsReady || !scope.Recovery.CanShareRanges ? ExchangeRefusal.Building
         : null;
 
-    private Message.OfAntiEntropy CreateResponse(Message.OfExchange request, MerkleView view) => request switch
+    private void Respond(NodeTimer.ExchangeResponseDue due)
     {
-        Message.CompareHashes compare => new Message.HashesCompared(
-            compare.Exchange, compare.Step, MerkleDescent.Answer(view, compare.Nodes)),
-        Message.ListKeys list => ListLeafKeys(list, view),
-        Message.SwapVersions swap => MergeAndFetchVersions(swap),
-    };
+        var peer = due.Request.Exchange.Source;
+        var view = trees.GetView(peer)!;
+        Message response = due.Request switch
+        {
+            Message.CompareHashes compare => new Message.HashesCompared(
+                compare.Exchange, compare.Step, MerkleDescent.Answer(view, compare.Nodes)),
+            Message.ListKeys list => ListLeafKeys(list, view),
+            Message.SwapVersions swap =>
+                new Message.VersionsSwapped(swap.Exchange, swap.Step, ReadRows(swap.Wanted), due.Merged)
+                {
+                    Rejected = due.Rejected,
+                },
+        };
+        scope.Outbox.Send(peer, response);
+    }
 
+    // A listing reads no rows and keys are short, so it has the full size even under load, and needs no byte limit.
     private Message.KeysListed ListLeafKeys(Message.ListKeys request, MerkleView view)
     {
+        var maxKeys = options.ExplicitBatchKeys ?? scope.Pacer.IdleLimits.Keys;
         var keys = ImmutableArray.CreateBuilder<KeyDigest>();
         for (var index = 0; index < request.Leaves.Length; index++)
         {
-            var remaining = options.BatchKeys - keys.Count;
+            var remaining = maxKeys - keys.Count;
             var leafKeys = view.KeysOf(request.Leaves[index], index == 0 ? request.After : null);
             keys.AddRange(leafKeys.Take(remaining));
             if (leafKeys.Count > remaining)
@@ -56,20 +103,16 @@ internal sealed class AntiEntropyResponder(NodeScope scope, LocalReplica local, 
             }
         }
 
-        return new Message.KeysListed(request.Exchange, request.Step, keys.ToImmutable(), request.Leaves.Length, Reached: null);
+        return new Message.KeysListed(
+            request.Exchange, request.Step, keys.ToImmutable(), request.Leaves.Length, Reached: null);
     }
 
-    private Message.VersionsSwapped MergeAndFetchVersions(Message.SwapVersions request)
+    // The initiator recognizes a full response by this page size, and requests the remaining keys again.
+    private ImmutableArray<KeyVersions> ReadRows(ImmutableArray<Key> wanted)
     {
-        var (merged, rejectedBefore) = (0, RejectedRowCount);
-        foreach (var (key, versions) in request.Offered)
-        {
-            merged += MergeFromPeer(key, versions) ? 1 : 0;
-        }
-
-        var rows = ImmutableArray.CreateBuilder<KeyVersions>();
-        var remaining = scope.ScanThrottle.PageBytes; // If the response is full, the initiator requests the remaining keys again.
-        foreach (var key in request.Wanted)
+        var rows = ImmutableArray.CreateBuilder<KeyVersions>(wanted.Length);
+        var remaining = scope.ScanThrottle.PageBytes;
+        foreach (var key in wanted)
         {
             if (remaining > 0 && local.Read(key) is { IsEmpty: false } stored)
             {
@@ -78,16 +121,13 @@ internal sealed class AntiEntropyResponder(NodeScope scope, LocalReplica local, 
             }
         }
 
-        return new Message.VersionsSwapped(request.Exchange, request.Step, rows.ToImmutable(), merged)
-        {
-            Rejected = (int)(RejectedRowCount - rejectedBefore),
-        };
+        return rows.DrainToImmutable();
     }
 
     /// <summary>Merges a peer's versions if this node replicates the key. Returns true if the row changed.</summary>
-    public bool MergeFromPeer(Key key, Versioning.SiblingSet versions)
+    public bool MergeFromPeer(Key key, SiblingSet versions)
     {
-        if (trees.Forest.IndexOf(RingPosition.OfKey(key)) < 0)
+        if (trees.Forest.IndexOf(scope.GetRingPosition(key)) < 0)
         {
             return false;
         }

@@ -70,6 +70,7 @@ internal sealed class AntiEntropyRole
             case NodeTimer.ExchangeDue due: OnExchangeDue(due); break;
             case NodeTimer.ExchangeTimeout timeout: RetryOrAbandon(timeout); break;
             case NodeTimer.ExchangeRested rested: ResumeExchange(rested); break;
+            case NodeTimer.ExchangeResponseDue due: _responder.Handle(due); break;
             case NodeTimer.BuildTrees build: _trees.Handle(build); break;
             case NodeTimer.ScrubRows scrub: _trees.Handle(scrub); break; // A periodic scan for corrupt rows.
             case NodeTimer.CatchUpDue:
@@ -126,12 +127,20 @@ internal sealed class AntiEntropyRole
 
         if (message is Message.OfExchange request)
         {
-            _responder.Handle(request, sender, _isPaused);
+            _responder.Handle(request, sender, GetRoutineRefusal());
         }
         else if (FindExchange(message.Exchange) is { } exchange && exchange.Parameters.Peer == sender)
         {
             HandleResponse(exchange, message);
         }
+    }
+
+    // While a recovering node pulls a backlog from one peer, the other peers would push the same rows to it.
+    private ExchangeRefusal? GetRoutineRefusal()
+    {
+        var isPullingBacklog = _scope.Pacer.IsEnabled && _currentExchange?.Counts.Pulled >= _scope.Pacer.IdleLimits.Keys
+            && (_catchUp.IsUnfinished || _diskRebuild.IsUrgent);
+        return _isPaused ? ExchangeRefusal.Paused : isPullingBacklog ? ExchangeRefusal.Building : null;
     }
 
     private void HandleResponse(AntiEntropyExchange exchange, Message.OfAntiEntropy response)
@@ -171,6 +180,10 @@ internal sealed class AntiEntropyRole
         }
 
         ContinueCatchUp();
+        if (exchange.PullsAllPeerData)
+        {
+            ContinueRebuild();
+        }
     }
 
     // A long exchange pauses between batches, so that it does not delay client requests.
@@ -246,6 +259,15 @@ internal sealed class AntiEntropyRole
         if (next is { } peer)
         {
             StartExchange(new ExchangeParameters(peer, IsDryRun: false, SyncMode.Both, CommandNumber: null));
+        }
+    }
+
+    // After an exchange has advanced a rebuild, a real node turns to the next peer without waiting for a timer.
+    private void ContinueRebuild()
+    {
+        if (_scope.Pacer.IsEnabled && CanStartExchange && _diskRebuild.RemainingSources.Any(_scope.IsReachable))
+        {
+            ExchangeWithNextPeer();
         }
     }
 

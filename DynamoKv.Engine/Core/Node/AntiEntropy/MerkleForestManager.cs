@@ -14,6 +14,7 @@ internal sealed class MerkleForestManager(NodeScope scope, LocalReplica local, A
     private Key? _buildCursor;
     private Key? _scrubCursor;
     private long _buildNumber;
+    private bool _hasFinishedBuild;
 
     public MerkleForest Forest => local.Digests.Forest;
 
@@ -100,13 +101,17 @@ internal sealed class MerkleForestManager(NodeScope scope, LocalReplica local, A
         ReportDamagedRows();
         if (page.IsLast)
         {
-            local.Digests.IsReady = true;
+            (local.Digests.IsReady, _hasFinishedBuild) = (true, true);
             scope.Outbox.Trace(new TraceEvent.TreesReady(_sharedRanges.LocalRanges.Length, Forest.KeyCount, RowsRead));
             return;
         }
 
         _buildCursor = page.ResumeAfter;
-        scope.Outbox.Schedule(options.BuildEvery, new NodeTimer.BuildTrees(_buildNumber));
+
+        // A restarted node cannot catch up without its trees. Later builds leave the time to the change's transfers.
+        var isUrgent = scope.Pacer.IsEnabled && !_hasFinishedBuild;
+        var pause = isUrgent ? scope.Pacer.GetRest(options.BuildEvery) : options.BuildEvery;
+        scope.Outbox.Schedule(pause, new NodeTimer.BuildTrees(_buildNumber));
     }
 
     // Scans skip damaged rows, so read each one directly to report the damage and remove the row from its tree.

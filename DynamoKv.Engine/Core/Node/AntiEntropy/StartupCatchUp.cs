@@ -23,6 +23,8 @@ internal sealed class StartupCatchUp(NodeScope scope, MerkleForestManager trees,
     /// <inheritdoc cref="Exchanges.AntiEntropySnapshot.CatchingUpWith"/>
     public ImmutableArray<NodeId>? RemainingPeers => IsEnabled ? _remainingPeers.ToImmutableArray() : null;
 
+    public bool IsUnfinished => _remainingPeers.Count > 0;
+
     private bool IsEnabled => scope.Environment.Profile.Has(ProtocolFeatures.StartupAntiEntropy);
 
     public void OnStarted()

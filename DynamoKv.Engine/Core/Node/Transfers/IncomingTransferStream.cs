@@ -14,7 +14,12 @@ internal sealed class IncomingTransferStream(
     /// <summary>True if the progress was restored from disk.</summary>
     public bool IsResumed { get; } = isResumed;
 
+    public EarlyBatches EarlyBatches { get; } = new();
+
     public bool HasSentRequest { get; private set; }
+
+    /// <summary>True if the next request waits for the end of a rest.</summary>
+    public bool IsRequestPostponed { get; set; }
 
     /// <summary>The time at which this node sent its last request or started waiting for an offer.</summary>
     public Instant WaitingSince { get; private set; }
@@ -34,7 +39,7 @@ internal sealed class IncomingTransferStream(
 
     public void RecordRequest(Instant now)
     {
-        HasSentRequest = true;
+        (HasSentRequest, IsRequestPostponed) = (true, false);
         WaitingSince = now;
     }
 

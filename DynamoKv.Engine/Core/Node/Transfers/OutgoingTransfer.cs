@@ -22,7 +22,9 @@ internal sealed class OutgoingTransfer(RangeMove move, bool isPlannedSource)
 
     private bool HasReceivedRequest { get; set; }
 
-    /// <summary>The target's queued request, or null if there is none.</summary>
+    public TransferWindow Window { get; } = new();
+
+    /// <summary>The target's latest request while the transfer is queued for a batch, and otherwise null.</summary>
     public Message.TransferRequest? PendingRequest { get; private set; }
 
     public void SetPendingRequest(Message.TransferRequest? request)

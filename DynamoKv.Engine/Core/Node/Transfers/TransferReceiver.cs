@@ -2,13 +2,14 @@ using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Transfers;
 
-/// <summary>Pulls the ranges that this node will own, with at most one request in flight per sender.</summary>
+/// <summary>Pulls the ranges that this node will own, and requests the next batch after storing one.</summary>
 internal sealed class TransferReceiver(
     NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
 {
     private readonly IncomingTransferInitializer _initializer = new(scope, stateStore);
     private TransferPlan? _plan;
     private ImmutableArray<IncomingTransfer> _incoming = [];
+    private bool _isResting;
 
     private TransferOptions Options => scope.Options.Transfers;
 
@@ -92,7 +93,8 @@ internal sealed class TransferReceiver(
         stream.KeysTotal = batch.KeysTotal;
         if (stream.Progress.IsDone || stream.Progress.Cursor != batch.After)
         {
-            return; // The batch is stale or a duplicate.
+            StoreIfEarly(stream, batch); // Otherwise, the batch is stale or a duplicate.
+            return;
         }
 
         var wasDone = incoming.IsDone;
@@ -113,7 +115,20 @@ internal sealed class TransferReceiver(
         }
         else if (NeedsMoreRows(incoming, stream))
         {
-            RequestNextBatch(incoming, stream);
+            RequestAfterRest(incoming, stream);
+        }
+    }
+
+    public void SendPostponedRequests()
+    {
+        _isResting = false;
+        foreach (var incoming in _incoming)
+        {
+            var postponed = incoming.Streams.Where(one => one.IsRequestPostponed && NeedsMoreRows(incoming, one));
+            foreach (var stream in postponed)
+            {
+                RequestNextBatch(incoming, stream);
+            }
         }
     }
 
@@ -165,11 +180,12 @@ internal sealed class TransferReceiver(
     private static IncomingTransferStream[] GetUnfinishedStreams(IncomingTransfer incoming) =>
         incoming.IsDone ? [] : [.. incoming.Streams.Where(stream => !stream.Progress.IsDone)];
 
-    // Resend a request from an earlier plan, because its response would be stale. Streams that have not sent a request
-    // wait for an offer.
+    // Resend a request from an earlier plan, because its response would be stale. A new stream waits for an offer,
+    // unless speed matters: this node has ignored the offers of the sources that knew the plan first.
     private void StartStream(IncomingTransfer incoming, IncomingTransferStream stream)
     {
-        if (stream.HasSentRequest)
+        var isUrgent = scope.Pacer.IsEnabled && Options.KeysPerSecond is null && stream == incoming.SourceStream;
+        if (stream.HasSentRequest || isUrgent)
         {
             RequestNextBatch(incoming, stream);
         }
@@ -217,6 +233,23 @@ internal sealed class TransferReceiver(
     private IncomingTransfer? FindTransfer(long epoch, ulong move) =>
         epoch == _plan?.Epoch ? _incoming.FirstOrDefault(incoming => incoming.Move.Digest == move) : null;
 
+    private void RequestAfterRest(IncomingTransfer incoming, IncomingTransferStream stream)
+    {
+        var rest = throttle.GetRest();
+        if (rest == TimeSpan.Zero)
+        {
+            RequestNextBatch(incoming, stream);
+            return;
+        }
+
+        stream.IsRequestPostponed = true;
+        if (!_isResting)
+        {
+            _isResting = true;
+            scope.Outbox.Schedule(rest, new NodeTimer.TransfersRested());
+        }
+    }
+
     private void RequestNextBatch(IncomingTransfer incoming, IncomingTransferStream stream)
     {
         if (!CanRequest(incoming, stream))
@@ -235,26 +268,41 @@ internal sealed class TransferReceiver(
         }
 
         stream.RecordRequest(scope.Now);
+        var maxKeys = Options.ExplicitBatchKeys ?? scope.Pacer.Limits.Keys;
         scope.Outbox.Send(stream.Sender, new Message.TransferRequest(
-            _plan!.Epoch, incoming.Move.Digest, stream.ReplacedSource, stream.Progress.Cursor, Options.BatchKeys));
+            _plan!.Epoch, incoming.Move.Digest, stream.ReplacedSource, stream.Progress.Cursor, maxKeys));
     }
 
     private bool TryStoreBatch(IncomingTransfer incoming, IncomingTransferStream stream, Message.TransferBatch batch)
     {
-        var isStored = batch.Rows.All(row => local.Merge(null, row.Key, row.Versions, StoreReason.Transferred));
+        var isStored = TryMergeRows(batch);
         var progress = stream.Progress.After(batch);
+        progress = isStored ? stream.EarlyBatches.Advance(progress) : progress;
         isStored = isStored && stateStore.TrySaveProgress(incoming.Move, stream.Sender, progress);
         stream.Progress = isStored ? progress : stream.Progress;
         stream.Error = isStored ? null : $"the disk on {scope.Self} is full";
         return isStored;
     }
 
+    private void StoreIfEarly(IncomingTransferStream stream, Message.TransferBatch batch)
+    {
+        var isEarly = !stream.Progress.IsDone && stream.EarlyBatches.Accepts(batch, stream.Progress.Cursor);
+        if (scope.Pacer.IsEnabled && isEarly && TryMergeRows(batch))
+        {
+            stream.EarlyBatches.Add(batch);
+            RecordBatchProgress(stream, batch);
+        }
+    }
+
+    private bool TryMergeRows(Message.TransferBatch batch) =>
+        batch.Rows.All(row => local.Merge(null, row.Key, row.Versions, StoreReason.Transferred));
+
     private void RecordBatchProgress(IncomingTransferStream stream, Message.TransferBatch batch)
     {
         var bytes = batch.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
         stream.Meter.Record(scope.Now, batch.Rows.Length, bytes);
         var done = stream.Progress.KeyCount;
-        var total = batch.IsLast ? done : Math.Max(done, batch.KeysTotal);
+        var total = stream.Progress.IsDone ? done : Math.Max(done, batch.KeysTotal);
         stream.KeysTotal = total;
         scope.Counters.KeysTransferred += batch.Rows.Length;
         if (batch.Rows.Length > 0)

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Node.AntiEntropy;
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Transfers;
@@ -47,6 +48,12 @@ internal sealed class TransferSender(
         }
 
         outgoing.LastContactAt = scope.Now;
+        var transitTime = throttle.Limits.Window > 1 ? Options.RetryAfter / 2 : TimeSpan.Zero;
+        if (!outgoing.Window.TryAccept(request.After, scope.Now, transitTime) || !HasCapacity(outgoing))
+        {
+            return;
+        }
+
         if (outgoing.PendingRequest is null)
         {
             _queue.Enqueue(outgoing);
@@ -159,13 +166,22 @@ internal sealed class TransferSender(
         }
 
         var outgoing = _queue.Dequeue();
-        Respond(outgoing, outgoing.PendingRequest!);
-        outgoing.SetPendingRequest(null);
+        if (TrySendBatch(outgoing, outgoing.PendingRequest!) && HasCapacity(outgoing))
+        {
+            _queue.Enqueue(outgoing);
+        }
+        else
+        {
+            outgoing.SetPendingRequest(null);
+        }
+
         if (_queue.Count > 0)
         {
             Schedule(TimeSpan.Zero);
         }
     }
+
+    private bool HasCapacity(OutgoingTransfer outgoing) => outgoing.Window.HasCapacity(throttle.Limits);
 
     private void Schedule(TimeSpan wait)
     {
@@ -173,43 +189,40 @@ internal sealed class TransferSender(
         scope.Outbox.Schedule(wait, new NodeTimer.ServeTransfers());
     }
 
-    // A node that is still rebuilding must not send, or the target would treat its partial data as complete.
-    private void Respond(OutgoingTransfer outgoing, Message.TransferRequest request)
+    private bool TrySendBatch(OutgoingTransfer outgoing, Message.TransferRequest request)
     {
+        // A node that is still rebuilding must not send, or the target would treat its partial data as complete.
         if (throttle.IsPaused || rebuild.RemainingSources.Any())
         {
             SendPaused(outgoing, request);
+            return false;
         }
-        else
+
+        var (limits, after) = (throttle.Limits, outgoing.Window.Cursor);
+        var page = FilteredRowPage.Read(
+            local, after, key => _plan!.CanSend(outgoing.Move, key), Math.Clamp(request.Limit, 1, limits.Keys),
+            new ScanLimits(Options.ScanRows, Math.Min(scope.ScanThrottle.PageBytes, limits.Bytes)),
+            auditOwner: outgoing);
+        if (local.Store.CorruptRowCount > 0)
         {
-            SendBatch(outgoing, request);
+            SendPaused(outgoing, request, hasCorruptRows: true); // The page may have skipped a row.
+            return false;
         }
+
+        throttle.RecordSentKeys(page.Rows.Count);
+        var bytes = page.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
+        outgoing.RecordBatch(scope.Now, page.Rows.Count, bytes);
+        outgoing.Window.RecordBatch(page, bytes, scope.Now);
+        outgoing.LastContactAt = scope.Now;
+        scope.Outbox.Send(outgoing.Move.Target, new Message.TransferBatch(
+            request.Epoch, request.Move, request.InsteadOf, after, [.. page.Rows], page.ResumeAfter, page.IsLast,
+            outgoing.KeysTotal));
+        return true;
     }
 
     private void SendPaused(OutgoingTransfer outgoing, Message.TransferRequest request, bool hasCorruptRows = false)
     {
         var paused = new Message.TransferPaused(request.Epoch, request.Move, request.InsteadOf);
         scope.Outbox.Send(outgoing.Move.Target, paused with { HasCorruptRows = hasCorruptRows });
-    }
-
-    private void SendBatch(OutgoingTransfer outgoing, Message.TransferRequest request)
-    {
-        var maxKeys = Math.Clamp(request.Limit, 1, throttle.MaxBatchKeys);
-        var page = FilteredRowPage.Read(
-            local, request.After, key => _plan!.CanSend(outgoing.Move, key), maxKeys,
-            scope.ScanThrottle.GetPageLimits(Options.ScanRows), auditOwner: outgoing);
-        if (local.Store.CorruptRowCount > 0)
-        {
-            SendPaused(outgoing, request, hasCorruptRows: true); // The page may have skipped a row.
-            return;
-        }
-
-        throttle.RecordSentKeys(page.Rows.Count);
-        var bytes = page.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
-        outgoing.RecordBatch(scope.Now, page.Rows.Count, bytes);
-        outgoing.LastContactAt = scope.Now;
-        scope.Outbox.Send(outgoing.Move.Target, new Message.TransferBatch(
-            request.Epoch, request.Move, request.InsteadOf, request.After, [.. page.Rows], page.ResumeAfter,
-            page.IsLast, outgoing.KeysTotal));
     }
 }

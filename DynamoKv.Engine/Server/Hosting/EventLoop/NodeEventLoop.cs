@@ -121,6 +121,7 @@ internal sealed class NodeEventLoop
     private Outbox BeginBatch(HostedIncarnation incarnation)
     {
         _clock.Read();
+        incarnation.Meter.BeginBatch();
         Volatile.Write(ref _timerCount, incarnation.Timers.Count);
         return _traceRecorder.NextOutbox();
     }
@@ -131,6 +132,7 @@ internal sealed class NodeEventLoop
         var start = _context.Time.GetTimestamp();
         incarnation.Store.Commit();
         var duration = _context.Time.GetElapsedTime(start);
+        incarnation.Meter.RecordCommit(duration);
         Volatile.Write(ref _commitTicks, _commitTicks + duration.Ticks);
         Volatile.Write(ref _batchCount, _batchCount + 1);
         _context.Observer?.Committed(inputCount, duration, queueDelay);

@@ -74,7 +74,7 @@ internal sealed class NodeInputDispatcher
 
         foreach (var response in _readResponses)
         {
-            incarnation.Node.Step(response, _clock.Now, _clock.WallTime, outbox);
+            Step(incarnation, response, outbox);
         }
 
         var input = _unstartedRequests is [var only] && _forwardedRequests.Count + _readResponses.Count == 0
@@ -87,7 +87,7 @@ internal sealed class NodeInputDispatcher
         var startedBefore = incarnation.Node.Scope.StartedRequestCount;
         try
         {
-            incarnation.Node.Step(input, _clock.Now, _clock.WallTime, outbox);
+            Step(incarnation, input, outbox);
         }
         finally
         {
@@ -142,10 +142,16 @@ internal sealed class NodeInputDispatcher
         var count = 0;
         for (; count < (_batch.Length + 1) / 2 && incarnation.Timers.DequeueIfDue(until) is { } timer; count++)
         {
-            incarnation.Node.Step(NodeInput.TimerFired(timer), _clock.Now, _clock.WallTime, outbox);
+            Step(incarnation, NodeInput.TimerFired(timer), outbox);
         }
 
         return count;
+    }
+
+    private void Step(HostedIncarnation incarnation, NodeInput input, Outbox outbox)
+    {
+        incarnation.Node.Step(input, _clock.Now, _clock.WallTime, outbox);
+        incarnation.Meter.RecordStep(input);
     }
 
     private void Dispatch(HostedIncarnation incarnation, in QueuedInput input, Outbox outbox)
@@ -192,7 +198,7 @@ internal sealed class NodeInputDispatcher
         }
         else
         {
-            incarnation.Node.Step(NodeInput.MessageReceived(sender, arrived), _clock.Now, _clock.WallTime, outbox);
+            Step(incarnation, NodeInput.MessageReceived(sender, arrived), outbox);
         }
     }
 
@@ -219,7 +225,7 @@ internal sealed class NodeInputDispatcher
 
         if (_inbox.Pending.TryAdd(number, pending))
         {
-            incarnation.Node.Step(NodeInput.CommandReceived(command), _clock.Now, _clock.WallTime, outbox);
+            Step(incarnation, NodeInput.CommandReceived(command), outbox);
         }
         else
         {

@@ -14,12 +14,14 @@ internal sealed class HostedIncarnation : IDisposable
     private const string FreeSpaceProbeMetadataKey = "host/room";
     private const int FreeSpaceProbeBytes = 256 * 1024;
 
-    private HostedIncarnation(DynamoNode node, IReplicaStore store, TimeSpan startedAt) =>
-        (Node, Store, StartedAt) = (node, store, startedAt);
+    private HostedIncarnation(DynamoNode node, IReplicaStore store, WorkMeter meter, TimeSpan startedAt) =>
+        (Node, Store, Meter, StartedAt) = (node, store, meter, startedAt);
 
     public DynamoNode Node { get; }
 
     public IReplicaStore Store { get; }
+
+    public WorkMeter Meter { get; }
 
     /// <summary>The monotonic time at which this incarnation started.</summary>
     public TimeSpan StartedAt { get; }
@@ -36,7 +38,7 @@ internal sealed class HostedIncarnation : IDisposable
     /// <param name="counters">The counters carried over from earlier incarnations.</param>
     public static HostedIncarnation Open(
         NodeId id, NodeOptions nodeOptions, NodeHostOptions options, IStoreFactory stores, TimeSpan startedAt, NodeCounters counters,
-        ITransport transport)
+        ITransport transport, TimeProvider time)
     {
         var store = stores.Open(id);
         try
@@ -45,9 +47,11 @@ internal sealed class HostedIncarnation : IDisposable
             VerifyFreeSpace(store);
             MembershipBootstrapper.InitializeStore(store, options, nodeOptions.Quorum);
             var random = new DeterministicRandom(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))));
+            var meter = new WorkMeter(time);
             var environment = new NodeEnvironment(options.Profile, transport.IsAway)
             {
                 GetWireVersion = transport.GetWireVersion,
+                GetWorkTimes = meter.Read,
                 AdvertisedAddress = PublishedAddress.Choose(store, options.Address),
                 DeletedKeysMayReturn = options.DeletedKeysMayReturn,
             };
@@ -55,7 +59,7 @@ internal sealed class HostedIncarnation : IDisposable
             {
                 Counters = counters,
             };
-            return new HostedIncarnation(node, store, startedAt);
+            return new HostedIncarnation(node, store, meter, startedAt);
         }
         catch
         {

@@ -5,6 +5,9 @@ namespace DynamoKv.Engine.Scenarios.Grammar;
 /// <summary>Defines the syntax of node feature settings, such as hints, anti-entropy and gossip.</summary>
 internal static class NodeFeatureGrammar
 {
+    private const string BatchKeysSummary =
+        "Maximum number of keys per message. If omitted, 100, or up to 1,000 with `pipelined_recovery`.";
+
     private static readonly MappingFieldFactory<HandoffOptions> HandoffFields = new(new HandoffOptions());
     private static readonly MappingFieldFactory<AntiEntropyOptions> AntiEntropyFields = new(new AntiEntropyOptions());
     private static readonly MappingFieldFactory<GossipOptions> GossipFields = new(new GossipOptions());
@@ -30,7 +33,8 @@ internal static class NodeFeatureGrammar
         "cluster.anti_entropy", "Anti-entropy with Merkle trees (Dynamo paper, section 4.7).", AntiEntropyFields.Defaults,
         AntiEntropyFields.Define("every", "How often a node compares its Merkle trees with those of a peer.", ScalarCodecs.Duration, x => x.Every, (x, v) => x with { Every = v }),
         AntiEntropyFields.Define("leaves", "Total number of Merkle tree leaves across the ring.", ScalarCodecs.Integer(1, 1 << 20), x => x.Leaves, (x, v) => x with { Leaves = v }),
-        AntiEntropyFields.Define("batch_keys", "Maximum number of keys per message.", ScalarCodecs.Integer(1, 100_000), x => x.BatchKeys, (x, v) => x with { BatchKeys = v }),
+        AntiEntropyFields.DefineOptional("batch_keys", BatchKeysSummary, ScalarCodecs.Integer(1, 100_000),
+            x => x.ExplicitBatchKeys, (x, v) => x with { ExplicitBatchKeys = v }),
         AntiEntropyFields.Define("scrub_every", "Interval between scans for corrupt rows.", ScalarCodecs.Duration, x => x.ScrubEvery, (x, v) => x with { ScrubEvery = v }));
 
     public static MappingCodec<GossipOptions> Gossip { get; } = new(
@@ -50,7 +54,8 @@ internal static class NodeFeatureGrammar
 
     public static MappingCodec<TransferOptions> Transfers { get; } = new(
         "cluster.transfers", "Transfer of key ranges when nodes join or leave (Dynamo paper, section 4.9).", TransferFields.Defaults,
-        TransferFields.Define("batch_keys", "Maximum number of keys per message.", ScalarCodecs.Integer(1, 100_000), x => x.BatchKeys, (x, v) => x with { BatchKeys = v }),
+        TransferFields.DefineOptional("batch_keys", BatchKeysSummary, ScalarCodecs.Integer(1, 100_000),
+            x => x.ExplicitBatchKeys, (x, v) => x with { ExplicitBatchKeys = v }),
         TransferFields.DefineOptional("keys_per_second", "Maximum number of keys that a node sends per second.",
             ScalarCodecs.Integer(1), x => x.KeysPerSecond, (x, v) => x with { KeysPerSecond = v }),
         TransferFields.Define("retry_after", "Time before an unanswered transfer request is retried.", ScalarCodecs.Duration, x => x.RetryAfter, (x, v) => x with { RetryAfter = v }),

@@ -56,6 +56,9 @@ internal static class ProfileGrammar
         Define("disk_reserve", ProtocolFeatures.DiskReserve,
             "Whether a node with a full disk still stores deletes and metadata, "
             + "and lets another replica coordinate puts."),
+        Define("pipelined_recovery", ProtocolFeatures.PipelinedRecovery,
+            "Whether anti-entropy and transfers keep several large messages in flight, "
+            + "and recovery takes only the service time that clients leave."),
         Define("single_path_transfers", ProtocolFeatures.SinglePathTransfers,
             "Whether anti-entropy leaves a new replica's ranges to its transfers, "
             + "and other replicas stop sending them when the source returns."));

@@ -1,6 +1,8 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Simulation.Swarm;
 
-/// <summary>Chooses the protocol features and the hedge delay of a random run, and changes nothing else.</summary>
+/// <summary>Chooses the protocol features of a random run and their parameters, and changes nothing else.</summary>
 internal static class ProfileGenerator
 {
     private static readonly TimeSpan[] HedgeDelays =
@@ -16,6 +18,7 @@ internal static class ProfileGenerator
             SwarmProfile.Mixed when isDrawn => DrawFeatures(scenario.Seed),
             _ => ProtocolProfile.Production.Features,
         };
+        scenario = features.HasFlag(ProtocolFeatures.PipelinedRecovery) ? DrawCopyLimits(scenario) : scenario;
         var rebuilds = features.HasFlag(ProtocolFeatures.ReplicaRebuild) && scenario.Node.AntiEntropy is not null;
         return plan with
         {
@@ -38,6 +41,20 @@ internal static class ProfileGenerator
 
         var index = new DeterministicRandom(scenario.Seed).Stream("profile/hedge").NextInt32(HedgeDelays.Length);
         return scenario with { Node = scenario.Node with { HedgeAfter = HedgeDelays[index] } };
+    }
+
+    // A run has few and short values, so only small limits put several messages in flight.
+    private static Scenario DrawCopyLimits(Scenario scenario)
+    {
+        var random = new SwarmRandom(new DeterministicRandom(scenario.Seed).Stream("profile/copies"));
+        var limits = new CopyLimits(
+            Keys: random.Pick([1, 2, 5]), Bytes: random.Pick([1, 40, 1_000]), Window: random.Pick([2, 4, 8]),
+            WindowBytes: random.Pick([60, 1_000, 1_000]));
+        return scenario with
+        {
+            Profile = scenario.Profile with { CopyLimits = limits },
+            AssumedInputTime = TimeSpan.FromMicroseconds(random.Pick([0, 0, 300, 3_000])),
+        };
     }
 
     // Each feature has its own stream, so adding or removing one does not change the others.

@@ -51,7 +51,7 @@ public sealed class PublishedAddressTests : IDisposable
     {
         var options = new NodeHostOptions { Address = address, Contacts = new([.. seeds]) };
         using var incarnation = HostedIncarnation.Open(
-            Node1, FastOptions, options, _stores, TimeSpan.Zero, new(), new DisconnectedTransport());
+            Node1, FastOptions, options, _stores, TimeSpan.Zero, new(), new DisconnectedTransport(), TimeProvider.System);
         incarnation.Store.Commit();
         return incarnation.Node.Scope.Environment.AdvertisedAddress!;
     }

@@ -23,6 +23,7 @@ public sealed class ScenarioProfileTests
         features: { request_batching: true, bulk_puts: true, single_request_bypass: true, row_digests: true,
           replica_rebuild: true, entry_node_reads: true, startup_anti_entropy: true, rejoin_audit: true,
           encoded_rows: true, send_before_commit: true, scan_throttling: true, clock_checks: true, bulk_deletes: true,
+          pipelined_recovery: true,
           disconnect_detection: true, safe_hints: true, disk_reserve: true, single_path_transfers: true }
         """)]
     public void Production_profile_is_written_and_read_back(string cluster) =>
@@ -59,6 +60,17 @@ public sealed class ScenarioProfileTests
         run.RunFor(10_000);
 
         Assert.Equal(isSuspended, run.Inspect(run.Nodes[1])!.Clocks!.IsReapingSuspended);
+    }
+
+    [Fact]
+    public void Stated_batch_size_is_kept_even_if_it_is_the_plain_default()
+    {
+        var file = Parse("anti_entropy: { batch_keys: 100 }, transfers: { batch_keys: 100 }");
+        var node = SampleScenarios.Parse(ScenarioWriter.Write(file)).Cluster.Node;
+
+        Assert.Equal(100, node.AntiEntropy!.ExplicitBatchKeys);
+        Assert.Equal(100, node.Transfers.ExplicitBatchKeys);
+        Assert.Null(Parse("").Cluster.Node.Transfers.ExplicitBatchKeys);
     }
 
     private static ScenarioFile Parse(string cluster) =>

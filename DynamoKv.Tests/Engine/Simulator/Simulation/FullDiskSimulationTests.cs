@@ -131,7 +131,7 @@ public sealed class FullDiskSimulationTests
     }
 
     [Fact]
-    public void Anti_entropy_offers_a_full_node_one_batch_of_values_per_exchange_and_every_delete()
+    public void Anti_entropy_offers_a_full_node_one_window_of_values_per_exchange_and_every_delete()
     {
         using var run = Start(3);
         Assert.All(Keys, key => Send(run, B, Put(key)));
@@ -146,7 +146,8 @@ public sealed class FullDiskSimulationTests
         run.RunFor(3000);
 
         var exchanges = run.GetEvents<TraceEvent.ExchangeStarted>().Count() - exchangesBefore;
-        Assert.InRange(run.GetEvents<TraceEvent.WriteRefused>().Count(), 1, 10 * exchanges);
+        var maxPerExchange = 10 * ProtocolProfile.Production.CopyLimits.Window;
+        Assert.InRange(run.GetEvents<TraceEvent.WriteRefused>().Count(), 1, maxPerExchange * exchanges);
         Assert.DoesNotContain(run.Rows(A), row => row.Value.HasLiveValue);
     }
 

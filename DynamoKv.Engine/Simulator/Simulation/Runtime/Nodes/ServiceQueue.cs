@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Simulation.Events;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Nodes;
@@ -21,6 +22,7 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
     private QueuedNodeInput? _currentRequest;
     private bool _isCompletionDeferred; // True if the current request finished while the node was paused.
     private long _incarnation;
+    private WorkTimes _workTimes;
     private long _busyTime, _waitingTime, _measuredUntil; // In microseconds.
 
     public bool HasCapacity => _queue.Count < (world.Scenario.Service?.MaxWaiting ?? world.Options.MaxWaitingInputs);
@@ -65,6 +67,16 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
         AddElapsedTime();
         return (_busyTime, _waitingTime);
     }
+
+    /// <summary>Returns the service time so far, divided between clients and recovery.</summary>
+    public WorkTimes MeasureWorkTimes()
+    {
+        AddElapsedTime();
+        return _workTimes;
+    }
+
+    /// <summary>Charges an input with time that the simulation does not spend.</summary>
+    public void AssumeWork(object? input, TimeSpan time) => _workTimes = _workTimes.Add(input, time);
 
     /// <summary>Multiplies all service times, adds a delay to each request, and returns an undo action.</summary>
     public Action SlowDown(double? times, Latency delay)
@@ -126,7 +138,12 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
     {
         var elapsed = world.Now.Microseconds - _measuredUntil;
         _measuredUntil += elapsed;
-        _busyTime += _currentRequest is null || _isCompletionDeferred ? 0 : elapsed;
+        if (_currentRequest is { } current && !_isCompletionDeferred)
+        {
+            _busyTime += elapsed;
+            _workTimes = _workTimes.Add(current.Input.What, TimeSpan.FromMicroseconds(elapsed));
+        }
+
         _waitingTime += elapsed * _queue.Count;
     }
 

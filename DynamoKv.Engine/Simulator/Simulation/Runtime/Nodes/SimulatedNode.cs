@@ -48,6 +48,8 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
     private ProtocolProfile Profile => world.Scenario.Profile;
 
+    private bool MeasuresWork => world.Scenario.Service is not null || world.Scenario.AssumedInputTime > TimeSpan.Zero;
+
     private bool IsIdle => IsUp && !IsPaused && !_isCommitting;
 
     /// <summary>Returns the node's state, or null if the node is down.</summary>
@@ -75,6 +77,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         var environment = new NodeEnvironment(Profile, IsPeerDisconnected)
         {
             GetWireVersion = peer => GetWireVersion(peer),
+            GetWorkTimes = MeasuresWork ? ServiceQueue.MeasureWorkTimes : null,
             QueuedRows = BackgroundRows is null ? null : BackgroundRows.Observe(world),
             IsWronglyPresumedLost = world.Scenario.WrongPresumptions.IsEmpty ? null : IsWronglyPresumedLost,
         };
@@ -312,6 +315,11 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
     private void AddToBatch(in QueuedNodeInput queued, Instant now)
     {
         BackgroundRows?.Remove(queued.Input);
+        if (world.Scenario.AssumedInputTime > TimeSpan.Zero)
+        {
+            ServiceQueue.AssumeWork(queued.Input.What, world.Scenario.AssumedInputTime);
+        }
+
         _requests.CountInput(queued.Input.What, world.Now);
         _isHandlingCommand = queued.Input.What is NodeCommand;
         var earlierAnswer = _isHandlingCommand ? _batch.LastAnswer : null;

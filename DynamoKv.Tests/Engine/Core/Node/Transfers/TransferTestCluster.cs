@@ -40,6 +40,9 @@ internal sealed partial class TransferTestCluster : IDisposable
     /// <summary>The protocol features of the nodes that start from now on.</summary>
     public ProtocolFeatures Features { get; set; }
 
+    /// <summary>Reports how long each node has worked.</summary>
+    public Func<NodeId, WorkTimes> GetWorkTimes { get; set; } = _ => default;
+
     public Placement Placement => _placement;
 
     public List<(Instant At, NodeId Node, TraceEvent What)> TraceEvents { get; } = [];
@@ -258,8 +261,9 @@ internal sealed partial class TransferTestCluster : IDisposable
             OnPageScanned = page => ScannedPages.Add((Now, node, page.Count, page.Sum(row => RowWeight.FromVersions(row.Key, row.Value).Bytes))),
         };
         var profile = new ProtocolProfile(Features | ProtocolFeatures.ScanThrottling) { ScanThrottle = _scanThrottle };
+        var environment = NodeEnvironment.Plain with { Profile = profile, GetWorkTimes = () => GetWorkTimes(node) };
         _nodes[node] = new DynamoNode(
-            node, _options, new RingFactory(null), _stores[node], new DeterministicRandom(1), NodeEnvironment.Plain with { Profile = profile });
+            node, _options, new RingFactory(null), _stores[node], new DeterministicRandom(1), environment);
         Step(node, NodeInput.Started);
         if (_placement.Next is null)
         {

@@ -44,7 +44,8 @@ public sealed class SwarmProfileTests
         Assert.NotEqual(plan, mixed);
         var unhedged = mixed.Scenario with { Node = mixed.Scenario.Node with { HedgeAfter = TimeSpan.Zero } };
         var expectations = mixed.Expectations with { RebuildsReplicas = false, KeepsUnsafeHints = false };
-        Assert.Equal(plan, new SwarmPlan(unhedged with { Profile = ProtocolProfile.Plain }, expectations));
+        var plain = unhedged with { Profile = ProtocolProfile.Plain, AssumedInputTime = TimeSpan.Zero };
+        Assert.Equal(plan, new SwarmPlan(plain, expectations));
         Assert.Equal(plan, ProfileGenerator.Apply(plan, SwarmProfile.Plain));
     }
 
