@@ -15,7 +15,7 @@ internal static class AdminWaitCommand
     private const string NeverAdvice =
         "Stop fewer nodes at a time, add members, or omit --stop to accept failed requests.";
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
     public static AdminCommand Create() => new("wait",
         "Wait until every member is up, and none is catching up, auditing, rebuilding or transferring. "
