@@ -10,12 +10,12 @@ internal sealed class MemoryHintQueue(NodeId target)
 
     private readonly Dictionary<Key, Hint> _byKey = []; // Used only for lookups, never enumerated.
     private readonly SortedSet<Hint> _byAge = new(OldestFirst);
-    private long _bytes;
+    private long _bytes, _diskBytes;
 
     public bool IsEmpty => _byKey.Count == 0;
 
     /// <summary>The queue's statistics. Valid only while the queue is not empty.</summary>
-    public HintTarget Statistics => new(target, _byKey.Count, _bytes, _byAge.Min!.KeptSince);
+    public HintTarget Statistics => new(target, _byKey.Count, _bytes, _byAge.Min!.KeptSince) { DiskBytes = _diskBytes };
 
     public Hint? Read(Key key) => _byKey.GetValueOrDefault(key);
 
@@ -41,6 +41,7 @@ internal sealed class MemoryHintQueue(NodeId target)
         {
             _byAge.Remove(before);
             _bytes -= before.Bytes;
+            _diskBytes -= before.DiskBytes;
         }
 
         if (hint is not null)
@@ -48,6 +49,7 @@ internal sealed class MemoryHintQueue(NodeId target)
             _byKey.Add(key, hint);
             _byAge.Add(hint);
             _bytes += hint.Bytes;
+            _diskBytes += hint.DiskBytes;
         }
     }
 }

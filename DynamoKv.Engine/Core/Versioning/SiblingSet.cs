@@ -159,6 +159,8 @@ public sealed partial class SiblingSet : IEquatable<SiblingSet>
     /// <summary>The cached canonical encoding. Callers must not modify the array.</summary>
     internal byte[] EncodedBytes => _bytes ??= SiblingSetFormat.Encode(this);
 
+    internal int EncodedSize => _bytes?.Length ?? SiblingSetFormat.GetEncodedSize(this);
+
     internal static SiblingSet Single(Sibling sibling) => new([sibling]);
 
     internal static SiblingSet FromSorted(Sibling[] sorted, byte[]? bytes = null) => sorted.Length == 0 ? Empty : new(sorted, bytes);

@@ -41,6 +41,15 @@ internal static class SiblingSetFormat
         return digest;
     }
 
+    /// <summary>Measures the canonical encoding without retaining the bytes.</summary>
+    public static int GetEncodedSize(SiblingSet set)
+    {
+        var buffer = ArrayPool<byte>.Shared.Rent(GetMaxEncodedSize(set));
+        var size = Write(set, buffer).Length;
+        ArrayPool<byte>.Shared.Return(buffer);
+        return size;
+    }
+
     public static ulong ComputeDigest(ReadOnlySpan<byte> bytes) => XxHash64.HashToUInt64(bytes) is var digest and not 0 ? digest : 1;
 
     /// <summary>Copies and decodes the bytes. The decoded values are slices of the copy.</summary>

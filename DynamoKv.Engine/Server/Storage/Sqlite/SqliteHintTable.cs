@@ -4,18 +4,21 @@ using Microsoft.Data.Sqlite;
 
 namespace DynamoKv.Engine.Storage.Sqlite;
 
-/// <summary>Reads and writes hints, and caches the hint count for each target node.</summary>
+/// <summary>Reads and writes hints, and keeps the totals for each target node in memory.</summary>
 internal sealed class SqliteHintTable : IDisposable
 {
-    private readonly SqliteStatement _read, _selectSize, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget;
+    private readonly SqliteStatement _read, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget;
     private readonly SqliteStatement _scanKeys, _scanPositions;
-    private readonly SortedDictionary<NodeId, (long Count, long Bytes)> _counts = [];
+    private readonly SortedDictionary<NodeId, Totals> _totals = [];
 
-    public SqliteHintTable(SqliteConnection connection)
+    // A node reads a hint before it replaces or removes it, so remembering what it found saves a second lookup.
+    private (NodeId Target, Key Key, Footprint? Found)? _lastLookup;
+
+    /// <param name="isBounded">True if the database has a size limit.</param>
+    public SqliteHintTable(SqliteConnection connection, bool isBounded)
     {
-        const string SelectHints = "SELECT target, key, kept_since, checksum, versions FROM hints";
+        const string SelectHints = "SELECT target, key, kept_since, checksum, versions, bytes FROM hints";
         _read = new SqliteStatement(connection, $"{SelectHints} WHERE target = ?1 AND key = ?2");
-        _selectSize = new SqliteStatement(connection, "SELECT bytes FROM hints WHERE target = ?1 AND key = ?2");
         _selectByKey = new SqliteStatement(connection, $"{SelectHints} WHERE key = ?1 ORDER BY target");
         _selectByTarget = new SqliteStatement(connection, $"{SelectHints} WHERE target = ?1 ORDER BY kept_since, key");
         _scanKeys = new SqliteStatement(connection, "SELECT DISTINCT key FROM hints WHERE key >= ?1 ORDER BY key");
@@ -24,12 +27,16 @@ internal sealed class SqliteHintTable : IDisposable
             ORDER BY kept_since, key
             """);
         _selectOldest = new SqliteStatement(connection, "SELECT min(kept_since) FROM hints WHERE target = ?1");
-        _countByTarget = new SqliteStatement(connection, "SELECT target, count(*), sum(bytes) FROM hints GROUP BY target");
+        _countByTarget = new SqliteStatement(connection, """
+            SELECT target, count(*), sum(bytes), sum(length(target) + length(key)), sum(length(versions))
+            FROM hints GROUP BY target
+            """);
         _remove = new SqliteStatement(connection, "DELETE FROM hints WHERE target = ?1 AND key = ?2");
 
-        // Uses SELECT so that a failed insert rolls back only this statement; see SqliteRowWriter.
-        _replace = new SqliteStatement(connection, """
-            INSERT INTO hints (target, key, kept_since, bytes, checksum, versions) SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE true
+        // With SELECT, reaching the size limit rolls back only this statement; see SqliteRowWriter.
+        _replace = new SqliteStatement(connection, $"""
+            INSERT INTO hints (target, key, kept_since, bytes, checksum, versions)
+            {(isBounded ? "SELECT ?1, ?2, ?3, ?4, ?5, ?6 WHERE true" : "VALUES (?1, ?2, ?3, ?4, ?5, ?6)")}
             ON CONFLICT (key, target) DO UPDATE SET kept_since = ?3, bytes = ?4, checksum = ?5, versions = ?6
             """);
         ReloadCounts();
@@ -37,21 +44,30 @@ internal sealed class SqliteHintTable : IDisposable
 
     private delegate bool RowReader<T>(SqliteStatement row, [MaybeNullWhen(false)] out T read);
 
-    public IReadOnlyList<HintTarget> Targets => _counts.Count == 0
-        ? []
-        : [.. _counts.Select(pair => new HintTarget(pair.Key, pair.Value.Count, pair.Value.Bytes, GetOldestHintTime(pair.Key)))];
+    public IReadOnlyList<HintTarget> Targets => IsEmpty ? [] : [.. _totals.Select(Describe)];
 
-    public Hint? Read(NodeId target, Key key) =>
-        _counts.ContainsKey(target) && ReadPage(_read.Bind(1, ToUtf8(target)).Bind(2, ToUtf8(key)), 1) is [var hint] ? hint : null;
+    public bool IsEmpty => _totals.Count == 0;
 
-    public bool IsEmpty => _counts.Count == 0;
+    public long Bytes => _totals.Values.Sum(target => target.Bytes);
 
-    public long Bytes => _counts.Values.Sum(target => target.Bytes);
+    public Hint? Read(NodeId target, Key key)
+    {
+        try
+        {
+            var isFound = _totals.ContainsKey(target) && _read.Bind(1, ToUtf8(target)).Bind(2, ToUtf8(key)).Step();
+            _lastLookup = (target, key, isFound ? ReadFootprint(_read) : null);
+            return isFound && TryReadHint(_read, out var hint) ? hint : null;
+        }
+        finally
+        {
+            _read.Reset();
+        }
+    }
 
     public IReadOnlyList<Hint> GetByKey(Key key) => ReadPage(_selectByKey.Bind(1, ToUtf8(key)), int.MaxValue);
 
     public IReadOnlyList<Hint> GetByTarget(NodeId target, int limit) =>
-        _counts.ContainsKey(target) ? ReadPage(_selectByTarget.Bind(1, ToUtf8(target)), limit) : [];
+        _totals.ContainsKey(target) ? ReadPage(_selectByTarget.Bind(1, ToUtf8(target)), limit) : [];
 
     public IReadOnlyList<Key> GetKeysAfter(Key? after, int limit) => IsEmpty
         ? []
@@ -59,7 +75,7 @@ internal sealed class SqliteHintTable : IDisposable
 
     public IReadOnlyList<HintPosition> GetPositionsAfter(NodeId target, HintPosition? after, int limit)
     {
-        if (!_counts.ContainsKey(target))
+        if (!_totals.ContainsKey(target))
         {
             return [];
         }
@@ -71,30 +87,37 @@ internal sealed class SqliteHintTable : IDisposable
 
     public void Write(Hint hint)
     {
-        var (target, key, versions) = (ToUtf8(hint.Target), ToUtf8(hint.Key), hint.Versions.Encode());
-        var before = GetStoredSize(target, key);
-        var after = hint.Bytes;
-        _replace.Bind(1, target).Bind(2, key).Bind(3, hint.KeptSince.Microseconds).Bind(4, after)
+        var (target, key, versions) = (ToUtf8(hint.Target), ToUtf8(hint.Key), hint.Versions.EncodedBytes);
+        var before = FindFootprint(hint.Target, hint.Key);
+        var after = new Footprint(hint.Bytes, hint.DiskBytes, hint.KeptSince);
+        _replace.Bind(1, target).Bind(2, key).Bind(3, hint.KeptSince.Microseconds).Bind(4, after.Bytes)
             .Bind(5, ComputeChecksum(target, key, versions)).Bind(6, versions).Execute();
-        AdjustCounts(hint.Target, before is null ? 1 : 0, after - (before ?? 0));
+        RecordChange(hint.Target, hint.Key, before, after);
     }
 
     public void Remove(NodeId target, Key key)
     {
-        if (GetStoredSize(ToUtf8(target), ToUtf8(key)) is { } before)
+        if (FindFootprint(target, key) is { } before)
         {
             _remove.Bind(1, ToUtf8(target)).Bind(2, ToUtf8(key)).Execute();
-            AdjustCounts(target, -1, -before);
+            RecordChange(target, key, before, after: null);
         }
     }
 
-    /// <summary>Reloads the per-target counts from the table, for example after a rollback.</summary>
+    /// <summary>Reloads the per-target totals from the table, for example after a rollback.</summary>
     public void ReloadCounts()
     {
-        _counts.Clear();
+        _totals.Clear();
+        _lastLookup = null;
         while (_countByTarget.Step())
         {
-            _counts[new NodeId(Encoding.UTF8.GetString(_countByTarget.GetBlob(0)))] = (_countByTarget.GetInt64(1), _countByTarget.GetInt64(2));
+            var count = _countByTarget.GetInt64(1);
+            _totals[new NodeId(Encoding.UTF8.GetString(_countByTarget.GetBlob(0)))] = new Totals
+            {
+                Count = count,
+                Bytes = _countByTarget.GetInt64(2),
+                DiskBytes = Hint.EstimateDiskBytes(count, _countByTarget.GetInt64(3), _countByTarget.GetInt64(4)),
+            };
         }
 
         _countByTarget.Reset();
@@ -102,7 +125,7 @@ internal sealed class SqliteHintTable : IDisposable
 
     public void Dispose()
     {
-        SqliteStatement[] statements = [_read, _selectSize, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget, _scanKeys, _scanPositions];
+        SqliteStatement[] statements = [_read, _selectByKey, _selectByTarget, _selectOldest, _replace, _remove, _countByTarget, _scanKeys, _scanPositions];
         foreach (var statement in statements)
         {
             statement.Dispose();
@@ -166,21 +189,67 @@ internal sealed class SqliteHintTable : IDisposable
         return hint is not null;
     }
 
-    private long? GetStoredSize(byte[] target, byte[] key) => _selectSize.Bind(1, target).Bind(2, key).ExecuteScalar();
+    private static Footprint ReadFootprint(SqliteStatement row) => new(
+        row.GetInt64(5),
+        Hint.EstimateDiskBytes(1, row.GetBlob(0).Length + row.GetBlob(1).Length, row.GetBlob(4).Length),
+        new Instant(row.GetInt64(2)));
 
-    private Instant GetOldestHintTime(NodeId target) => new(_selectOldest.Bind(1, ToUtf8(target)).ExecuteScalar() ?? 0);
-
-    private void AdjustCounts(NodeId target, int count, long bytes)
+    private Footprint? FindFootprint(NodeId target, Key key)
     {
-        var known = _counts.GetValueOrDefault(target);
-        _counts[target] = (known.Count + count, known.Bytes + bytes);
-        if (_counts[target].Count == 0)
+        if (_lastLookup is not { } last || last.Target != target || last.Key != key)
         {
-            _counts.Remove(target);
+            Read(target, key);
+        }
+
+        return _lastLookup?.Found;
+    }
+
+    private HintTarget Describe(KeyValuePair<NodeId, Totals> entry)
+    {
+        var (target, totals) = entry;
+        totals.Oldest ??= new Instant(_selectOldest.Bind(1, ToUtf8(target)).ExecuteScalar() ?? 0);
+        return new HintTarget(target, totals.Count, totals.Bytes, totals.Oldest.Value) { DiskBytes = totals.DiskBytes };
+    }
+
+    private void RecordChange(NodeId target, Key key, Footprint? before, Footprint? after)
+    {
+        _lastLookup = (target, key, after);
+        if (!_totals.TryGetValue(target, out var totals))
+        {
+            _totals.Add(target, totals = new Totals());
+        }
+
+        totals.Count += (after is null ? 0 : 1) - (before is null ? 0 : 1);
+        totals.Bytes += (after?.Bytes ?? 0) - (before?.Bytes ?? 0);
+        totals.DiskBytes += (after?.DiskBytes ?? 0) - (before?.DiskBytes ?? 0);
+        var hasOldestMoved = before?.KeptSince == totals.Oldest && after?.KeptSince != totals.Oldest;
+        if (hasOldestMoved || after?.KeptSince < totals.Oldest)
+        {
+            totals.Oldest = null;
+        }
+
+        if (totals.Count == 0)
+        {
+            _totals.Remove(target);
         }
     }
 
     private static byte[] ToUtf8(NodeId node) => Encoding.UTF8.GetBytes(node.Value);
 
     private static byte[] ToUtf8(Key key) => Encoding.UTF8.GetBytes(key.Text);
+
+    /// <summary>What one stored hint, even a damaged one, contributes to its target's totals.</summary>
+    private readonly record struct Footprint(long Bytes, long DiskBytes, Instant KeptSince);
+
+    private sealed class Totals
+    {
+        public long Count { get; set; }
+
+        public long Bytes { get; set; }
+
+        public long DiskBytes { get; set; }
+
+        /// <summary>Null if the table must be queried.</summary>
+        public Instant? Oldest { get; set; }
+    }
 }

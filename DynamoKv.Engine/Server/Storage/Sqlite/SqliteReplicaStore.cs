@@ -41,7 +41,7 @@ internal sealed partial class SqliteReplicaStore : IReplicaStore, IBulkLoadStore
         _rows = new SqliteRowStore(connection, _checkpoints, options, () => _counts);
         _freeSpace = new FreeSpaceReclaimer(connection, _checkpoints);
         _space = options.Reserve is { } reserve ? new(reserve, connection, _rows, _checkpoints, () => _counts) : null;
-        _hints = new SqliteHintTable(connection);
+        _hints = new SqliteHintTable(connection, isBounded: options.MaxPages is not null);
         _metadata = new SqliteMetadataTable(connection);
         _transactions = new SqliteTransactions(connection);
     }

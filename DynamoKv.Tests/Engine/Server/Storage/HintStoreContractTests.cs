@@ -29,7 +29,7 @@ public abstract class HintStoreContractTests : IDisposable
 
         using var reopened = Factory.Open(NodeA);
         AssertHintsEqual(CreateHint(B, "cart", "milk", 7), reopened.ReadHint(B, ToKey("cart")));
-        Assert.Equal([new HintTarget(B, 1, 8, new Instant(7))], reopened.HintTargets);
+        Assert.Equal([(B, 1, 8, 7)], GetTotals(reopened));
     }
 
     [Fact]
@@ -109,7 +109,7 @@ public abstract class HintStoreContractTests : IDisposable
         store.WriteHint(CreateHint(B, "cart", "milk", 5));
         store.WriteHint(CreateHint(B, "cart", "cheese", 5));
         store.WriteHint(CreateHint(C, "cart", "milk", 6));
-        Assert.Equal([new HintTarget(B, 1, 10, new Instant(5)), new HintTarget(C, 1, 8, new Instant(6))], store.HintTargets);
+        Assert.Equal([(B, 1, 10, 5), (C, 1, 8, 6)], GetTotals(store));
         Assert.Equal([B, C], store.HintsOf(ToKey("cart")).Select(hint => hint.Target));
         store.RemoveHint(B, ToKey("cart"));
         store.RemoveHint(B, ToKey("cart"));
@@ -126,8 +126,42 @@ public abstract class HintStoreContractTests : IDisposable
         store.WriteHint(CreateHint(B, "c", "milk", 3));
         store.RemoveHint(B, ToKey("a"));
         store.WriteHint(CreateHint(B, "b", "tea", 4));
-        Assert.Equal([new HintTarget(B, 2, 9, new Instant(3))], store.HintTargets);
+        Assert.Equal([(B, 2, 9, 3)], GetTotals(store));
         Assert.Equal([ToKey("c"), ToKey("b")], store.HintKeysFor(B, 10));
+    }
+
+    [Fact]
+    public void Totals_match_the_stored_hints_after_any_changes_and_after_reopening()
+    {
+        var random = new DeterministicRandom(1);
+        for (var round = 0; round < 3; round++)
+        {
+            using var store = Factory.Open(NodeA);
+            for (var step = 0; step < 150; step++)
+            {
+                var hints = store.HintsFor(B, 99).Concat(store.HintsFor(C, 99)).GroupBy(hint => hint.Target);
+                Assert.Equal(hints.Select(AddUp), store.HintTargets);
+
+                var (target, key) = (random.NextBool(0.5) ? B : C, new string('k', 1 + random.NextInt32(4)));
+                store.ReadHint(random.NextBool(0.7) ? target : B, ToKey(random.NextBool(0.7) ? key : "k"));
+                if (random.NextBool(0.4))
+                {
+                    store.RemoveHint(target, ToKey(key));
+                }
+                else
+                {
+                    store.WriteHint(CreateHint(target, key, new string('v', step), random.NextInt32(5)));
+                }
+            }
+
+            store.Commit();
+        }
+
+        static HintTarget AddUp(IGrouping<NodeId, Hint> hints) =>
+            new(hints.Key, hints.Count(), hints.Sum(hint => hint.Bytes), hints.Min(hint => hint.KeptSince))
+            {
+                DiskBytes = hints.Sum(hint => hint.DiskBytes),
+            };
     }
 
     [Fact]
@@ -152,6 +186,9 @@ public abstract class HintStoreContractTests : IDisposable
         store.WriteMetadata("plan", null);
         Assert.Null(store.ReadMetadata("plan"));
     }
+
+    private static (NodeId Target, long Count, long Bytes, long Oldest)[] GetTotals(IReplicaStore store) =>
+        [.. store.HintTargets.Select(hints => (hints.Target, hints.Count, hints.Bytes, hints.Oldest.Microseconds))];
 
     private static Hint CreateHint(NodeId target, string key, string value, long since) =>
         new(target, ToKey(key), CreateValue(value), new Instant(since));

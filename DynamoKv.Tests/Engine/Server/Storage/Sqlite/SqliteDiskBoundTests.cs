@@ -138,6 +138,27 @@ public sealed class SqliteDiskBoundTests : SqliteStoreTestBase
 
     private static SiblingSet CreateSized(int bytes) => CreateValue(new string('v', bytes));
 
+    [Theory]
+    [InlineData(15, 100)]
+    [SlowData(8, 0)]
+    [SlowData(250, 0)]
+    [SlowData(15, 10_000)]
+    public void Hints_take_about_the_space_that_is_charged_for_them(int keyBytes, int valueBytes)
+    {
+        using var store = OpenStore(Defaults);
+        var (empty, random) = (GetUsedBytes(store), new DeterministicRandom(1));
+        for (var number = 0; number < 3_000; number++)
+        {
+            var key = ToKey($"{random.NextInt32(100_000_000)}".PadRight(keyBytes, 'k'));
+            var versions = CreateValue(new string('v', valueBytes));
+            store.WriteHint(new Hint(NodeB, key, versions, new Instant((1L << 50) + number)));
+        }
+
+        store.Commit();
+
+        Assert.InRange((double)(GetUsedBytes(store) - empty) / store.HintTargets[0].DiskBytes, 0.75, 1.25);
+    }
+
     private static long GetUsedBytes(SqliteReplicaStore store) => store.Connection.QuerySingle<long>(
         """
         SELECT (page_count - freelist_count) * page_size
