@@ -27,7 +27,6 @@ internal sealed class RollbackAudit(
     private readonly HashSet<NodeId> _unresponsive = []; // Never enumerated.
     private UndecidedKeyQueue _undecided = new();
     private AuditPage? _page;
-    private Queue<Key> _hintKeys = [];
     private Key? _cursor;
     private bool _isAtEnd;
     private long _timerNumber;
@@ -158,8 +157,6 @@ internal sealed class RollbackAudit(
         scope.Recovery.BeginScan();
         _unresponsive.Clear();
         (_cursor, _isAtEnd) = (null, scope.Environment.DeletedKeysMayReturn);
-        _hintKeys = new(local.Store.HintTargets.SelectMany(kept => local.Store.HintKeysFor(kept.Target, int.MaxValue))
-            .Distinct().Order(Utf8KeyOrder.Instance));
         Schedule(TimeSpan.Zero);
     }
 
@@ -203,14 +200,10 @@ internal sealed class RollbackAudit(
     private List<Key> ReadNextKeys()
     {
         var rows = local.Scan(_cursor, scope.ScanThrottle.GetPageLimits(PageKeys));
-        var all = rows.Rows.Select(row => row.Key).Union(_hintKeys.Take(PageKeys + 1)).Order(Utf8KeyOrder.Instance).ToList();
+        var hinted = local.Store.HintKeysAfter(_cursor, PageKeys + 1);
+        var all = rows.Rows.Select(row => row.Key).Union(hinted).Order(Utf8KeyOrder.Instance).ToList();
         var keys = all.Take(rows.ResumeAfter is { } last ? Math.Min(PageKeys, all.IndexOf(last) + 1) : PageKeys).ToList();
         (_cursor, _isAtEnd) = (keys.Count > 0 ? keys[^1] : null, rows.IsLast && keys.Count == all.Count);
-        while (_hintKeys.TryPeek(out var hinted) && keys.Contains(hinted))
-        {
-            _hintKeys.Dequeue();
-        }
-
         return keys;
     }
 
