@@ -19,10 +19,21 @@ public sealed record HandoffOptions
     public int Window { get; init; } = 32;
 
     /// <summary>The maximum number of hints per target node.</summary>
-    /// <remarks>At the limit, the plain protocol drops the oldest hint, and a real node refuses new ones.</remarks>
-    public int MaxHints { get; init; } = 100_000;
+    /// <remarks>
+    /// At the limit, the plain protocol drops the oldest hint, and a real node refuses new ones. Unless a value is set,
+    /// a real node limits only their size.
+    /// </remarks>
+    public int MaxHints
+    {
+        get => ExplicitMaxHints ?? 100_000;
+        init => ExplicitMaxHints = value;
+    }
 
-    /// <summary>The maximum total size of the hints for one target node, in bytes of keys and values.</summary>
+    /// <summary>The limit that was set, or null if the protocol profile decides.</summary>
+    internal int? ExplicitMaxHints { get; init; }
+
+    /// <summary>The maximum total size of the hints for one target node, in bytes.</summary>
+    /// <remarks>The plain protocol counts keys and values, and a real node counts the space on its disk.</remarks>
     public long MaxBytes { get; init; } = 1L << 30;
 
     /// <summary>The age at which a hint is dropped. Anti-entropy must then repair the replica.</summary>

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Node.Availability;
+using DynamoKv.Engine.Node.Handoff;
 using DynamoKv.Web.Sessions.Archive;
 
 namespace DynamoKv.Web.Sessions.Monitoring;
@@ -89,7 +90,7 @@ internal sealed record AvailabilityForecaster(NodeOptions Options, ProtocolProfi
             | If(status.HostError is not null || StopSafety.GetAvoidedPeers(status).Any(isPeer), NodeLimits.Unreliable);
 
     private bool IsAtHintLimit(NodeSnapshot status) => Options.Handoff is { } limit && status.Handoff.Targets.Any(
-        hints => hints.Count >= limit.MaxHints || hints.Bytes + WriteLimits.MaxValueBytes > limit.MaxBytes);
+        hints => new HintCapacity(limit).Refuses(hints, WriteLimits.MaxValueBytes));
 
     private static NodeLimits If(bool applies, NodeLimits limit) => applies ? limit : NodeLimits.None;
 

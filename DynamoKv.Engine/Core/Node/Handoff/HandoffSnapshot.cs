@@ -20,4 +20,7 @@ public sealed record HintTargetView(
 {
     /// <summary>The number of hints kept past their lifetime because too few replicas have confirmed them.</summary>
     public long Overdue { get; init; }
+
+    /// <summary>The approximate space that the hints take on a real node's disk.</summary>
+    public long DiskBytes { get; init; }
 }

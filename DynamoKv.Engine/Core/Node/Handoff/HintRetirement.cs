@@ -59,8 +59,7 @@ internal sealed class HintRetirement(NodeScope scope, LocalReplica local, HintMa
             return false;
         }
 
-        var stored = hints.GetTotals(target);
-        var isOverHalf = stored.Count > hints.Options.MaxHints / 2 || stored.Bytes > hints.Options.MaxBytes / 2;
+        var isOverHalf = new HintCapacity(hints.Options).IsOverHalf(hints.GetTotals(target));
         if (!isOverHalf)
         {
             _fullTargets.Remove(target);

@@ -231,6 +231,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             _inFlight.FindWindow(summary.Target)?.Count ?? 0)
         {
             Overdue = hints.Retirement.CountOverdue(summary),
+            DiskBytes = summary.DiskBytes,
         });
         return new([.. targets], hints.OverflowCount, hints.ExpiredCount);
     }

@@ -26,11 +26,7 @@ internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHint
             return $"Node {scope.Self} is leaving the cluster, so it stores no new hints.";
         }
 
-        var stored = hints.GetTotals(hint.Target);
-        var addedBytes = hint.Bytes - (known?.Bytes ?? 0);
-        var hasTooManyHints = known is null && stored.Count >= hints.Options.MaxHints;
-        var hasTooManyBytes = addedBytes > 0 && stored.Bytes + addedBytes > hints.Options.MaxBytes;
-        if (!hasTooManyHints && !hasTooManyBytes)
+        if (new HintCapacity(hints.Options).HasSpaceFor(hints.GetTotals(hint.Target), known, hint))
         {
             return null;
         }

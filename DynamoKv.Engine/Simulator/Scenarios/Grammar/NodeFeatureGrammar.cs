@@ -24,8 +24,13 @@ internal static class NodeFeatureGrammar
             ScalarCodecs.Duration, x => x.FallbackAfter, (x, v) => x with { FallbackAfter = v }),
         HandoffFields.Define("replay_every", "Interval between attempts to deliver hints.", ScalarCodecs.Duration, x => x.DeliverEvery, (x, v) => x with { DeliverEvery = v }),
         HandoffFields.Define("ttl", "Maximum age of a hint.", ScalarCodecs.Duration, x => x.MaxAge, (x, v) => x with { MaxAge = v }),
-        HandoffFields.Define("max", "Maximum number of hints that a node stores for each target node.", ScalarCodecs.Integer(1), x => x.MaxHints, (x, v) => x with { MaxHints = v }),
-        HandoffFields.Define("max_bytes", "Maximum total size, in bytes, of the hints stored for each target node.",
+        HandoffFields.DefineOptional("max",
+            "Maximum number of hints that a node stores for each target node. If omitted, it is unlimited with "
+            + "`safe_hints`, and 100,000 without.",
+            ScalarCodecs.Integer(1), x => x.ExplicitMaxHints, (x, v) => x with { ExplicitMaxHints = v }),
+        HandoffFields.Define("max_bytes",
+            "Maximum total size, in bytes, of the hints stored for each target node. With `safe_hints`, it includes "
+            + "their overhead on disk, about 200 bytes each.",
             ScalarCodecs.LongInteger(1, long.MaxValue), x => x.MaxBytes, (x, v) => x with { MaxBytes = v }),
         HandoffFields.Define("window", "Maximum number of hints in flight to each target node.", ScalarCodecs.Integer(1, 100_000), x => x.Window, (x, v) => x with { Window = v }));
 

@@ -19,6 +19,15 @@ public sealed class ScenarioWriterTests
     public void Minimal_scenario_is_written_back_unchanged() =>
         Assert.Equal(SampleScenarios.MinimalScenario, ScenarioWriter.Write(SampleScenarios.Parse(SampleScenarios.MinimalScenario)).TrimEnd());
 
+    [Theory]
+    [InlineData("max: 100000")]
+    public void A_stated_hint_limit_is_kept_even_if_it_is_the_default_of_the_plain_profile(string field)
+    {
+        var file = SampleScenarios.Parse($"dynamokv: 2\nname: limits\ncluster: {{ hints: {{ {field} }} }}\n");
+
+        Assert.Contains($"hints: {{ {field} }}", ScenarioWriter.Write(file), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Round_tripped_scenario_produces_the_same_log_hash()
     {

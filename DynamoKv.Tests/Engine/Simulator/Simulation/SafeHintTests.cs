@@ -88,7 +88,7 @@ public sealed class SafeHintTests
 
     [Theory]
     [InlineData(3, long.MaxValue)]
-    [InlineData(1000, 30)]
+    [InlineData(1000, 500)]
     public void A_refused_hint_does_not_count_toward_the_write_quorum(int maxHints, long maxBytes)
     {
         using var run = StartOutage(CreateScenario(Handoff with { MaxHints = maxHints, MaxBytes = maxBytes }), A, B, C);
