@@ -16,7 +16,15 @@ public sealed record HandoffOptions
     public TimeSpan DeliverEvery { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The maximum number of hints in flight to one target node.</summary>
-    public int Window { get; init; } = 32;
+    /// <remarks>Unless a value is set, a real node allows 1,024, as long as they fit into 4 MiB.</remarks>
+    public int Window
+    {
+        get => ExplicitWindow ?? 32;
+        init => ExplicitWindow = value;
+    }
+
+    /// <summary>The window that was set, or null if the protocol profile decides.</summary>
+    internal int? ExplicitWindow { get; init; }
 
     /// <summary>The maximum number of hints per target node.</summary>
     /// <remarks>

@@ -11,6 +11,9 @@ internal closed partial record NodeTimer
     /// <summary>Resumes hint delivery to one target, for example after a delay imposed by admission control.</summary>
     public sealed record HintsMayFlow(NodeId Target) : OfHandoff;
 
+    /// <summary>Sends hints again if a target that has recovered has not responded to any.</summary>
+    internal sealed record HintsUnanswered(NodeId Target, Instant SentAt, TimeSpan Waited) : OfHandoff;
+
     internal sealed record DropExpiredHints(NodeId Target) : OfHandoff;
 
     /// <summary>Ends a page of hints that were offered to the other replicas. Only the latest number applies.</summary>

@@ -6,6 +6,7 @@ internal static class HintMutants
     public static ImmutableArray<Mutant> All { get; } =
     [
         .. HintedHandoffMutants(),
+        .. ProductionDeliveryMutants().Select(mutant => mutant with { SwarmOptions = "--presumptions true" }),
         .. BulkWriteMutants().Select(mutant => mutant with { SwarmOptions = "--bulk true" }),
     ];
 
@@ -23,6 +24,14 @@ internal static class HintMutants
             "hints.MergeWithHints(stored, get.Key)", "stored", 2),
         new("A stored hint ignores newer versions of its key", "Core/Node/Handoff/HintManager.cs",
             "known is null ? versions : local.Rules.Merge(known.Versions, versions)", "known is null ? versions : known.Versions", 2),
+    ];
+
+    private static Mutant[] ProductionDeliveryMutants() =>
+    [
+        new("A node takes a recovered target's silence for the delivery of its hints", "Core/Node/Handoff/HintedHandoffRole.cs",
+            "Redeliver(timer.Target, 2 * timer.Waited);",
+            "foreach (var hint in local.Store.HintsFor(timer.Target, hints.Policy.Window)) { hints.Remove(hint); scope.Outbox.Trace(new TraceEvent.HintDelivered(timer.Target, hint.Key)); }",
+            1),
     ];
 
     private static Mutant[] BulkWriteMutants() =>

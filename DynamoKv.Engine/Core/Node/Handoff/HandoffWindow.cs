@@ -1,14 +1,18 @@
 namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Limits the number and size of the unacknowledged hints sent to one target.</summary>
-internal sealed class HandoffWindow(int maxHints, long maxBytes)
+internal sealed class HandoffWindow(IHintPolicy policy, long maxBytes)
 {
     private readonly Dictionary<Key, InFlightHint> _inFlightHints = [];
     private long _inFlightBytes;
+    private int _refillAtCount = int.MaxValue;
 
     public int Count => _inFlightHints.Count;
 
-    public bool IsFull => Count >= maxHints || _inFlightBytes >= maxBytes;
+    public bool IsFull => Count >= policy.Window || _inFlightBytes >= maxBytes;
+
+    /// <summary>True if enough hints have been acknowledged to read the next ones.</summary>
+    public bool NeedsRefill => Count <= _refillAtCount;
 
     /// <summary>True if a retry is scheduled because hint delivery was throttled (Dynamo paper, section 6.5).</summary>
     public bool IsRetryScheduled { get; set; }
@@ -19,9 +23,13 @@ internal sealed class HandoffWindow(int maxHints, long maxBytes)
     public void Add(Hint hint)
     {
         Remove(hint.Key);
-        _inFlightHints.Add(hint.Key, new InFlightHint(hint.Versions.Digest, hint.Bytes, IsOutdated: false));
-        _inFlightBytes += hint.Bytes;
+        var bytes = policy.GetSize(hint);
+        _inFlightHints.Add(hint.Key, new InFlightHint(hint.Versions.Digest, bytes, IsOutdated: false));
+        _inFlightBytes += bytes;
     }
+
+    /// <summary>Called after hints were added. A refill reads a window of keys, so it should send many.</summary>
+    public void EndRefill() => _refillAtCount = policy.DeliversInBatches ? Count / 2 : int.MaxValue;
 
     /// <summary>Marks the in-flight copy as outdated if the stored hint has changed.</summary>
     public void OnHintStored(Hint hint)

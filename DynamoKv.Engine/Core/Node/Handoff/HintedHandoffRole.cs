@@ -26,7 +26,7 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// </remarks>
 internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, HintManager hints)
 {
-    private readonly InFlightHints _inFlight = new(scope);
+    private readonly InFlightHints _inFlight = new(scope, hints.Policy);
     private readonly HintRedirector _redirector = new(scope, local, hints);
     private readonly ResurrectionGuard _resurrectionGuard = new(scope, local);
     // The targets whose disks have refused a hint in this interval. Refilling their windows would resend that hint.
@@ -77,15 +77,18 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     }
 
     /// <summary>Called when a peer that was suspected or down sends a message or a heartbeat.</summary>
-    public void OnPeerRecovered(NodeId peer)
+    public void OnPeerRecovered(NodeId peer) => Redeliver(peer, hints.Policy.FirstResponseTimeout);
+
+    private void Redeliver(NodeId target, TimeSpan? timeout)
     {
-        _inFlight.ForgetLost(peer); // Assume that the hints in flight to the peer were lost.
-        Deliver(peer);
+        _inFlight.ForgetLost(target); // Assume that the hints in flight to the target were lost.
+        Deliver(target);
+        _inFlight.AwaitResponse(target, timeout);
     }
 
     private void Deliver(NodeId target, bool evenIfDown = false)
     {
-        if (scope.Options.Handoff is not { } options)
+        if (scope.Options.Handoff is null)
         {
             return;
         }
@@ -94,7 +97,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         var canSend = evenIfDown || scope.IsReachable(target);
         if (isMember && canSend)
         {
-            SendHints(target, options);
+            SendHints(target);
         }
         else if (!isMember)
         {
@@ -103,10 +106,10 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     }
 
     // The window limits the unacknowledged hints, so that a backlog does not flood a target that has just recovered.
-    private void SendHints(NodeId target, HandoffOptions options)
+    private void SendHints(NodeId target)
     {
         var window = _inFlight.GetOrAddWindow(target);
-        foreach (var key in GetDeliverableKeys(target, window, options.Window))
+        foreach (var key in GetDeliverableKeys(target, window, hints.Policy.Window))
         {
             var hint = TakeUnsentHint(target, key, window);
             if (hint is null)
@@ -118,12 +121,14 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             if (!isAdmitted)
             {
                 ScheduleAdmissionRetry(target, window);
-                return;
+                break;
             }
 
             window.Add(hint);
             scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions));
         }
+
+        window.EndRefill();
     }
 
     // Step 3, on the target. Merging is idempotent, so a hint that arrives twice or late does no harm.
@@ -148,7 +153,9 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // Step 4, on the fallback node. If a later write has changed the hint's digest, the hint is kept and sent again.
     private void HandleAcknowledgement(Message.HintAcknowledged message, NodeId target)
     {
-        _inFlight.FindWindow(target)?.Remove(message.Key);
+        var window = _inFlight.FindWindow(target);
+        window?.Remove(message.Key);
+        _inFlight.RecordResponse(target);
         hints.Retirement.RecordResponse(target, message.Key, message.Digest);
         if (local.Store.ReadHint(target, message.Key) is { } hint && hint.Versions.Digest == message.Digest)
         {
@@ -157,7 +164,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             scope.Outbox.Trace(new TraceEvent.HintDelivered(target, message.Key));
         }
 
-        if (!_fullTargets.Contains(target))
+        if (window?.NeedsRefill != false && !_fullTargets.Contains(target))
         {
             Deliver(target);
         }
@@ -184,6 +191,9 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             case NodeTimer.HintsMayFlow resume: // A delivery that was postponed continues.
                 _inFlight.ResumeWindow(resume.Target);
                 Deliver(resume.Target);
+                break;
+            case NodeTimer.HintsUnanswered unanswered:
+                ResendIfUnanswered(unanswered);
                 break;
             case NodeTimer.DropExpiredHints expiry:
                 hints.Policy.DropOldHints(expiry.Target);
@@ -240,13 +250,29 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     private void HandleRefusal(Message.HintRefused message, NodeId sender)
     {
         var areBothStaying = !scope.IsFormerMember(scope.Self) && scope.Placement?.Next?.HasMember(sender) != false;
-        if (scope.HasDiskReserve && areBothStaying)
+        var isFull = scope.HasDiskReserve && areBothStaying; // Such a member has no other reason to refuse.
+        if (isFull)
         {
-            _fullTargets.Add(sender); // Between such members, a full disk is the only reason to refuse.
+            _fullTargets.Add(sender);
         }
 
-        _inFlight.ForgetLost(sender);
+        // Otherwise, the hint keeps its place, because the next acknowledgement would send a whole batch again.
+        if (isFull || !hints.Policy.DeliversInBatches)
+        {
+            _inFlight.ForgetLost(sender);
+        }
+
+        _inFlight.RecordResponse(sender);
         hints.Retirement.RecordResponse(sender, message.Key, storedDigest: null);
+    }
+
+    // The timeout doubles, so that a target that is merely slow gets few copies.
+    private void ResendIfUnanswered(NodeTimer.HintsUnanswered timer)
+    {
+        if (_inFlight.IsStillUnanswered(timer))
+        {
+            Redeliver(timer.Target, 2 * timer.Waited);
+        }
     }
 
     // Returns null if the window is full, or if the hint is damaged or already on its way.

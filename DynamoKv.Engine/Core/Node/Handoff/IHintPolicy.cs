@@ -18,6 +18,18 @@ internal interface IHintPolicy
     /// <summary>True if a membership change waits until each leaving member has no hints left.</summary>
     bool AwaitsLeavingMembers { get; }
 
+    /// <summary>The maximum number of hints in flight to one target.</summary>
+    int Window { get; }
+
+    /// <summary>True if the window is refilled once half of it is acknowledged, instead of after every hint.</summary>
+    bool DeliversInBatches { get; }
+
+    /// <summary>How long the first hints for a recovered target wait for a response, or null for an interval.</summary>
+    TimeSpan? FirstResponseTimeout { get; }
+
+    /// <summary>Returns the size with which a hint counts against the window's limit in bytes.</summary>
+    long GetSize(Hint hint);
+
     /// <summary>Returns the reason to refuse a hint from a write or a read repair, or null to store it.</summary>
     /// <param name="known">The stored hint that <paramref name="hint"/> would replace, if any.</param>
     string? FindRefusalReason(Hint? known, Hint hint);

@@ -2,11 +2,14 @@ namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Tracks the unacknowledged hints for each target, and decides when they count as lost.</summary>
 /// <remarks>A lost hint leaves its target's window but stays on the disk, so it is sent again.</remarks>
-internal sealed class InFlightHints(NodeScope scope)
+internal sealed class InFlightHints(NodeScope scope, IHintPolicy policy)
 {
     private static readonly TimeSpan MaxTransitTime = TimeSpan.FromSeconds(1);
 
     private readonly SortedDictionary<NodeId, HandoffWindow> _windowsByTarget = [];
+
+    // The latest timer of each target that has recovered, but has not responded to a hint yet. Never enumerated.
+    private readonly Dictionary<NodeId, NodeTimer.HintsUnanswered> _silentTargets = [];
 
     public HandoffWindow? FindWindow(NodeId target) => _windowsByTarget.GetValueOrDefault(target);
 
@@ -14,7 +17,7 @@ internal sealed class InFlightHints(NodeScope scope)
     {
         if (!_windowsByTarget.TryGetValue(target, out var window))
         {
-            window = new HandoffWindow(scope.Options.Handoff!.Window, scope.ScanThrottle.PageBytes);
+            window = new HandoffWindow(policy, scope.ScanThrottle.PageBytes);
             _windowsByTarget.Add(target, window);
         }
 
@@ -47,6 +50,21 @@ internal sealed class InFlightHints(NodeScope scope)
             scope.Outbox.Schedule(grace, new NodeTimer.HintsMayFlow(target));
         }
     }
+
+    /// <summary>Sets a timer for the hints that were just sent, unless the next interval comes as soon.</summary>
+    public void AwaitResponse(NodeId target, TimeSpan? timeout)
+    {
+        if (timeout is { } wait && wait < scope.Options.Handoff?.DeliverEvery && FindWindow(target) is { Count: > 0 })
+        {
+            _silentTargets[target] = new NodeTimer.HintsUnanswered(target, scope.Now, wait);
+            scope.Outbox.Schedule(wait, _silentTargets[target]);
+        }
+    }
+
+    public void RecordResponse(NodeId target) => _silentTargets.Remove(target);
+
+    public bool IsStillUnanswered(NodeTimer.HintsUnanswered timer) =>
+        _silentTargets.GetValueOrDefault(timer.Target) == timer;
 
     public void ResumeWindow(NodeId target)
     {

@@ -14,6 +14,14 @@ internal sealed class PlainHintPolicy(NodeScope scope, IReplicaStore store, Hint
 
     public bool AwaitsLeavingMembers => false;
 
+    public int Window => hints.Options.Window;
+
+    public bool DeliversInBatches => false;
+
+    public TimeSpan? FirstResponseTimeout => null;
+
+    public long GetSize(Hint hint) => hint.Bytes;
+
     public string? FindRefusalReason(Hint? known, Hint hint) => null;
 
     public void DropExcessHints(NodeId target)

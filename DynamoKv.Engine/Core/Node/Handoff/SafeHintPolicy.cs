@@ -4,6 +4,9 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// <remarks>Real nodes use these rules (docs/adr/0070).</remarks>
 internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHintPolicy
 {
+    /// <summary>Enough small hints for both nodes to share each commit among hundreds of them.</summary>
+    public const int DefaultWindow = 1024;
+
     public bool CountsEachReplicaOnce => true;
 
     // An entry node needs no copy of its own, so a hint limit must not fail a write that the replicas can store.
@@ -16,8 +19,17 @@ internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHint
 
     public bool AwaitsLeavingMembers => true;
 
+    public int Window => hints.Options.ExplicitWindow ?? DefaultWindow;
+
+    public bool DeliversInBatches => true;
+
+    // Gossip can report a recovery before the connection is open again, and messages are dropped until then.
+    public TimeSpan? FirstResponseTimeout => scope.Options.RequestTimeout / 2;
+
     /// <summary>Returns false for a leaving member, because the change waits until that member has no hints.</summary>
     public static bool StoresNewHints(Placement? placement, NodeId node) => placement?.IsLeaving(node) != true;
+
+    public long GetSize(Hint hint) => hint.DiskBytes;
 
     public string? FindRefusalReason(Hint? known, Hint hint)
     {

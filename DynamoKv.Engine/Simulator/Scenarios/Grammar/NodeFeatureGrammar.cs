@@ -32,7 +32,10 @@ internal static class NodeFeatureGrammar
             "Maximum total size, in bytes, of the hints stored for each target node. With `safe_hints`, it includes "
             + "their overhead on disk, about 200 bytes each.",
             ScalarCodecs.LongInteger(1, long.MaxValue), x => x.MaxBytes, (x, v) => x with { MaxBytes = v }),
-        HandoffFields.Define("window", "Maximum number of hints in flight to each target node.", ScalarCodecs.Integer(1, 100_000), x => x.Window, (x, v) => x with { Window = v }));
+        HandoffFields.DefineOptional("window",
+            "Maximum number of hints in flight to each target node. If omitted, it is 1,024 with `safe_hints`, and 32 "
+            + "without.",
+            ScalarCodecs.Integer(1, 100_000), x => x.ExplicitWindow, (x, v) => x with { ExplicitWindow = v }));
 
     public static MappingCodec<AntiEntropyOptions> AntiEntropy { get; } = new(
         "cluster.anti_entropy", "Anti-entropy with Merkle trees (Dynamo paper, section 4.7).", AntiEntropyFields.Defaults,

@@ -21,6 +21,7 @@ public sealed class ScenarioWriterTests
 
     [Theory]
     [InlineData("max: 100000")]
+    [InlineData("window: 32")]
     public void A_stated_hint_limit_is_kept_even_if_it_is_the_default_of_the_plain_profile(string field)
     {
         var file = SampleScenarios.Parse($"dynamokv: 2\nname: limits\ncluster: {{ hints: {{ {field} }} }}\n");

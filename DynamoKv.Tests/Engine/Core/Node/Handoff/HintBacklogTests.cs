@@ -34,6 +34,61 @@ public sealed class HintBacklogTests
         Assert.Equal((0, 40), (cluster.CountHints(HintHolder), cluster.GetStoredKeys(Target).Length));
     }
 
+    [Theory]
+    [InlineData(1_100, 100, null, 1_024)]
+    [InlineData(60, 100_000, null, 42)]
+    [InlineData(10, Mebibyte, null, 4)]
+    [InlineData(100, 100, 32, 32)]
+    public void A_real_node_has_1024_hints_or_4_MiB_in_flight(int hints, int bytes, int? window, int inFlight)
+    {
+        var options = new HandoffOptions { ExplicitWindow = window };
+        using var cluster = CreateClusterWithHints(hints, Target, bytes, options).RunFor(FirstDeliverySeconds);
+        Assert.Equal(inFlight, CountDeliveries(cluster));
+
+        cluster.RunFor(1);
+
+        Assert.Equal((0, hints), (cluster.CountHints(HintHolder), cluster.GetStoredKeys(Target).Length));
+        Assert.Equal(hints, CountDeliveries(cluster));
+    }
+
+    [Fact]
+    public void A_real_node_lists_each_hint_about_twice()
+    {
+        using var cluster = CreateClusterWithHints(3_000, Target, production: new()).RunFor(FirstDeliverySeconds + 1);
+
+        Assert.Equal(0, cluster.CountHints(HintHolder));
+        Assert.InRange(cluster.GetStore(HintHolder).ListedHintCount, 3_000, 7_000);
+    }
+
+    [Theory]
+    [InlineData(0.1, 1)]
+    [InlineData(0.7, 2)]
+    [InlineData(7, 4)]
+    public void Hints_are_sent_again_with_backoff_until_a_recovered_target_responds(double lostSeconds, int lostCopies)
+    {
+        using var cluster = CreateClusterWithHints(5, Target, production: new() { DeliverEvery = TimeSpan.FromHours(1) });
+        cluster.GetScope(HintHolder).PeerReachability.Missed(Target, cluster.Now);
+        cluster.DeliveryDelays = _ => [];
+
+        cluster.InjectMessage(Target, HintHolder, new Message.Pong());
+        cluster.RunFor(lostSeconds).DeliveryDelays = null;
+        cluster.RunFor(60);
+
+        Assert.Equal((0, 5 * (lostCopies + 1)), (cluster.CountHints(HintHolder), CountDeliveries(cluster)));
+    }
+
+    [Fact]
+    public void A_refusal_among_acknowledgements_does_not_send_the_window_again()
+    {
+        using var cluster = CreateClusterWithHints(100, Target, production: new());
+        cluster.RunFor(FirstDeliverySeconds);
+
+        cluster.InjectMessage(Target, HintHolder, new Message.HintRefused(TransferTestCluster.CreateKey(0)));
+        cluster.RunFor(1);
+
+        Assert.Equal((0, 100), (cluster.CountHints(HintHolder), CountDeliveries(cluster)));
+    }
+
     [Fact]
     public void Hints_for_a_removed_node_are_redirected_in_4_MiB_batches()
     {
@@ -69,9 +124,18 @@ public sealed class HintBacklogTests
         Assert.Equal([new(Target, TransferTestCluster.CreateKey(7), HintLoss.Damaged)], cluster.GetEvents<TraceEvent.HintDropped>());
     }
 
-    private static TransferTestCluster CreateClusterWithHints(int hints, NodeId target, int bytes = 100)
+    private static int CountDeliveries(TransferTestCluster cluster) =>
+        cluster.SentMessages.Count(sent => sent.Message is Message.HintDelivery);
+
+    // With production options, the holder has the hint policy of real nodes.
+    private static TransferTestCluster CreateClusterWithHints(
+        int hints, NodeId target, int bytes = 100, HandoffOptions? production = null)
     {
-        var cluster = new TransferTestCluster("AB", new NodeOptions { Handoff = HandoffSettings }, ScanThrottle.Production);
+        var options = new NodeOptions { Handoff = production ?? HandoffSettings };
+        var cluster = new TransferTestCluster("AB", options, ScanThrottle.Production)
+        {
+            Features = production is null ? ProtocolFeatures.None : ProtocolFeatures.SafeHints,
+        };
         var versions = TransferTestCluster.CreateVersions(new string('v', bytes));
         foreach (var key in Enumerable.Range(0, hints).Select(TransferTestCluster.CreateKey))
         {

@@ -15,6 +15,9 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
     /// <summary>The keys whose hints are corrupt. The store lists these hints but cannot read them.</summary>
     public IReadOnlySet<Key> DamagedHintKeys { get; init; } = new HashSet<Key>();
 
+    /// <summary>The number of hints that were listed without their values.</summary>
+    public int ListedHintCount { get; private set; }
+
     public int CorruptRowCount { get; set; }
 
     /// <summary>The number of audited scans after the first page that must be repeated, as after a restart.</summary>
@@ -73,8 +76,12 @@ internal sealed class InstrumentedReplicaStore(IReplicaStore inner, Func<bool> i
 
     public IReadOnlyList<Hint> HintsFor(NodeId target, int limit) => ReportHintReads(inner.HintsFor(target, limit));
 
-    IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit) =>
-        inner.HintPositionsAfter(target, after, limit);
+    IReadOnlyList<HintPosition> IReplicaStore.HintPositionsAfter(NodeId target, HintPosition? after, int limit)
+    {
+        var positions = inner.HintPositionsAfter(target, after, limit);
+        ListedHintCount += positions.Count;
+        return positions;
+    }
 
     public void WriteHint(Hint hint) => GetWritableStore().WriteHint(hint);
 

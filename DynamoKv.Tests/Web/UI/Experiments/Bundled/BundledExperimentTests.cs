@@ -174,11 +174,6 @@ public sealed class BundledExperimentTests
     }
 
     [Fact]
-    [Explains("a-node-returns")]
-    public void The_middle_window_is_the_one_of_real_nodes() => Assert.Equal(
-        new HandoffOptions().Window, Find("a-node-returns").Results.Cells[1].Cell.File.Cluster.Node.Handoff!.Window);
-
-    [Fact]
     [Explains("clients-retry")]
     public void Only_a_retry_budget_lets_the_cluster_recover()
     {

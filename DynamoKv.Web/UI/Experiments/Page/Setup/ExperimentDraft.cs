@@ -48,6 +48,8 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
         "workload.retry.max" when File.Workload?.Retry is { } retry => Tree.Get(setting.Path) ?? "1",
         "workload.retry.timeout" when File.Workload?.Retry is { } retry => ScenarioValueFormatter.FormatDuration(retry.Timeout),
         "workload.keys.count" when File.Workload is { Keys.Names: [_, ..] names } => TextTemplate.Format("{0}", names.Length),
+        "cluster.hints.window" when File.Cluster.Features.ApplyTo(File.Cluster.Profile).Has(ProtocolFeatures.SafeHints) =>
+            Tree.Get(setting.Path) ?? TextTemplate.Format("{0}", Engine.Node.Handoff.SafeHintPolicy.DefaultWindow),
         _ when setting == ExperimentSettings.Sites => TextTemplate.Format("{0}", SiteLayout.Count(File)),
         _ when setting == ExperimentSettings.SiteLatency => FindSiteLatency() ?? "",
         _ => Tree.Get(setting.Path) ?? setting.Default,

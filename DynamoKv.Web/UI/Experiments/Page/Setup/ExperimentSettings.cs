@@ -120,7 +120,7 @@ internal static class ExperimentSettings
     public static ImmutableArray<(string Label, ExperimentSetting Setting)> More { get; } =
     [
         (SetupText.Handoff, CreateSwitch("cluster.hints", SetupText.HintedHandoff, "true")),
-        (SetupText.HintWindowShort, new("cluster.hints.window", SetupText.HintWindow, "32", "1", "4", "32", "256")),
+        (SetupText.HintWindowShort, new("cluster.hints.window", SetupText.HintWindow, "32", "1", "4", "32", "256", "1024")),
         (SetupText.ReadRepair, ExperimentSetting.CreateChoice(
             "cluster.read_repair", SetupText.ReadRepair, "async", "off", "async", "sync")),
         (SetupText.AntiEntropy, CreateSwitch("cluster.anti_entropy", SetupText.AntiEntropy, "true")),
