@@ -18,6 +18,7 @@ internal sealed class RunChecker
             new NoFalseSibling(Ledger, Verdict),
             new DotsAreUnique(Ledger, Verdict),
             new IncarnationsAreUnique(Ledger, Verdict),
+            new FallbackNodesStoreHints(Ledger, Verdict),
             new HintsAreBounded(Ledger, Verdict),
             new HintsArriveBeforeTheyGo(Ledger, Verdict),
             new AnswersAreHonest(Ledger, Verdict),

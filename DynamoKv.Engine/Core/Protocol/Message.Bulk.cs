@@ -23,7 +23,11 @@ public closed partial record Message
     /// <param name="Operation">The first row's operation ID, which identifies the bulk write.</param>
     /// <param name="Rows">The puts, in the order in which they were applied.</param>
     public sealed record BulkPut(OperationId Operation, ImmutableArray<BulkRow> Rows, long RingEpoch)
-        : OfOperation(Operation);
+        : OfOperation(Operation)
+    {
+        /// <summary>The replica for which a fallback node stores the rows as hints, or null for a replica.</summary>
+        public NodeId? IntendedFor { get; init; }
+    }
 
     /// <summary>Acknowledges that all rows of a bulk put are durable, except the rejected rows.</summary>
     public sealed record BulkPutAnswered(OperationId Operation, ImmutableArray<RefusedRow> Refused)

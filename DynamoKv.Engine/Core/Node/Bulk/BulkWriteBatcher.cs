@@ -6,8 +6,8 @@ namespace DynamoKv.Engine.Node.Bulk;
 
 /// <summary>Groups the writes of a <see cref="RequestBatch"/> into bulk writes by replica set and start time.</summary>
 /// <remarks>
-/// Only writes with default options are grouped, and only while all their replicas are reachable and the ring is
-/// stable. To a replica, a delete is a put of a tombstone.
+/// Only writes with default options are grouped, and only while the ring is stable and the reachable replicas and
+/// fallback nodes suffice for the quorum. To a replica, a delete is a put of a tombstone.
 /// </remarks>
 internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector, VersionFactory versionFactory, BulkWriteCoordinator bulkWrites)
 {
@@ -39,8 +39,8 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
 
         if (scope.Outbox.IsTracing)
         {
-            var required = group.FirstOperation.RequiredResponses;
-            scope.Outbox.Trace(new TraceEvent.Coordinating(put.Operation, put.Kind, put.Key, primaries, required));
+            var (asked, required) = (group.FirstOperation.Replicas.Nodes, group.FirstOperation.RequiredResponses);
+            scope.Outbox.Trace(new TraceEvent.Coordinating(put.Operation, put.Kind, put.Key, asked, required));
         }
 
         Add(put, group, new WriteIntent(put.Content, put.Context?.Clock, IsTombstone: false));
@@ -100,8 +100,17 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
         ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Instant startedAt)
     {
         CoreInvariant.Assert(entry == request.Operation.Entry, "a relayed request must not join a bulk write", entry);
-        var key = new GroupKey(ImmutableCollectionsMarshal.AsArray(primaries)!, startedAt, Entry: null);
+        var key = new GroupKey(ImmutableCollectionsMarshal.AsArray(primaries)!, [], startedAt, Entry: null);
         var group = GetOrCreateGroup(key, request);
+        if (group is { FirstOperation.Replicas.StandIns.IsEmpty: false })
+        {
+            // Keys with the same primary replicas can have different fallback nodes.
+            var ring = scope.Placement!.Current;
+            var candidates = ring.PreferenceList(scope.GetRingPosition(request.Key), ring.Members.Length);
+            key = key with { FallbackOrder = ImmutableCollectionsMarshal.AsArray(candidates)! };
+            group = GetOrCreateGroup(key, request);
+        }
+
         return group?.BulkWrite.OnlyEntry is { } only && only != entry
             ? GetOrCreateGroup(key with { Entry = entry }, request)
             : group;
@@ -121,21 +130,27 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
 
     private bool IsEligibleForBulk(CoordinatedOperation operation)
     {
-        var replicas = operation.Replicas.Primaries;
-        foreach (var replica in replicas)
+        var replicas = operation.Replicas;
+        foreach (var node in replicas.Nodes)
         {
-            if (replica != scope.Self && !(scope.IsReachable(replica) && CanSendBulkPut(replica)))
+            if (node != scope.Self && !CanSendBulkPut(node, isFallback: replicas.IntendedOf(node) is not null))
             {
                 return false;
             }
         }
 
-        return scope.Placement!.Next is null && scope.Options.BufferedWrites is null && replicas.Contains(scope.Self)
-            && Math.Max(operation.RequiredResponses, operation.Quorum.PrimariesWrite) <= replicas.Length;
+        return scope.Placement!.Next is null && scope.Options.BufferedWrites is null
+            && replicas.Primaries.Contains(scope.Self)
+            && operation.CreateWriteQuorumCounter().CanBeReachedWith(scope.GetReachableMask(replicas.Nodes));
     }
 
-    private bool CanSendBulkPut(NodeId peer) =>
-        scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts) && scope.Environment.GetWireVersion(peer) is not null;
+    // An unreachable replica may have no known version, but every version can read an ordinary bulk put.
+    private bool CanSendBulkPut(NodeId peer, bool isFallback)
+    {
+        var version = scope.Environment.GetWireVersion(peer);
+        return scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts)
+            && (isFallback ? version >= WireVersion.HintedBulkPuts : version is not null || !scope.IsReachable(peer));
+    }
 
     private bool CanMixEntryNodes(ImmutableArray<NodeId> replicas)
     {
@@ -152,11 +167,12 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
 
     private PendingBulkWrite GetOrCreateBulkWrite(CoordinatedOperation operation)
     {
-        var replicas = operation.Replicas.Nodes;
+        var (replicas, fallbacks) = (operation.Replicas.Nodes, operation.Replicas.StandIns);
         foreach (var bulk in _openBulkWrites)
         {
             if (bulk.StartedAt == operation.StartedAt && (bulk.OnlyEntry ?? operation.Entry) == operation.Entry
-                && NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas))
+                && NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas)
+                && AreSame(fallbacks, bulk.QuorumCounter.Replicas.StandIns))
             {
                 return bulk;
             }
@@ -166,17 +182,26 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
         {
             StartedAt = operation.StartedAt,
             OnlyEntry = CanMixEntryNodes(replicas) ? null : operation.Entry,
+            AwaitedMask = scope.GetReachableMask(replicas),
         });
         return _openBulkWrites[^1];
     }
 
+    // A message to a fallback node names one replica for all of its rows.
+    private static bool AreSame(ImmutableArray<FallbackReplica> left, ImmutableArray<FallbackReplica> right) =>
+        left.Length == right.Length && (left.IsEmpty || left.All(right.Contains));
+
     /// <summary>Identifies a group. The entry node is set only if the list's first group excludes that node.</summary>
-    private readonly record struct GroupKey(NodeId[] PreferenceList, Instant StartedAt, NodeId? Entry)
+    /// <param name="FallbackOrder">The preference list of all members, or empty without fallback nodes.</param>
+    private readonly record struct GroupKey(
+        NodeId[] PreferenceList, NodeId[] FallbackOrder, Instant StartedAt, NodeId? Entry)
     {
         public bool Equals(GroupKey other) => StartedAt == other.StartedAt && Entry == other.Entry
-            && NodeListComparer.Instance.Equals(PreferenceList, other.PreferenceList);
+            && NodeListComparer.Instance.Equals(PreferenceList, other.PreferenceList)
+            && NodeListComparer.Instance.Equals(FallbackOrder, other.FallbackOrder);
 
         public override int GetHashCode() =>
-            NodeListComparer.Instance.GetHashCode(PreferenceList) ^ StartedAt.GetHashCode();
+            NodeListComparer.Instance.GetHashCode(FallbackOrder is [] ? PreferenceList : FallbackOrder)
+            ^ StartedAt.GetHashCode();
     }
 }

@@ -120,11 +120,13 @@ internal sealed class BulkWriteCoordinator(NodeScope scope, WriteCoordinator wri
     private void Send(PendingBulkWrite bulk)
     {
         var message = new Message.BulkPut(bulk.Id, BuildRows(CollectionsMarshal.AsSpan(bulk.Puts)), scope.RingEpoch);
-        foreach (var replica in bulk.QuorumCounter.Asked)
+        var replicas = bulk.QuorumCounter.Replicas;
+        foreach (var node in replicas.Nodes)
         {
-            if (replica != scope.Self)
+            if (node != scope.Self)
             {
-                scope.Outbox.Send(replica, message);
+                var intended = replicas.IntendedOf(node);
+                scope.Outbox.Send(node, intended is null ? message : message with { IntendedFor = intended });
             }
         }
 
@@ -152,7 +154,7 @@ internal sealed class BulkWriteCoordinator(NodeScope scope, WriteCoordinator wri
             Complete(bulk);
         }
 
-        if (bulk.QuorumCounter.IsComplete)
+        if (bulk.HasAllAcknowledgements)
         {
             _pendingBulkWrites.Remove(bulk.Id);
             _stragglerCount -= bulk.Puts.Count;

@@ -19,6 +19,12 @@ internal sealed class PendingBulkWrite(QuorumCounter tally, int expectedCount)
     /// <summary>The entry node of all puts if a replica's wire version cannot mix them; otherwise, null.</summary>
     public required NodeId? OnlyEntry { get; init; }
 
+    /// <summary>The contacted nodes that were reachable when the puts started. They suffice for the quorum.</summary>
+    /// <remarks>An unreachable replica without a fallback node gets the puts too, but nothing waits for it.</remarks>
+    public required ulong AwaitedMask { get; init; }
+
+    public bool HasAllAcknowledgements => (AwaitedMask & ~QuorumCounter.ResponseMasks.Succeeded) == 0;
+
     public long ValueBytes { get; set; }
 
     /// <summary>True once the bulk write accepts no more puts.</summary>
@@ -68,6 +74,11 @@ internal sealed class PreferenceListGroup(CoordinatedOperation first, PendingBul
     public PendingBulkWrite BulkWrite { get; } = bulk;
 
     /// <summary>The participating replicas. The value is cached, so read it only after the write completes.</summary>
-    public Participation Replicas =>
-        _participation ??= new(FirstOperation.Replicas.Nodes, BulkWrite.QuorumCounter.Succeeded, [], BulkWrite.QuorumCounter.Silent, BulkWrite.QuorumCounter.Needed);
+    public Participation Replicas => _participation ??= InPreferenceOrder(Participation.Of(BulkWrite.QuorumCounter));
+
+    private Participation InPreferenceOrder(Participation shared) =>
+        new(FirstOperation.Replicas.Nodes, shared.Succeeded, [], shared.Silent, shared.Required)
+        {
+            Hinted = shared.Hinted,
+        };
 }

@@ -29,7 +29,7 @@ internal sealed class ReplicaRole(
     {
         ImmutableArray<RefusedRow> refused = IsSenderRingStale(message.RingEpoch, sender)
             ? [.. message.Rows.Select(row => row.Refuse(RefusalReason.StaleRing))]
-            : StoreBulkRows(message.Operation, message.Rows.AsSpan());
+            : StoreBulkRows(message);
         scope.Outbox.Send(sender, new Message.BulkPutAnswered(message.Operation, refused));
     }
 
@@ -90,14 +90,17 @@ internal sealed class ReplicaRole(
         return epoch < scope.RingEpoch;
     }
 
-    private ImmutableArray<RefusedRow> StoreBulkRows(OperationId bulk, ReadOnlySpan<BulkRow> rows)
+    private ImmutableArray<RefusedRow> StoreBulkRows(Message.BulkPut bulk)
     {
         ImmutableArray<RefusedRow> refused = [];
-        foreach (ref readonly var row in rows)
+        foreach (ref readonly var row in bulk.Rows.AsSpan())
         {
-            var operation = row.GetOperation(bulk);
+            var operation = row.GetOperation(bulk.Operation);
             scope.RingCatalog.Positions.SetLastLookup(row.Key, row.Position);
-            if (!local.Merge(operation, row.Key, row.Versions, StoreReason.Replicated, replaces: row.Replaces))
+            var isStored = bulk.IntendedFor is { } intended
+                ? hints.TryAccept(operation, intended, row.Key, row.Versions)
+                : local.Merge(operation, row.Key, row.Versions, StoreReason.Replicated, replaces: row.Replaces);
+            if (!isStored)
             {
                 refused = refused.Add(row.Refuse(RefusalReason.DiskFull));
             }

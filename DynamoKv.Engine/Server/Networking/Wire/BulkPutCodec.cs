@@ -50,7 +50,10 @@ internal static class BulkPutCodec
             row.SkipRemainingFields();
         }
 
-        return new Message.BulkPut(operation, ImmutableCollectionsMarshal.AsImmutableArray(rows), reader.ReadInt64(3));
+        return new Message.BulkPut(operation, ImmutableCollectionsMarshal.AsImmutableArray(rows), reader.ReadInt64(3))
+        {
+            IntendedFor = reader.ReadNodeIdOrNull(4),
+        };
     }
 
     public static Message.BulkPutAnswered ReadResponse(ref WireReader reader)
@@ -78,5 +81,6 @@ internal static class BulkPutCodec
         }
 
         writer.WriteInt64(3, bulk.RingEpoch);
+        writer.WriteNodeId(4, bulk.IntendedFor);
     }
 }

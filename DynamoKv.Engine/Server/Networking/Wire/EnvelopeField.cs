@@ -21,6 +21,7 @@ internal static class EnvelopeField
     public const int ForwardedBatch = 16;
     public const int MixedBulkPut = 17;
     public const int MixedBulkPutAnswered = 18;
+    public const int HintedBulkPut = 19;
 
     public const int CompareHashes = 20;
     public const int HashesCompared = 21;

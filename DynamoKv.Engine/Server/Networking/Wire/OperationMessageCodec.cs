@@ -59,7 +59,8 @@ internal static class OperationMessageCodec
         },
         EnvelopeField.ReplicaPutAcknowledged => new Message.ReplicaPutAcknowledged(reader.OperationIdField(1)),
         EnvelopeField.ReplicaPutRefused => new Message.ReplicaPutRefused(reader.OperationIdField(1), reader.ReadEnum<RefusalReason>(2)),
-        EnvelopeField.BulkPut or EnvelopeField.MixedBulkPut => BulkPutCodec.ReadPut(ref reader),
+        EnvelopeField.BulkPut or EnvelopeField.MixedBulkPut or EnvelopeField.HintedBulkPut =>
+            BulkPutCodec.ReadPut(ref reader),
         EnvelopeField.BulkPutAnswered or EnvelopeField.MixedBulkPutAnswered => BulkPutCodec.ReadResponse(ref reader),
         EnvelopeField.ReplicaGet => new Message.ReplicaGet(reader.OperationIdField(1), reader.ReadKey(2), reader.ReadInt64(3))
         {
@@ -145,6 +146,8 @@ internal static class OperationMessageCodec
     {
         Message.ReplicaPut => EnvelopeField.ReplicaPut,
         Message.ReplicaPutAcknowledged => EnvelopeField.ReplicaPutAcknowledged,
+        // Without its own number, a peer that is rolled back would store these hints as its own rows.
+        Message.BulkPut { IntendedFor: not null } => EnvelopeField.HintedBulkPut,
         Message.BulkPut => MixesEntryNodes(message) ? EnvelopeField.MixedBulkPut : EnvelopeField.BulkPut,
         Message.BulkPutAnswered =>
             MixesEntryNodes(message) ? EnvelopeField.MixedBulkPutAnswered : EnvelopeField.BulkPutAnswered,

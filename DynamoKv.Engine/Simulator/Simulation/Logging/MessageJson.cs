@@ -71,6 +71,11 @@ internal static class MessageJson
                 break;
             case Message.BulkPut bulk:
                 json.WriteOperation(bulk.Operation);
+                if (bulk.IntendedFor is { } intended)
+                {
+                    json.WriteString("intendedFor", intended.Value);
+                }
+
                 json.WriteKeys(bulk.Rows.Select(row => row.Key));
                 break;
             case Message.BulkPutAnswered answered:

@@ -182,6 +182,9 @@ internal sealed class TestCluster : IDisposable
 
     public void Step(NodeId node, NodeInput input) => RunOnNode(node, outbox => _nodes[node].Step(input, Now, outbox));
 
+    /// <summary>Makes a node treat a peer as unreachable, as if a request had timed out.</summary>
+    public void Suspect(NodeId node, NodeId peer) => _nodes[node].Scope.PeerReachability.Missed(peer, Now);
+
     /// <summary>Gives a node a new placement, as if it had arrived by gossip.</summary>
     public void SetPlacement(NodeId node, Placement placement) => RunOnNode(node, outbox =>
     {

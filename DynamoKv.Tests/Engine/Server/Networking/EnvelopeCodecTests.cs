@@ -92,7 +92,7 @@ public sealed class EnvelopeCodecTests
             var bytes = EncodeFrame(message);
             var frame = known.ParseFrom(bytes);
             var kind = Assert.Single(frame.Envelopes).KindCase.ToString();
-            Assert.Equal(message.GetType().Name, kind.Replace("Mixed", "", StringComparison.Ordinal));
+            Assert.Matches($"^(Mixed|Hinted)?{message.GetType().Name}$", kind);
             Assert.Equal(Convert.ToHexString(bytes), Convert.ToHexString(frame.ToByteArray()));
         });
     }
@@ -101,7 +101,7 @@ public sealed class EnvelopeCodecTests
     public void Exactly_the_messages_that_the_oldest_version_cannot_read_have_a_type_that_it_skips() =>
         Assert.All(MessageSamples.All, message => Assert.Equal(
             WireVersion.RequiredFor(message) > WireVersion.Oldest,
-            (int)Generated.Frame.Parser.ParseFrom(EncodeFrame(message)).Envelopes[0].KindCase is >= 16 and <= 18));
+            (int)Generated.Frame.Parser.ParseFrom(EncodeFrame(message)).Envelopes[0].KindCase is >= 16 and <= 19));
 
     [Fact]
     public void Field_numbers_match_the_Protobuf_schema()
@@ -118,7 +118,7 @@ public sealed class EnvelopeCodecTests
     {
         var newer = new WireWriter();
         var envelope = newer.BeginMessage(FrameField.Envelopes);
-        newer.WriteBytes(19, [1, 2, 3]);
+        newer.WriteBytes(29, [1, 2, 3]);
         newer.EndMessage(envelope);
         EnvelopeCodec.Write(newer, FrameField.Envelopes, new Message.Pong());
 

@@ -53,6 +53,8 @@ internal static class MessageSamples
         new Message.BulkPut(
             Operation, [new(Operation.Number, Key1, default, SampleSiblings), new(7, Key2, default, SampleSiblings) { Entry = B }], 12),
         new Message.BulkPutAnswered(Operation, [new(7, RefusalReason.DiskFull), new(7, RefusalReason.DiskFull) { Entry = B }]),
+        new Message.BulkPut(Operation, [new(7, Key1, default, SampleSiblings)], 12) { IntendedFor = B },
+        new Message.BulkPut(Operation, [new(7, Key1, default, SampleSiblings) { Entry = B }], 0) { IntendedFor = A },
         new Message.BulkPutAnswered(Operation, []),
         new Message.BulkPutAnswered(
             Operation, [new(Operation.Number, RefusalReason.DiskFull), new(long.MaxValue, RefusalReason.StaleRing)]),

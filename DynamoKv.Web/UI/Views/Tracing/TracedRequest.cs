@@ -210,6 +210,9 @@ internal sealed class TracedRequest(ClientRequest request)
             case Message.ReplicaPut { IntendedFor: { } intended }:
                 AddFallback(sent.Receiver, intended);
                 break;
+            case Message.BulkPut { IntendedFor: { } intended }:
+                AddFallback(sent.Receiver, intended);
+                break;
         }
     }
 
