@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 # Anti-entropy is off, so only hints bring C up to date.
-# Real nodes always use a window of 1,024 hints.
+# Real nodes use a window of up to 1,024 hints, which shrinks under load.
 dynamokv: 2
 name: a-node-returns
 title: A node returns after an outage

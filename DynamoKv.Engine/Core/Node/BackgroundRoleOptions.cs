@@ -16,7 +16,7 @@ public sealed record HandoffOptions
     public TimeSpan DeliverEvery { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The maximum number of hints in flight to one target node.</summary>
-    /// <remarks>Unless a value is set, a real node allows 1,024, as long as they fit into 4 MiB.</remarks>
+    /// <remarks>Unless a value is set, a real node allows up to 1,024, as long as they fit into 4 MiB.</remarks>
     public int Window
     {
         get => ExplicitWindow ?? 32;

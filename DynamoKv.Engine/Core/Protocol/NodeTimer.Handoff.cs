@@ -14,6 +14,9 @@ internal closed partial record NodeTimer
     /// <summary>Sends hints again if a target that has recovered has not responded to any.</summary>
     internal sealed record HintsUnanswered(NodeId Target, Instant SentAt, TimeSpan Waited) : OfHandoff;
 
+    /// <summary>Ends the rest for which a target has held back its responses to hints.</summary>
+    internal sealed record HintResponsesDue : OfHandoff;
+
     internal sealed record DropExpiredHints(NodeId Target) : OfHandoff;
 
     /// <summary>Ends a page of hints that were offered to the other replicas. Only the latest number applies.</summary>

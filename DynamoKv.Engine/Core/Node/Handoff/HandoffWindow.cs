@@ -1,7 +1,7 @@
 namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Limits the number and size of the unacknowledged hints sent to one target.</summary>
-internal sealed class HandoffWindow(IHintPolicy policy, long maxBytes)
+internal sealed class HandoffWindow(IHintPolicy policy)
 {
     private readonly Dictionary<Key, InFlightHint> _inFlightHints = [];
     private long _inFlightBytes;
@@ -9,13 +9,16 @@ internal sealed class HandoffWindow(IHintPolicy policy, long maxBytes)
 
     public int Count => _inFlightHints.Count;
 
-    public bool IsFull => Count >= policy.Window || _inFlightBytes >= maxBytes;
+    public bool IsFull => Count >= policy.Window || _inFlightBytes >= policy.WindowBytes;
 
     /// <summary>True if enough hints have been acknowledged to read the next ones.</summary>
     public bool NeedsRefill => Count <= _refillAtCount;
 
     /// <summary>True if a retry is scheduled because hint delivery was throttled (Dynamo paper, section 6.5).</summary>
     public bool IsRetryScheduled { get; set; }
+
+    /// <summary>True if a refill is scheduled for the end of a rest, which leaves time for clients.</summary>
+    public bool IsResting { get; set; }
 
     /// <summary>Returns true if the latest hint for a key is already in flight.</summary>
     public bool IsInFlight(Key key) => _inFlightHints.TryGetValue(key, out var sent) && !sent.IsOutdated;

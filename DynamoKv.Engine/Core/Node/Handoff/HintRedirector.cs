@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Handoff;
@@ -33,7 +34,7 @@ internal sealed class HintRedirector(NodeScope scope, LocalReplica local, HintMa
         if (redirected > 0 && mayHaveMore)
         {
             // Yield so that queued inputs run first.
-            scope.Outbox.Schedule(TimeSpan.Zero, new NodeTimer.HintsMayFlow(formerMember));
+            scope.Outbox.Schedule(scope.Pacer.GetRest(RecoveryPacer.MaxRest), new NodeTimer.HintsMayFlow(formerMember));
         }
     }
 

@@ -44,7 +44,7 @@ internal sealed class HintRetirementPass(
             remainingBytes -= Offer(position);
         }
 
-        return IsAwaitingResponses ? scope.Options.RequestTimeout : TimeSpan.Zero;
+        return IsAwaitingResponses ? scope.Options.RequestTimeout : scope.Pacer.GetRest(RecoveryPacer.MaxRest);
     }
 
     /// <summary>Records a replica's response. Returns true if it was the last one that the page awaited.</summary>

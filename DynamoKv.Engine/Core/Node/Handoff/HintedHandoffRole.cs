@@ -27,6 +27,7 @@ namespace DynamoKv.Engine.Node.Handoff;
 internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, HintManager hints)
 {
     private readonly InFlightHints _inFlight = new(scope, hints.Policy);
+    private readonly HintResponder _responder = new(scope);
     private readonly HintRedirector _redirector = new(scope, local, hints);
     private readonly ResurrectionGuard _resurrectionGuard = new(scope, local);
     // The targets whose disks have refused a hint in this interval. Refilling their windows would resend that hint.
@@ -136,7 +137,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     {
         if (!hints.Policy.AcceptsDeliveries)
         {
-            scope.Outbox.Send(sender, new Message.HintRefused(delivery.Key));
+            _responder.Respond(sender, new Message.HintRefused(delivery.Key));
             return;
         }
 
@@ -145,7 +146,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         var isStored = isFromMember
             ? local.Merge(operation: null, delivery.Key, delivery.Versions, StoreReason.HandedOff)
             : _resurrectionGuard.TryAccept(delivery.Key, delivery.Versions, StoreReason.HandedOff);
-        scope.Outbox.Send(sender, isStored
+        _responder.Respond(sender, isStored
             ? new Message.HintAcknowledged(delivery.Key, delivery.Versions.Digest)
             : new Message.HintRefused(delivery.Key));
     }
@@ -153,8 +154,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // Step 4, on the fallback node. If a later write has changed the hint's digest, the hint is kept and sent again.
     private void HandleAcknowledgement(Message.HintAcknowledged message, NodeId target)
     {
-        var window = _inFlight.FindWindow(target);
-        window?.Remove(message.Key);
+        _inFlight.FindWindow(target)?.Remove(message.Key);
         _inFlight.RecordResponse(target);
         hints.Retirement.RecordResponse(target, message.Key, message.Digest);
         if (local.Store.ReadHint(target, message.Key) is { } hint && hint.Versions.Digest == message.Digest)
@@ -164,7 +164,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             scope.Outbox.Trace(new TraceEvent.HintDelivered(target, message.Key));
         }
 
-        if (window?.NeedsRefill != false && !_fullTargets.Contains(target))
+        if (!_fullTargets.Contains(target) && _inFlight.TryBeginRefill(target))
         {
             Deliver(target);
         }
@@ -194,6 +194,9 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
                 break;
             case NodeTimer.HintsUnanswered unanswered:
                 ResendIfUnanswered(unanswered);
+                break;
+            case NodeTimer.HintResponsesDue:
+                _responder.SendWaiting();
                 break;
             case NodeTimer.DropExpiredHints expiry:
                 hints.Policy.DropOldHints(expiry.Target);

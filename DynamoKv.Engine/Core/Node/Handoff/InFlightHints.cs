@@ -1,3 +1,5 @@
+using DynamoKv.Engine.Node.Background;
+
 namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Tracks the unacknowledged hints for each target, and decides when they count as lost.</summary>
@@ -17,7 +19,7 @@ internal sealed class InFlightHints(NodeScope scope, IHintPolicy policy)
     {
         if (!_windowsByTarget.TryGetValue(target, out var window))
         {
-            window = new HandoffWindow(policy, scope.ScanThrottle.PageBytes);
+            window = new HandoffWindow(policy);
             _windowsByTarget.Add(target, window);
         }
 
@@ -66,10 +68,29 @@ internal sealed class InFlightHints(NodeScope scope, IHintPolicy policy)
     public bool IsStillUnanswered(NodeTimer.HintsUnanswered timer) =>
         _silentTargets.GetValueOrDefault(timer.Target) == timer;
 
+    /// <summary>Returns false if a refill must wait for more acknowledgements, or for the end of a rest.</summary>
+    public bool TryBeginRefill(NodeId target)
+    {
+        if (FindWindow(target) is not { } window)
+        {
+            return true;
+        }
+
+        var rest = scope.Pacer.GetRest(RecoveryPacer.MaxRest);
+        if (window is { NeedsRefill: true, IsResting: false } && rest > TimeSpan.Zero)
+        {
+            window.IsResting = true;
+            scope.Outbox.Schedule(rest, new NodeTimer.HintsMayFlow(target));
+        }
+
+        return window is { NeedsRefill: true, IsResting: false };
+    }
+
     public void ResumeWindow(NodeId target)
     {
         var window = FindWindow(target);
         window?.IsRetryScheduled = false;
+        window?.IsResting = false;
         if (scope.QueuedRows is not null)
         {
             window?.RemoveLost((key, digest) => IsQueued(target, key, digest), scope.Now, MaxTransitTime);

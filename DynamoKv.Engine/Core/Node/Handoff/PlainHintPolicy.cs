@@ -16,6 +16,8 @@ internal sealed class PlainHintPolicy(NodeScope scope, IReplicaStore store, Hint
 
     public int Window => hints.Options.Window;
 
+    public long WindowBytes => scope.ScanThrottle.PageBytes;
+
     public bool DeliversInBatches => false;
 
     public TimeSpan? FirstResponseTimeout => null;

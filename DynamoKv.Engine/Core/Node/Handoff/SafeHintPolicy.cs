@@ -19,7 +19,13 @@ internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHint
 
     public bool AwaitsLeavingMembers => true;
 
-    public int Window => hints.Options.ExplicitWindow ?? DefaultWindow;
+    // While the node has clients, it has no more rows in flight than for any other recovery.
+    public int Window => hints.Options.ExplicitWindow
+        ?? (scope.Pacer is { IsEnabled: true, Limits: var limits }
+            ? Math.Min(DefaultWindow, limits.Keys * limits.Window)
+            : DefaultWindow);
+
+    public long WindowBytes => Math.Min(scope.ScanThrottle.PageBytes, scope.Pacer.Limits.WindowBytes);
 
     public bool DeliversInBatches => true;
 

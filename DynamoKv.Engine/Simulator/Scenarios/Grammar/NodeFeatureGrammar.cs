@@ -33,8 +33,8 @@ internal static class NodeFeatureGrammar
             + "their overhead on disk, about 200 bytes each.",
             ScalarCodecs.LongInteger(1, long.MaxValue), x => x.MaxBytes, (x, v) => x with { MaxBytes = v }),
         HandoffFields.DefineOptional("window",
-            "Maximum number of hints in flight to each target node. If omitted, it is 1,024 with `safe_hints`, and 32 "
-            + "without.",
+            "Maximum number of hints in flight to each target node. If omitted, it is up to 1,024 with "
+            + "`safe_hints`, and 32 without.",
             ScalarCodecs.Integer(1, 100_000), x => x.ExplicitWindow, (x, v) => x with { ExplicitWindow = v }));
 
     public static MappingCodec<AntiEntropyOptions> AntiEntropy { get; } = new(

@@ -1,5 +1,6 @@
 // Tests the resource limits of hinted handoff with many, large or corrupt hints.
 using DynamoKv.Engine.Node.Background;
+using DynamoKv.Tests.Node.Background;
 using DynamoKv.Tests.Node.Transfers;
 
 namespace DynamoKv.Tests.Node.Handoff;
@@ -87,6 +88,24 @@ public sealed class HintBacklogTests
         cluster.RunFor(1);
 
         Assert.Equal((0, 100), (cluster.CountHints(HintHolder), CountDeliveries(cluster)));
+    }
+
+    [Theory]
+    [InlineData("A", null, 100)]
+    [InlineData("B", 50, 50)]
+    [InlineData("neither", null, 600)]
+    public void Delivery_slows_down_but_finishes_if_either_node_has_clients(string busy, int? window, int first)
+    {
+        var options = new HandoffOptions { ExplicitWindow = window };
+        using var cluster = CreateClusterWithHints(600, Target, production: options);
+        cluster.Features |= ProtocolFeatures.PipelinedRecovery;
+        cluster.AddLoad(new NodeId(busy), share: 0.5);
+        cluster.Restart(HintHolder);
+        cluster.Restart(Target);
+
+        Assert.Equal(first, CountDeliveries(cluster.RunFor(FirstDeliverySeconds)));
+        Assert.Equal(busy == "neither", cluster.RunFor(0.5).CountHints(HintHolder) == 0);
+        Assert.Equal((0, 600), (cluster.RunFor(8).CountHints(HintHolder), CountDeliveries(cluster)));
     }
 
     [Fact]
