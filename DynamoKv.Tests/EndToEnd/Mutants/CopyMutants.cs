@@ -3,7 +3,29 @@ namespace DynamoKv.Tests.Mutants;
 /// <summary>The planted bugs in the repairs and transfers that copy rows between nodes.</summary>
 internal static class CopyMutants
 {
-    public static ImmutableArray<Mutant> All { get; } = [.. RepairAndTransferMutants()];
+    public static ImmutableArray<Mutant> All { get; } =
+    [
+        .. RepairAndTransferMutants(),
+        .. PipelineMutants().Select(mutant => mutant with { SwarmOptions = "--procedures true --profile production" }),
+        new("A transfer's checkpoint passes a batch that has not arrived", "Core/Node/Transfers/EarlyBatches.cs",
+            "_stored.FindIndex(one => one.Batch.After == cursor)", "_stored.Count - 1", 76)
+        {
+            SwarmOptions = "--grows true --profile production",
+        },
+    ];
+
+    private static Mutant[] PipelineMutants() =>
+    [
+        new("An exchange completes while responses are still in flight", "Core/Node/AntiEntropy/AntiEntropyExchange.cs",
+            "IsComplete = _window.IsEmpty;",
+            "IsComplete = _window.IsEmpty || (_window.HasCapacity && HasFoundAllLeaves);", 1),
+        new("A response that waits for clients has no rows", "Core/Node/AntiEntropy/AntiEntropyResponder.cs",
+            "scope.Outbox.Schedule(rest, due);",
+            "scope.Outbox.Schedule(rest, request is Message.SwapVersions all "
+                + "? due with { Request = all with { Wanted = [] } } : due);", 9),
+        new("A source that has sent ahead never returns to a lost batch", "Core/Node/Transfers/TransferWindow.cs",
+            "(Cursor, _awaitsRequest) = (after, false);", "(Cursor, _awaitsRequest) = (Cursor ?? after, false);", 1),
+    ];
 
     private static Mutant[] RepairAndTransferMutants() =>
     [

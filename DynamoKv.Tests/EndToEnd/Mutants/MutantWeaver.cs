@@ -26,8 +26,11 @@ internal static class MutantWeaver
             {
                 On = number;
                 SwarmKind[] kinds =
-                    [SwarmKind.Default, SwarmKind.BulkWrites, SwarmKind.Operators, SwarmKind.Presumptions];
-                try { return kinds.Single(kind => kind.CommandLineOptions == options).RunSeed(seed).FailureReport; }
+                    [SwarmKind.Default, SwarmKind.BulkWrites, SwarmKind.Operators, SwarmKind.Presumptions,
+                        SwarmKind.Procedures, SwarmKind.Growth];
+                var name = options.Replace("--profile production", "").Trim();
+                var profile = name == options ? SwarmProfile.Plain : SwarmProfile.Production;
+                try { return kinds.Single(kind => kind.CommandLineOptions == name).RunSeed(seed, profile).FailureReport; }
                 finally { On = 0; }
             }
         }
