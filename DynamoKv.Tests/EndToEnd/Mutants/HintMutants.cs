@@ -6,7 +6,7 @@ internal static class HintMutants
     public static ImmutableArray<Mutant> All { get; } =
     [
         .. HintedHandoffMutants(),
-        .. ProductionDeliveryMutants().Select(mutant => mutant with { SwarmOptions = "--presumptions true" }),
+        .. ProductionDeliveryMutants().Select(mutant => mutant with { SwarmOptions = "--profile production" }),
         .. BulkWriteMutants().Select(mutant => mutant with { SwarmOptions = "--bulk true" }),
     ];
 
@@ -28,10 +28,14 @@ internal static class HintMutants
 
     private static Mutant[] ProductionDeliveryMutants() =>
     [
+        new("A refill of the window deletes the hints that are still in flight", "Core/Node/Handoff/HintedHandoffRole.cs",
+            "var window = _inFlight.GetOrAddWindow(target);",
+            "var window = _inFlight.GetOrAddWindow(target); foreach (var sent in local.Store.HintsFor(target, window.Count)) { hints.Remove(sent); scope.Outbox.Trace(new TraceEvent.HintDelivered(target, sent.Key)); }",
+            2),
         new("A node takes a recovered target's silence for the delivery of its hints", "Core/Node/Handoff/HintedHandoffRole.cs",
             "Redeliver(timer.Target, 2 * timer.Waited);",
             "foreach (var hint in local.Store.HintsFor(timer.Target, hints.Policy.Window)) { hints.Remove(hint); scope.Outbox.Trace(new TraceEvent.HintDelivered(timer.Target, hint.Key)); }",
-            1),
+            8),
     ];
 
     private static Mutant[] BulkWriteMutants() =>
@@ -43,7 +47,7 @@ internal static class HintMutants
         new("A bulk put includes keys that belong to different replicas", "Core/Node/Bulk/BulkWriteBatcher.cs",
             "NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas)", "true", 50),
         new("A fallback node stores the hints of a bulk put as its own rows", "Core/Node/Replicas/ReplicaRole.cs",
-            "bulk.IntendedFor is { } intended", "bulk.IntendedFor is { } intended && intended == scope.Self", 1),
+            "bulk.IntendedFor is { } intended", "bulk.IntendedFor is { } intended && intended == scope.Self", 2),
         new("A bulk put counts an unreachable replica toward W", "Core/Node/Bulk/BulkWriteCoordinator.cs",
             "RecordAcknowledgement(bulk, scope.Self);",
             "foreach (var dead in NodeBitmask.ToNodes(bulk.QuorumCounter.Asked, NodeBitmask.GetFullMask(bulk.QuorumCounter.Asked) & ~bulk.AwaitedMask)) { bulk.QuorumCounter.Succeed(dead); } RecordAcknowledgement(bulk, scope.Self);",
