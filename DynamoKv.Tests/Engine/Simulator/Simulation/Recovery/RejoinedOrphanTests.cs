@@ -24,10 +24,13 @@ public sealed class RejoinedOrphanTests : IDisposable
 
         Run.Apply(new RestartAction(D));
         Run.RunFor(2_000);
-        _cluster.Join(D);
         if (delaysAudit)
         {
-            AssertNothingReturnsDuringAudit(keys);
+            AssertNothingReturnsDuringAudit(keys, startAudit: () => _cluster.Join(D));
+        }
+        else
+        {
+            _cluster.Join(D);
         }
 
         AssertAllSetAside(stored);
@@ -46,16 +49,15 @@ public sealed class RejoinedOrphanTests : IDisposable
         _cluster.Grow();
         _cluster.DeleteAndReap(keys);
 
-        Run.Apply(new HealAction("snapshot"));
-
-        AssertNothingReturnsDuringAudit(keys);
+        AssertNothingReturnsDuringAudit(keys, startAudit: () => Run.Apply(new HealAction("snapshot")));
         AssertAllSetAside(stored);
     }
 
     // The audit waits for the newcomer, which is alive according to gossip.
-    private void AssertNothingReturnsDuringAudit(List<Key> keys)
+    private void AssertNothingReturnsDuringAudit(List<Key> keys, Action startAudit)
     {
         Run.Apply(new CutAction("cut", BackedUpCluster.Newcomer, [D]));
+        startAudit();
         Run.RunFor(5_000);
         Assert.True(Run.IsAuditing(D));
         Assert.Equal(Run.Inspect(A)!.Placement!.Epoch, Run.Inspect(D)!.Placement!.Epoch);
