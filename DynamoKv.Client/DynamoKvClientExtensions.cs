@@ -66,9 +66,9 @@ public static class DynamoKvClientExtensions
     /// <summary>Reads a JSON value, merges its siblings, changes it, and writes it with the read's context.</summary>
     /// <remarks>
     /// To keep the stored properties that <typeparamref name="T"/> lacks, give each of its classes a
-    /// <see cref="JsonExtensionDataAttribute"/> property. Otherwise, they survive only where an object stays in place,
-    /// because an update cannot tell a moved object from a new one. An update does not necessarily store the new form
-    /// of a document that the type migrates while reading it.
+    /// <see cref="JsonExtensionDataAttribute"/> property. Otherwise, a nested object keeps them only if it is
+    /// unchanged or is the instance that was read, and a changed copy is refused. An update does not necessarily store
+    /// the new form of a document that the type migrates while reading it.
     /// </remarks>
     /// <param name="client">The client.</param>
     /// <param name="key">The key to update.</param>

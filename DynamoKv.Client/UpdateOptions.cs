@@ -26,7 +26,7 @@ public sealed record UpdateOptions
 
     /// <summary>
     /// Makes a JSON update drop the stored properties that its type lacks, instead of keeping those of objects that
-    /// stay in place, and throwing for those that it cannot place. Extension data is kept either way. Default: false.
+    /// it can identify, and throwing for those that it cannot place. Extension data is kept either way. Default: false.
     /// </summary>
     public bool DiscardUnknownProperties { get; init; }
 

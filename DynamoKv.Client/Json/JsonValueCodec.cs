@@ -77,6 +77,14 @@ internal readonly struct JsonValueCodec<T>
             isReproduced &= stored.Span.SequenceEqual(versions[index].Baseline);
         }
 
+        // The function can change the values, so their instances are recorded first.
+        var tracedType = isReproduced || discardsUnknown ? null : MergedType;
+        var read = new List<ValuePart>();
+        for (var index = 0; tracedType is not null && index < values.Length; index++)
+        {
+            read.Add(new ValuePart(tracedType, Parse(versions[index].Baseline), values[index]));
+        }
+
         var result = update(values);
         var changed = Serialize(result);
         var expected = TryReadBack(changed);
@@ -102,8 +110,9 @@ internal readonly struct JsonValueCodec<T>
             parsed.Add(new StoredJson(Parse(stored), Parse(baseline), Parse(Serialize(Deserialize(stored)))));
         }
 
+        var origins = ObjectOrigins.Find(read, parsed, Parse(changed), result);
         var chosen = FindChosenSibling(values, result);
-        return new BinaryData(KeepUnchanged(parsed, chosen, changed, expected, discardsUnknown), MediaType);
+        return new BinaryData(KeepUnchanged(parsed, origins, chosen, changed, expected, discardsUnknown), MediaType);
     }
 
     // A converter can return one shared instance for several siblings, which then identifies none of them.
@@ -191,9 +200,14 @@ internal readonly struct JsonValueCodec<T>
     /// <param name="chosen">The sibling whose own instance the function returned, if any.</param>
     /// <param name="expected">How the changed JSON reads back on its own, as it would with the plain serializer.</param>
     private ReadOnlyMemory<byte> KeepUnchanged(
-        List<StoredJson> versions, int? chosen, byte[] changed, byte[] expected, bool discardsUnknown)
+        List<StoredJson> versions,
+        ObjectOrigins? origins,
+        int? chosen,
+        byte[] changed,
+        byte[] expected,
+        bool discardsUnknown)
     {
-        var merged = Merge(versions, changed, discardsUnknown, readsAlone: false);
+        var merged = Merge(versions, origins, changed, discardsUnknown, readsAlone: false);
         var isCertain = FindUncertainValue(versions, changed, discardsUnknown, readsAlone: false) is null;
         if (isCertain && TryReadBack(merged) is { } copy && FindDifference(changed, expected, copy) is null)
         {
@@ -202,7 +216,7 @@ internal readonly struct JsonValueCodec<T>
 
         if (!isCertain && chosen is { } index && versions[index].IsUnchangedIn(Parse(changed)))
         {
-            return KeepUnchanged([versions[index]], null, changed, expected, discardsUnknown);
+            return KeepUnchanged([versions[index]], origins, null, changed, expected, discardsUnknown);
         }
 
         // If the type migrates what it reads, the stored form of an unchanged value gives the others another meaning.
@@ -216,7 +230,7 @@ internal readonly struct JsonValueCodec<T>
                 + "unchanged from the merge function, and edit one list element per update without moving it.");
         }
 
-        merged = Merge(versions, changed, discardsUnknown, readsAlone: true);
+        merged = Merge(versions, origins, changed, discardsUnknown, readsAlone: true);
         return FindDifference(changed, expected, ReadBack(merged)) is { } path
             ? throw new JsonDataLossException(
                 $"The update was refused, because the value at {path} of {typeof(T).Name} would not be read back as "
@@ -238,13 +252,14 @@ internal readonly struct JsonValueCodec<T>
             Parse(changed));
     }
 
-    private ReadOnlyMemory<byte> Merge(List<StoredJson> versions, byte[] changed, bool discardsUnknown, bool readsAlone)
+    private ReadOnlyMemory<byte> Merge(
+        List<StoredJson> versions, ObjectOrigins? origins, byte[] changed, bool discardsUnknown, bool readsAlone)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, new() { Encoder = _type.Options.Encoder }))
         {
-            new UnchangedJsonWriter(writer, typeof(T).Name, discardsUnknown, readsAlone)
-                .Write(MergedType, versions, Parse(changed), "$");
+            new UnchangedJsonWriter(writer, typeof(T).Name, origins, discardsUnknown, readsAlone)
+                .WriteDocument(MergedType, versions, origins?.Result ?? Parse(changed));
         }
 
         return buffer.WrittenMemory;

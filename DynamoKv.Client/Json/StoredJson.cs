@@ -15,6 +15,8 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
     /// <summary>The stored data. A null holds none, so the baseline stands for it.</summary>
     public JsonElement StoredOrBaseline => Stored.ValueKind == JsonValueKind.Null ? Baseline : Stored;
 
+    public static bool IsContainer(JsonElement value) => value.ValueKind is JsonValueKind.Object or JsonValueKind.Array;
+
     public bool IsBaseline(JsonElement value) =>
         JsonMarshal.GetRawUtf8Value(Baseline).SequenceEqual(JsonMarshal.GetRawUtf8Value(value));
 
@@ -23,22 +25,24 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
 
     /// <summary>Returns the relative path of stored data that the type lacks or cannot read, or null.</summary>
     /// <param name="type">The contract of this part, or null if a converter hides its structure.</param>
-    public string? FindUnreadProperty(JsonTypeInfo? type = null) => (Stored.ValueKind, Baseline.ValueKind) switch
-    {
-        (JsonValueKind.Object, JsonValueKind.Object) when !IsReproduced =>
-            FindInObject(type is null ? null : JsonContracts.ResolveDerivedType(type, Baseline)),
-        (JsonValueKind.Array, JsonValueKind.Array) when !IsReproduced => Stored.EnumerateArray()
-            .Zip(Baseline.EnumerateArray(), (stored, baseline) => new StoredJson(stored, baseline, baseline))
-            .Select(element => element.FindUnreadProperty(JsonContracts.FindElementType(type)))
-            .Where(path => path is not null).Select(path => $"[]{path}").FirstOrDefault(),
-        _ => null,
-    };
+    /// <param name="origins">If given, the objects that it follows are skipped, because they keep their data.</param>
+    public string? FindUnreadProperty(JsonTypeInfo? type = null, ObjectOrigins? origins = null) =>
+        (Stored.ValueKind, Baseline.ValueKind) switch
+        {
+            (JsonValueKind.Object, JsonValueKind.Object) when !IsReproduced && origins?.IsFollowed(this) != true =>
+                FindInObject(type is null ? null : JsonContracts.ResolveDerivedType(type, Baseline), origins),
+            (JsonValueKind.Array, JsonValueKind.Array) when !IsReproduced => Stored.EnumerateArray()
+                .Zip(Baseline.EnumerateArray(), (stored, baseline) => new StoredJson(stored, baseline, baseline))
+                .Select(element => element.FindUnreadProperty(JsonContracts.FindElementType(type), origins))
+                .Where(path => path is not null).Select(path => $"[]{path}").FirstOrDefault(),
+            _ => null,
+        };
 
     /// <summary>Returns true if the type moves a member of this object, which it does not write, to another one.</summary>
     public bool IsMigrated(JsonTypeInfo? type, JsonProperty member) => type?.Kind == JsonTypeInfoKind.Object
         && JsonReadBack.IsAffectedBy(Stored, type, member.Name, member.Value);
 
-    private string? FindInObject(JsonTypeInfo? type)
+    private string? FindInObject(JsonTypeInfo? type, ObjectOrigins? origins)
     {
         var exact = new Dictionary<string, JsonElement>();
         var ignoringCase = new Dictionary<string, JsonElement>(StringComparer.OrdinalIgnoreCase);
@@ -60,7 +64,7 @@ internal readonly record struct StoredJson(JsonElement Stored, JsonElement Basel
                 return $".{member.Name}";
             }
 
-            if (new StoredJson(member.Value, read, read).FindUnreadProperty(memberType) is { } path)
+            if (new StoredJson(member.Value, read, read).FindUnreadProperty(memberType, origins) is { } path)
             {
                 return $".{member.Name}{path}";
             }

@@ -72,12 +72,12 @@ internal sealed class StoredListElements
     }
 
     /// <summary>Returns an unknown property whose element may or may not still be in the list, or null.</summary>
-    public string? FindUnmatchedProperty()
+    public string? FindUnmatchedProperty(ObjectOrigins? origins)
     {
         var hasNewElement = _matches.Contains(null);
         return _groupsByBaseline.Values.Where(group => IsAmbiguous(group, hasNewElement))
             .SelectMany(GetElements)
-            .Select(element => element.FindUnreadProperty(_type))
+            .Select(element => element.FindUnreadProperty(_type, origins))
             .FirstOrDefault(path => path is not null);
     }
 
@@ -101,11 +101,8 @@ internal sealed class StoredListElements
     private string GetStableText(JsonElement element) => _volatilePaths.Count == 0
         ? element.GetRawText()
         : string.Join('\n', JsonDifferences.Flatten(element)
-            .Where(one => !_volatilePaths.Contains(one.Key) && !IsContainer(one.Value))
+            .Where(one => !_volatilePaths.Contains(one.Key) && !StoredJson.IsContainer(one.Value))
             .Select(one => $"{one.Key}={one.Value.GetRawText()}"));
-
-    private static bool IsContainer(JsonElement value) =>
-        value.ValueKind is JsonValueKind.Object or JsonValueKind.Array;
 
     // A missing element was removed, unless a new one may be its edited form, or a look-alike was removed instead.
     private bool IsAmbiguous(EqualElements group, bool hasNewElement)

@@ -9,22 +9,36 @@ namespace DynamoKv.Client.Json;
 /// This is a three-way merge of the stored JSON, its baseline, and the serializer's output after the change. There is
 /// one stored version per sibling.
 /// </remarks>
+/// <param name="origins">Where the nested objects came from, or null if that does not matter.</param>
 /// <param name="readsAlone">
 /// True to keep only the stored values that, read alone, equal the changed ones. A type that migrates a document while
 /// reading it needs this, because its baseline of one value depends on other values.
 /// </param>
-internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName, bool discardsUnknown, bool readsAlone)
+internal sealed class UnchangedJsonWriter(
+    Utf8JsonWriter writer, string typeName, ObjectOrigins? origins, bool discardsUnknown, bool readsAlone)
 {
     private const string SiblingsDisagree = "the key's siblings disagree about it";
 
+    /// <exception cref="JsonDataLossException">An unknown property can be neither kept nor discarded.</exception>
+    public void WriteDocument(JsonTypeInfo? type, List<StoredJson> versions, JsonElement changed)
+    {
+        if (origins?.LostProperty is { } lost)
+        {
+            throw CreateLossError(lost, "its object was either replaced or changed as a copy");
+        }
+
+        Write(type, versions, changed, "$");
+    }
+
     /// <param name="type">The contract of this part, or null if a converter hides its structure.</param>
     /// <param name="path">The part's location, for error messages.</param>
-    /// <exception cref="JsonDataLossException">An unknown property can be neither kept nor discarded.</exception>
-    public void Write(JsonTypeInfo? type, List<StoredJson> versions, JsonElement changed, string path)
+    private void Write(JsonTypeInfo? type, List<StoredJson> inPlace, JsonElement changed, string path)
     {
-        var sameKind = versions.FindAll(version =>
-            version.Stored.ValueKind == changed.ValueKind && version.Baseline.ValueKind == changed.ValueKind);
-        if (versions.TrueForAll(version => version.IsReproduced))
+        var versions = origins?.Choose(inPlace, changed) ?? inPlace;
+        var isReproduced = versions.TrueForAll(version => version.IsReproduced);
+        var sameKind = versions.FindAll(version => !isReproduced
+            && version.Stored.ValueKind == changed.ValueKind && version.Baseline.ValueKind == changed.ValueKind);
+        if (isReproduced && origins?.HasOriginInside(changed) != true)
         {
             WriteText(changed);
         }
@@ -114,7 +128,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         if (readsAlone && property is not null && TolerantReader.MaySkip(property, property.Options))
         {
             // The function may have seen the initial value, so only the baseline shows whether it changed anything.
-            new UnchangedJsonWriter(writer, typeName, discardsUnknown, readsAlone: false)
+            new UnchangedJsonWriter(writer, typeName, origins, discardsUnknown, readsAlone: false)
                 .Write(type, versions, changed, path);
         }
         else
@@ -164,7 +178,7 @@ internal sealed class UnchangedJsonWriter(Utf8JsonWriter writer, string typeName
         }
 
         writer.WriteEndArray();
-        var unmatched = lists.Select(list => list.FindUnmatchedProperty()).OfType<string>();
+        var unmatched = lists.Select(list => list.FindUnmatchedProperty(origins)).OfType<string>();
         if (!discardsUnknown && unmatched.FirstOrDefault() is { } lost)
         {
             throw CreateLossError(elementPath + lost, "its element cannot be identified in the changed list");

@@ -30,16 +30,6 @@ public sealed class ExtensionDataTests : IDisposable
     }
 
     [Fact]
-    public void Without_it_unknown_properties_stay_in_place_while_their_object_moves()
-    {
-        _key.Store($$"""{"open":[{{Tea}}],"done":[],"top":{{Jam}}}""");
-
-        Assert.Equal(
-            """{"open":[],"done":[{"item":"jam","count":1}],"top":{"item":"tea","count":1,"gift":1e400}}""",
-            _key.Update<Board<PlainLine>>(board => new([], [board.Top], board.Open[0])));
-    }
-
-    [Fact]
     public void It_survives_in_list_elements_that_are_edited_and_reordered()
     {
         _key.Store($"[ {Tea}, {Jam} ]");
@@ -80,8 +70,6 @@ public sealed class ExtensionDataTests : IDisposable
     }
 
     public void Dispose() => _key.Dispose();
-
-    private sealed record PlainLine(string Item, int Count);
 
     private sealed record Board<TLine>(TLine[] Open, TLine[] Done, TLine Top);
 }

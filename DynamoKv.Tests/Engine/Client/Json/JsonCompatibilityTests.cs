@@ -105,12 +105,16 @@ public sealed class JsonCompatibilityTests : IDisposable
     {
         using var key = new JsonKeyHarness(new(JsonSerializerDefaults.Web));
         key.Store("""[{"name":"ann","balance":100}]""");
-        AssertRefused("$[].balance", () => key.Update<Account[]>(accounts => [Rename(accounts[0])]));
+        AssertRefused("$[].balance", () => key.Update<Account[]>(_ => [new() { Name = "bob" }]));
+        Assert.Equal("""[{"name":"bob","balance":100}]""", key.Update<Account[]>(accounts => [Rename(accounts[0])]));
+
+        key.Store("""{"ann":{"name":"ann","balance":100}}""");
+        AssertRefused("$.ann.balance", () => key.Update<Dictionary<string, Account>>(_ => new() { ["ann"] = new() }));
 
         key.Store("""[{"ann":{"name":"ann","balance":100}}]""");
         AssertRefused(
             "$[].ann.balance",
-            () => key.Update<Dictionary<string, Account>[]>(banks => [[], new() { ["ann"] = Rename(banks[0]["ann"]) }]));
+            () => key.Update<Dictionary<string, Account>[]>(_ => [[], new() { ["ann"] = new() { Name = "bob" } }]));
 
         key.Store("""{"tags":["a"]}""");
         AssertRefused("$.tags", () => key.Update<Tagged>(_ => new() { Tags = { "b" } }));

@@ -39,9 +39,9 @@ public sealed partial class JsonUpdateTests : IDisposable
     {
         _key.Store("""{"a":{"item":"a","count":1,"x":1},"A":{"item":"A","count":1,"x":2},"b":{"x":3}}""");
 
-        var json = _key.Update<Dictionary<string, Line>>(lines => new() { ["a"] = lines["a"], ["A"] = Increment(lines["A"]) });
+        var json = _key.Update<Dictionary<string, Line>>(lines => new() { ["a"] = lines["a"], ["A"] = lines["A"] });
 
-        Assert.Equal("""{"a":{"item":"a","count":1,"x":1},"A":{"item":"A","count":2,"x":2}}""", json);
+        Assert.Equal("""{"a":{"item":"a","count":1,"x":1},"A":{"item":"A","count":1,"x":2}}""", json);
     }
 
     [Fact]
