@@ -30,7 +30,8 @@ internal static class HintMutants
     [
         new("A refill of the window deletes the hints that are still in flight", "Core/Node/Handoff/HintedHandoffRole.cs",
             "var window = _inFlight.GetOrAddWindow(target);",
-            "var window = _inFlight.GetOrAddWindow(target); foreach (var sent in local.Store.HintsFor(target, window.Count)) { hints.Remove(sent); scope.Outbox.Trace(new TraceEvent.HintDelivered(target, sent.Key)); }",
+            "var window = _inFlight.GetOrAddWindow(target); foreach (var sent in local.Store.HintsFor(target, window.Count)) "
+                + "{ hints.Remove(sent); scope.Outbox.Trace(new TraceEvent.HintDelivered(target, sent.Key)); }",
             2),
         new("A node takes a recovered target's silence for the delivery of its hints", "Core/Node/Handoff/HintedHandoffRole.cs",
             "Redeliver(timer.Target, 2 * timer.Waited);",
@@ -50,7 +51,8 @@ internal static class HintMutants
             "bulk.IntendedFor is { } intended", "bulk.IntendedFor is { } intended && intended == scope.Self", 2),
         new("A bulk put counts an unreachable replica toward W", "Core/Node/Bulk/BulkWriteCoordinator.cs",
             "RecordAcknowledgement(bulk, scope.Self);",
-            "foreach (var dead in NodeBitmask.ToNodes(bulk.QuorumCounter.Asked, NodeBitmask.GetFullMask(bulk.QuorumCounter.Asked) & ~bulk.AwaitedMask)) { bulk.QuorumCounter.Succeed(dead); } RecordAcknowledgement(bulk, scope.Self);",
+            "foreach (var dead in NodeBitmask.ToNodes(bulk.QuorumCounter.Asked, NodeBitmask.GetFullMask(bulk.QuorumCounter.Asked) & ~bulk.AwaitedMask)) "
+                + "{ bulk.QuorumCounter.Succeed(dead); } RecordAcknowledgement(bulk, scope.Self);",
             1),
         new("A replica's rejection of a forwarded put names the wrong entry node", "Core/Protocol/Message.Bulk.cs",
             "new(Number, reason) { Entry = Entry }", "new(Number, reason)", 1),
