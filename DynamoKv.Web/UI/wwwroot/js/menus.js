@@ -5,7 +5,7 @@ const backdropSelector = '.exports-behind, .places-behind';
 // A menu stays open beneath its own dialog or list of options, which returns the focus to it.
 const overlaySelector = 'dialog, .mud-dialog-container, .mud-popover';
 
-let lastKey = null; // null if the user last used a pointer, which closes menus by itself
+let lastKey = null; // null if the user last used a pointer, whose click closes the menu
 
 function closeMenusWithout(element) {
   for (const backdrop of document.querySelectorAll(backdropSelector)) {
