@@ -93,18 +93,22 @@ public sealed class HintBacklogTests
     [Theory]
     [InlineData("A", null, 100)]
     [InlineData("B", 50, 50)]
-    [InlineData("neither", null, 600)]
-    public void Delivery_slows_down_but_finishes_if_either_node_has_clients(string busy, int? window, int first)
+    [InlineData(null, null, 600)]
+    public void Delivery_slows_down_but_finishes_if_either_node_has_clients(string? busy, int? window, int first)
     {
         var options = new HandoffOptions { ExplicitWindow = window };
         using var cluster = CreateClusterWithHints(600, Target, production: options);
         cluster.Features |= ProtocolFeatures.PipelinedRecovery;
-        cluster.AddLoad(new NodeId(busy), share: 0.5);
+        if (busy is not null)
+        {
+            cluster.AddLoad(new NodeId(busy), share: 0.5);
+        }
+
         cluster.Restart(HintHolder);
         cluster.Restart(Target);
 
         Assert.Equal(first, CountDeliveries(cluster.RunFor(FirstDeliverySeconds)));
-        Assert.Equal(busy == "neither", cluster.RunFor(0.5).CountHints(HintHolder) == 0);
+        Assert.Equal(busy is null, cluster.RunFor(0.5).CountHints(HintHolder) == 0);
         Assert.Equal((0, 600), (cluster.RunFor(8).CountHints(HintHolder), CountDeliveries(cluster)));
     }
 
