@@ -20,7 +20,8 @@ internal sealed partial class ApiCorsPolicyProvider(IReadOnlyList<string> origin
     [
         DataEndpoints.ContextHeader, OperationDetails.Header, RunClock.SkippedHeader, HeaderNames.ETag,
         HeaderNames.RetryAfter, HeaderNames.WWWAuthenticate, HeaderNames.Allow, HeaderNames.AcceptEncoding,
-        HeaderNames.ContentEncoding, HeaderNames.ContentDisposition,
+        HeaderNames.ContentEncoding, HeaderNames.ContentDisposition, RoutingEndpoints.NodeHeader,
+        RoutingEndpoints.VersionHeader,
     ];
 
     private readonly CorsPolicy _data =
