@@ -152,7 +152,7 @@ public sealed class MisbehavingPeerTests
         await newer.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, b.Id));
         await newer.ReceiveAsync(FrameField.Welcome);
 
-        await newer.SendAsync(FrameField.Envelopes, [0x9A, 0x01, 0x00]); // Message type 19 does not exist.
+        await newer.SendAsync(FrameField.Envelopes, [0xC2, 0x3E, 0x00]); // Message type 1000 does not exist.
         await newer.SendAsync(FrameField.Envelopes, [0x5A, 0x00]);
 
         Assert.IsType<Message.Ping>((await b.Inbox.NextAsync()).Message);
