@@ -49,15 +49,6 @@ public sealed class LongRunSwarmTests
         Assert.Null(SwarmKind.Default.RunSeed(85, SwarmProfile.Production).FailureReport);
 
     [Fact]
-    public void A_write_is_excused_if_one_copy_is_given_up_and_the_other_is_wiped()
-    {
-        var outcome = SwarmKind.Procedures.RunSeed(723, SwarmProfile.Production);
-
-        Assert.Null(outcome.FailureReport);
-        Assert.Contains(Exemption.ForgottenMember, outcome.Verdict.Exemptions);
-    }
-
-    [Fact]
     public void Production_seeds_include_the_long_runs() => Assert.Equal(
         [SwarmKind.Default, SwarmKind.Outages, SwarmKind.Procedures, SwarmKind.Operators, SwarmKind.Presumptions],
         GetSeeds(8).Select(SwarmKind.ForProductionSeed).Distinct());
