@@ -229,7 +229,7 @@ public sealed class SimulationRun : IDisposable
 
     internal bool IsAuditing(NodeId node) => GetSimulatedNode(node).IsAuditing;
 
-    internal IReadOnlyList<KeyVersions> SetAsideRows(NodeId node) => GetSimulatedNode(node).ReadSetAsideRows();
+    internal IReadOnlyList<KeyVersions> SetAsideRows(NodeId node) => GetSimulatedNode(node).Disk.ReadSetAsideRows();
 
     public bool IsPaused(NodeId node) => GetSimulatedNode(node).IsPaused;
 
@@ -245,10 +245,10 @@ public sealed class SimulationRun : IDisposable
         GetSimulatedNode(node).GetMerkleTree(position, levels);
 
     /// <summary>A node's committed rows in key order, read directly from its store rather than from the log.</summary>
-    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Rows(NodeId node) => GetSimulatedNode(node).ReadRows();
+    public IReadOnlyList<KeyValuePair<Key, SiblingSet>> Rows(NodeId node) => GetSimulatedNode(node).Disk.ReadRows();
 
     /// <summary>A node's hints, including uncommitted ones, sorted by target and then oldest first.</summary>
-    public IReadOnlyList<Hint> Hints(NodeId node) => GetSimulatedNode(node).ReadHints();
+    public IReadOnlyList<Hint> Hints(NodeId node) => GetSimulatedNode(node).Disk.ReadHints();
 
     /// <summary>Returns the time when a planned fault ended, or null if the fault has not ended.</summary>
     public Instant? GetFaultEndTime(string fault) => _world.FaultScheduler.GetEndTime(fault);
@@ -310,7 +310,7 @@ public sealed class SimulationRun : IDisposable
     internal IEnumerable<long> ReplayCopy(RunCopy copy) => SimulationReplay.ReplayCopy(_stepper, _hasher, copy);
 
     /// <summary>A node's committed row for one key. The result is empty if the row does not exist.</summary>
-    internal SiblingSet ReadRow(NodeId node, Key key) => GetSimulatedNode(node).ReadRow(key);
+    internal SiblingSet ReadRow(NodeId node, Key key) => GetSimulatedNode(node).Disk.ReadRow(key);
 
     /// <summary>
     /// Returns the current log hash, computed on demand. Any thread may read the hash while the run continues.

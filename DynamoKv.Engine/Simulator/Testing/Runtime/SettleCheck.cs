@@ -39,13 +39,13 @@ internal static class SettleCheck
 
     private static string? FindLocalObstacle(SimulatedNode node) =>
         !node.IsUp || node.IsPaused ? $"Node {node.Id} is not running."
-        : node.ReadHints() is [var hint, ..] ? $"Node {node.Id} still has a hint for '{hint.Key}'."
+        : node.Disk.ReadHints() is [var hint, ..] ? $"Node {node.Id} still has a hint for '{hint.Key}'."
         : null;
 
     private static string? FindDivergence(SimulationWorld engine, List<SimulatedNode> members, Placement placement) =>
-        FindFirst(members.SelectMany(node => node.ReadRows()).Select(row => row.Key).Distinct(), key =>
+        FindFirst(members.SelectMany(node => node.Disk.ReadRows()).Select(row => row.Key).Distinct(), key =>
             placement.Current.PreferenceListOf(key, placement.Quorum.N)
-                .Select(replica => engine.GetProcess(replica).ReadRow(key))
+                .Select(replica => engine.GetProcess(replica).Disk.ReadRow(key))
                 .Distinct()
                 .Count() > 1
                 ? $"The replicas of '{key}' have different versions."

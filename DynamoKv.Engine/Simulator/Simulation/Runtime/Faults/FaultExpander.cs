@@ -66,7 +66,7 @@ internal sealed class FaultExpander(
                 continue;
             }
 
-            var rows = world.GetProcess(node).ReadRows().Select(row => row.Key).ToList();
+            var rows = world.GetProcess(node).Disk.ReadRows().Select(row => row.Key).ToList();
             for (var left = Math.Min(flip.Rows, rows.Count); left > 0; left--)
             {
                 var drawn = random.NextInt32(rows.Count);

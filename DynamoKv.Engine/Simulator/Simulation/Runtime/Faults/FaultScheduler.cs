@@ -116,7 +116,7 @@ internal sealed class FaultScheduler : IScheduledTask
             ForgottenKeys = ForgottenKey.Find(nodes[true].Select(ReadDisk), nodes[false].Select(ReadDisk));
         }
 
-        static DiskState ReadDisk(SimulatedNode node) => new(node.Id, node.ReadRows(), node.ReadHints());
+        static DiskState ReadDisk(SimulatedNode node) => new(node.Id, node.Disk.ReadRows(), node.Disk.ReadHints());
     }
 
     /// <summary>Returns the reason a manual fault cannot be injected now, or null if injection is allowed.</summary>

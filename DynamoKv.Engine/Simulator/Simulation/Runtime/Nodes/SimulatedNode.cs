@@ -106,7 +106,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         sentRequests.ForEach(outgoing => Send(outgoing, crash));
     }
 
-    public DiskSnapshot TakeSnapshot() => new(ReadRows(), ReadHints(), DiskFaults.Metadata);
+    public DiskSnapshot TakeSnapshot() => new(Disk.ReadRows(), Disk.ReadHints(), DiskFaults.Metadata);
 
     /// <summary>Stops the node and replaces its disk. A node that was running starts again.</summary>
     public void Restore(DiskSnapshot snapshot)

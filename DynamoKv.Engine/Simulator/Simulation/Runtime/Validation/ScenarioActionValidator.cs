@@ -55,7 +55,7 @@ internal static class ScenarioActionValidator
         JoinAction join => world.Membership.ValidateOtherMemberIsUp(join.Node),
         LeaveAction leave => ValidateNodeExists(world.Nodes, leave.Node) ?? world.Membership.ValidateOtherMemberIsUp(leave.Node),
         CommandAction command => ValidateNodeIsUp(world, command.Node, "command"),
-        BitFlipAction flip => world.GetProcess(flip.Node).ReadRows().Any(row => row.Key == flip.Key)
+        BitFlipAction flip => world.GetProcess(flip.Node).Disk.ReadRows().Any(row => row.Key == flip.Key)
             ? null
             : $"Cannot flip a bit because node {flip.Node} has no intact row for key '{flip.Key}' on its disk.",
         LoadAction when world.Scenario.Workload is null => ValidationMessages.LoadNeedsBackground,
