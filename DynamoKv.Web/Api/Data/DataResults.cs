@@ -14,13 +14,20 @@ internal static class DataResults
             return FromFailure(call, response);
         }
 
-        var (value, encoding) = ApiDtoMapper.EncodeValue(content.Value);
         var context = written.Context.EncodeFor(call);
         if (VersionTags.GetWrittenETag(written) is { } tag)
         {
             call.Http.Response.Headers.ETag = tag;
         }
 
+        if (ShortResponses.TryAddWriteHeaders(call, context, written.Dot))
+        {
+            // There is no warning about a mislabeled body, because finding it can take a parse of the whole value.
+            call.Http.Response.Headers[ShortResponses.WarningHeader] = FindExpiryWarnings(call, content);
+            return WithContextHeader(call, context, Results.Empty);
+        }
+
+        var (value, encoding) = ApiDtoMapper.EncodeValue(content.Value);
         return WithContextHeader(call, context, JsonBodyResult.Create(new PutAnswer(
             call.Key.Text, value, encoding, context, written.Dot.ToString(), GetFirstPrimaryReplica(call), written.Coordinator.Value, GetContactedNodes(written),
             ApiDtoMapper.ToWriteResult(call.Key, written.Replicas, true), ApiDtoMapper.ToCounterMap(written.Versions.Context), call.Session.LastEvent, call.UnixTimeNow)
@@ -29,17 +36,28 @@ internal static class DataResults
         }));
     }
 
-    public static IResult FromDelete(ApiRequestContext call, ClientResponse response) => response is ClientResponse.Deleted deleted
-        && deleted.Context.EncodeFor(call) is var context
-        ? WithContextHeader(call, context, JsonBodyResult.Create(new DeleteAnswer(
+    public static IResult FromDelete(ApiRequestContext call, ClientResponse response)
+    {
+        if (response is not ClientResponse.Deleted deleted)
+        {
+            return FromFailure(call, response);
+        }
+
+        var context = deleted.Context.EncodeFor(call);
+        if (ShortResponses.TryAddWriteHeaders(call, context, deleted.Dot))
+        {
+            return WithContextHeader(call, context, Results.Empty);
+        }
+
+        return WithContextHeader(call, context, JsonBodyResult.Create(new DeleteAnswer(
             call.Key.Text,
             "The key was deleted. The versions identified by the context were replaced with a tombstone.",
             context, deleted.Dot.ToString(),
             GetFirstPrimaryReplica(call), deleted.Coordinator.Value, GetContactedNodes(deleted),
             ApiDtoMapper.ToWriteResult(call.Key, deleted.Replicas, true),
             ApiDtoMapper.ToCounterMap(deleted.Versions.Context),
-            call.Session.LastEvent, call.UnixTimeNow)))
-        : FromFailure(call, response);
+            call.Session.LastEvent, call.UnixTimeNow)));
+    }
 
     public static IResult FromFailure(ApiRequestContext call, ClientResponse response) => response switch
     {
@@ -79,9 +97,11 @@ internal static class DataResults
     private static string? FindWarnings(ApiRequestContext call, WriteContent content)
     {
         var mislabeled = RequestBody.IsJson(call.Http.Request) ? null : MistakenPut.FindWarning(content);
-        var slowClock = RunClock.GetTimeToLiveWarning(call.Session, content.TimeToLive);
-        return JoinSentences(JoinSentences(mislabeled, ExpiryWarning.Find(content)), slowClock);
+        return JoinSentences(mislabeled, FindExpiryWarnings(call, content));
     }
+
+    private static string? FindExpiryWarnings(ApiRequestContext call, WriteContent content) =>
+        JoinSentences(ExpiryWarning.Find(content), RunClock.GetTimeToLiveWarning(call.Session, content.TimeToLive));
 
     private static string? JoinSentences(string? first, string? second) =>
         first is null || second is null ? first ?? second : $"{first} {second}";

@@ -38,9 +38,12 @@ internal static class ReadResults
 
         call.Http.Response.Headers.ETag = tag;
         call.Http.Response.Headers.LastModified = HeaderUtilities.FormatDate(lastModified);
-        var context = read.Context.EncodeFor(call);
+        call.Http.Response.Headers.Vary = ShortResponses.PreferHeader;
+        var (context, first) = (read.Context.EncodeFor(call), read.Versions.Siblings[0]);
         var result = status == StatusCodes.Status304NotModified ? Results.StatusCode(StatusCodes.Status304NotModified)
-            : isRaw && !isConflict ? new RawValueResult(read.Versions.Siblings[0])
+            : !isConflict && ShortResponses.TryAddReadHeaders(call, context, first)
+                ? new RawValueResult(first, "no-store, no-transform") // A proxy must not rewrite HTML or an image.
+            : !isConflict && isRaw ? new RawValueResult(first, "no-store")
             : (IResult)CreateJsonResult(call, read, context, isConflict);
         return DataResults.WithContextHeader(call, context, result);
     }
@@ -58,7 +61,7 @@ internal static class ReadResults
     }
 
     /// <summary>Sends a value as a download, so that it cannot run as HTML or script on this site.</summary>
-    private sealed class RawValueResult(Sibling sibling) : IResult
+    private sealed class RawValueResult(Sibling sibling, string cacheControl) : IResult
     {
         public Task ExecuteAsync(HttpContext httpContext)
         {
@@ -68,7 +71,7 @@ internal static class ReadResults
             response.Headers.ContentSecurityPolicy = "default-src 'none'; sandbox";
             response.Headers.ContentDisposition = "attachment";
             response.Headers.ContentEncoding = RiakMetadata.GetContentEncoding(sibling);
-            response.Headers.CacheControl = "no-store";
+            response.Headers.CacheControl = cacheControl;
             return HttpMethods.IsHead(httpContext.Request.Method)
                 ? Task.CompletedTask
                 : response.Body.WriteAsync(sibling.Value, httpContext.RequestAborted).AsTask();

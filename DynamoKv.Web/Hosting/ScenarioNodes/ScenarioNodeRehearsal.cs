@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Web.Api.Data;
 
 namespace DynamoKv.Web.Hosting.ScenarioNodes;
 
@@ -89,6 +90,11 @@ internal static class ScenarioNodeRehearsal
             {
                 Content = body is null ? null : new StringContent(body, Encoding.UTF8, "application/json"),
             };
+            if (path.Contains('?', StringComparison.Ordinal)) // One put and one get rehearse the short responses.
+            {
+                request.Headers.Add(ShortResponses.PreferHeader, ShortResponses.Preference);
+            }
+
             using var response = await http.SendAsync(request);
         }
     }

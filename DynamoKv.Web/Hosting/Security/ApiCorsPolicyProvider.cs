@@ -21,7 +21,9 @@ internal sealed partial class ApiCorsPolicyProvider(IReadOnlyList<string> origin
         DataEndpoints.ContextHeader, OperationDetails.Header, RunClock.SkippedHeader, HeaderNames.ETag,
         HeaderNames.RetryAfter, HeaderNames.WWWAuthenticate, HeaderNames.Allow, HeaderNames.AcceptEncoding,
         HeaderNames.ContentEncoding, HeaderNames.ContentDisposition, RoutingEndpoints.NodeHeader,
-        RoutingEndpoints.VersionHeader,
+        RoutingEndpoints.VersionHeader, ShortResponses.AppliedHeader, ShortResponses.KeyHeader,
+        ShortResponses.DotHeader, ShortResponses.WarningHeader, ShortResponses.TimestampHeader,
+        ShortResponses.ExpiresAtHeader,
     ];
 
     private readonly CorsPolicy _data =

@@ -78,9 +78,10 @@ public sealed class OpenApiResponseValidator
             : null;
     }
 
-    // A raw read returns the stored bytes with their own content type, which the document describes only in prose.
-    private static bool IsRawValue(string target, BufferedResponse reply) =>
-        reply.Status == 200 && target.Split('?', '&').Contains("raw=true", StringComparer.OrdinalIgnoreCase);
+    // A raw or short read returns the stored bytes with their own type, which the document describes only in prose.
+    private static bool IsRawValue(string target, BufferedResponse reply) => reply.Status == 200
+        && (reply.Headers.ContainsKey("Preference-Applied")
+            || target.Split('?', '&').Contains("raw=true", StringComparer.OrdinalIgnoreCase));
 
     private static string[] GetJsonPayloads(BufferedResponse reply) => reply.MediaType switch
     {

@@ -163,7 +163,7 @@ public sealed class RunEndpointTests(ServerFixture server) : IClassFixture<Serve
         var data = paths.GetProperty("/api/v1/runs/{run}/data/{key}");
         Assert.Equal(["delete", "get", "head", "put"], data.GetPropertyNames().Order(StringComparer.Ordinal));
         var named = data.GetProperty("get").GetProperty("parameters").EnumerateArray().Select(parameter => parameter.GetProperty("name").GetString());
-        Assert.Equal(["run", "key", "r", "pr", "sloppy", "timeout_ms", "raw", "via", "If-Match", "If-None-Match", "If-Modified-Since"], named);
+        Assert.Equal(["run", "key", "r", "pr", "sloppy", "timeout_ms", "raw", "via", "If-Match", "If-None-Match", "If-Modified-Since", "Prefer"], named);
     }
 
     [Slow]

@@ -116,6 +116,22 @@ public sealed partial class CorsTests(CorsTests.CorsServer server) : IClassFixtu
         AssertReadable(504, await PutAsync(server, Key + "?w=3&timeout_ms=1"));
     }
 
+    [Fact]
+    public async Task Page_can_read_every_header_of_short_responses()
+    {
+        const string Key = "/api/v1/data/short";
+        var minimal = ("Prefer", "return=minimal");
+
+        var put = await PutAsync(server, Key + "?w=3&ttl_seconds=31000000", minimal);
+        var read = await server.GetAsync(Key, FromShop, WithToken, minimal);
+        var expired = await PutAsync(server, Key + "?expires_at_ms=1", minimal);
+
+        Assert.All([put, read, expired], reply => AssertReadable(200, reply));
+        Assert.Contains("X-Dynamo-Expires-At", read.Headers);
+        Assert.Contains("X-Dynamo-Warning", expired.Headers);
+        Assert.Equal(["Origin", "Prefer"], read.Headers["Vary"].Split(',').Order(StringComparer.Ordinal));
+    }
+
     [Slow]
     [Fact]
     public async Task Page_can_read_the_503_of_a_node_that_is_starting()

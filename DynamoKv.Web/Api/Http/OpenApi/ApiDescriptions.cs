@@ -12,6 +12,7 @@ internal static class ApiDescriptions
         - `Content-Type`: JSON, YAML and NDJSON are decoded with the specified `charset`. An unknown charset returns
         415.
         - `Content-Range`: Partial writes are not supported and return 400.
+        - `Prefer`: `return=minimal` requests a short response to a get, put or delete.
         - `Transfer-Encoding`: Anything except `chunked` returns 501.
         - `X-Dynamo-Details`: `true` adds operation details to the response.
         - `X-Dynamo-Short-Pages`: `true` bounds the work for a page of keys, which can then be short or empty.

@@ -165,6 +165,11 @@ internal static partial class OpenApiDocumentSetup
                 new Dictionary<string, IOpenApiHeader> { [DataEndpoints.ContextHeader] = CreateContextHeader() };
         }
 
+        if (metadata.OfType<SupportsPreconditions>().Any())
+        {
+            OpenApiShortResponses.Describe(operation, context.Description.HttpMethod);
+        }
+
         if (responses.TryGetValue("400", out var problem))
         {
             responses["default"] = CreateDefaultResponse(problem, responses.GetValueOrDefault("300"));
