@@ -35,6 +35,9 @@ internal static partial class ExchangeErrors
     public static DynamoKvException Describe(HttpExchange exchange, ResponseFields? fields) =>
         exchange.Failure is { } failure ? FromNetwork(exchange, failure)
         : IsProblem(exchange, fields) ? FromServer(exchange.Node, fields!, exchange.RetryAfter, exchange.Details)
+        : exchange.IsShort ? Create(exchange, DynamoKvError.UnexpectedResponse,
+            "responded for another key, or with missing or invalid X-Dynamo headers. Check that no proxy changes "
+            + "the path of a request or the headers of a response.")
         : FromForeignResponse(exchange);
 
     /// <summary>Describes an error that DynamoKv reported in a response body or a batch line.</summary>

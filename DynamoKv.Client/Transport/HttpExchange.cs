@@ -2,7 +2,8 @@ using System.Buffers;
 
 namespace DynamoKv.Client.Transport;
 
-/// <summary>One HTTP request and as much of its response as arrived. The body is held in a pooled buffer.</summary>
+/// <summary>One HTTP request and as much of its response as arrived.</summary>
+/// <remarks>The body is held in a pooled buffer, except that a value is read into an array of its own.</remarks>
 internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
 {
     private const int MinBufferBytes = 4 * 1024;
@@ -11,6 +12,7 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
 
     private HttpResponseMessage? _response;
     private byte[] _buffer = [];
+    private bool _isPooled;
     private int _length;
 
     public Uri Node => node;
@@ -18,6 +20,14 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
     public int? Status => (int?)_response?.StatusCode;
 
     public ReadOnlySpan<byte> Body => _buffer.AsSpan(0, _length);
+
+    /// <summary>True if the server applied "Prefer: return=minimal", so the body is a value instead of JSON.</summary>
+    public bool IsShort { get; private set; }
+
+    public string? ContentType =>
+        _response is not null && _response.Content.Headers.NonValidated.TryGetValues("Content-Type", out var values)
+            ? values.ToString()
+            : null;
 
     /// <summary>The reason why the response is missing or incomplete, or null if all of it arrived.</summary>
     public Exception? Failure { get; private set; }
@@ -43,8 +53,12 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
             _response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
                 .ConfigureAwait(false);
             var stream = await _response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
-            var expected = Math.Min(_response.Content.Headers.ContentLength ?? 0, MaxInitialBufferBytes);
-            _buffer = ArrayPool<byte>.Shared.Rent(Math.Max((int)expected + 1, MinBufferBytes));
+            IsShort = GetHeader("Preference-Applied") is not null;
+
+            // The length is only a hint, because a browser reports it for the compressed body. One more byte lets the
+            // last read find the end.
+            var size = (int)Math.Min(_response.Content.Headers.ContentLength ?? 0, MaxInitialBufferBytes) + 1;
+            ReplaceBuffer(IsShort ? GC.AllocateUninitializedArray<byte>(size) : Rent(size), isPooled: !IsShort);
             while (await stream.ReadAsync(GetFreeSpace(), cancellationToken).ConfigureAwait(false) is > 0 and var count)
             {
                 _length += count;
@@ -67,11 +81,26 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
     /// <summary>Returns the fields of the body, or null if it is incomplete or malformed.</summary>
     public ResponseFields? ParseBody() => Failure is null ? ResponseFields.Parse(Body, isBatchLine: false) : null;
 
+    /// <summary>Returns the body in memory that stays valid after the exchange is disposed.</summary>
+    public ReadOnlyMemory<byte> KeepBody() => _isPooled ? Body.ToArray() : _buffer.AsMemory(0, _length);
+
     public void Dispose()
     {
         _response?.Dispose();
-        ArrayPool<byte>.Shared.Return(_buffer);
-        (_buffer, _length) = ([], 0);
+        ReplaceBuffer([], isPooled: false);
+        _length = 0;
+    }
+
+    private static byte[] Rent(int size) => ArrayPool<byte>.Shared.Rent(Math.Max(size, MinBufferBytes));
+
+    private void ReplaceBuffer(byte[] buffer, bool isPooled)
+    {
+        if (_isPooled)
+        {
+            ArrayPool<byte>.Shared.Return(_buffer);
+        }
+
+        (_buffer, _isPooled) = (buffer, isPooled);
     }
 
     private Memory<byte> GetFreeSpace()
@@ -79,11 +108,10 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
         if (_length == _buffer.Length)
         {
             var larger = _length < MaxBodyBytes
-                ? ArrayPool<byte>.Shared.Rent(_length * 2)
+                ? Rent(_length * 2)
                 : throw new HttpIOException(HttpRequestError.ConfigurationLimitExceeded, "The response exceeds 1 GiB.");
             Body.CopyTo(larger);
-            ArrayPool<byte>.Shared.Return(_buffer);
-            _buffer = larger;
+            ReplaceBuffer(larger, isPooled: true);
         }
 
         return _buffer.AsMemory(_length);

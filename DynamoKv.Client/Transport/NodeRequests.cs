@@ -36,7 +36,7 @@ internal static class NodeRequests
         query = AddParameter(query, "pr", options?.PrimaryReadQuorum);
         query = AddParameter(query, "timeout_ms", GetMilliseconds(options?.QuorumTimeout));
         query = AddParameter(query, "sloppy", FormatFlag(options?.SloppyQuorum));
-        return Create(HttpMethod.Get, $"{root}/data/{EscapeKey(key)}{query}");
+        return CreateForKey(HttpMethod.Get, root, key, query);
     }
 
     public static HttpRequestMessage CreateWrite(
@@ -48,8 +48,7 @@ internal static class NodeRequests
         query = AddParameter(query, "ttl_seconds", value is null ? null : GetTtlSeconds(options));
         query = AddParameter(query, "expires_at_ms", options?.ExpiresAt?.ToUnixTimeMilliseconds());
         query = AddParameter(query, "sloppy", FormatFlag(options?.SloppyQuorum));
-        var request = Create(
-            value is null ? HttpMethod.Delete : HttpMethod.Put, $"{root}/data/{EscapeKey(context.Key)}{query}");
+        var request = CreateForKey(value is null ? HttpMethod.Delete : HttpMethod.Put, root, context.Key, query);
 
         // A delete needs a body, because SocketsHttpHandler resends a request without one if its connection closes.
         request.Content = value is null
@@ -142,6 +141,13 @@ internal static class NodeRequests
         {
             json.WriteString(name, text);
         }
+    }
+
+    private static HttpRequestMessage CreateForKey(HttpMethod method, string root, string key, string query)
+    {
+        var request = Create(method, $"{root}/data/{EscapeKey(key)}{query}");
+        request.Headers.TryAddWithoutValidation("Prefer", "return=minimal");
+        return request;
     }
 
     private static HttpRequestMessage Create(HttpMethod method, string url) => new(method, new Uri(url, in ExactPath));

@@ -14,7 +14,7 @@ internal static class NodeResults
 
     public static GetResult ToRead(HttpExchange exchange, string key)
     {
-        var fields = exchange.ParseBody();
+        var fields = ShortResponseReader.ParseRead(exchange);
         var missingKeyContext = exchange.Status == 404 ? exchange.GetHeader(NodeRequests.ContextHeader) : null;
         var read = MatchRead(exchange.Status, fields, key, exchange.GetHeader("ETag"), missingKeyContext)
             ?? throw ExchangeErrors.Describe(exchange, fields);
@@ -23,7 +23,7 @@ internal static class NodeResults
 
     public static WriteResponse ToWrite(HttpExchange exchange, string key, bool isDelete)
     {
-        var fields = exchange.ParseBody();
+        var fields = ShortResponseReader.ParseWrite(exchange);
         if (MatchWrite(exchange.Status, fields, key, isDelete, exchange.GetHeader("ETag")) is { } response)
         {
             return exchange.Details is { } details ? response with { Details = details } : response;

@@ -62,6 +62,11 @@ internal sealed class ResponseFields
         }
     }
 
+    // A node with a wrong clock can report any time, which must not make the value unreadable.
+    public static DateTimeOffset ToTime(double unixSeconds) =>
+        DateTimeOffset.UnixEpoch.AddTicks(TimeSpan.TicksPerMicrosecond * (long)Math.Round(1e6 * Math.Clamp(
+            unixSeconds, DateTimeOffset.MinValue.ToUnixTimeSeconds(), DateTimeOffset.MaxValue.ToUnixTimeSeconds())));
+
     private void ReadObject(ref Utf8JsonReader reader)
     {
         Require(ref reader, JsonTokenType.StartObject);
@@ -230,13 +235,8 @@ internal sealed class ResponseFields
     private static string? ReadQuotedTag(ref Utf8JsonReader reader) =>
         reader.GetString() is { } tag ? $"\"{tag}\"" : null;
 
-    // A node with a wrong clock can report any time, which must not make the value unreadable.
-    private static DateTimeOffset? ReadTime(ref Utf8JsonReader reader) => reader.TokenType == JsonTokenType.Null
-        ? null
-        : DateTimeOffset.UnixEpoch.AddTicks(TimeSpan.TicksPerMicrosecond * (long)Math.Round(1e6 * Math.Clamp(
-            reader.GetDouble(),
-            DateTimeOffset.MinValue.ToUnixTimeSeconds(),
-            DateTimeOffset.MaxValue.ToUnixTimeSeconds())));
+    private static DateTimeOffset? ReadTime(ref Utf8JsonReader reader) =>
+        reader.TokenType == JsonTokenType.Null ? null : ToTime(reader.GetDouble());
 
     /// <summary>Moves to the property's value if the property has the given name.</summary>
     private static bool Take(ref Utf8JsonReader reader, scoped ReadOnlySpan<byte> name) =>

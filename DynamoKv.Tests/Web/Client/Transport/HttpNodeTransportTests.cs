@@ -48,6 +48,8 @@ public sealed class HttpNodeTransportTests(ListeningServer server) : IClassFixtu
     [InlineData("\u00ef\u00bb\u00bfa\"\\\r\n\0", "application/octet-stream")]
     [InlineData("""{ "value": 1.0 }""", "application/json")]
     [InlineData("[]", "application/json; charset=utf-8")]
+    [InlineData("a", "TEXT/Plain; Charset=UTF-8")]
+    [InlineData("a", "not a media type, \"at all")]
     public async Task A_value_and_its_media_type_round_trip(string latin1, string mediaType)
     {
         var (key, value) = ($"value {mediaType}", new BinaryData(Encoding.Latin1.GetBytes(latin1), mediaType));
@@ -80,6 +82,40 @@ public sealed class HttpNodeTransportTests(ListeningServer server) : IClassFixtu
         await Transport.WriteAsync(Address, key, BinaryData.FromString(text, mediaType), options, Token);
 
         Assert.Equal(text, Assert.Single((await GetAsync(key.Key)).Siblings).Value.ToString());
+    }
+
+    [Theory]
+    [InlineData("text/plain ")]
+    [InlineData(" text/plain")]
+    public async Task A_media_type_that_a_header_would_trim_is_read_unchanged(string mediaType)
+    {
+        var (key, value) = (KeyContext.Blind($"spaced {mediaType}"), BinaryData.FromString("v", mediaType));
+
+        await Transport.BatchAsync(Address, [new BatchOperation.Put(key, value)], Token);
+
+        Assert.Equal(mediaType, Assert.Single((await GetAsync(key.Key)).Siblings).Value.MediaType);
+    }
+
+    [Theory]
+    [InlineData(100_000)]
+    [SlowData(1_048_576)]
+    public async Task A_server_without_short_responses_gives_the_same_results(int length)
+    {
+        using var http = new HttpClient(new PreferenceRemover());
+        var (old, key) = (new HttpNodeTransport(http, Options), KeyContext.Blind($"both forms {length}"));
+        var value = new BinaryData(Enumerable.Range(0, length).Select(index => (byte)(index % 251)).ToArray(), "a/b");
+        var options = AllReplicas with { TimeToLive = TimeSpan.FromDays(365) };
+
+        var put = await old.WriteAsync(Address, key, value, options, Token);
+        var (full, brief) = (await old.GetAsync(Address, key.Key, null, Token), await GetAsync(key.Key));
+
+        Assert.All([full, brief], read =>
+        {
+            var only = Assert.Single(read.Siblings);
+            Assert.True(only.Value.ToMemory().Span.SequenceEqual(value.ToMemory().Span));
+            Assert.Equal((put.ETag, "a/b"), (read.ETag, only.Value.MediaType));
+            Assert.Equal(full.Siblings[0] with { Value = value }, only with { Value = value });
+        });
     }
 
     [Fact]
@@ -174,4 +210,15 @@ public sealed class HttpNodeTransportTests(ListeningServer server) : IClassFixtu
 
     private Task<WriteResponse> WriteAsync(KeyContext context, BinaryData? value, WriteOptions? options = null) =>
         Transport.WriteAsync(Address, context, value, options ?? AllReplicas, Token);
+
+    /// <summary>Makes the server respond like 0.12.0, which ignores the Prefer header.</summary>
+    private sealed class PreferenceRemover() : DelegatingHandler(HttpHandlerFactory.Create(Options))
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            Assert.True(request.Headers.Remove("Prefer"));
+            return base.SendAsync(request, cancellationToken);
+        }
+    }
 }
