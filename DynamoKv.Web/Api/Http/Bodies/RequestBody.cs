@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text.Json;
 using System.Text.Unicode;
 using DynamoKv.Engine.DataApi;
@@ -19,6 +18,11 @@ internal static class RequestBody
 
     // Limits the memory allocated up front based on an untrusted Content-Length header.
     private const int MaxInitialBufferBytes = 128 * 1024;
+
+    // A full buffer grows toward that length by at most this factor, which reaches the largest value in one step.
+    private const int MaxGrowthFactor = MaxValueBytes / MaxInitialBufferBytes;
+
+    private const int DefaultBufferBytes = 1024;
 
     private static readonly JsonDocumentOptions StrictJsonOptions = new() { MaxDepth = MaxDepth, AllowDuplicateProperties = false };
 
@@ -141,17 +145,27 @@ internal static class RequestBody
         }
 
         // Allocate one extra byte so that the end of the body is detected without growing the buffer.
-        var body = new ArrayBufferWriter<byte>((int)Math.Min(http.Request.ContentLength ?? 1024, MaxInitialBufferBytes) + 1);
-        while (await source.ReadAsync(body.GetMemory(), http.RequestAborted) is > 0 and var read)
+        var declared = (int)(http.Request.ContentLength ?? DefaultBufferBytes);
+        var buffer = GC.AllocateUninitializedArray<byte>(Math.Min(declared, MaxInitialBufferBytes) + 1);
+        var length = 0;
+        while (await source.ReadAsync(buffer.AsMemory(length), http.RequestAborted) is > 0 and var read)
         {
-            body.Advance(read);
-            if (body.WrittenCount > MaxBodyBytes)
+            length += read;
+            if (length > MaxBodyBytes)
             {
                 throw new ApiException(StatusCodes.Status413PayloadTooLarge, TooLargeMessage);
+            }
+
+            if (length == buffer.Length)
+            {
+                // A compressed or transcoded body can be longer than it declares.
+                Array.Resize(ref buffer, length <= declared
+                    ? Math.Min(declared + 1, length * MaxGrowthFactor)
+                    : Math.Max(length * 2, DefaultBufferBytes));
             }
         }
 
         // Trim the buffer, because the value may be retained for a long time.
-        return body.FreeCapacity <= 1 ? body.WrittenMemory : body.WrittenSpan.ToArray();
+        return buffer.Length - length <= 1 ? buffer.AsMemory(0, length) : buffer.AsSpan(0, length).ToArray();
     }
 }
