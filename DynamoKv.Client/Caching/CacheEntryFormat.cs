@@ -24,7 +24,7 @@ internal static class CacheEntryFormat
         }
 
         writer.Write(entry.Value ?? []);
-        return new BinaryData(stream.ToArray(), MediaType);
+        return new BinaryData(stream.GetBuffer().AsMemory(0, (int)stream.Length), MediaType);
     }
 
     /// <exception cref="InvalidDataException">The value is not an entry that this release can read.</exception>
