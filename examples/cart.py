@@ -28,7 +28,7 @@ class Cart:
 
     def __init__(self, node, key, token=None, ttl_seconds=None):
         self.url = f"{node.rstrip('/')}/api/v1/data/{urllib.parse.quote(key, safe='')}"
-        self.headers = {"Content-Type": "application/json"}
+        self.headers = {"Content-Type": "application/json", "Prefer": "return=minimal"}
         if token:
             self.headers["Authorization"] = f"Bearer {token}"
         self.ttl_seconds = ttl_seconds
@@ -59,12 +59,12 @@ class Cart:
             return self._write(memory, context, memory.state)
 
     def _read(self, memory):
-        status, context, body = self._send("GET")
+        status, headers, body = self._send("GET")
+        context = headers["X-Dynamo-Context"]
         # 300 means siblings. A 404 also has a context, unless it came from a proxy.
         if status not in (200, 300, 404) or context is None:
             raise RuntimeError(f"The read failed with status {status}: {body!r}")
-        siblings = [] if status == 404 else json.loads(body)["siblings"]
-        live = [sibling for sibling in siblings if not sibling["deleted"]]  # A tombstone has no value.
+        live = [] if status == 404 else _read_live_siblings(headers, body)
         stored = _Set()
         for sibling in live:
             stored = stored.merge(_Set.from_json(sibling["value"]))
@@ -85,14 +85,14 @@ class Cart:
         # Unless the server rejects the write, a replica may have it, even after a 503, a 504 or an interrupt.
         memory.state, memory.ttl_seconds, memory.is_unconfirmed = state, ttl_seconds, True
         try:
-            status, _, body = self._send("PUT", data, query)
+            status, headers, body = self._send("PUT", data, query)
         except (OSError, http.client.HTTPException):  # A timeout or a lost connection.
             return False
         if status in (400, 401, 403, 409, 413):
             memory.state, memory.ttl_seconds, memory.is_unconfirmed = earlier
             raise RuntimeError(f"The write was rejected with status {status}: {body!r}")
         if status == 200:
-            memory.confirm(json.loads(body)["dot"])
+            memory.confirm(headers["X-Dynamo-Dot"] or json.loads(body)["dot"])
         return status == 200
 
     def _send(self, method, data=None, query=None):
@@ -103,7 +103,14 @@ class Cart:
         except urllib.error.HTTPError as error:  # urllib also raises this for 300 and 404.
             response = error
         with response:
-            return response.status, response.headers["X-Dynamo-Context"], response.read()
+            return response.status, response.headers, response.read()
+
+
+def _read_live_siblings(headers, body):
+    if "Preference-Applied" in headers:  # The body is the only value.
+        expiry = headers["X-Dynamo-Expires-At"]
+        return [{"value": body, "expires_at": expiry and float(expiry)}]
+    return [sibling for sibling in json.loads(body)["siblings"] if not sibling["deleted"]]
 
 
 def _require_string(item):

@@ -5,10 +5,13 @@
 import assert from "node:assert/strict";
 import { clusterTest } from "./cluster.mjs";
 
+const headers = { "Content-Type": "application/json", Prefer: "return=minimal" };
+
 async function read(url) {
-  const response = await fetch(`${url}/api/v1/data/likes`);
+  const response = await fetch(`${url}/api/v1/data/likes`, { headers });
   if (![200, 300, 404].includes(response.status)) throw new Error(`The read failed with status ${response.status}.`);
-  const { siblings = [] } = await response.json();
+  const isOnlyValue = response.headers.has("Preference-Applied");
+  const siblings = isOnlyValue ? [{ value: await response.text() }] : (await response.json()).siblings ?? [];
   const users = siblings.slice(0, process.env.BUG ? 1 : undefined).flatMap(sibling => JSON.parse(sibling.value));
   return { users: new Set(users), context: response.headers.get("X-Dynamo-Context") };
 }
@@ -18,7 +21,6 @@ async function like(url, user) {
   try {
     const { users, context } = await read(url);
     const body = JSON.stringify({ value: JSON.stringify([...users.add(user)]), context });
-    const headers = { "Content-Type": "application/json" };
     return (await fetch(`${url}/api/v1/data/likes`, { method: "PUT", headers, body })).ok;
   } catch {
     return false;

@@ -28,11 +28,11 @@ public sealed class PythonCartTests(ExampleServer server) : IClassFixture<Exampl
             raise error
 
         def record_read():
-            code, context, body = cart._send("GET")
-            return lambda send: fail(status(code, {"X-Dynamo-Context": context}, body))
+            code, headers, body = cart._send("GET")
+            return lambda send: fail(status(code, headers, body))
 
         def sibling():
-            [only] = json.loads(cart._send("GET")[2])["siblings"]
+            [only] = json.load(real_urlopen(cart.url))["siblings"]
             return only
 
         def adds_per_actor():
@@ -80,6 +80,15 @@ public sealed class PythonCartTests(ExampleServer server) : IClassFixture<Exampl
             """));
 
     [Fact]
+    public async Task Cart_works_with_and_without_short_responses() => Assert.Equal(
+        "b'' True ['eggs', 'milk'] 9000.0",
+        await RunAsync("both-forms", """
+            assert Cart(node, key, ttl_seconds=9000).add("milk")
+            del other.headers["Prefer"]
+            print(Cart(node, "short")._send("PUT", b'{"value": "x"}')[2], other.add("eggs"), cart.items(), lifetime())
+            """));
+
+    [Fact]
     public async Task Tombstone_sibling_is_ignored()
     {
         using var client = server.Connect();
@@ -97,7 +106,7 @@ public sealed class PythonCartTests(ExampleServer server) : IClassFixture<Exampl
     public async Task Flush_after_a_lost_response_does_not_bring_back_a_removed_item() => Assert.Equal(
         "False ['milk'] True []",
         await RunAsync("lost-response", """
-            interceptors.append(lambda send: send().read() and fail(http.client.IncompleteRead(b"")))
+            interceptors.append(lambda send: send().close() or fail(http.client.IncompleteRead(b"")))
             outcome, stored = cart.add("milk"), other.items()
             assert other.remove("milk")
             print(outcome, stored, cart.flush(), other.items())
@@ -149,7 +158,7 @@ public sealed class PythonCartTests(ExampleServer server) : IClassFixture<Exampl
             try:
                 cart.add("milk")
             except ValueError:
-                print(json.loads(cart._send("GET")[2])["value"])
+                print(sibling()["value"])
             """);
 
         Assert.Equal("[1]", output);
