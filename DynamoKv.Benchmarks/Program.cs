@@ -37,7 +37,7 @@ if (args is ["serve", ..])
 
 if (args is ["client", ..])
 {
-    return await ClientCostCommand.RunAsync(args); // Compares the client's CPU time with a bare HttpClient's.
+    return await ClientCostCommand.RunAsync(args); // Compares the client's features with a bare HttpClient.
 }
 
 if (args is ["bare-server", var port])

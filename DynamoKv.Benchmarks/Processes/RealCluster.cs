@@ -19,18 +19,22 @@ public sealed class RealCluster : IDisposable
     public static Task<RealCluster> StartAsync(int count, string folder, params string[] settings) =>
         Create(count, folder, settings).StartAsync();
 
-    public static RealCluster Create(int count, string folder, params string[] settings)
+    public static RealCluster Create(int count, string folder, params string[] settings) =>
+        Create(count, folder, credentials: null, settings);
+
+    /// <summary>Creates a cluster that uses HTTPS and requires a token, if it has credentials.</summary>
+    internal static RealCluster Create(int count, string folder, ClusterCredentials? credentials, string[] settings)
     {
         var ports = FreePorts.FindConsecutive(count * 2);
-        var founders = string.Join(
-            ',', Enumerable.Range(0, count).Select(index => $"node-{index + 1}=http://127.0.0.1:{ports[index]}"));
+        var founders = string.Join(',', Enumerable.Range(0, count).Select(
+            index => $"node-{index + 1}={RealNode.FormatAddress(ports[index], credentials)}"));
         return new RealCluster(
             [.. Enumerable.Range(0, count).Select(index => new RealNode(
                 $"node-{index + 1}", ports[index],
                 [
                     $"--founders={founders}", $"--node-port={ports[count + index]}", $"--data={folder}",
                     "--Logging:LogLevel:Default=Warning", .. settings,
-                ]))],
+                ]).Secure(credentials))],
             folder);
     }
 

@@ -15,10 +15,11 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
 
     private readonly RecentLineBuffer _recentOutput = new(200);
     private ChildProcess? _process;
+    private ClusterCredentials? _credentials;
 
     public string Id => id;
 
-    public Uri ClientAddress { get; private set; } = BuildAddress(port);
+    public Uri ClientAddress { get; private set; } = new(FormatAddress(port, credentials: null));
 
     /// <summary>The command-line arguments other than the ID and the port.</summary>
     public IReadOnlyList<string> Arguments { get; private set; } = arguments;
@@ -51,7 +52,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
 
     /// <summary>Changes the client port and adds arguments, effective at the next start.</summary>
     public void ChangePort(int newPort, params string[] extraArguments) =>
-        (ClientAddress, Arguments) = (BuildAddress(newPort), [.. Arguments, .. extraArguments]);
+        (ClientAddress, Arguments) = (new Uri(FormatAddress(newPort, _credentials)), [.. Arguments, .. extraArguments]);
 
     /// <summary>Starts the process and waits until the node is ready.</summary>
     /// <exception cref="InvalidOperationException">
@@ -76,7 +77,7 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     {
         // Pin the process at launch, because the runtime reads the CPU count only once.
         string[] pinning = PinnedCpu is { } cpu ? ["taskset", "--cpu-list", $"{cpu}"] : [];
-        var listen = $"--port={ClientAddress.Port}";
+        var listen = _credentials is null ? $"--port={ClientAddress.Port}" : $"--listen={ClientAddress.OriginalString}";
         string[] command = [.. pinning, .. GetCommand(AssemblyPath), "node", $"--id={id}", listen, .. Arguments];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
@@ -136,12 +137,26 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     internal static string[] GetCommand(string program) =>
         program.EndsWith(".dll", StringComparison.OrdinalIgnoreCase) ? ["dotnet", program] : [program];
 
-    private static Uri BuildAddress(int port) =>
-        new(string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"));
+    internal static string FormatAddress(int port, ClusterCredentials? credentials) =>
+        string.Create(CultureInfo.InvariantCulture, $"{(credentials is null ? "http" : "https")}://127.0.0.1:{port}");
+
+    /// <summary>Makes the node use HTTPS and require a token from its next start, if there are credentials.</summary>
+    internal RealNode Secure(ClusterCredentials? credentials)
+    {
+        (_credentials, ClientAddress) = (credentials, new Uri(FormatAddress(ClientAddress.Port, credentials)));
+        foreach (var (name, value) in credentials?.Variables ?? ImmutableDictionary<string, string>.Empty)
+        {
+            EnvironmentVariables[name] = value;
+        }
+
+        return this;
+    }
 
     private async Task WaitUntilReadyAsync(ChildProcess process)
     {
-        using var client = new HttpClient { Timeout = TimeSpan.FromSeconds(2) };
+        var handler = new SocketsHttpHandler();
+        handler.SslOptions.CertificateChainPolicy = _credentials?.CreateChainPolicy();
+        using var client = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(2) };
         using var pollTimer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         var watch = Stopwatch.StartNew();
         while (await pollTimer.WaitForNextTickAsync())
