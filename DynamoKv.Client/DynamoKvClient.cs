@@ -144,7 +144,7 @@ public sealed class DynamoKvClient : IDynamoKvClient, IDisposable
     }
 
     /// <summary>
-    /// Cancels a fetch of the routing table, and closes the client's connections, unless the caller supplied the
+    /// Cancels the client's background requests, and closes its connections, unless the caller supplied the
     /// <see cref="HttpClient"/>.
     /// </summary>
     public void Dispose()

@@ -1,6 +1,8 @@
+using DynamoKv.Client.Routing;
+
 namespace DynamoKv.Client.Retries;
 
-/// <summary>Chooses nodes in round-robin order, and avoids the nodes that failed recently or are silent.</summary>
+/// <summary>Chooses nodes in round-robin order, and avoids a failed or silent node until it passes a probe.</summary>
 /// <remarks>
 /// <para>
 /// A node is silent if it has answered nothing for <see cref="SilenceLimit"/>, not even a follow-up request, while
@@ -15,11 +17,18 @@ namespace DynamoKv.Client.Retries;
 /// <param name="addresses">The addresses. A node is identified by its index in this array.</param>
 /// <param name="time">The clock.</param>
 /// <param name="start">A random fraction that selects the first node, so that short-lived clients spread out.</param>
-internal sealed class NodeRotation(Uri[] addresses, TimeProvider time, double start)
+/// <param name="attemptTimeout">A probe that takes longer fails, because a request would have failed too.</param>
+/// <param name="startProbe">Starts a probe, and later calls <see cref="EndProbe"/> unless it was canceled.</param>
+internal sealed class NodeRotation(
+    Uri[] addresses,
+    TimeProvider time,
+    double start,
+    TimeSpan attemptTimeout,
+    Action<int, CancellationToken> startProbe) : IDisposable
 {
-    public static readonly TimeSpan AvoidancePeriod = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan ProbePeriod = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan MaxAvoidancePeriod = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxRetryAfter = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan SilenceLimit = TimeSpan.FromSeconds(1);
 
     // Requests that start together are often equally large, so they say no more than the first of them.
@@ -27,8 +36,8 @@ internal sealed class NodeRotation(Uri[] addresses, TimeProvider time, double st
 
     private readonly Lock _gate = new();
     private readonly long _createdAt = time.GetTimestamp();
-    private readonly NodeRecord[] _records = [.. addresses.Select(_ => new NodeRecord())];
-    private int _next = (int)(start * addresses.Length);
+    private readonly NodeRecord[] _records = [.. addresses.Select(_ => new NodeRecord(new(ProbePeriod, time)))];
+    private int _next = (int)(start * addresses.Length) % addresses.Length;
 
     public int Count => addresses.Length;
 
@@ -39,53 +48,42 @@ internal sealed class NodeRotation(Uri[] addresses, TimeProvider time, double st
     /// <summary>Returns the node whose address is this very instance. Comparing addresses by value is slow.</summary>
     public int IndexOf(Uri address) => addresses.AsSpan().IndexOf<Uri>(address, ReferenceEqualityComparer.Instance);
 
-    /// <summary>
-    /// Returns the next eligible node, or -1 if none is eligible. If all eligible nodes are being avoided, returns the
-    /// one whose avoidance ends first, or a silent one as a last resort, so that a single address is always used.
-    /// </summary>
-    public int Choose(Func<int, bool>? isEligible = null)
+    /// <summary>Returns the node for a request's first attempt, and probes the nodes that the request skips.</summary>
+    public int Choose()
+    {
+        int turn, chosen;
+        lock (_gate)
+        {
+            turn = _next;
+            chosen = Advance(isEligible: null);
+        }
+
+        for (var skipped = turn; skipped != chosen; skipped = (skipped + 1) % Count)
+        {
+            ProbeIfDue(skipped);
+        }
+
+        return chosen;
+    }
+
+    /// <summary>Returns the next eligible node, or -1 if none is eligible.</summary>
+    public int Choose(Func<int, bool> isEligible)
     {
         lock (_gate)
         {
-            var now = Now;
-            var (chosen, earliestEnd) = (-1, TimeSpan.MaxValue);
-            for (var offset = 0; offset < Count; offset++)
-            {
-                var node = (_next + offset) % Count;
-                if (isEligible?.Invoke(node) == false)
-                {
-                    continue;
-                }
-
-                var record = _records[node];
-                var isSilent = IsSilent(record, now);
-                if (TryAdmit(record, isSilent, now))
-                {
-                    chosen = node;
-                    break;
-                }
-
-                var end = isSilent ? TimeSpan.MaxValue : record.AvoidedUntil.GetValueOrDefault();
-                if (chosen < 0 || end < earliestEnd)
-                {
-                    (chosen, earliestEnd) = (node, end);
-                }
-            }
-
-            _next = chosen < 0 ? _next : (chosen + 1) % Count;
-            return chosen;
+            return Advance(isEligible);
         }
     }
 
     /// <summary>
-    /// Returns false if the node's last attempt failed, or if it has answered nothing for so long that the next attempt
-    /// would be a follow-up.
+    /// Returns false if the node is avoided after a failure, or if it has answered nothing for so long that the next
+    /// attempt would be a follow-up.
     /// </summary>
     public bool IsResponsive(int node)
     {
         lock (_gate)
         {
-            return _records[node] is { AvoidedUntil: null, WaitingSince: var since }
+            return _records[node] is { ProbeDueAt: null, WaitingSince: var since }
                 && (since is null || Now - since < FollowUpGap);
         }
     }
@@ -106,28 +104,81 @@ internal sealed class NodeRotation(Uri[] addresses, TimeProvider time, double st
         }
     }
 
-    public void MarkHealthy(int node, TimeSpan sentAt) => EndAttempt(node, sentAt, isAnswered: true, avoidance: null);
+    public void MarkHealthy(int node, TimeSpan sentAt)
+    {
+        lock (_gate)
+        {
+            _records[node].Succeed(sentAt, Now);
+        }
+    }
 
     public void MarkFailed(int node, TimeSpan sentAt, DynamoKvException error)
     {
-        var period = Math.Clamp(error.RetryAfter?.Ticks ?? 0, AvoidancePeriod.Ticks, MaxAvoidancePeriod.Ticks);
-        EndAttempt(node, sentAt, isAnswered: error.Status is not null, TimeSpan.FromTicks(period));
-    }
-
-    // A failed or silent node gets one request per period until it responds, so a node that hangs stalls few requests.
-    private static bool TryAdmit(NodeRecord record, bool isSilent, TimeSpan now)
-    {
-        if (now < record.AvoidedUntil || (isSilent && now < record.AdmittedAt + AvoidancePeriod))
+        lock (_gate)
         {
-            return false;
+            var (record, now) = (_records[node], Now);
+            record.EndWait(sentAt, now, isAnswered: error.Status is not null);
+            record.Avoid(now + GetProbeDelay(error));
         }
-
-        record.AvoidedUntil = record.AvoidedUntil is null ? null : now + AvoidancePeriod;
-        record.AdmittedAt = now;
-        return true;
     }
+
+    public void EndProbe(int node, bool hasPassed)
+    {
+        lock (_gate)
+        {
+            var (record, now) = (_records[node], Now);
+            if (hasPassed && (attemptTimeout == Timeout.InfiniteTimeSpan || now - record.ProbedAt <= attemptTimeout))
+            {
+                record.Succeed(record.ProbedAt, now);
+            }
+            else if (record.ProbeDueAt is not null)
+            {
+                // A silent node stays silent, and one that has served a request in the meantime stays in use.
+                record.EndWait(record.ProbedAt, now, isAnswered: false);
+                record.Avoid(now);
+            }
+        }
+    }
+
+    /// <summary>Cancels the probes.</summary>
+    public void Dispose() => Array.ForEach(_records, static record => record.Probes.Dispose());
+
+    private static TimeSpan GetProbeDelay(DynamoKvException error) =>
+        TimeSpan.FromTicks(Math.Clamp(error.RetryAfter?.Ticks ?? 0, ProbePeriod.Ticks, MaxRetryAfter.Ticks));
 
     private static bool IsOverdue(NodeRecord record, TimeSpan now) => now - record.WaitingSince >= SilenceLimit;
+
+    // If every eligible node is avoided, the request goes to the one whose probe is due first. A node that has left a
+    // request or a probe unanswered is the last resort, because it would probably stall this request too.
+    private int Advance(Func<int, bool>? isEligible)
+    {
+        var now = Now;
+        var (chosen, earliest) = (-1, TimeSpan.MaxValue);
+        for (var offset = 0; offset < Count; offset++)
+        {
+            var node = (_next + offset) % Count;
+            if (isEligible?.Invoke(node) == false)
+            {
+                continue;
+            }
+
+            var record = _records[node];
+            if (record.ProbeDueAt is null && !IsSilent(record, now))
+            {
+                chosen = node;
+                break;
+            }
+
+            var due = IsOverdue(record, now) ? TimeSpan.MaxValue : record.ProbeDueAt.GetValueOrDefault();
+            if (chosen < 0 || due < earliest)
+            {
+                (chosen, earliest) = (node, due);
+            }
+        }
+
+        _next = chosen < 0 ? _next : (chosen + 1) % Count;
+        return chosen;
+    }
 
     private bool IsSilent(NodeRecord record, TimeSpan now)
     {
@@ -147,32 +198,62 @@ internal sealed class NodeRotation(Uri[] addresses, TimeProvider time, double st
         return false;
     }
 
-    private void EndAttempt(int node, TimeSpan sentAt, bool isAnswered, TimeSpan? avoidance)
+    // Starting and canceling a probe run the transport's code, so neither happens under the lock.
+    private void ProbeIfDue(int node)
     {
+        var record = _records[node];
         lock (_gate)
         {
-            var (record, now) = (_records[node], Now);
-            record.AvoidedUntil = now + avoidance;
-            (record.WaitingSince, record.FollowUpSentAt) = (null, null);
-            record.PromptlyAnsweredSentAt = isAnswered && now - sentAt < SilenceLimit ? sentAt : null;
+            if (Now < record.ProbeDueAt)
+            {
+                return;
+            }
+        }
+
+        if (record.Probes.TryStart(out var cancellationToken))
+        {
+            lock (_gate)
+            {
+                record.ProbedAt = Now;
+                record.WaitingSince ??= record.ProbedAt;
+            }
+
+            startProbe(node, cancellationToken);
         }
     }
 
     /// <summary>What the client knows about one node. A comparison with a time that is null is false.</summary>
-    private sealed class NodeRecord
+    private sealed class NodeRecord(BackgroundCallSlot probes)
     {
-        public TimeSpan AdmittedAt { get; set; }
+        public BackgroundCallSlot Probes => probes;
 
-        /// <summary>When the node may be tried again, if its last attempt failed.</summary>
-        public TimeSpan? AvoidedUntil { get; set; }
+        /// <summary>The start of the latest probe.</summary>
+        public TimeSpan ProbedAt { get; set; }
 
-        /// <summary>The start of the first attempt since the node last answered or failed.</summary>
+        /// <summary>When the node may be probed, or null unless it is avoided after a failure.</summary>
+        public TimeSpan? ProbeDueAt { get; private set; }
+
+        /// <summary>The start of the first attempt or probe since the node last answered or failed.</summary>
         public TimeSpan? WaitingSince { get; set; }
 
         /// <summary>The start of the first attempt that came at least <see cref="FollowUpGap"/> after that.</summary>
         public TimeSpan? FollowUpSentAt { get; set; }
 
         /// <summary>The start of the attempt that ended last, if it was answered within the silence limit.</summary>
-        public TimeSpan? PromptlyAnsweredSentAt { get; set; }
+        public TimeSpan? PromptlyAnsweredSentAt { get; private set; }
+
+        public void EndWait(TimeSpan sentAt, TimeSpan now, bool isAnswered)
+        {
+            (WaitingSince, FollowUpSentAt) = (null, null);
+            PromptlyAnsweredSentAt = isAnswered && now - sentAt < SilenceLimit ? sentAt : null;
+        }
+
+        public void Succeed(TimeSpan sentAt, TimeSpan now)
+        {
+            EndWait(sentAt, now, isAnswered: true);
+            ProbeDueAt = null;
+        }
+
+        public void Avoid(TimeSpan probeDueAt) => ProbeDueAt = ProbeDueAt > probeDueAt ? ProbeDueAt : probeDueAt;
     }
 }

@@ -18,8 +18,9 @@ internal sealed class RetryRunner : IDisposable
     public RetryRunner(DynamoKvClientOptions options, INodeTransport transport, Random random)
     {
         (_options, _transport) = (options, transport);
-        _nodes = new NodeRotation([.. options.Nodes], options.TimeProvider, random.NextDouble());
-        _router = new ReplicaRouter(_nodes, options.TimeProvider, (node, token) => _ = FetchTableAsync(node, token));
+        _nodes = new NodeRotation(
+            [.. options.Nodes], options.TimeProvider, random.NextDouble(), options.AttemptTimeout, StartProbe);
+        _router = new ReplicaRouter(_nodes, options.TimeProvider, StartFetch);
         Policy = new BackoffPolicy(options.Retry, options.TimeProvider, random);
         transport.OnResponse = (address, offer) => _router.RecordResponse(_nodes.IndexOf(address), offer);
     }
@@ -28,7 +29,7 @@ internal sealed class RetryRunner : IDisposable
 
     public async Task<T> RunAsync<T>(RetriedCall<T> call, CancellationToken cancellationToken)
     {
-        // The choice precedes the span, so that a fetch that it starts is not traced as a part of this request.
+        // The choice precedes the span, so that a fetch or probe that it starts is not traced as a part of it.
         var first = call.Key is { } key ? _router.Choose(key, call.IsWrite) : _nodes.Choose();
         using var activity = ClientTracing.Start(call.Name, call.BatchSize);
         try
@@ -70,24 +71,46 @@ internal sealed class RetryRunner : IDisposable
         }
     }
 
-    public void Dispose() => _router.Dispose();
+    public void Dispose()
+    {
+        _router.Dispose();
+        _nodes.Dispose();
+    }
 
-    // A failed fetch says nothing about the node's health, and spends nothing from the retry budget.
-    private async Task FetchTableAsync(int node, CancellationToken cancellationToken)
+    // A background call has no timeout, is never retried, and spends nothing from the retry budget.
+    private static async Task CompleteInBackgroundAsync<T>(
+        Task<T> call, Action<T> onResult, CancellationToken cancellationToken)
     {
         try
         {
-            var fetch = _transport.FetchTableAsync(_nodes[node], cancellationToken);
-            if (await fetch.ConfigureAwait(ISimulationContext.IsActive) is { } map)
+            var result = await call.ConfigureAwait(ISimulationContext.IsActive);
+            if (!cancellationToken.IsCancellationRequested)
             {
-                _router.Install(map);
+                onResult(result);
             }
         }
         catch (Exception error) when (error is OperationCanceledException or ObjectDisposedException)
         {
-            // A later fetch has replaced this one, or the client or its HttpClient was disposed.
+            // A later call has replaced this one, or the client or its HttpClient was disposed.
         }
     }
+
+    // A failed fetch says nothing about the node's health.
+    private void StartFetch(int node, CancellationToken cancellationToken) => _ = CompleteInBackgroundAsync(
+        _transport.FetchTableAsync(_nodes[node], cancellationToken),
+        map =>
+        {
+            if (map is not null)
+            {
+                _router.Install(map);
+            }
+        },
+        cancellationToken);
+
+    private void StartProbe(int node, CancellationToken cancellationToken) => _ = CompleteInBackgroundAsync(
+        _transport.ProbeAsync(_nodes[node], cancellationToken),
+        hasPassed => _nodes.EndProbe(node, hasPassed),
+        cancellationToken);
 
     private async Task<T> AttemptAsync<T>(RetriedCall<T> call, Uri node, CancellationToken cancellationToken)
     {

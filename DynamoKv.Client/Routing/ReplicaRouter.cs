@@ -9,7 +9,7 @@ namespace DynamoKv.Client.Routing;
 /// <remarks>
 /// Every request first takes its turn in the rotation. It moves to a replica only if both addresses are responsive and
 /// reach known nodes. Any other address keeps exactly its share of the requests, which is how the client identifies a
-/// new address, uses a load balancer, and finds out whether a node has frozen or recovered.
+/// new address, uses a load balancer, and finds out whether a node has frozen.
 /// </remarks>
 /// <param name="nodes">The addresses and their health.</param>
 /// <param name="time">The clock.</param>

@@ -15,6 +15,9 @@ internal sealed class HttpNodeTransport(HttpClient http, DynamoKvClientOptions o
     public Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken) =>
         SendAsync(node, NodeRequests.CreateTableFetch, RoutingResponses.ToMap, cancellationToken);
 
+    public Task<bool> ProbeAsync(Uri node, CancellationToken cancellationToken) =>
+        NodeProbe.SendAsync(this, node, cancellationToken);
+
     public Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken) =>
         SendAsync(
             node,

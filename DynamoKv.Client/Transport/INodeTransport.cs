@@ -15,6 +15,9 @@ internal interface INodeTransport
     /// <summary>Returns the node's routing table, or null after any failure.</summary>
     Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken);
 
+    /// <summary>Returns true if the node answers and reaches a peer, and false after any failure.</summary>
+    Task<bool> ProbeAsync(Uri node, CancellationToken cancellationToken);
+
     Task<GetResult> GetAsync(Uri node, string key, GetOptions? options, CancellationToken cancellationToken);
 
     /// <summary>Puts the value, or deletes the key if the value is null.</summary>

@@ -44,6 +44,34 @@ public sealed class SimulatedBrowserTests : IDisposable
     });
 
     [Fact]
+    public Task A_page_that_polls_stalls_once_on_a_frozen_node_and_returns_to_it() => Simulate.RunAsync(async world =>
+    {
+        var frozen = world.ReplicasOf("score")[0];
+        world.Faults.Pause(frozen);
+        var page = Render(world.Browser("ann"), onInitialized: async probe =>
+        {
+            var stalls = 0;
+            while (world.Elapsed.TotalSeconds < 45)
+            {
+                var start = world.Elapsed;
+                await probe.Services.GetRequiredService<IDynamoKvClient>().GetAsync("score");
+                stalls += (world.Elapsed - start).TotalSeconds > 2 ? 1 : 0;
+                probe.Show($"Stalls: {stalls}");
+                await world.DelayAsync(TimeSpan.FromMilliseconds(250));
+            }
+
+            probe.Text += ", done";
+        });
+
+        await world.DelayAsync(TimeSpan.FromSeconds(35));
+        Assert.Single(world.Attempts, attempt => attempt.Node == frozen);
+        world.Faults.Resume(frozen);
+
+        await world.WaitForAssertionAsync(() => page.MarkupMatches("<button>Stalls: 1, done</button>"));
+        Assert.Contains(world.Attempts.TakeLast(6), attempt => attempt.Node == frozen);
+    });
+
+    [Fact]
     public Task A_wait_sees_a_state_that_lasts_only_a_microsecond() => Simulate.RunAsync(async world =>
     {
         var page = Render(world.Browser("ann"), onInitialized: async probe =>

@@ -1,4 +1,5 @@
 using DynamoKv.Client;
+using DynamoKv.Client.Transport;
 using DynamoKv.Tests.Api;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli;
@@ -60,6 +61,20 @@ public sealed class TestClusterClientTests(ListeningServer server) : IClassFixtu
 
         Assert.Equal(WriteOutcome.Unknown, response.Outcome);
         Assert.Single((await client.GetAsync("cart", null, Cancellation)).Siblings);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("/as/ann")]
+    public async Task A_probe_passes_without_entering_the_cluster(string suffix)
+    {
+        var url = await CreateClusterAsync();
+        var run = server.Runs.Find(url.Split('/')[^1])!;
+        var before = run.LastEvent;
+
+        Assert.True(await new HttpNodeTransport(server.Client, new()).ProbeAsync(new Uri(url + suffix), Cancellation));
+
+        Assert.Equal(before, run.LastEvent);
     }
 
     [Fact]

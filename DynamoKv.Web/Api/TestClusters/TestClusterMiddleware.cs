@@ -19,6 +19,7 @@ internal sealed class TestClusterMiddleware(RequestDelegate next, IRunRegistry r
 {
     private const string Prefix = "/test/";
     private const string ApiRoot = "/api/v1";
+    private const string DataPrefix = ApiRoot + "/data/";
     private const string UserPrefix = "/as/";
 
     /// <summary>Returns the path under which a test cluster serves the API, without a final slash.</summary>
@@ -59,6 +60,14 @@ internal sealed class TestClusterMiddleware(RequestDelegate next, IRunRegistry r
             }
 
             context.Features.Set(new User(user));
+        }
+
+        // A probe starts in real time, so it must use up no fault or turn, and stay out of the story.
+        if (HttpMethods.IsGet(request.Method)
+            && rest.StartsWith(DataPrefix + TestCluster.ProbeKeyPrefix, StringComparison.Ordinal))
+        {
+            var missing = ProblemResults.CreateDetails(StatusCodes.Status404NotFound, "Key not found", time);
+            return ProblemResults.Create(missing with { Key = rest[DataPrefix.Length..] }).ExecuteAsync(context);
         }
 
         if (Rewrite(run, rest) is not { } rewritten)

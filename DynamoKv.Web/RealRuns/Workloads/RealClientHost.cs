@@ -1,3 +1,4 @@
+using DynamoKv.Client.Transport;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Events;
@@ -22,6 +23,8 @@ internal sealed class RealClientHost : IClientHost
     private readonly ClientLatencySampler _latency;
     private readonly AttemptLog _log = new();
     private readonly LatencyRecorder _lateness = new();
+    private readonly Dictionary<OperationId, Action<bool>> _openProbes = [];
+    private int _probeCount;
 
     /// <param name="scenario">The cluster, the seed, the client latency and the clients.</param>
     /// <param name="cuts">The client cuts, or null for none.</param>
@@ -86,6 +89,12 @@ internal sealed class RealClientHost : IClientHost
     /// <summary>Schedules the handling of a request's result, which reached this process at the given time.</summary>
     public void Receive(OperationId operation, SendResult result, Instant at)
     {
+        if (_openProbes.Remove(operation, out var onEnd))
+        {
+            Schedule(at, () => onEnd(result.Response?.Outcome == ClientOutcome.Done));
+            return;
+        }
+
         _log[operation] = _log[operation] with { Response = result.Response, MayHaveArrived = result.MayHaveArrived };
         Schedule(at, () => HandleResult(operation, result));
     }
@@ -100,6 +109,24 @@ internal sealed class RealClientHost : IClientHost
 
     // The clients keep the table of the initial ring. After a join or a leave, that can cost a hop.
     public Placement? FindPlacement(int node) => IsUp(node) ? _placement : null;
+
+    // Results ignore the keys of the warm-up, and no attempt has a negative number.
+    public void Probe(string client, int node, Action<bool> onEnd, CancellationToken cancellationToken)
+    {
+        _probeCount++;
+        var operation = new OperationId(Nodes[node], -_probeCount);
+        if (_cuts?.FindCutEnd(client, operation.Entry, isResponse: false, Now) is not null
+            || _cuts?.FindCutEnd(client, operation.Entry, isResponse: true, Now) is not null)
+        {
+            Schedule(Now, () => onEnd(false));
+            return;
+        }
+
+        var options = new RequestOptions(Read: Math.Min(NodeProbe.ReadQuorum, _placement.Quorum.N));
+        _openProbes.Add(operation, onEnd);
+        _sender.Send(new ClientRequest.Get(operation, WarmUpKeys.Create(_probeCount), options));
+        cancellationToken.Register(() => _sender.Abandon(operation));
+    }
 
     public OperationId PeekNextOperationId(int node) => new(Nodes[node], _log.NextNumber);
 

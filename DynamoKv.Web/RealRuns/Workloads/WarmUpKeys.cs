@@ -1,6 +1,6 @@
 namespace DynamoKv.Web.RealRuns.Workloads;
 
-/// <summary>The keys that are used to warm up the nodes before time zero. Results must ignore them.</summary>
+/// <summary>The keys of the warm-up before time zero, and of the clients' probes. Results must ignore them.</summary>
 internal static class WarmUpKeys
 {
     public const string Prefix = "dynamokv-warm-up-";

@@ -1,3 +1,4 @@
+using DynamoKv.Client.Transport;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Testing.Runtime;
 
@@ -11,6 +12,9 @@ internal sealed class TestCluster
 {
     /// <summary>The sender of the requests that name no user.</summary>
     public const string UnnamedUser = "client";
+
+    /// <summary>The start of the keys with which the .NET client probes a node. No user sends these reads.</summary>
+    public const string ProbeKeyPrefix = NodeProbe.KeyPrefix;
 
     /// <summary>The time that passes after a failure, so that a retry without a sleep can outlast a fault.</summary>
     public static readonly TimeSpan DefaultRetryDelay = TimeSpan.FromSeconds(1);

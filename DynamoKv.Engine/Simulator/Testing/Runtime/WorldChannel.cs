@@ -1,6 +1,7 @@
 using DynamoKv.Client.Transport;
 using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Simulation.Runtime;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using DynamoKv.Engine.Testing.Transport;
 
@@ -17,6 +18,7 @@ internal sealed class WorldChannel(
     // The requests that can still take effect, in the order in which they were sent.
     private readonly List<WorldConnection> _unfinished = [];
     private readonly DeterministicRandom _fetchRandom = engine.RootRandom.Stream("test/fetches");
+    private readonly DeterministicRandom _probeRandom = engine.RootRandom.Stream("test/probes");
     private int _waitingClients;
     private int _downNodes;
 
@@ -54,6 +56,23 @@ internal sealed class WorldChannel(
                 var placement = faults.IsDisconnected(client, node) ? null : FindPlacement(node);
                 scheduler.Post(() => reply.SetResult(placement));
             });
+        }
+
+        return reply.Task;
+    }
+
+    public Task<bool> ProbeAsync(string client, NodeId node)
+    {
+        var reply = new TaskCompletionSource<bool>();
+        if (scheduler.TryEnter())
+        {
+            var probe = new SimulatedProbe(
+                engine,
+                _probeRandom,
+                engine.Nodes[node],
+                () => !faults.IsDisconnected(client, node),
+                hasPassed => scheduler.Post(() => reply.SetResult(hasPassed)));
+            probe.Start();
         }
 
         return reply.Task;

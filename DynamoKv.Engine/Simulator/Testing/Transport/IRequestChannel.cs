@@ -35,6 +35,9 @@ internal interface IRequestChannel
     /// </summary>
     Task<Placement?> FetchPlacementAsync(string client, NodeId node);
 
+    /// <summary>Returns true if a node passes a probe. Like a fetch, it is none of the client's requests.</summary>
+    Task<bool> ProbeAsync(string client, NodeId node);
+
     /// <summary>Asks one node for a page of the cluster's keys. The reply is never a <c>Responded</c>.</summary>
     Task<ChannelReply> ScanAsync(
         string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken);

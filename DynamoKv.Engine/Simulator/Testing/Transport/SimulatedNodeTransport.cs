@@ -19,6 +19,9 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
             ? SimulatedRouting.ToMap(placement)
             : null;
 
+    public async Task<bool> ProbeAsync(Uri node, CancellationToken cancellationToken) =>
+        SimulatedAddresses.Find(node, channel.Nodes) is { } id && await channel.ProbeAsync(client, id);
+
     public async Task<GetResult> GetAsync(
         Uri node, string key, GetOptions? options, CancellationToken cancellationToken)
     {

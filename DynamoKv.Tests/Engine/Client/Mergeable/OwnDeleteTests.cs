@@ -150,6 +150,9 @@ public sealed class OwnDeleteTests
         public Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
 
+        public Task<bool> ProbeAsync(Uri node, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
+
         public Task<ListedKeys> ListKeysAsync(
             Uri node, string? prefix, string? cursor, CancellationToken cancellationToken) =>
             throw new NotSupportedException();

@@ -1,6 +1,5 @@
 // Tests which node receives each attempt, and which error the client reports when all attempts fail.
 using DynamoKv.Client;
-using DynamoKv.Client.Retries;
 
 namespace DynamoKv.Tests.Client.Retries;
 
@@ -25,32 +24,6 @@ public sealed class ClientFailoverTests
         Assert.Equal(WriteOutcome.Applied, harness.Put().Outcome);
         Assert.Equal("abc", harness.Transport.Hosts);
         Assert.Equal([0, 0, 0], harness.AttemptMilliseconds);
-    }
-
-    [Fact]
-    public void A_failed_node_is_avoided_for_a_while()
-    {
-        using var harness = new RetryHarness("abc");
-        harness.Script(FakeReply.Unreachable);
-        Read(harness, 4);
-        harness.Time.Advance(NodeRotation.AvoidancePeriod);
-        Read(harness, 4);
-
-        Assert.Equal("abcbc" + "abca", harness.Transport.Hosts);
-    }
-
-    [Fact]
-    public void A_failed_node_gets_one_request_until_it_responds()
-    {
-        using var harness = new RetryHarness("ab");
-        harness.Script(FakeReply.Unreachable);
-        harness.Get();
-        harness.Time.Advance(NodeRotation.AvoidancePeriod);
-
-        harness.Run(token => Task.WhenAll(
-            Enumerable.Range(0, 4).Select(_ => harness.Client.GetAsync("cart", null, token))));
-
-        Assert.Equal("ab" + "abbb", harness.Transport.Hosts);
     }
 
     [Fact]

@@ -34,6 +34,11 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
 
     public List<(string Host, CancellationToken Token)> Fetches { get; } = [];
 
+    /// <summary>Chooses a host's reply to a probe. By default, <see cref="Fallback"/> does.</summary>
+    public Func<string, FakeReply>? ProbeReplies { get; set; }
+
+    public List<(string Host, CancellationToken Token)> Probes { get; } = [];
+
     public Action<Uri, RoutingOffer?>? OnResponse { get; set; }
 
     public Task<ReplicaMap?> FetchTableAsync(Uri node, CancellationToken cancellationToken)
@@ -44,6 +49,21 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
         if (!FetchHangs)
         {
             time.CreateTimer(_ => response.TrySetResult(Map), null, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+        }
+
+        return response.Task;
+    }
+
+    public Task<bool> ProbeAsync(Uri node, CancellationToken cancellationToken)
+    {
+        Probes.Add((node.Host, cancellationToken));
+        var reply = (ProbeReplies ?? Fallback)(node.Host);
+        var response = new TaskCompletionSource<bool>();
+        cancellationToken.Register(() => response.TrySetCanceled(cancellationToken));
+        if (!reply.Hangs)
+        {
+            time.CreateTimer(
+                _ => response.TrySetResult(reply.Error is null), null, reply.Delay, Timeout.InfiniteTimeSpan);
         }
 
         return response.Task;

@@ -13,15 +13,15 @@ public sealed class SilentNodeTests
     [InlineData("abc", "bc", 10)]
     [InlineData("ab", "b", 10)]
     [InlineData("abcde", "bd", 20)]
-    public void A_frozen_node_gets_one_request_per_period_after_a_second(string hosts, string frozen, int gapMs)
+    public void A_frozen_node_gets_only_one_probe_per_period_after_a_second(string hosts, string frozen, int gapMs)
     {
         using var harness = new RetryHarness(hosts);
         harness.Transport.Fallback = host => frozen.Contains(host, StringComparison.Ordinal) ? FakeReply.Hang : Quick;
 
         Read(harness, seconds: 9, gapMs);
 
-        Assert.All(frozen, host => Assert.Equal(0, Count(harness, host, from: 1.1, to: 5.5)));
-        Assert.All(frozen, host => Assert.Equal(1, Count(harness, host, from: 5.5, to: 9)));
+        Assert.All(frozen, host => Assert.Equal(0, Count(harness, host, from: 1.1, to: 9)));
+        Assert.All(frozen, host => Assert.Equal(2, harness.Transport.Probes.Count(probe => probe.Host[0] == host)));
     }
 
     [Fact]

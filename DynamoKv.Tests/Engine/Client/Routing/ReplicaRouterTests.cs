@@ -157,7 +157,7 @@ public sealed class ReplicaRouterTests
         harness.Script(FakeReply.Unreachable);
 
         Assert.Equal("dbbbbbbb", Put(harness, 7));
-        harness.Time.Advance(NodeRotation.AvoidancePeriod);
+        harness.Time.Advance(NodeRotation.ProbePeriod);
         Assert.EndsWith("ddddd", Put(harness, 10), StringComparison.Ordinal);
     }
 

@@ -134,6 +134,31 @@ public sealed class RealClientHostTests
         Assert.Equal(2_500, Ms(attempt.Abandoned!.Value));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_probe_is_sent_but_is_no_attempt_and_decides_whether_the_node_returns(bool passes)
+    {
+        var file = Parse("""
+            until: 8s
+            cluster: { nodes: 3 }
+            workload: { clients: 1, rate: { open: 10/s, arrivals: uniform }, retry: { policy: dotnet_client } }
+            """);
+        var node = new NodeId("B");
+        var harness = new ClientHostHarness(file)
+        {
+            Respond = request => request.Operation.Entry != node || (passes && WarmUpKeys.Contains(request.Key))
+                ? Success
+                : SendResult.NotAccepted,
+        };
+
+        var attempts = harness.Run();
+
+        Assert.Equal(node, Assert.Single(harness.Sent, request => WarmUpKeys.Contains(request.Key)).Operation.Entry);
+        Assert.Equal(harness.Sent.Count - 1, attempts.Count);
+        Assert.Equal(passes ? 2 : 1, attempts.Count(attempt => attempt.Entry == node));
+    }
+
     [Fact]
     [Limit("Client requests per real run")]
     public void No_operation_starts_after_the_attempt_limit()

@@ -188,6 +188,8 @@ public sealed class RetryParityTests(SimulatedNodeTransportTests.Listener listen
 
         public Task<Placement?> FetchPlacementAsync(string client, NodeId node) => throw new NotSupportedException();
 
+        public Task<bool> ProbeAsync(string client, NodeId node) => throw new NotSupportedException();
+
         public bool TakeResponseLoss(string client, Key key) => false;
 
         public Task<ChannelReply> ScanAsync(

@@ -9,13 +9,15 @@ namespace DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 internal sealed class DotNetAddressList : IScheduledTask
 {
     private readonly IClientHost _host;
+    private string _client = ""; // The named client whose request is choosing a node, and whose cuts a probe meets.
 
     /// <param name="nodes">The index in the node table of each address.</param>
     /// <param name="start">A random fraction that selects the first address.</param>
-    public DotNetAddressList(IClientHost host, int[] nodes, TimeProvider time, double start)
+    public DotNetAddressList(IClientHost host, int[] nodes, TimeProvider time, double start, TimeSpan attemptTimeout)
     {
         (_host, Nodes) = (host, nodes);
-        Rotation = new NodeRotation([.. nodes.Select(_ => AttemptFailure.Address)], time, start);
+        Rotation = new NodeRotation(
+            [.. nodes.Select(_ => AttemptFailure.Address)], time, start, attemptTimeout, StartProbe);
         Router = new ReplicaRouter(Rotation, time, (address, _) => StartFetch(nodes[address]));
     }
 
@@ -23,7 +25,14 @@ internal sealed class DotNetAddressList : IScheduledTask
 
     public NodeRotation Rotation { get; }
 
-    public ReplicaRouter Router { get; }
+    private ReplicaRouter Router { get; }
+
+    /// <summary>Returns the address for a request's first attempt.</summary>
+    public int Choose(string client, ClientRequest request)
+    {
+        _client = client;
+        return Router.Choose(request.Key.Text, isWrite: request.Kind != OperationKind.Get);
+    }
 
     public void RecordResponse(int address)
     {
@@ -41,6 +50,18 @@ internal sealed class DotNetAddressList : IScheduledTask
             Router.Install(SimulatedRouting.ToMap(placement));
         }
     }
+
+    private void StartProbe(int address, CancellationToken cancellationToken) => _host.Probe(
+        _client,
+        Nodes[address],
+        hasPassed =>
+        {
+            if (!cancellationToken.IsCancellationRequested)
+            {
+                Rotation.EndProbe(address, hasPassed);
+            }
+        },
+        cancellationToken);
 
     // The fetch takes a round trip. It is not an operation, so no log, metric or history has it.
     private void StartFetch(int node)

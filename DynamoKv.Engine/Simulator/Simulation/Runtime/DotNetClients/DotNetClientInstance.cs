@@ -12,11 +12,12 @@ internal sealed class DotNetClientInstance
     private readonly TimeProvider _time;
     private readonly DeterministicRandom _random;
     private readonly BackoffPolicy _policy;
+    private readonly TimeSpan _attemptTimeout;
     private DotNetAddressList? _addresses;
 
     public DotNetClientInstance(ClientRetry retry, IClientHost host, DeterministicRandom random)
     {
-        (_host, _time, _random) = (host, new RunTimeProvider(host), random);
+        (_host, _time, _random, _attemptTimeout) = (host, new RunTimeProvider(host), random, retry.Timeout);
         var options = new ClientRetryOptions
         {
             MaxAttempts = retry.Max + 1,
@@ -28,9 +29,10 @@ internal sealed class DotNetClientInstance
     }
 
     /// <summary>Starts a request. Nodes are identified by their indexes in the node table.</summary>
+    /// <param name="client">The named client that sends the request.</param>
     /// <param name="members">The client's addresses. When they change, it forgets what it has learned.</param>
     /// <param name="via">The node for the first attempt, or null to let the client choose.</param>
-    public DotNetRequest Start(int[] members, ClientRequest request, int? via)
+    public DotNetRequest Start(string client, int[] members, ClientRequest request, int? via)
     {
         if (_addresses is null || !_addresses.Nodes.AsSpan().SequenceEqual(members))
         {
@@ -39,7 +41,7 @@ internal sealed class DotNetClientInstance
 
         var addresses = _addresses;
         var first = via is null
-            ? addresses.Router.Choose(request.Key.Text, isWrite: request.Kind != OperationKind.Get)
+            ? addresses.Choose(client, request)
             : addresses.Rotation.Choose(address => members[address] == via);
         if (first < 0)
         {
@@ -50,7 +52,8 @@ internal sealed class DotNetClientInstance
         return new DotNetRequest(new RequestAttempts(addresses.Rotation, _policy, _time, first), addresses);
     }
 
-    private DotNetAddressList CreateAddresses(int[] nodes) => new(_host, nodes, _time, _random.NextDouble());
+    private DotNetAddressList CreateAddresses(int[] nodes) =>
+        new(_host, nodes, _time, _random.NextDouble(), _attemptTimeout);
 
     private sealed class RunTimeProvider(IClientHost host) : TimeProvider
     {

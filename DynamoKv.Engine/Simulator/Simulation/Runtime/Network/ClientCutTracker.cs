@@ -37,6 +37,10 @@ internal sealed class ClientCutTracker(ClientRouter router)
     /// <summary>Returns true if a fault drops a response to the operation that is sent now.</summary>
     public bool DropsResponse(OperationId operation) => FindLosses(operation, isResponse: true) is not null;
 
+    /// <summary>Returns true if a fault drops the client's requests to the node, or the node's responses.</summary>
+    public bool Separates(string client, NodeId node) => _activeCuts.Exists(
+        one => one.Cut.Nodes.Contains(node) && (one.Cut.Clients.IsEmpty || one.Cut.Clients.Contains(client)));
+
     /// <summary>Returns and forgets what a fault dropped for an external caller, or null if nothing.</summary>
     public MissingResponse? TakeLoss(OperationId operation) =>
         _callerLosses.Remove(operation, out var loss) ? loss : null;

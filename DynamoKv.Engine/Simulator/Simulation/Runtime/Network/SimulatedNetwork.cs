@@ -49,6 +49,10 @@ internal sealed class SimulatedNetwork
         return false;
     }
 
+    /// <summary>Returns the delay that faults would add to a message, or null if one would drop it.</summary>
+    public TimeSpan? DrawFaultDelay(int sender, int receiver, DeterministicRandom random) =>
+        EvaluateRules(sender, receiver, random) is { Action: not DeliveryAction.Drop } decision ? decision.Delay : null;
+
     /// <summary>Logs a message and schedules its delivery, or logs its loss.</summary>
     /// <exception cref="InvalidOperationException">The sender and the receiver are the same node.</exception>
     public void Send(int sender, int receiver, Message message, Instant now, long cause)

@@ -61,6 +61,10 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
         ServeNext();
     }
 
+    /// <summary>Estimates how long a request that arrives now would wait and be served, without adding one.</summary>
+    public TimeSpan EstimateResponseTime(DeterministicRandom random) => TimeSpan.FromMicroseconds(
+        Math.Min(DrawServiceTime(random).TotalMicroseconds * (_queue.Count + 1), MaxMicroseconds));
+
     /// <summary>Returns the microseconds of service so far, and those that all requests together have waited.</summary>
     public (long Busy, long Waiting) MeasureTimes()
     {
@@ -205,12 +209,14 @@ internal sealed class ServiceQueue(SimulationWorld world, SimulatedNode process)
         ? batch.Requests.Aggregate(TimeSpan.Zero, (sum, _) => sum + SampleServiceTime())
         : SampleServiceTime();
 
-    private TimeSpan SampleServiceTime()
+    private TimeSpan SampleServiceTime() => DrawServiceTime(_random);
+
+    private TimeSpan DrawServiceTime(DeterministicRandom random)
     {
-        var sum = Multiply(world.Scenario.Service?.Time.Draw(_random) ?? TimeSpan.Zero);
+        var sum = Multiply(world.Scenario.Service?.Time.Draw(random) ?? TimeSpan.Zero);
         foreach (var delay in _delays)
         {
-            sum += delay.Draw(_random);
+            sum += delay.Draw(random);
         }
 
         return sum;

@@ -17,7 +17,7 @@ internal sealed partial class ClientSession
     {
         _readBeforeWrite = null;
         (_attemptNumber, _attemptId) = (attempt, _attemptId + 1);
-        _dotNetRequest = attempt == 1 ? clients.StartDotNetRequest(_currentOperation!, request) : _dotNetRequest;
+        _dotNetRequest = attempt == 1 ? clients.StartDotNetRequest(name, _currentOperation!, request) : _dotNetRequest;
         var chosen = _dotNetRequest?.StartAttempt() ?? clients.SelectEntryNode(_currentOperation!, attempt, firstNode);
         if (chosen is not { } entry)
         {

@@ -34,6 +34,12 @@ internal interface IClientHost
     /// <summary>Returns the placement that a node would tell a client now, or null if it cannot tell one.</summary>
     Placement? FindPlacement(int node);
 
+    /// <summary>
+    /// Starts the .NET client's probe of a node. It is not an operation, so no log, metric or history has it. A later
+    /// event tells <paramref name="onEnd"/> whether it has passed, unless the node never answers.
+    /// </summary>
+    void Probe(string client, int node, Action<bool> onEnd, CancellationToken cancellationToken);
+
     /// <summary>Returns the ID that the node's next operation will have, without reserving the ID.</summary>
     OperationId PeekNextOperationId(int node);
 

@@ -178,7 +178,7 @@ internal sealed class NamedClientPool
     public CausalContext? GetStepContext(string step) => _scriptRunner.GetContext(step);
 
     /// <summary>Starts a request under the .NET client's rules. Returns null if the clients do not use them.</summary>
-    public DotNetRequest? StartDotNetRequest(LogicalOperation operation, ClientRequest request)
+    public DotNetRequest? StartDotNetRequest(string client, LogicalOperation operation, ClientRequest request)
     {
         if (_instances.Length == 0)
         {
@@ -188,7 +188,7 @@ internal sealed class NamedClientPool
         // Operations take turns, because "clients: auto" may create fewer clients than there are instances.
         var instance = _instances[operation.Number % _instances.Length];
         int? via = operation.Step?.Via is null ? null : operation.FirstNodeIndex;
-        return instance.Start(Membership.GetMembers(), request, via);
+        return instance.Start(client, Membership.GetMembers(), request, via);
     }
 
     /// <summary>Returns the index of the node to send an attempt to, or null if the client gives up.</summary>

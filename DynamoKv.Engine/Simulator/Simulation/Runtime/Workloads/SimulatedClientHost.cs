@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Events;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
@@ -6,6 +7,8 @@ namespace DynamoKv.Engine.Simulation.Runtime.Workloads;
 /// <summary>Connects the named clients to the simulated cluster.</summary>
 internal sealed class SimulatedClientHost(SimulationWorld world, ClientRouter router) : IClientHost
 {
+    private readonly DeterministicRandom _probeRandom = world.RootRandom.Stream("probes");
+
     public Instant Now => world.Now;
 
     public DeterministicRandom RootRandom => world.RootRandom;
@@ -24,6 +27,9 @@ internal sealed class SimulatedClientHost(SimulationWorld world, ClientRouter ro
     public Placement? GetNewestPlacement() => world.Membership.GetNewestPlacement();
 
     public Placement? FindPlacement(int node) => world.Processes[node].ReportedPlacement;
+
+    public void Probe(string client, int node, Action<bool> onEnd, CancellationToken cancellationToken) =>
+        new SimulatedProbe(world, _probeRandom, node, () => !router.Cuts.Separates(client, Nodes[node]), onEnd).Start();
 
     public OperationId PeekNextOperationId(int node) => router.PeekNextOperationId(node);
 

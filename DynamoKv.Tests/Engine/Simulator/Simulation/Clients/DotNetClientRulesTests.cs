@@ -11,17 +11,31 @@ public sealed class DotNetClientRulesTests
 
     private static readonly NodeId C = new("C");
 
-    // Each instance sends a frozen node the requests of one timeout, and then one request every five seconds.
     [Theory]
-    [InlineData(1, 2, 4)]
-    [InlineData(10, 20, 20)]
-    public void Each_instance_avoids_a_frozen_node_separately(int instances, int least, int most)
+    [InlineData(Frozen, 1)]
+    [InlineData(Frozen, 10)]
+    [InlineData("slow: { node: C, by: 80ms }", 1)]
+    [InlineData("cut: { from: clients, to: C }", 1)]
+    [InlineData("cut: { from: C, to: clients }", 1)]
+    public void Each_instance_loses_one_request_to_a_bad_node(string fault, int instances)
     {
-        var records = Run($"max: 3, instances: {instances}", Frozen);
+        var records = Run($"max: 3, instances: {instances}", fault);
 
         var failed = records.Where(record => record.Outcome != ClientOutcome.Done).ToList();
-        Assert.InRange(failed.Count, least, most);
-        Assert.All(failed, record => Assert.Equal(C, record.Operation!.Value.Entry));
+        Assert.Equal(Enumerable.Repeat(C, instances), failed.Select(record => record.Operation!.Value.Entry));
+    }
+
+    [Theory]
+    [InlineData(Frozen)]
+    [InlineData("crash: { node: C }")]
+    [InlineData("partition: { shape: isolate, node: C }")]
+    public void A_node_gets_requests_again_only_after_its_fault_has_ended(string fault)
+    {
+        var times = Run("max: 3", $"for: 3s, {fault}").Where(record => record.Operation!.Value.Entry == C)
+            .Select(record => record.Invoked.SinceStart.TotalSeconds).ToList();
+
+        Assert.DoesNotContain(times, at => at is > 1.2 and < 4);
+        Assert.Contains(times, at => at > 7);
     }
 
     [Fact]
@@ -44,7 +58,7 @@ public sealed class DotNetClientRulesTests
     {
         var refused = Run("max: 0", "crash: { node: C }").Where(record => record.Outcome == ClientOutcome.NotDone);
 
-        Assert.InRange(refused.Count(), 1, 2);
+        Assert.Single(refused);
     }
 
     [Fact]
