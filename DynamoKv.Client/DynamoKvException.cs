@@ -23,6 +23,9 @@ public sealed class DynamoKvException(DynamoKvError error, string message, Excep
     /// <summary>The response's X-Dynamo-Details header, which a server sends only on request.</summary>
     internal string? Details { get; init; }
 
+    /// <summary>True if the node reports that it or its coordinator got too few responses from other nodes.</summary>
+    internal bool IsQuorumFailure { get; init; }
+
     /// <summary>True if other members kept the node from listing all keys. The node itself is healthy.</summary>
     internal bool IsIncompleteListing { get; init; }
 }

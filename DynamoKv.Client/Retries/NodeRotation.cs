@@ -10,6 +10,10 @@ namespace DynamoKv.Client.Retries;
 /// a large request. The comparison distinguishes it from a cluster in which every node is slow.
 /// </para>
 /// <para>
+/// A timeout or a missed quorum looks the same whether the node is cut off or only waits for a slow peer. Such a
+/// failure is excused if the node has just shown that it reaches its peers. Otherwise, the node is probed at once.
+/// </para>
+/// <para>
 /// For each attempt, call <see cref="MarkSent"/>, and then <see cref="MarkHealthy"/> or <see cref="MarkFailed"/>.
 /// An attempt that the caller cancels stays unanswered, so short deadlines do not hide a frozen node.
 /// </para>
@@ -26,6 +30,11 @@ internal sealed class NodeRotation(
     TimeSpan attemptTimeout,
     Action<int, CancellationToken> startProbe) : IDisposable
 {
+    /// <summary>
+    /// How many failures in a row are excused. This limits the cost of a node that is cut off just after its probe.
+    /// </summary>
+    public const int MaxExcusedFailures = 20;
+
     public static readonly TimeSpan ProbePeriod = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan MaxRetryAfter = TimeSpan.FromMinutes(1);
@@ -117,8 +126,17 @@ internal sealed class NodeRotation(
         lock (_gate)
         {
             var (record, now) = (_records[node], Now);
-            record.EndWait(sentAt, now, isAnswered: error.Status is not null);
-            record.Avoid(now + GetProbeDelay(error));
+            var isAnswered = error.Status is not null;
+            var isExcused = ++record.ConsecutiveFailures <= MaxExcusedFailures && HasExcuse(record, sentAt, error, now);
+            if (isAnswered || !isExcused)
+            {
+                record.EndWait(sentAt, now, isAnswered);
+            }
+
+            if (!isExcused)
+            {
+                record.Avoid(now + GetProbeDelay(error));
+            }
         }
     }
 
@@ -130,6 +148,7 @@ internal sealed class NodeRotation(
             if (hasPassed && (attemptTimeout == Timeout.InfiniteTimeSpan || now - record.ProbedAt <= attemptTimeout))
             {
                 record.Succeed(record.ProbedAt, now);
+                record.PassedProbeAt = now;
             }
             else if (record.ProbeDueAt is not null)
             {
@@ -143,8 +162,17 @@ internal sealed class NodeRotation(
     /// <summary>Cancels the probes.</summary>
     public void Dispose() => Array.ForEach(_records, static record => record.Probes.Dispose());
 
-    private static TimeSpan GetProbeDelay(DynamoKvException error) =>
-        TimeSpan.FromTicks(Math.Clamp(error.RetryAfter?.Ticks ?? 0, ProbePeriod.Ticks, MaxRetryAfter.Ticks));
+    private static bool MayBeCausedByPeer(DynamoKvException error) =>
+        error.IsQuorumFailure || error.Error == DynamoKvError.Timeout;
+
+    // A recent probe excuses only what the node itself reports, because a node that does not answer may have frozen.
+    private static bool HasExcuse(NodeRecord record, TimeSpan sentAt, DynamoKvException error, TimeSpan now) =>
+        (MayBeCausedByPeer(error) && record.SucceededSentAt > sentAt)
+        || (error.IsQuorumFailure && now - record.PassedProbeAt < ProbePeriod);
+
+    private static TimeSpan GetProbeDelay(DynamoKvException error) => MayBeCausedByPeer(error)
+        ? TimeSpan.Zero
+        : TimeSpan.FromTicks(Math.Clamp(error.RetryAfter?.Ticks ?? 0, ProbePeriod.Ticks, MaxRetryAfter.Ticks));
 
     private static bool IsOverdue(NodeRecord record, TimeSpan now) => now - record.WaitingSince >= SilenceLimit;
 
@@ -230,6 +258,14 @@ internal sealed class NodeRotation(
         /// <summary>The start of the latest probe.</summary>
         public TimeSpan ProbedAt { get; set; }
 
+        /// <summary>The end of the latest probe that passed.</summary>
+        public TimeSpan? PassedProbeAt { get; set; }
+
+        /// <summary>The latest start of an attempt or probe that succeeded.</summary>
+        public TimeSpan? SucceededSentAt { get; private set; }
+
+        public long ConsecutiveFailures { get; set; }
+
         /// <summary>When the node may be probed, or null unless it is avoided after a failure.</summary>
         public TimeSpan? ProbeDueAt { get; private set; }
 
@@ -251,7 +287,8 @@ internal sealed class NodeRotation(
         public void Succeed(TimeSpan sentAt, TimeSpan now)
         {
             EndWait(sentAt, now, isAnswered: true);
-            ProbeDueAt = null;
+            (ProbeDueAt, ConsecutiveFailures) = (null, 0);
+            SucceededSentAt = SucceededSentAt > sentAt ? SucceededSentAt : sentAt;
         }
 
         public void Avoid(TimeSpan probeDueAt) => ProbeDueAt = ProbeDueAt > probeDueAt ? ProbeDueAt : probeDueAt;

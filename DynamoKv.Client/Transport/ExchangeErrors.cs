@@ -61,6 +61,7 @@ internal static partial class ExchangeErrors
             Status = fields.Status,
             RetryAfter = retryAfter,
             Details = details,
+            IsQuorumFailure = fields is { Status: 504 } or { Status: 503, HasQuorumResult: true },
         };
     }
 

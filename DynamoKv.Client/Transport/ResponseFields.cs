@@ -25,6 +25,9 @@ internal sealed class ResponseFields
     /// <summary>True if the server guarantees that the write was not applied and never will be.</summary>
     public bool IsUnapplied { get; set; }
 
+    /// <summary>True if the response says how many replicas responded, which a refusal does not.</summary>
+    public bool HasQuorumResult { get; set; }
+
     /// <summary>The live versions, or null if the response has no versions.</summary>
     public List<StoredSibling>? Siblings { get; set; }
 
@@ -151,6 +154,11 @@ internal sealed class ResponseFields
             {
                 Keys.Add(reader.GetString() ?? throw new JsonException("A key is null."));
             }
+        }
+        else if (Take(ref reader, "read_result"u8) || Take(ref reader, "replication_result"u8))
+        {
+            HasQuorumResult |= reader.TokenType == JsonTokenType.StartObject;
+            reader.Skip();
         }
         else if (Take(ref reader, "coverage"u8))
         {

@@ -104,6 +104,76 @@ public sealed class AvoidedNodeTests
         Assert.Equal("b", Read(harness, 1));
     }
 
+    [Theory]
+    [InlineData(false, false, "babab")]
+    [InlineData(false, true, "bbbbb")]
+    [InlineData(true, false, "babab")]
+    [InlineData(true, true, "bbbbb")]
+    public void A_missed_quorum_or_a_timeout_is_probed_at_once(bool timesOut, bool isCutOff, string hosts)
+    {
+        using var harness = new RetryHarness("ab");
+        harness.Transport.ProbeReplies = _ => isCutOff ? FakeReply.NoQuorum : FakeReply.Success;
+        harness.Script(timesOut ? FakeReply.Hang : FakeReply.NoQuorum);
+        harness.Get();
+
+        Assert.Equal(hosts, Read(harness, 5));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_node_is_not_avoided_if_it_has_served_a_later_request(bool timesOut)
+    {
+        using var harness = new RetryHarness("ab", options => options.Retry.MaxAttempts = 1);
+        harness.Script(timesOut ? FakeReply.Hang : FakeReply.NoQuorum with { Delay = TimeSpan.FromSeconds(1) });
+
+        harness.Run(async token =>
+        {
+            var delayed = harness.Client.GetAsync("video", null, token);
+            await harness.AdvanceAsync(TimeSpan.FromMilliseconds(10));
+            await harness.Client.GetAsync("cart", null, token);
+            await harness.Client.GetAsync("cart", null, token);
+            return await Assert.ThrowsAsync<DynamoKvException>(() => delayed);
+        });
+
+        Assert.Equal("baba", Read(harness, 4));
+        Assert.Empty(harness.Transport.Probes);
+    }
+
+    [Fact]
+    public void A_node_that_has_passed_its_probe_keeps_its_share_although_some_quorums_fail()
+    {
+        using var harness = CreateWithDueProbe(FakeReply.Success);
+        harness.Get();
+        var count = 0;
+        harness.Transport.Fallback = host => host == "a" && count++ % 2 == 0 ? FakeReply.NoQuorum : FakeReply.Success;
+
+        Assert.Equal(60, Read(harness, 90).Count(host => host == 'a'));
+        Assert.Single(harness.Transport.Probes);
+    }
+
+    [Fact]
+    public void A_node_that_is_cut_off_just_after_its_probe_is_avoided_after_a_run_of_failures()
+    {
+        using var harness = CreateWithDueProbe(FakeReply.Success);
+        harness.Get();
+        harness.Transport.Fallback = host => host == "a" ? FakeReply.NoQuorum : FakeReply.Success;
+
+        Assert.Equal(NodeRotation.MaxExcusedFailures + 1, Read(harness, 90).Count(host => host == 'a'));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_recent_probe_does_not_excuse_a_refusal_or_silence(bool timesOut)
+    {
+        using var harness = CreateWithDueProbe(FakeReply.Success);
+        harness.Get();
+        harness.Script(timesOut ? FakeReply.Hang : FakeReply.Unavailable);
+
+        Assert.Equal("abbbb", Read(harness, 4));
+    }
+
     /// <summary>Creates a client for nodes a and b, whose next request skips and probes a.</summary>
     private static RetryHarness CreateWithDueProbe(FakeReply probeReply)
     {

@@ -17,6 +17,8 @@ internal sealed record FakeReply
 
     public static FakeReply Unavailable { get; } = Fail(DynamoKvError.Unavailable, 503);
 
+    public static FakeReply NoQuorum { get; } = Unavailable with { IsQuorumFailure = true };
+
     public WriteOutcome Outcome { get; init; } = WriteOutcome.Applied;
 
     public bool Hangs { get; init; }
@@ -30,6 +32,8 @@ internal sealed record FakeReply
     public TimeSpan? RetryAfter { get; init; }
 
     public bool IsIncompleteListing { get; init; }
+
+    public bool IsQuorumFailure { get; init; }
 
     public bool MayApply => Error is null && Outcome is WriteOutcome.Applied or WriteOutcome.Unknown;
 

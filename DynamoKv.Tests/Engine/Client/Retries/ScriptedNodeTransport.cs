@@ -125,6 +125,7 @@ internal sealed class ScriptedNodeTransport(TimeProvider time) : INodeTransport
                     Status = reply.Status,
                     RetryAfter = reply.RetryAfter,
                     IsIncompleteListing = reply.IsIncompleteListing,
+                    IsQuorumFailure = reply.IsQuorumFailure,
                 }
                 : null;
             time.CreateTimer(

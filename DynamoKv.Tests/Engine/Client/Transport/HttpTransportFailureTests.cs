@@ -59,6 +59,21 @@ public sealed class HttpTransportFailureTests : IDisposable
     }
 
     [Theory]
+    [InlineData(504, "", true)]
+    [InlineData(503, """ "read_result":{"nodes_responded":1}, """, true)]
+    [InlineData(503, """ "replication_result":{"silent_nodes":["B"]}, """, true)]
+    [InlineData(503, "", false)]
+    public async Task A_missed_quorum_is_told_from_a_refusal(int status, string fields, bool isQuorumFailure)
+    {
+        var body = $$"""{ {{fields}} "status":{{status}},"error":"Failed.","detail":"Failed."}""";
+        using var server = new CannedResponseServer(Format(status, body));
+
+        var error = await FailsAsync(Transport.GetAsync(server.Address, "k", null, Token));
+
+        Assert.Equal(isQuorumFailure, error.IsQuorumFailure);
+    }
+
+    [Theory]
     [InlineData(502, "<html><h1>Bad Gateway</h1></html>", DynamoKvError.UnexpectedResponse, true)]
     [InlineData(503, """{"applied":"no"}""", DynamoKvError.UnexpectedResponse, true)]
     [InlineData(200, "<html>Welcome</html>", DynamoKvError.UnexpectedResponse, true)]

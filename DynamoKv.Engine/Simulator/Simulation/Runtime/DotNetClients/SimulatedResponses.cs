@@ -26,6 +26,7 @@ internal static class SimulatedResponses
             _ => FromFailure(key, response),
         };
         fields.Key = operation.Key;
+        fields.HasQuorumResult = !isInBatch && response is ClientResponse.QuorumMissed;
         return NodeResults.MatchLine(address, fields, operation) ?? throw new InvalidOperationException(
             $"Node {response.Coordinator} answered a {operation.GetType().Name} with {response.GetType().Name}.");
     }

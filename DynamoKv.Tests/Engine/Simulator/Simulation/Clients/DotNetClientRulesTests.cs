@@ -38,6 +38,27 @@ public sealed class DotNetClientRulesTests
         Assert.Contains(times, at => at > 7);
     }
 
+    [Theory]
+    [InlineData("w: 2")]
+    [InlineData("w: 3, sloppy: false")]
+    public void Requests_do_not_move_to_a_slow_node(string quorum)
+    {
+        var file = ScenarioReader.Require($$"""
+            dynamokv: 2
+            name: slow
+            until: 9s
+            cluster: { nodes: 5, quorum: { {{quorum}} } }
+            workload: { clients: auto, rate: { open: 100/s }, keys: { count: 300 }, retry: { max: 5, timeout: 10s } }
+            faults: [ { id: out, at: 1s, slow: { node: C, by: 2s } } ]
+            """);
+        using var run = RunClientScenario(file.ToScenario(), 12_000);
+
+        var reads = run.ClientRecords.Where(record => record is { Kind: OperationKind.Get, Attempt: 1 }
+            && record.Invoked.SinceStart.TotalSeconds > 1);
+
+        Assert.InRange(reads.Average(record => record.Operation!.Value.Entry == C ? 1 : 0), 0, 0.25);
+    }
+
     [Fact]
     public void Only_reads_are_repeated_after_a_timeout()
     {
