@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Security.Cryptography;
 
 namespace DynamoKv.Client.Mergeable;
@@ -10,8 +11,11 @@ internal static class ActorIds
     private const int MaxLength = 64;
     private const int RandomLength = 24;
 
+    private static readonly SearchValues<char> Allowed =
+        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_");
+
     public static bool IsValid(string actor) =>
-        actor.Length is > 0 and <= MaxLength && actor.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_');
+        actor.Length is > 0 and <= MaxLength && !actor.AsSpan().ContainsAnyExcept(Allowed);
 
     public static string Validate(string actor)
     {

@@ -14,6 +14,7 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
 
     private readonly ActorCounts _seen;
     private readonly ImmutableSortedDictionary<string, ActorCounts> _dots;
+    private BinaryData? _json;
 
     private ObservedRemoveSet(ActorCounts seen, ImmutableSortedDictionary<string, ActorCounts> dots) =>
         (_seen, _dots) = (seen, dots);
@@ -61,21 +62,32 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
     public ObservedRemoveSet Merge(ObservedRemoveSet other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        var merged = Empty._dots.ToBuilder();
-        foreach (var element in _dots.Keys.Union(other._dots.Keys))
+        if (other == this)
         {
-            var dots = GetSurvivingDots(element, other).Max(other.GetSurvivingDots(element, this));
-            if (!dots.IsEmpty)
+            return this;
+        }
+
+        // The result is usually the other set, whose instance keeps its JSON.
+        var merged = other._dots.ToBuilder();
+        foreach (var (element, own, theirs) in FindDifferences(other))
+        {
+            var dots = KeepSurvivors(own, theirs, other._seen).Max(KeepSurvivors(theirs, own, _seen));
+            if (dots.IsEmpty)
             {
-                merged.Add(element, dots);
+                merged.Remove(element);
+            }
+            else if (!dots.HasSameEntries(theirs))
+            {
+                merged[element] = dots;
             }
         }
 
-        return new(_seen.Max(other._seen), merged.ToImmutable());
+        var (seen, result) = (_seen.Max(other._seen), merged.ToImmutable());
+        return seen == other._seen && result == other._dots ? other : new(seen, result);
     }
 
     /// <summary>Returns the set in its stored format.</summary>
-    public BinaryData ToJson() => MergeableJson.Write(TypeTag, writer =>
+    public BinaryData ToJson() => _json ??= MergeableJson.Write(TypeTag, writer =>
     {
         _seen.Write(writer, "seen");
         writer.WriteStartObject("elements");
@@ -133,8 +145,30 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
         return new(seen, elements.ToImmutable());
     }
 
+    /// <summary>Returns the dots of an element that another set has too, or has not seen.</summary>
+    private static ActorCounts KeepSurvivors(ActorCounts dots, ActorCounts otherDots, ActorCounts otherSeen) =>
+        dots.Filter((actor, number) => number > otherSeen[actor] || number == otherDots[actor]);
+
     private ActorCounts GetDots(string element) => _dots.TryGetValue(element, out var dots) ? dots : ActorCounts.Empty;
 
-    private ActorCounts GetSurvivingDots(string element, ObservedRemoveSet other) => GetDots(element)
-        .Filter((actor, number) => number > other._seen[actor] || number == other.GetDots(element)[actor]);
+    /// <summary>Walks both sets in order, and returns the elements whose dots differ.</summary>
+    private IEnumerable<(string Element, ActorCounts Own, ActorCounts Theirs)> FindDifferences(ObservedRemoveSet other)
+    {
+        using var own = _dots.GetEnumerator();
+        using var theirs = other._dots.GetEnumerator();
+        var (hasOwn, hasTheirs) = (own.MoveNext(), theirs.MoveNext());
+        while (hasOwn || hasTheirs)
+        {
+            var order = !hasTheirs ? -1 : !hasOwn ? 1 : string.CompareOrdinal(own.Current.Key, theirs.Current.Key);
+            var ownDots = order <= 0 ? own.Current.Value : ActorCounts.Empty;
+            var theirDots = order >= 0 ? theirs.Current.Value : ActorCounts.Empty;
+            if (!ownDots.HasSameEntries(theirDots))
+            {
+                yield return (order <= 0 ? own.Current.Key : theirs.Current.Key, ownDots, theirDots);
+            }
+
+            hasOwn = order <= 0 ? own.MoveNext() : hasOwn;
+            hasTheirs = order >= 0 ? theirs.MoveNext() : hasTheirs;
+        }
+    }
 }

@@ -8,6 +8,7 @@ public sealed class PnCounter : IMergeableState<PnCounter>
 
     private readonly ActorCounts _increments;
     private readonly ActorCounts _decrements;
+    private BinaryData? _json;
 
     private PnCounter(ActorCounts increments, ActorCounts decrements) =>
         (_increments, _decrements) = (increments, decrements);
@@ -59,11 +60,14 @@ public sealed class PnCounter : IMergeableState<PnCounter>
     public PnCounter Merge(PnCounter other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        return new PnCounter(_increments.Max(other._increments), _decrements.Max(other._decrements));
+
+        // The result is usually the other counter, whose instance keeps its JSON.
+        var (increments, decrements) = (_increments.Max(other._increments), _decrements.Max(other._decrements));
+        return increments == other._increments && decrements == other._decrements ? other : new(increments, decrements);
     }
 
     /// <summary>Returns the counter in its stored format.</summary>
-    public BinaryData ToJson() => MergeableJson.Write(TypeTag, writer =>
+    public BinaryData ToJson() => _json ??= MergeableJson.Write(TypeTag, writer =>
     {
         _increments.Write(writer, "increments");
         _decrements.Write(writer, "decrements");

@@ -218,6 +218,12 @@ internal sealed class KeySynchronizer<TState>(
 
     private TState Parse(BinaryData stored)
     {
+        // Unless another writer has changed the key, it holds the state that this client last read or wrote.
+        if (stored.ToMemory().Span.SequenceEqual(memory.State.ToJson().ToMemory().Span))
+        {
+            return memory.State;
+        }
+
         try
         {
             return type.Parse(stored);

@@ -49,6 +49,13 @@ public sealed class MergeableFormatTests
         Assert.Throws<InvalidDataException>(() => LastWriteWinsRegister<int>.FromJson(new BinaryData(json)));
 
     [Fact]
+    public void Actors_in_any_order_are_read_and_zeros_are_dropped() => Assert.Equal(
+        """{"type":"pn-counter/1","increments":{"B":"3","a":"2","c":"1"},"decrements":{}}""",
+        PnCounter.FromJson(new BinaryData(
+                """{"type":"pn-counter/1","increments":{"c":"1","z":"0","a":"1","B":"3"},"decrements":{"a":"0"}}"""))
+            .Add("a", 1).ToJson().ToString());
+
+    [Fact]
     public void A_register_timestamp_is_in_Unix_microseconds() => Assert.Equal(
         """{"type":"lww-register/1","timestamp":"2000000","actor":"a","value":7}""",
         new LastWriteWinsRegister<int>().Set("a", 7, DateTimeOffset.FromUnixTimeSeconds(2)).ToJson().ToString());

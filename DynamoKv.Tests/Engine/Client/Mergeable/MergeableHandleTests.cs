@@ -29,6 +29,19 @@ public sealed class MergeableHandleTests
     }
 
     [Fact]
+    public async Task A_set_is_parsed_again_only_after_another_writer_has_changed_it()
+    {
+        var set = new SharedSet(_client, "key", "a");
+        await set.AddAsync("eggs", Token);
+        var elements = await set.GetAsync(Token);
+
+        Assert.Same(elements, await set.GetAsync(Token));
+
+        await new SharedSet(_client, "key", "b").AddAsync("milk", Token);
+        Assert.Equal("eggs milk", string.Join(' ', await set.GetAsync(Token)));
+    }
+
+    [Fact]
     public async Task A_change_canceled_while_waiting_returns_at_once_and_stays_pending_in_order()
     {
         var gate = new TaskCompletionSource();

@@ -1,4 +1,5 @@
 // Checks the merge laws on states that three actors can reach by changing their copies and merging each other's.
+using System.Text.Json;
 using CsCheck;
 using DynamoKv.Client.Mergeable;
 
@@ -24,11 +25,34 @@ public sealed class MergeableLawTests
             .ForAll(states => AssertLaws(states, ObservedRemoveSet.FromJson), iter: Cases);
 
     [Fact]
+    public void A_merged_set_has_the_dots_that_both_sets_have_or_that_one_has_not_seen() =>
+        Reachable(
+                ObservedRemoveSet.Empty,
+                (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]))
+            .ForAll(
+                states => Assert.Equal(
+                    ListSurvivors(states[0], states[1]).Union(ListSurvivors(states[1], states[0])).ToHashSet(),
+                    ListDots(states[0].Merge(states[1])).ToHashSet()),
+                iter: Cases);
+
+    [Fact]
     public void Register_merge_is_commutative_associative_and_idempotent() =>
         Reachable(
                 new LastWriteWinsRegister<int>(),
                 (register, actor, n) => register.Set(actor, n, DateTimeOffset.UnixEpoch.AddSeconds(n % 2)))
             .ForAll(states => AssertLaws(states, json => LastWriteWinsRegister<int>.FromJson(json)), iter: Cases);
+
+    private static IEnumerable<(string Element, string Actor, long Number)> ListDots(ObservedRemoveSet set) =>
+        from element in JsonElement.Parse(set.ToJson().ToString()).GetProperty("elements").EnumerateObject()
+        from dot in element.Value.EnumerateObject()
+        select (element.Name, dot.Name, MergeableJson.ReadNumber(dot.Value));
+
+    private static IEnumerable<(string, string, long)> ListSurvivors(ObservedRemoveSet set, ObservedRemoveSet other)
+    {
+        var seen = JsonElement.Parse(other.ToJson().ToString()).GetProperty("seen");
+        return ListDots(set).Where(dot => ListDots(other).Contains(dot)
+            || !seen.TryGetProperty(dot.Actor, out var last) || dot.Number > MergeableJson.ReadNumber(last));
+    }
 
     private static Gen<T[]> Reachable<T>(T empty, Func<T, string, int, T> change)
         where T : IMergeableState<T>
