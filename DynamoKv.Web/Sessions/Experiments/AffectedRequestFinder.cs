@@ -21,7 +21,9 @@ internal static class AffectedRequestFinder
 {
     /// <summary>Returns the attempt to show, or null if the interval has no requests.</summary>
     /// <param name="hasArrived">Tells whether an attempt reached a node. The pictures show only such attempts.</param>
-    public static HistoryRow? Find(History history, WatchedInterval interval, Func<HistoryRow, bool> hasArrived)
+    /// <param name="faultsEnd">The time at which the run lifts every fault.</param>
+    public static HistoryRow? Find(
+        History history, WatchedInterval interval, Func<HistoryRow, bool> hasArrived, Instant faultsEnd)
     {
         var operations = history.Operations.Where(operation => interval.Contains(operation.IntendedAt)).ToList();
         var byNode = NodeMetricCatalog.Find(interval.Metric);
@@ -53,8 +55,10 @@ internal static class AffectedRequestFinder
             _ => [],
         };
 
-        // A request with a response has more to show than one that was lost.
+        // A request with a response has more to show than one that was lost. If none failed in the log, the chart's
+        // failures are the requests that only the end of the run answered.
         return affected.OrderBy(attempt => (!hasArrived(attempt), attempt.EndLine == 0)).FirstOrDefault()
+            ?? operations.Where(one => one.DoneBy?.Returned >= faultsEnd).MaxBy(one => one.Wait)?.DoneBy
             ?? operations.Select(operation => operation.DoneBy).FirstOrDefault(attempt => attempt is not null)
             ?? operations.FirstOrDefault()?.Attempts[0];
     }

@@ -39,7 +39,9 @@ internal sealed class ExperimentRunOpener(AuthorizedRunRegistry registry, PageRu
 
         var arrived = new Dictionary<string, OperationId>(StringComparer.Ordinal);
         var history = await ReadHistoryAsync(run, point, arrived, timeSlicer, monitor with { OnProgress = _ => { } });
-        if (AffectedRequestFinder.Find(history, point, row => arrived.ContainsKey(row.Operation)) is not { } request)
+        var request = AffectedRequestFinder.Find(
+            history, point, row => arrived.ContainsKey(row.Operation), Instant.After(file.Until));
+        if (request is null)
         {
             return new LabUrl(run.Name, null, run.EventAt(point.From), ViewCatalog.Overview, Selection.None);
         }

@@ -65,6 +65,12 @@ public sealed record HistoryRow
     /// <summary>True if the client received a refusal, and another node could have served the request.</summary>
     internal bool IsRefused { get; init; }
 
+    /// <summary>
+    /// True if the attempt succeeded only because the end of the run lifted a fault. Its operation then counts as
+    /// timed out, but the checks of consistency still use what it read or wrote.
+    /// </summary>
+    internal bool IsHeld { get; init; }
+
     /// <summary>The scheduled start time, or null if it equals the actual start time.</summary>
     public Instant? Intended { get; init; }
 

@@ -17,11 +17,13 @@ internal readonly record struct MeasuredOperation(
     {
         FailedAfter = operation.DoneBy is not null
             ? null
-            : Math.Max(0, operation.Attempts.Max(row => row.AbandonedAt ?? row.Returned ?? runEnd).Microseconds
-                - operation.IntendedAt.Microseconds),
+            : Math.Max(0, GetEnd(operation, runEnd).Microseconds - operation.IntendedAt.Microseconds),
     };
 
     public static MeasuredOperation FromHistory(HistoryIntent operation) => new(
         operation.Kind, operation.IntendedAt, operation.DoneBy?.Returned, operation.Outcome == HistoryOutcome.Info,
-        operation.Attempts.Length, operation.Attempts[^1].FailureCause);
+        operation.Attempts.Length, operation.IsHeld ? FailureCause.Timeout : operation.Attempts[^1].FailureCause);
+
+    private static Instant GetEnd(HistoryIntent operation, Instant runEnd) =>
+        operation.AnsweredBy?.Returned ?? operation.Attempts.Max(row => row.AbandonedAt ?? row.Returned ?? runEnd);
 }

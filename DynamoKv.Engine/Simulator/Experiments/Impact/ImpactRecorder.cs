@@ -24,9 +24,10 @@ internal static class ImpactRecorder
         RunEvidence evidence, RunTimeline timeline, IReadOnlyList<ClusterSample> samples, bool canCountLosses,
         Instant? transfersEndedAt)
     {
-        var (history, seed) = (evidence.ClientHistory, evidence.Scenario.Seed);
-        var held = HeldRequests.Find(evidence);
-        var periods = new PeriodRecorder(evidence.File, timeline, seed).Record(history, samples, evidence.EndTime, held);
+        // The table counts held requests as failed in every profile, but the plain profile's evidence has no marks.
+        var history = HeldRequests.Mark(evidence.ClientHistory, evidence.File, evidence.FaultEndTimes, evidence.Log);
+        var seed = evidence.Scenario.Seed;
+        var periods = new PeriodRecorder(evidence.File, timeline, seed).Record(history, samples, evidence.EndTime);
         var before = periods.FirstOrDefault(period => period.Id.Kind == RunPeriod.Before)?.Slice;
         var warmUp = new Instant((before ?? timeline.Intervals.FirstOrDefault())?.Until ?? 0);
         var lost = canCountLosses ? LossCounter.Count(evidence) : null;
@@ -34,7 +35,7 @@ internal static class ImpactRecorder
         return new RunImpact(seed)
         {
             PlannedPeriods = periods,
-            HeldRequests = held.Count,
+            HeldRequests = history.Operations.Count(operation => operation.IsHeld),
             LostWrites = (int?)(lost?.Kinds.Puts + lost?.Kinds.Deletes + lost?.Kinds.SetAdditions),
             LossKinds = lost?.Kinds ?? default(LossKinds),
             MayHideLosses = LossCounter.MayHideLosses(history),

@@ -43,25 +43,12 @@ internal sealed class PeriodRecorder
             Repeats = span.Repeats is not null,
         };
 
-    /// <param name="held">The successful requests that count as timeouts.</param>
-    public ImmutableArray<PeriodSlice> Record(
-        History history, IReadOnlyList<ClusterSample> samples, Instant runEnd, HashSet<HistoryIntent> held)
-    {
-        return
-        [
-            .. TimelineRecorder.RecordPooled(history, _windows, samples, GetCountedTime, Measure)
-                .Select(period => new PeriodSlice(period.Key, period.Slice)),
-        ];
-
-        MeasuredOperation Measure(HistoryIntent operation) => !held.Contains(operation)
-            ? MeasuredOperation.FromHistory(operation, runEnd)
-            : MeasuredOperation.FromHistory(operation) with
-            {
-                SucceededAt = null,
-                FailureCause = FailureCause.Timeout,
-                FailedAfter = Instant.After(operation.Wait!.Value).Microseconds,
-            };
-    }
+    public ImmutableArray<PeriodSlice> Record(History history, IReadOnlyList<ClusterSample> samples, Instant runEnd) =>
+    [
+        .. TimelineRecorder.RecordPooled(
+                history, _windows, samples, GetCountedTime, one => MeasuredOperation.FromHistory(one, runEnd))
+            .Select(period => new PeriodSlice(period.Key, period.Slice)),
+    ];
 
     // The log does not name every fault, and a fault's target can vary with the seed, so the faults are numbered.
     private static IEnumerable<ActiveTime> ListObservedTimes(RunTimeline timeline, long length) =>
@@ -86,7 +73,7 @@ internal sealed class PeriodRecorder
             return operation.IntendedAt;
         }
 
-        var last = operation.DoneBy ?? operation.Attempts[^1];
+        var last = operation.AnsweredBy ?? operation.Attempts[^1];
         var end = last.Returned ?? last.Invoked + _clientTimeout;
         return end >= faultStart ? faultStart : operation.IntendedAt;
     }

@@ -43,6 +43,11 @@ internal sealed record RunEvidence
         var clientHistory = unservedRows.Length == 0
             ? history
             : History.Of([.. history.Rows, .. unservedRows], history.HasCausalContexts);
+        if (file.Cluster.Profile != ProtocolProfile.Plain) // Grades depend on the plain profile's verdicts.
+        {
+            clientHistory = HeldRequests.Mark(clientHistory, file, run.FaultEndTimes, run.Log);
+        }
+
         return new RunEvidence
         {
             File = file,

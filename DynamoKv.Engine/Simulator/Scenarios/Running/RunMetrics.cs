@@ -126,7 +126,7 @@ public sealed record RunMetrics
     }
 
     internal static LatencyReport MeasureLatencies(History history, params HistoryKind[] kinds) =>
-        new Latency { Max = TimeSpan.MaxValue, Kinds = [.. kinds] }.Measure(history);
+        new Latency { Max = TimeSpan.MaxValue, Kinds = [.. kinds], SkipsHeldOperations = true }.Measure(history);
 
     private static double? GetQuantileIfEnoughSamples(LatencyReport latencies, double share) =>
         latencies.Sorted.Length < TimeCounts.NeededFor(share) ? null : latencies.Quantile(share)?.TotalMilliseconds;

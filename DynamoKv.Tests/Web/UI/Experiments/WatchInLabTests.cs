@@ -104,6 +104,18 @@ public sealed class WatchInLabTests : ComponentTestBase
     }
 
     [Fact]
+    public async Task A_failure_selects_a_request_that_only_the_end_of_the_run_answered()
+    {
+        var file = ImpactScenario.Read(
+            $"seed: {Seed}", "until: 4s", "repeat: 1", "faults: [ { id: f, at: 1s, pause: { node: C } } ]",
+            ImpactScenario.Workload(keys: 100, "rate: { open: 60/s }, mix: { get: 1 }"));
+
+        var selected = (await OpenAsync(file, "operations_done")).Selection.Operation.ToString();
+
+        Assert.True(Simulate(file).Rows.Single(row => row.Operation == selected).IsHeld);
+    }
+
+    [Fact]
     public async Task Watching_many_runs_stays_within_the_runs_of_a_tab()
     {
         var first = await OpenAsync(CreateCell(w: 1), "pending_hints");

@@ -61,7 +61,14 @@ internal sealed class Availability : HistoryChecker
 
     private protected override Explanation ExplainViolation(History history, Finding finding) =>
         new($"{FormatSummary(history)}, below the required {FormatPercent(MinShare)}. First unsuccessful operation: {FormatOperation(finding.Culprit)} "
-            + $"on '{finding.Culprit.Key}', requested {FormatTimestamp(finding.Culprit.IntendedAt)}{FormatLineNumbers(finding.Culprit)}.", [finding.Culprit]);
+            + $"on '{finding.Culprit.Key}', requested {FormatTimestamp(finding.Culprit.IntendedAt)}{FormatLineNumbers(finding.Culprit)}."
+            + DescribeHeldOperations(history), [finding.Culprit]);
+
+    private string DescribeHeldOperations(History history) =>
+        SelectOperations(history).Count(intent => intent.IsHeld) is > 0 and var held
+            ? $" The failures include {FormatCount(held, "operation", "operations")} "
+                + "that only the end of the run answered, by lifting a fault."
+            : "";
 
     private string FormatSummary(History history)
     {

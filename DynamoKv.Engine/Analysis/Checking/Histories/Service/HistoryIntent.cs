@@ -11,11 +11,18 @@ internal sealed record HistoryIntent(ImmutableArray<HistoryRow> Attempts)
     public Instant IntendedAt { get; } = Attempts[0].IntendedAt;
 
     /// <summary>The first successful attempt, or null. If a write follows a read, only the write counts.</summary>
-    public HistoryRow? DoneBy { get; } = FindDecidingAttempt(Attempts, HistoryOutcome.Ok);
+    public HistoryRow? AnsweredBy { get; } = FindDecidingAttempt(Attempts, HistoryOutcome.Ok);
+
+    /// <summary>True if only the end of the run answered the operation, which therefore counts as failed.</summary>
+    public bool IsHeld => AnsweredBy is { IsHeld: true };
+
+    /// <summary>The attempt that completed the operation, or null if the operation did not succeed.</summary>
+    public HistoryRow? DoneBy => IsHeld ? null : AnsweredBy;
 
     /// <summary>Ok if any attempt succeeded, Info (unknown) if any may have taken effect, and Fail otherwise.</summary>
-    public HistoryOutcome Outcome =>
-        DoneBy is not null ? HistoryOutcome.Ok : FindDecidingAttempt(Attempts, HistoryOutcome.Info)?.Outcome ?? HistoryOutcome.Fail;
+    public HistoryOutcome Outcome => IsHeld ? HistoryOutcome.Fail
+        : AnsweredBy is not null ? HistoryOutcome.Ok
+        : FindDecidingAttempt(Attempts, HistoryOutcome.Info)?.Outcome ?? HistoryOutcome.Fail;
 
     /// <summary>The time from the scheduled start to success, or null if no success is known.</summary>
     public TimeSpan? Wait => DoneBy?.Returned - IntendedAt;

@@ -21,6 +21,9 @@ internal sealed class Latency : HistoryChecker
 
     public required TimeSpan Max { get; init; }
 
+    /// <summary>Leaves out held operations. An assertion keeps them, or an endless stall would pass it.</summary>
+    public bool SkipsHeldOperations { get; init; }
+
     /// <inheritdoc/>
     public override string Name => "latency";
 
@@ -30,7 +33,7 @@ internal sealed class Latency : HistoryChecker
         List<long> ticks = [];
         foreach (var intent in SelectOperations(history))
         {
-            if (intent.Wait is { } wait)
+            if (GetWait(intent) is { } wait)
             {
                 ticks.Add(wait.Ticks);
             }
@@ -51,7 +54,8 @@ internal sealed class Latency : HistoryChecker
         var result = new CheckerFindings { Summary = FormatSummary(history, report) };
         if (quantile > Max)
         {
-            result.Findings.AddRange(SelectOperations(history).Where(intent => intent.Wait > Max).Select(intent => new Finding(intent.DoneBy!, AdditionalCulprits: intent.Attempts)));
+            result.Findings.AddRange(SelectOperations(history).Where(intent => GetWait(intent) > Max)
+                .Select(intent => new Finding(intent.AnsweredBy!, AdditionalCulprits: intent.Attempts)));
         }
 
         return result;
@@ -73,6 +77,9 @@ internal sealed class Latency : HistoryChecker
         return $"The p{Invariant($"{Share * 100:0.###}")} latency of {FormatCount(succeeded, "successful operation", "successful operations")} "
             + $"was {FormatDuration(report.Quantile(Share)!.Value)}{comparison}.{rest}";
     }
+
+    private TimeSpan? GetWait(HistoryIntent intent) =>
+        SkipsHeldOperations ? intent.Wait : intent.AnsweredBy?.Returned - intent.IntendedAt;
 
     private IEnumerable<HistoryIntent> SelectOperations(History history) =>
         HistoryIntent.Of(history, Kinds, Window);

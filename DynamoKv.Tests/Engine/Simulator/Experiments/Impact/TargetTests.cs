@@ -105,23 +105,6 @@ public sealed class TargetTests
             Cluster("n: 3, r: 1, w: 1", "nodes: 3"), "until: 2s", "settle: 0s", $"repeat: {seeds}", "target: { success: 50% }",
             Workload(keys: 10, "rate: { open: 20/s }, mix: { get: 1 }"), $"faults: [ {{ id: f, for: 500ms, {fault} }} ]").Text);
 
-    [Theory]
-    [InlineData("pause: { node: C }", true)]
-    [InlineData("for: 1h, pause: { node: C }", true)]
-    [InlineData("for: 2s, pause: { node: C }", false)]
-    [InlineData("link: { delay: 50ms }", false)]
-    [InlineData("link: { to: C, loss: 0.000001 }", false)]
-    public void A_request_that_only_the_end_of_the_run_answers_fails_in_the_table_alone(string fault, bool fails)
-    {
-        var results = Run(
-            "network: { latency: 20ms }", Workload(keys: 100, "rate: { open: 60/s }, mix: { get: 1 }"),
-            $"faults: [ {{ id: f, at: 1s, {fault} }} ]");
-
-        Assert.InRange(results.Reports[0].Impact![Harm.FailedReads].Value!.Value, fails ? 0.15 : 0, fails ? 0.25 : 0);
-        Assert.Equal(fails, results.Conclude().Notes.Contains(Conclusion.HeldRequestsFail));
-        Assert.All(results.Cells[0].Runs, one => Assert.Equal(0, one.Run.Timeline!.SumPeriods()!.ReadRequests.Failed));
-    }
-
     [Fact]
     public void Runs_that_were_stored_without_their_overloads_do_not_meet_a_target()
     {
