@@ -28,7 +28,7 @@ internal static class TargetWording
                 TargetOutcome.Met => "The target is met.",
                 TargetOutcome.Missed => "The target is missed.",
                 TargetOutcome.NoMissYet => $"The target has {only.Text}, {OtherChoices}",
-                TargetOutcome.SometimesOverloaded => "The target is not met, because some runs overload a node.",
+                TargetOutcome.SometimesOverloaded => "The target is not met, because some runs are overloaded.",
                 TargetOutcome.NotMeasured => "These stored runs cannot show that the target is met.",
                 _ => $"There are not enough requests to tell whether the target is met.{seeds}",
             };
@@ -49,22 +49,40 @@ internal static class TargetWording
             : $"{verdict} {CountedNoun.Format(open.Count, "row")} {(open.Count == 1 ? "has" : "have")} too few requests to tell.{seeds}";
     }
 
-    /// <summary>Returns a sentence on the node that cannot keep up, or null if there is none.</summary>
-    public static string? DescribeOverload(ImpactRow row) =>
-        row is { Target: not null, Impact: { WorstOverload: { } worst, OverloadedRuns: { } runs } impact }
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"A queue keeps growing in the last period of {runs} of {CountedNoun.Format(impact.Runs, "run")}: "
-                + $"node {worst.Node} receives up to {Math.Ceiling(worst.Load * 100)}% of the work that it can serve.")
-            : null;
+    /// <summary>Describes growing waits and the node that cannot keep up. Returns null if there is neither.</summary>
+    public static string? DescribeOverload(ImpactRow row)
+    {
+        if (row is not { Target: not null, Impact: { } impact }
+            || impact is { GrowingWaitRuns: 0, WorstOverload: null })
+        {
+            return null;
+        }
 
-    /// <summary>Returns a warning for the row with the highest overload, if any row has one.</summary>
-    public static IEnumerable<string> WarnOfOverload(ImpactTable table, CellNames names) => (
+        var runs = $"{impact.GrowingWaitRuns} of {CountedNoun.Format(impact.Runs, "run")}";
+        string?[] sentences =
+        [
+            impact.GrowingWaitRuns > 0 ? $"Clients' waits keep growing in the last period of {runs}." : null,
+            impact.WorstOverload is { } worst
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Node {worst.Node} receives up to {Math.Ceiling(worst.Load * 100)}% "
+                    + $"of the work that it can serve.")
+                : null,
+            impact.OverloadedRuns == 0 ? "No run shows that clients' waits grow without limit." : null,
+        ];
+        return string.Join(' ', sentences.OfType<string>());
+    }
+
+    /// <summary>Warns of the highest load among the overloaded rows, and of the highest among the others.</summary>
+    public static IEnumerable<string> WarnOfOverload(ImpactTable table, CellNames names) =>
         from row in table.Rows.Index()
         let text = DescribeOverload(row.Item)
         where text is not null
-        orderby row.Item.Impact!.WorstOverload!.Load descending
-        select table.Rows.Length == 1 ? text : $"With {names.GetPhrase(row.Index)}: {text}").Take(1);
+        let impact = row.Item.Impact!
+        let warning = table.Rows.Length == 1 ? text : $"With {names.GetPhrase(row.Index)}: {text}"
+        orderby impact.OverloadedRuns == 0, impact.WorstOverload?.Load descending
+        group warning by impact.OverloadedRuns == 0 into warnings
+        select warnings.First();
 
     private static string ListRows(List<int> rows, CellNames names)
     {

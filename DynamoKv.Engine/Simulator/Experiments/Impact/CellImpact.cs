@@ -58,8 +58,11 @@ internal sealed record CellImpact
     /// <summary>The times in which a target is checked. They do not depend on the target.</summary>
     public ImmutableArray<TargetPeriod> TargetPeriods { get; init; } = [];
 
-    /// <summary>The number of runs with an overloaded node, or null if any run did not measure it.</summary>
+    /// <summary>The number of overloaded runs, or null if any run did not measure it.</summary>
     public int? OverloadedRuns { get; init; } = 0;
+
+    /// <summary>The part of <see cref="OverloadedRuns"/> that has <see cref="RunImpact.WaitsGrow"/>.</summary>
+    public int GrowingWaitRuns { get; init; }
 
     /// <summary>The highest load of an overloaded node in any run, or null if there is none.</summary>
     public NodeOverload? WorstOverload { get; init; }

@@ -79,13 +79,22 @@ internal sealed class ImpactPool
         SkippedActions = _sums.SkippedActions.SetItems((run.SkippedActions ?? []).Select(
             action => KeyValuePair.Create(action, _sums.SkippedActions.GetValueOrDefault(action) + 1))),
         RestartedNodes = _sums.RestartedNodes.Union(run.RestartedNodes ?? []),
-        OverloadedRuns = _sums.OverloadedRuns + (run.Overloads is { } nodes ? Math.Sign(nodes.Count) : null),
+        OverloadedRuns = _sums.OverloadedRuns + CountOverload(run),
+        GrowingWaitRuns = _sums.GrowingWaitRuns + (run.WaitsGrow == true ? 1 : 0),
         WorstOverload = (run.Overloads ?? []).Append(_sums.WorstOverload).OfType<NodeOverload>()
             .OrderBy(node => node.Node, StringComparer.Ordinal).MaxBy(node => node.Load),
         DrawnNodes = _sums.DrawnNodes.Union(run.DrawnNodes ?? []),
         HasHeldRequests = _sums.HasHeldRequests || run.HeldRequests > 0,
         SlowestChanges = RunChanges.FindSlowest(
             _sums.SlowestChanges, run.Changes is { } changes ? new RunChanges(run.Seed, changes) : null),
+    };
+
+    // A run that was stored without the clients' waits keeps its verdict, which the nodes' queues decided.
+    private static int? CountOverload(RunImpact run) => run switch
+    {
+        { WaitsGrow: { } grow } => grow ? 1 : 0,
+        { Overloads: { } nodes } => Math.Sign(nodes.Count),
+        _ => null,
     };
 
     private sealed class PeriodPool

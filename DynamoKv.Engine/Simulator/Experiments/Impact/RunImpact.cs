@@ -55,6 +55,10 @@ internal sealed record RunImpact(ulong Seed)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<NodeOverload>? Overloads { get; init; }
 
+    /// <summary>True if the clients' waits kept growing in the last period. Null if not measured.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? WaitsGrow { get; init; }
+
     /// <summary>The sets of nodes that a random fault drew. Null as for <see cref="SkippedActions"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? DrawnNodes { get; init; }

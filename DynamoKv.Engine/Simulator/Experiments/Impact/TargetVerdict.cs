@@ -15,7 +15,7 @@ internal enum TargetOutcome
     /// <summary>No value is beyond the target, but other seeds would give a fault other nodes or times.</summary>
     NoMissYet,
 
-    /// <summary>A node is overloaded in fewer than half of the runs.</summary>
+    /// <summary>Clients' waits keep growing in fewer than half of the runs.</summary>
     SometimesOverloaded,
 
     /// <summary>An older version stored some of the runs without all that a verdict needs.</summary>

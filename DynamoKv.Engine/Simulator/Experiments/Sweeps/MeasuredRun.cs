@@ -42,9 +42,11 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
         var (figures, metrics) = SweepCellRunner.Measure(outcome, _sampler);
         var evidence = _evaluation.CollectEvidence();
         var impact = ImpactRecorder.Record(runner.Run, evidence, metrics.Timeline!, _sampler.IntervalSamples);
+        var (overloads, waitsGrow) = _overloads.Find(runner.Run, outcome.History, impact.PlannedPeriods!);
         impact = impact with
         {
-            Overloads = _overloads.Find(runner.Run, impact.PlannedPeriods!),
+            Overloads = overloads,
+            WaitsGrow = waitsGrow,
             DrawnNodes = _sampler.DrawnNodes.Count > 0 ? [.. _sampler.DrawnNodes] : null,
         };
         metrics = metrics with { Impact = impact };

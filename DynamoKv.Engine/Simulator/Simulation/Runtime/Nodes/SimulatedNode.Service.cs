@@ -20,6 +20,10 @@ internal sealed partial class SimulatedNode
     /// <inheritdoc cref="ServiceQueue.MaxDelayedLength"/>
     public int MaxDelayedQueueLength => _serviceQueue?.MaxDelayedLength ?? 0;
 
+    public long DispatchedInputs { get; private set; }
+
+    public int WaitingInputs => _inputQueue.Count;
+
     public NodeWork MeasureWork()
     {
         var (busy, waiting) = _serviceQueue?.MeasureTimes() ?? default;
@@ -45,6 +49,7 @@ internal sealed partial class SimulatedNode
     /// <summary>Processes an input now if the node is idle, and otherwise queues it for the next batch.</summary>
     public void Dispatch(in QueuedNodeInput arrived)
     {
+        DispatchedInputs++;
         if (_inputQueue.Count == 0 && IsIdle)
         {
             ProcessBatch(arrived);

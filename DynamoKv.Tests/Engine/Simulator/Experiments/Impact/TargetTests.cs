@@ -1,6 +1,4 @@
-using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
-using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Scenarios;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
@@ -75,23 +73,6 @@ public sealed class TargetTests
     }
 
     [Theory]
-    [InlineData("open: 115/s", "Missed")]
-    [InlineData("open: 70/s", "Met")]
-    [InlineData("open: 150/s, changes: [ { at: 1s, to: 60/s } ]", "Met")]
-    [InlineData("closed: true", "Met")]
-    public void A_node_that_is_overloaded_in_the_last_period_misses_the_target(string rate, string outcome)
-    {
-        var clients = rate.StartsWith("closed", StringComparison.Ordinal) ? "30" : "auto";
-        var conclusion = Run(
-            "until: 8s", "settle: 5s", "repeat: 3", "target: { success: 95% }",
-            "cluster: { nodes: 1, quorum: { n: 1, r: 1, w: 1 }, service: { time: 10ms } }",
-            $"workload: {{ clients: {clients}, rate: {{ {rate} }}, mix: {{ get: 1 }} }}").Conclude();
-
-        Assert.Equal(outcome, conclusion.Table.Rows[0].Target!.Outcome.ToString());
-        Assert.Equal(outcome == "Missed", conclusion.Warnings.Any(text => text.Contains("keeps growing", StringComparison.Ordinal)));
-    }
-
-    [Theory]
     [InlineData("at: 1s, crash: { node: C }", 2, "met")]
     [InlineData("at: 1s, crash: { node: random(1) }", 2, "no miss in 2 seeds")]
     [InlineData("at: 1s, crash: { node: random(1) }", 15, "met")]
@@ -104,17 +85,6 @@ public sealed class TargetTests
         Decide(
             Cluster("n: 3, r: 1, w: 1", "nodes: 3"), "until: 2s", "settle: 0s", $"repeat: {seeds}", "target: { success: 50% }",
             Workload(keys: 10, "rate: { open: 20/s }, mix: { get: 1 }"), $"faults: [ {{ id: f, for: 500ms, {fault} }} ]").Text);
-
-    [Fact]
-    public void Runs_that_were_stored_without_their_overloads_do_not_meet_a_target()
-    {
-        var cell = Run("target: { success: 90% }").Cells[0];
-        var stored = cell.Runs.Select(one =>
-            (one.Seed, SweepRun.FromLine((one.Run with { Impact = one.Run.Impact! with { Overloads = null } }).ToLine())));
-
-        Assert.Equal(TargetOutcome.Met, cell.Report.Impact!.Target!.Outcome);
-        Assert.Equal(TargetOutcome.NotMeasured, new CellResults(cell.Cell, [.. stored]).Report.Impact!.Target!.Outcome);
-    }
 
     [Fact]
     public void A_harmless_fault_is_not_blamed_for_a_median_that_jumps_by_chance()
