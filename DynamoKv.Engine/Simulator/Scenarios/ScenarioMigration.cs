@@ -36,14 +36,15 @@ internal static class ScenarioMigration
 
     /// <summary>
     /// Reads the built-in scenario that a link or a lesson names, or returns null. A name without a format's suffix
-    /// selects the defaults of format 1, so stored references keep their results.
+    /// selects the defaults and the text of format 1, so stored references keep their results and their meaning.
     /// </summary>
     /// <param name="findText">Returns the text of the built-in scenario with a name, or null.</param>
     public static ScenarioFile? ReadReference(string reference, Func<string, string?> findText)
     {
         var isCurrent = reference.EndsWith(FormatSuffix, StringComparison.Ordinal);
         return findText(isCurrent ? reference[..^FormatSuffix.Length] : reference) is { } text
-            ? YamlFileReader.Read(text, root => ScenarioReader.Read(Declare(root)).File, _ => null)
+            ? YamlFileReader.Read(
+                FindOldestText(reference) ?? text, root => ScenarioReader.Read(Declare(root)).File, _ => null)
             : null;
 
         TextNode Declare(TextNode root) => !isCurrent && root is TextNode.Mapping file
@@ -138,6 +139,18 @@ internal static class ScenarioMigration
             file.Sweep.LastOrDefault(axis => Is(axis.Path, one.Path) || IsBelow(one.Path, axis.Path)) is { } swept
                 ? swept.Values.All(value => Find(value, one.Path[swept.Path.Length..]) is not null)
                 : Find(root, one.Path) is not null;
+    }
+
+    // The folder Format1 has the files of which more than the defaults have changed.
+    private static string? FindOldestText(string name)
+    {
+        if (typeof(ScenarioMigration).Assembly.GetManifestResourceStream($"format-1/{name}") is not { } stream)
+        {
+            return null;
+        }
+
+        using var reader = new StreamReader(stream);
+        return reader.ReadToEnd();
     }
 
     // Adds the defaults to the value of a field, and to the sections that it contains.

@@ -36,8 +36,8 @@ internal static class LessonGrammar
             "Whether the steps are slides, with pictures at full width.",
             ScalarCodecs.Boolean, x => x.IsLecture, (x, v) => x with { IsLecture = v }),
         LessonFields.Define("scenario",
-            "Scenario that the lesson runs. Write it inline, or name a scenario in the library, which then has the "
-            + "defaults of scenario format 1.",
+            "Scenario that the lesson runs. Write it inline, or name a scenario in the library, as in "
+            + "`a-full-disk.2`. Without the `.2`, the lesson gets that scenario as it was in format 1.",
             new LessonScenarioCodec(), x => new LessonScenarioSource(x.ScenarioName, x.Scenario),
             (x, v) => x with { ScenarioName = v.Name, Scenario = v.File }, isRequired: true),
         LessonFields.Define("speed", "Default playback speed, in simulated seconds per real second.", ScalarCodecs.Number,

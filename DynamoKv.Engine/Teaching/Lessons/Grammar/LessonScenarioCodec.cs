@@ -22,9 +22,9 @@ internal sealed class LessonScenarioCodec : ScenarioValueCodec<LessonScenarioSou
 
     public override LessonScenarioSource Parse(TextNode node, ScenarioParseContext scope)
     {
-        if (node is TextNode.Scalar)
+        if (node is TextNode.Scalar reference)
         {
-            return new LessonScenarioSource(SharedLessonCodecs.Name.Parse(node, scope), new ScenarioFile());
+            return new LessonScenarioSource(reference.Value, new ScenarioFile());
         }
 
         if (node is not TextNode.Mapping)
