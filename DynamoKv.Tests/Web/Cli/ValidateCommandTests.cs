@@ -28,6 +28,21 @@ public sealed class ValidateCommandTests : IDisposable
     }
 
     [Theory]
+    [InlineData("name: a\nuntil: 2s", "Add the line 'dynamokv: 2'")]
+    [InlineData("title: A\ncluster: { nodes: 3 }", "Add the line 'dynamokv: 2'")]
+    [InlineData("{ \"name\": \"a\" }", "Add the line 'dynamokv: 2'")]
+    [InlineData("id: a\nscenario: figure-three\nsteps: []", "'dynamokv_lesson' is missing")]
+    [InlineData("id: a\nitems: []", "'dynamokv_assignment'")]
+    [InlineData("name: a\nbreak_it: {}", "'dynamokv_challenge' is missing")]
+    public async Task Names_the_version_that_a_file_lacks(string text, string expected)
+    {
+        var (exitCode, output) = await ValidateAsync(text);
+
+        Assert.Equal(1, exitCode);
+        Assert.Contains(expected, output, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("level: easy", "level: hard", 0, "mine.yaml: Valid.")]
     [SlowData("level: easy", "level: trivial", 1, "mine.yaml: line 5,")]
     [SlowData("versions: 5", "versions: 6", 1, "mine.yaml: The solution does not work.")]

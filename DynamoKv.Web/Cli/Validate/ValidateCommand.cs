@@ -15,6 +15,19 @@ namespace DynamoKv.Web.Cli.Validate;
 /// <summary>The 'validate' command, which parses lessons, challenges and assignments, and plays their solutions.</summary>
 internal sealed class ValidateCommand : OfflineCommand
 {
+    // The first match decides. A file that lacks its version is recognized by the other fields of its kind.
+    private static readonly (FileKind Kind, string[] Fields)[] Signatures =
+    [
+        (FileKind.Assignment, [AssignmentGrammar.VersionField]),
+        (FileKind.Lesson, ["dynamokv_lesson"]),
+        (FileKind.Challenge, ["dynamokv_challenge"]),
+        (FileKind.Scenario, ["dynamokv"]),
+        (FileKind.Assignment, ["items"]),
+        (FileKind.Lesson, ["steps"]),
+        (FileKind.Challenge, ["scenario", "break_it", "fix_it"]),
+        (FileKind.Scenario, ["name", "until", "cluster", "workload", "faults", "assert"]),
+    ];
+
     private readonly Argument<string> _pathArgument = new("path")
     {
         Description = "A lesson, challenge or assignment file, or a folder of such files.",
@@ -52,11 +65,13 @@ internal sealed class ValidateCommand : OfflineCommand
         foreach (var file in files)
         {
             var content = InputFile.Read(file, YamlText.MaxLength);
-            var (problems, success, notes) = AssignmentReader.IsAssignment(content)
-                ? await CheckAssignmentAsync(content, cancellationToken)
-                : HomeworkText.Declares(content, "dynamokv_lesson") ? CheckLesson(content, cancellationToken)
-                : IsScenario(content) ? new(FindScenarioProblems(content), "", [])
-                : await CheckChallengeAsync(content, cancellationToken);
+            var (problems, success, notes) = FindKind(content) switch
+            {
+                FileKind.Assignment => await CheckAssignmentAsync(content, cancellationToken),
+                FileKind.Lesson => CheckLesson(content, cancellationToken),
+                FileKind.Scenario => new Findings(FindScenarioProblems(content), "", []),
+                _ => await CheckChallengeAsync(content, cancellationToken),
+            };
             foreach (var line in problems.DefaultIfEmpty(success).Concat(notes))
             {
                 await context.Output.WriteLineAsync(TerminalText.Escape($"{file}: {line}"), CancellationToken.None);
@@ -68,12 +83,16 @@ internal sealed class ValidateCommand : OfflineCommand
         return exitCode;
     }
 
-    private static bool IsScenario(byte[] content) =>
-        HomeworkText.Declares(content, "dynamokv") && !HomeworkText.Declares(content, "dynamokv_challenge");
+    private static FileKind FindKind(byte[] content) => Signatures
+        .Where(signature => signature.Fields.Any(name => HomeworkText.Declares(content, name)))
+        .Select(signature => signature.Kind).FirstOrDefault(FileKind.Challenge);
 
     private static ImmutableArray<string> FindScenarioProblems(byte[] content) =>
     [
         .. ScenarioReader.Read(content).Problems.Select(problem => problem.ToString()),
+        .. HomeworkText.Declares(content, "dynamokv")
+            ? []
+            : new[] { $"The scenario lacks its version. Add the line 'dynamokv: {ScenarioFile.Language}'." },
         "This file is a scenario, not a challenge, a lesson or an assignment. Use 'dynamokv run' to check its assertions.",
     ];
 
@@ -120,6 +139,14 @@ internal sealed class ValidateCommand : OfflineCommand
             await AssignmentTrial.FindProblemsAsync(assignment, GradeCommand.BuiltInSources, cancellationToken),
             unplayed.Length == 0 ? "Valid." : $"Valid, but these items have no solution to play: {unplayed}.",
             assignment.Items.OfType<AssignmentItem.OfChallenge>().SelectMany(item => FindWarnings(item.Challenge)));
+    }
+
+    private enum FileKind
+    {
+        Assignment,
+        Lesson,
+        Challenge,
+        Scenario,
     }
 
     /// <param name="Success">The line to print if there are no problems.</param>
