@@ -18,15 +18,19 @@ internal sealed class DotNetClientInstance
     public DotNetClientInstance(ClientRetry retry, IClientHost host, DeterministicRandom random)
     {
         (_host, _time, _random, _attemptTimeout) = (host, new RunTimeProvider(host), random, retry.Timeout);
-        var options = new ClientRetryOptions
-        {
-            MaxAttempts = retry.Max + 1,
-            InitialDelay = retry.Backoff,
-            MaxDelay = retry.LongestBackoff,
-        };
-        options.Budget = (int)Math.Ceiling((decimal)retry.Budget * options.Budget);
-        _policy = new BackoffPolicy(options, _time, new JitterSource(random));
+        _policy = new BackoffPolicy(CreateOptions(retry), _time, new JitterSource(random));
     }
+
+    /// <summary>Converts a scenario's settings to the client's options. The budget is rounded up.</summary>
+    public static ClientRetryOptions CreateOptions(ClientRetry retry) => new()
+    {
+        MaxAttempts = retry.Max + 1,
+        InitialDelay = retry.Backoff,
+        MaxDelay = retry.LongestBackoff,
+
+        // The nearest double to a percentage can be slightly larger than it.
+        Budget = (int)Math.Ceiling(Math.Round(retry.Budget * new ClientRetryOptions().Budget, 9)),
+    };
 
     /// <summary>Starts a request. Nodes are identified by their indexes in the node table.</summary>
     /// <param name="client">The named client that sends the request.</param>

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 using static DynamoKv.Tests.Simulation.Clients.ClientTestHelpers;
 
 namespace DynamoKv.Tests.Simulation.Clients;
@@ -73,6 +74,13 @@ public sealed class DotNetClientRulesTests
     [InlineData("crash: { node: C }", true)]
     public void An_empty_budget_allows_a_retry_only_after_a_refused_connection(string fault, bool isRetried) =>
         Assert.Equal(isRetried, Run("max: 3, instances: 10, budget: 0", fault).Any(record => record.Attempt > 1));
+
+    [Fact]
+    public void A_budget_is_its_exact_percentage_of_the_50_retries_of_the_client() => Assert.All(
+        Enumerable.Range(0, 101),
+        percent => Assert.Equal(
+            (percent + 1) / 2,
+            DotNetClientInstance.CreateOptions(new(1, TimeSpan.FromSeconds(1)) { Budget = percent / 100.0 }).Budget));
 
     [Fact]
     public void A_client_learns_of_a_crash_from_a_refused_connection()
