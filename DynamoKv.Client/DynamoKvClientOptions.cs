@@ -21,7 +21,10 @@ public sealed class DynamoKvClientOptions
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>How long to wait for one attempt of a request, including its connection.</summary>
-    public TimeSpan AttemptTimeout { get; set; } = TimeSpan.FromSeconds(10);
+    public TimeSpan AttemptTimeout { get; set; } = DefaultAttemptTimeout;
+
+    /// <summary>The simulator reads this, without loading the certificate types that an instance needs.</summary>
+    internal static TimeSpan DefaultAttemptTimeout => TimeSpan.FromSeconds(10);
 
     /// <summary>The settings for retries and failover.</summary>
     public ClientRetryOptions Retry { get; } = new();

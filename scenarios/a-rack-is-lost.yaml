@@ -17,7 +17,7 @@ network:
 workload:
   clients: 4
   rate: { open: 60/s }
-  keys: { count: 40 }
+  keys: { count: 40, placement: fixed }
   retry: { max: 3, timeout: 300ms }
 faults:
   - { id: power, at: 2s, for: 3s, crash: { node: [A, B], lose: unsynced } }

@@ -17,7 +17,7 @@ workload:
   start: 1s
   stop: 5s
   rate: { open: 60/s }
-  keys: { names: ["cart:alice", cart, k, x] }
+  keys: { names: ["cart:alice", cart, k, x], placement: fixed }
   mix: { put: 1 }
   put: { context: none }
   coordination: client_driven

@@ -39,7 +39,7 @@ internal static class ProfileOption
             return source;
         }
 
-        var file = source.File with { Cluster = source.File.Cluster with { Profile = profile } };
+        var file = ProductionDefaults.SetProfile(source.File, profile);
         return ScenarioSource.Parse(source.Path, Encoding.UTF8.GetBytes(ScenarioWriter.Write(file)));
     }
 

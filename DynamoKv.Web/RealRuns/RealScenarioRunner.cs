@@ -57,7 +57,7 @@ internal static class RealScenarioRunner
         Action<IScenarioCluster, RealRunClock, RealRunObservations>? inspect, CancellationToken cancellationToken)
     {
         PreciseWait.RequestFineResolution();
-        file = file.WithFixedPlacement(); // Real nodes derive their tokens from their names.
+        file = ExecutedScenario.Restrict(file);
 
         // Planning simulates the scenario, which can take long and cannot be canceled.
         var timeline = await Task.Run(() => FaultTimeline.Resolve(file, seed), cancellationToken)

@@ -164,7 +164,7 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
             yield return "The clients in 'background' ran as a 'workload' with the same settings.";
         }
 
-        if (file.IsPlacedPerSeed)
+        if (file.StatesPlacementPerSeed)
         {
             yield return "Every run used the 'fixed' placement of the keys instead of 'per_seed'.";
         }

@@ -1,15 +1,14 @@
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Latencies;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 
 namespace DynamoKv.Engine.Scenarios;
 
 /// <summary>Describes the settings that change a result even if the scenario file does not mention them.</summary>
 internal static class ScenarioAssumptions
 {
-    /// <summary>The timeout of each attempt if a scenario has "workload.retry" without a timeout.</summary>
-    public static readonly TimeSpan DefaultRetryTimeout = TimeSpan.FromMilliseconds(250);
-
     public const string FreeFailover =
         "Clients avoid a crashed node at no cost, so a crash does not show a machine or site that goes silent. Use a pause for that.";
 
@@ -53,16 +52,30 @@ internal static class ScenarioAssumptions
     /// <summary>Returns a sentence about the default retry timeout, or null if no cell has that timeout.</summary>
     public static string? DescribeRetryTimeout(params IEnumerable<ScenarioFile> cells)
     {
-        var timeouts = cells.Select(cell => cell.Workload?.Retry?.Timeout).Distinct().ToList();
-        if (!timeouts.Contains(DefaultRetryTimeout))
+        var retries = cells.Select(cell => cell.Workload?.Retry).ToList();
+        var defaults = retries.OfType<ClientRetry>().Where(HasDefaultTimeout).Select(retry => retry.Timeout).Distinct();
+        var timeout = string.Join(" or ", defaults.Order().Select(DurationText.Exact));
+        return timeout.Length == 0 ? null
+            : retries.DistinctBy(retry => retry?.Timeout).Count() == 1
+                ? $"Clients time out after {timeout} per attempt (workload.retry.timeout)."
+                : $"Where retries are set without a timeout, clients time out after {timeout} per attempt.";
+    }
+
+    /// <summary>Returns a sentence about the cost of recovery, or null if no cell has faults or a capacity.</summary>
+    public static string? DescribeRecovery(params IReadOnlyCollection<ScenarioFile> cells)
+    {
+        if (cells.All(cell => cell.Cluster.Service is null))
         {
-            return null;
+            return cells.Any(cell => cell.ListActions().Any())
+                ? "Recovery is free, because capacity is unlimited (cluster.service)."
+                : null;
         }
 
-        var timeout = string.Create(CultureInfo.InvariantCulture, $"{DefaultRetryTimeout.TotalMilliseconds} ms");
-        return timeouts.Count == 1
-            ? $"Clients time out after {timeout} per attempt (workload.retry.timeout)."
-            : $"Where retries are set without a timeout, clients time out after {timeout} per attempt.";
+        var costs = cells.Select(cell => cell.Cluster.Service?.Background).Select(cost =>
+            cost is null ? "no time"
+            : cost is ConstantLatency ? DurationText.Exact(cost.Median)
+            : $"a median of {DurationText.Exact(cost.Median)}");
+        return $"Recovery costs a node {string.Join(" or ", costs.Distinct())} per row (cluster.service.background).";
     }
 
     /// <summary>Returns true if <see cref="FreeFailover"/> affects any of the cells.</summary>
@@ -71,9 +84,16 @@ internal static class ScenarioAssumptions
             or { Background: not null }
         && cell.ListActions().Any(action => action is PlannedAction.Crash or PlannedAction.Do { Action: CrashAction }));
 
-    /// <summary>Returns the sentences about the clients, their timeout and the protocol, where they apply.</summary>
-    public static ImmutableArray<string> Describe(params IReadOnlyCollection<ScenarioFile> cells) =>
-        [.. new[] { DescribeClients(cells), DescribeRetryTimeout(cells), DescribeProtocol(cells) }.OfType<string>()];
+    /// <summary>Returns the sentences about the clients, recovery and the protocol, where they apply.</summary>
+    public static ImmutableArray<string> Describe(params IReadOnlyCollection<ScenarioFile> cells)
+    {
+        string?[] sentences =
+            [DescribeClients(cells), DescribeRetryTimeout(cells), DescribeRecovery(cells), DescribeProtocol(cells)];
+        return [.. sentences.OfType<string>()];
+    }
+
+    private static bool HasDefaultTimeout(ClientRetry retry) => retry.Timeout == DefaultedField.BasicRetry.Timeout
+        || (retry.FollowsDotNetClient && retry.Timeout == DotNetClientInstance.Defaults.Timeout);
 
     private static string NameClients(ClientRetry? retry) => retry switch
     {

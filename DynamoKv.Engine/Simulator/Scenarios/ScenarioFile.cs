@@ -81,6 +81,9 @@ public sealed record ScenarioFile
     /// <summary>True for graded work, in which a blocked join or leave is dropped, so that no grade changes.</summary>
     internal bool TriesChangesOnce { get; init; }
 
+    /// <summary>The path of each <see cref="DefaultedField"/> that the file left to its default.</summary>
+    internal ImmutableArray<string> OmittedFields { get; init; } = [];
+
     /// <summary>The actions of "faults", followed by those of "by_hand".</summary>
     internal IEnumerable<PlannedAction> ListActions() => Faults.Select(fault => fault.What).Concat(ManualActions.Select(
         line => line.Action is PlanFaultAction plan ? plan.Fault.What : new PlannedAction.Do(line.Action)));
@@ -98,14 +101,19 @@ public sealed record ScenarioFile
     /// <summary>True for "workload.keys.placement: per_seed".</summary>
     internal bool IsPlacedPerSeed => Workload is { Keys.IsPlacedPerSeed: true };
 
+    /// <summary>True if the file asks for "per_seed", so that a user must be told when it is ignored.</summary>
+    internal bool StatesPlacementPerSeed => IsPlacedPerSeed && !DefaultedField.Placement.IsImplied(this);
+
     /// <summary>Returns the ring settings of the run with the given seed.</summary>
     internal RingOptions GetRingOptions(ulong seed) =>
         IsPlacedPerSeed ? Cluster.Ring with { TokenSeed = seed } : Cluster.Ring;
 
     /// <summary>Returns the scenario with "workload.keys.placement: fixed", whose ring ignores the seed.</summary>
-    internal ScenarioFile WithFixedPlacement() => Workload is { Keys.IsPlacedPerSeed: true } workload
-        ? this with { Workload = workload with { Keys = workload.Keys with { IsPlacedPerSeed = false } } }
-        : this;
+    internal ScenarioFile WithFixedPlacement() => WithKeys(keys => keys with { IsPlacedPerSeed = false });
+
+    /// <summary>Changes the keys of the workload, if there is one.</summary>
+    internal ScenarioFile WithKeys(Func<KeyPart, KeyPart> change) =>
+        Workload is { } workload ? this with { Workload = workload with { Keys = change(workload.Keys) } } : this;
 
     public Scenario ToScenario(ulong? seed = null) => new()
     {
@@ -175,6 +183,9 @@ public sealed record ClusterPart
 
     /// <inheritdoc cref="Scenario.SlowNodesQueue"/>
     internal bool SlowNodesQueue { get; init; }
+
+    /// <summary>The paths of the fields to write even if they have their default. Only the writer sets it.</summary>
+    internal ImmutableArray<string> StatedFields { get; init; } = [];
 
     public ImmutableArray<RingMember> Members => [.. Nodes.Select(node => new RingMember(node, GetTokenCount(node), FindRack(node)))];
 

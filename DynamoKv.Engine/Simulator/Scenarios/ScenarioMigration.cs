@@ -102,7 +102,7 @@ internal static class ScenarioMigration
             yield return Write(swapped with { Workload = workload with { Retry = unstated } });
         }
 
-        static string Write(ScenarioFile swapped) => ScenarioWriter.Write(swapped)
+        static string Write(ScenarioFile swapped) => ScenarioWriter.WriteWithBasicDefaults(swapped)
             .Replace($"dynamokv: {ScenarioFile.Language}\n", $"dynamokv: {OldestFormat}\n", StringComparison.Ordinal)
             .Replace($"profile: {Profile.Old}", $"profile: {Profile.New}", StringComparison.Ordinal);
     }
@@ -110,7 +110,7 @@ internal static class ScenarioMigration
     /// <summary>Lists the top-level fields whose text must be replaced to convert a file to the current format.</summary>
     public static string[] ListOutdatedSections(ScenarioFile file) => file.Version != OldestFormat
         ? []
-        : ["dynamokv", "cluster", "sweep", .. file.Workload?.Retry is null ? [] : new[] { Workload }];
+        : ["dynamokv", "cluster", "sweep", .. HasChangedWorkload(file) ? new[] { Workload } : []];
 
     /// <summary>Says what the current format would change. Returns null if the file is already in that format.</summary>
     /// <param name="text">The text from which the file was read.</param>
@@ -131,14 +131,15 @@ internal static class ScenarioMigration
             (Queues, cells.Exists(cell => cell.Cluster.Service is null && cell.SlowsNode)),
         ];
         var changes = candidates.Where(one => one.Matters && !IsStated(one.Default))
-            .Select(one => $"{one.Default.Path} from {one.Default.Old} to {one.Default.New}").ToList();
+            .Select(one => $"{one.Default.Path} from {one.Default.Old} to {one.Default.New}")
+            .Concat(DescribeProductionDefaults(root)).ToList();
         return $"The file is in format {OldestFormat}. 'dynamokv: {ScenarioFile.Language}' would change "
             + $"{(changes.Count == 0 ? "nothing" : string.Join(", and ", changes))}.";
 
         bool IsStated(ChangedDefault one) =>
             file.Sweep.LastOrDefault(axis => Is(axis.Path, one.Path) || IsBelow(one.Path, axis.Path)) is { } swept
-                ? swept.Values.All(value => Find(value, one.Path[swept.Path.Length..]) is not null)
-                : Find(root, one.Path) is not null;
+                ? swept.Values.All(value => SweepPath.Find(value, one.Path[swept.Path.Length..]) is not null)
+                : SweepPath.Find(root, one.Path) is not null;
     }
 
     // The folder Format1 has the files of which more than the defaults have changed.
@@ -152,6 +153,16 @@ internal static class ScenarioMigration
         using var reader = new StreamReader(stream);
         return reader.ReadToEnd();
     }
+
+    private static bool HasChangedWorkload(ScenarioFile file) =>
+        file.Workload?.Retry is not null || DefaultedField.Placement.HasProductionDefault(file);
+
+    private static IEnumerable<string> DescribeProductionDefaults(TextNode? root) =>
+        root is TextNode.Mapping map
+        && ScenarioReader.Read(map.With("dynamokv", new TextNode.Scalar(map.At, $"{ScenarioFile.Language}"))).File
+            is { } current
+            ? ProductionDefaults.DescribeEffects(SweepCells.Of(current))
+            : [];
 
     // Adds the defaults to the value of a field, and to the sections that it contains.
     private static TextNode Complete(string path, TextNode node)
@@ -176,9 +187,6 @@ internal static class ScenarioMigration
 
     private static TextNode.Mapping WithSection(TextNode.Mapping parent, string name) =>
         parent.Find(name) is null ? parent.With(name, new TextNode.Mapping(parent.At, [])) : parent;
-
-    private static TextNode? Find(TextNode? node, string path) => path.Split('.', StringSplitOptions.RemoveEmptyEntries)
-        .Aggregate(node, (parent, name) => (parent as TextNode.Mapping)?.Find(name));
 
     private static bool SetsRetryField(SweepAxis axis) => IsBelow(axis.Path, Retry);
 

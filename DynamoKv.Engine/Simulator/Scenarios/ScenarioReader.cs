@@ -36,12 +36,28 @@ public static class ScenarioReader
         return file ?? throw new FormatException(string.Join('\n', problems));
     }
 
+    /// <summary>
+    /// Reads the scenario that was written with a run. A field that it omits had its basic default in that run.
+    /// </summary>
+    internal static ScenarioReading ReadStored(string text)
+    {
+        var reading = Read(text);
+        return reading.File is { } file ? reading with { File = ProductionDefaults.Remove(file) } : reading;
+    }
+
+    /// <summary>Parses the fields and applies their defaults, without validating the scenario as a whole.</summary>
+    internal static ScenarioFile Parse(TextNode root, ScenarioParseContext scope)
+    {
+        var file = ScenarioGrammar.File.Parse(root, scope);
+        return scope.ErrorCount == 0 ? ProductionDefaults.Apply(file, root) : file;
+    }
+
     internal static ScenarioReading Read(TextNode root)
     {
         root = ScenarioMigration.Apply(root);
         var scope = new ScenarioParseContext();
         CollectRackNames(root, scope);
-        var file = ScenarioGrammar.File.Parse(root, scope);
+        var file = Parse(root, scope);
         foreach (var problem in scope.ErrorCount == 0 ? ScenarioFileValidator.FindErrors(file) : [])
         {
             scope.ReportError(FindErrorLocation(root, problem), problem.Message);

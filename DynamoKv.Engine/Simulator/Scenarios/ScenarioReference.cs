@@ -18,10 +18,22 @@ internal static class ScenarioReference
         Field names are case-insensitive, and unknown fields are errors. Files must be UTF-8, or UTF-16 with a byte \
         order mark.
 
+        ## Production defaults
+
+        With the production profile, these fields have defaults that follow real nodes and the real client. The \
+        plain profile, format 1, lessons, challenges, assignments and real runs have the *basic defaults* instead. \
+        Each cell of a sweep gets its own defaults, and a saved run states its values.
+
+        | Field | Production default | Basic default |
+        |---|---|---|
+        | `workload.keys.placement`, without a `script` or `by_hand` | `per_seed` | `fixed` |
+        | `cluster.service.background` | The value of `cluster.service.time` | `free` |
+        | `max`, `timeout`, `backoff` and `longest_backoff` in `workload.retry`, with `dotnet_client` | [Those of the .NET client](scenario-fields.md#workload) | `1`, `250ms`, `0ms` and `10s` |
+
         ## Format 1
 
         A file with `dynamokv: 1` keeps the defaults of that format, and `run` says what format 2 would change. To \
-        convert a file and keep its results, set `dynamokv: 2`, and state these values:
+        convert a file and keep its results, set `dynamokv: 2`, and state the basic defaults and these values:
 
         | Field | Format 1 | Format 2 |
         |---|---|---|

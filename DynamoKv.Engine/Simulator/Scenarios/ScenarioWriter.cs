@@ -1,17 +1,29 @@
 using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Scenarios.Grammar;
+using DynamoKv.Engine.Scenarios.Text;
 
 namespace DynamoKv.Engine.Scenarios;
 
-/// <summary>Writes a scenario as YAML in the current format, without default values.</summary>
+/// <summary>
+/// Writes a scenario as YAML in the current format. It omits default values, except those that are special to the
+/// production profile.
+/// </summary>
 public static class ScenarioWriter
 {
     /// <summary>Returns the YAML text, which ends with a newline.</summary>
     public static string Write(ScenarioFile file)
     {
         ArgumentNullException.ThrowIfNull(file);
-        return string.Concat(ScenarioGrammar.File.FormatLines(file)!.Select(line => $"{line}\n"));
+        return WriteWithBasicDefaults(ProductionDefaults.PrepareToWrite(file, isEdited: false));
     }
+
+    /// <summary>Returns a tree in which to change fields. Those that the file omitted follow the changes.</summary>
+    internal static TextNode.Mapping WriteTree(ScenarioFile file) => (TextNode.Mapping)YamlText.Parse(
+        WriteWithBasicDefaults(ProductionDefaults.PrepareToWrite(file, isEdited: true)));
+
+    /// <summary>Omits the basic defaults, as the texts do whose hashes identify older stored results.</summary>
+    internal static string WriteWithBasicDefaults(ScenarioFile file) =>
+        string.Concat(ScenarioGrammar.File.FormatLines(file)!.Select(line => $"{line}\n"));
 
     /// <summary>Describes an assertion, with its settings in parentheses and no trailing period.</summary>
     public static string Describe(Assertion assertion)

@@ -1,6 +1,5 @@
 // Expands a scenario's parameter sweep into cells and validates them.
 using System.Numerics;
-using DynamoKv.Engine.Scenarios.Grammar;
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Scenarios.Text;
 using Changes = System.Collections.Immutable.ImmutableArray<(string Path, DynamoKv.Engine.Scenarios.Text.TextNode Value)>;
@@ -93,7 +92,7 @@ internal static class SweepCells
 
             var probe = new ScenarioParseContext();
             probe.Racks.UnionWith(file.Cluster.Racks.Select(rack => rack.Name));
-            var cell = ScenarioGrammar.File.Parse(changed!.Without("sweep"), probe);
+            var cell = ScenarioReader.Parse(changed!.Without("sweep"), probe);
             var problem = (probe.Problems.FirstOrDefault() is { } error
                     ? error.At == value.At ? $"{FormatPathPrefix(error.Path)}{error.Reason}" : $"{error}"
                     : null)
@@ -139,15 +138,18 @@ internal static class SweepCells
         return EnumerateCombinations(file.Sweep).Zip(ListChanges(file, file.Sweep), (named, swept) =>
         {
             var (start, changes) = file.AdaptsToSweep ? Adapt(file, root, swept) : (root, swept);
-            return TryBuildCell(start, changes, [.. named.Select(one => (one.Path, YamlFlowFormatter.Format(one.Value)))]);
+            var built = TryBuildCell(
+                start, changes, [.. named.Select(one => (one.Path, YamlFlowFormatter.Format(one.Value)))]);
+            return file.Version == ScenarioMigration.OldestFormat && built.Value is { } cell
+                ? new ConversionResult<SweepCell>(cell with { File = ProductionDefaults.Remove(cell.File) })
+                : built;
         });
     }
 
     private static IEnumerable<Changes> ListChanges(ScenarioFile file, ImmutableArray<SweepAxis> axes) =>
         EnumerateCombinations(ScenarioMigration.CompleteAxes(file, axes));
 
-    private static TextNode.Mapping ToTree(ScenarioFile file) =>
-        (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(file with { Sweep = [] }));
+    private static TextNode.Mapping ToTree(ScenarioFile file) => ScenarioWriter.WriteTree(file with { Sweep = [] });
 
     // The dependent fields come first, so that a field that is also swept keeps its swept value.
     private static (TextNode.Mapping Root, Changes Changes) Adapt(

@@ -23,6 +23,14 @@ internal static class SweepPath
         return new ConversionResult<TextNode.Mapping>((TextNode.Mapping?)changed, problem);
     }
 
+    /// <summary>Returns the value at a path through mappings, or null if there is none.</summary>
+    public static TextNode? Find(TextNode? node, string path) => path.Split('.', StringSplitOptions.RemoveEmptyEntries)
+        .Aggregate(node, (parent, name) => (parent as TextNode.Mapping)?.Find(name));
+
+    /// <summary>Returns true if two paths name the same field, or if one field contains the other.</summary>
+    public static bool Overlaps(string path, string other) =>
+        StartsWithSegment(path, other) || StartsWithSegment(other, path);
+
     /// <summary>Applies the changes in order. An error names the invalid path.</summary>
     public static ConversionResult<TextNode.Mapping> SetAll(
         TextNode.Mapping root, IEnumerable<(string Path, TextNode Value)> changes)

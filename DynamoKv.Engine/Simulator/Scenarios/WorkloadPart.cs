@@ -47,6 +47,9 @@ public sealed record WorkloadPart
 
     public ImmutableArray<ScriptStep> Script { get; init; } = [];
 
+    /// <inheritdoc cref="ClusterPart.StatedFields"/>
+    internal ImmutableArray<string> StatedFields { get; init; } = [];
+
     /// <summary>Converts the section to engine options, with <paramref name="end"/> as the default stop time.</summary>
     public ClientOptions ToOptions(Instant end) => new()
     {

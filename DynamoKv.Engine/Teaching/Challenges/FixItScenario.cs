@@ -43,7 +43,9 @@ internal static class FixItScenario
         }
 
         var (file, problems) = ScenarioReader.Read(root);
-        return file ?? Failure($"These settings are not valid together. {problems[0].Reason}");
+        return file is null
+            ? Failure($"These settings are not valid together. {problems[0].Reason}")
+            : ProductionDefaults.Remove(file);
     }
 
     private static ConversionResult<ScenarioFile> Failure(string problem) =>

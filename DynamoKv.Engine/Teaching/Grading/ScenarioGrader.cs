@@ -30,15 +30,29 @@ internal sealed class ScenarioGrader : ISubmissionGrader
     private readonly HashSet<string> _sampleLines;
     private readonly int _maxEvents;
 
+    // The Lab gives the teacher's file the production defaults, and an export states them.
+    private readonly ScenarioGrader? _labGrader;
+
     /// <summary>Runs the assignment to find out whether its moves are a starting position or a solution.</summary>
     /// <exception cref="GradingException">The scenario cannot serve as an assignment.</exception>
     public ScenarioGrader(
         ScenarioFile assignment, ImmutableArray<RestrictedMove> allowed, CancellationToken cancellationToken)
+        : this(assignment, ProductionDefaults.Remove, allowed, cancellationToken)
     {
-        var cells = SweepCells.Of(assignment);
-        Validate(assignment, cells.Length);
+        if (ProductionDefaults.DescribeEffects(SweepCells.Of(assignment)).Any())
+        {
+            _labGrader = new ScenarioGrader(assignment, file => file, allowed, cancellationToken);
+        }
+    }
+
+    private ScenarioGrader(
+        ScenarioFile assignment, Func<ScenarioFile, ScenarioFile> chooseDefaults,
+        ImmutableArray<RestrictedMove> allowed, CancellationToken cancellationToken)
+    {
+        var cells = SweepCells.Of(assignment).Select(cell => cell with { File = chooseDefaults(cell.File) }).ToList();
+        Validate(assignment, cells.Count);
         _allowed = allowed;
-        _versions = [assignment, .. cells.Select(cell => cell.File)];
+        _versions = [chooseDefaults(assignment), .. cells.Select(cell => cell.File)];
         Start[] runs =
         [
             .. from cell in cells
@@ -79,6 +93,12 @@ internal sealed class ScenarioGrader : ISubmissionGrader
         {
             var submitted = SubmittedScenario.Read(content, _versions[0]);
             differences = [.. SubmittedScenario.DescribeDifferences(submitted, _versions)];
+            if (_labGrader is { } lab
+                && SubmittedScenario.DescribeDifferences(submitted, lab._versions).Count() < differences.Length)
+            {
+                return lab.GradeAsync(content, cancellationToken);
+            }
+
             review = new(
                 SubmissionOrigin.FromScenario(content), HasAssignmentChanged: false,
                 _starts.Any(start => OriginReview.IsProduction(start.File)));

@@ -28,4 +28,16 @@ public sealed class ReleasedSetupTests
                 $"dynamokv: {format}\nname: b\nuntil: 2s\nsettle: 0\ncluster: {{ {cluster} }}\n"
                 + $"workload: {{ clients: 1{retry} }}\n{Crash}")).File!);
     }
+
+    [Fact]
+    public void A_baseline_of_0_12_is_found_although_its_file_now_has_other_defaults()
+    {
+        var file = ScenarioReader.Require(
+            "dynamokv: 2\nname: b\nuntil: 2s\nsettle: 0\ncluster: { service: { time: 1ms } }\n"
+            + $"workload: {{ clients: 1, retry: {{}} }}\n{Crash}");
+
+        Assert.Contains(
+            "CEDBA75F4A8E7BA7FBBF1808955ABC3BD995CF9F8DDE2D5DE703F9FA9AFC7B08",
+            PreviewRunKey.ListStoredHashes(BaselinePlan.Create(file).File!));
+    }
 }

@@ -87,7 +87,7 @@ internal sealed class ComparisonBuilder(string simulatedPath, string realFolder,
             simulated.AddRange(MatchingSimulation.Run(source.File, calibrated, real, cancellationToken));
         }
 
-        if (real.Any(runs => runs is { IsReal: true, Scenario.IsPlacedPerSeed: true }))
+        if (real.Any(runs => runs is { IsReal: true, Scenario.StatesPlacementPerSeed: true }))
         {
             _notes.Add("Both sides used the 'fixed' placement of the keys instead of 'per_seed'.");
         }

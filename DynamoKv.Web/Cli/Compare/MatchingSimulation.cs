@@ -29,7 +29,7 @@ internal static class MatchingSimulation
     ];
 
     private static ScenarioFile Match(ScenarioFile file, RunSet other) =>
-        ExecutedScenario.From(file, keepsPlacement: !other.IsReal);
+        ExecutedScenario.From(file, keepsWorkload: !other.IsReal);
 
     private static RunRecord[] Measure(
         ScenarioFile file, IReadOnlyList<RunRecord> others, CancellationToken cancellationToken) =>

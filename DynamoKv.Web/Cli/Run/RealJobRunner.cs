@@ -49,7 +49,7 @@ internal sealed class RealJobRunner(TextWriter errors, bool isTerminal, int? fir
         RunJob job, ResultsFolder? folder, PooledRuns records, CancellationToken cancellationToken)
     {
         // The recording must name the placement that the nodes had, because the Lab draws its ring from the file.
-        var file = job.Cell.File.WithFixedPlacement();
+        var file = ExecutedScenario.Restrict(job.Cell.File);
         SimulatedImpact simulation;
         RealRunResult result;
         try

@@ -32,7 +32,7 @@ internal sealed class MeasuredLatencies
         (_file, _samples) = (file, samples);
         var disk = file.Cluster.Disk with { CommitLatency = ToDistribution(samples.Commits) };
         Scenario = ExecutedScenario.From(
-            file with { Network = MeasureNetwork(), Cluster = file.Cluster with { Disk = disk } }, keepsPlacement: true);
+            file with { Network = MeasureNetwork(), Cluster = file.Cluster with { Disk = disk } }, keepsWorkload: true);
     }
 
     public ScenarioFile Scenario { get; }

@@ -16,7 +16,7 @@ internal static class RealRunNotes
                 + "to production.";
         }
 
-        if (file.IsPlacedPerSeed)
+        if (file.StatesPlacementPerSeed)
         {
             yield return "Real nodes derive their tokens from their names, so every run uses the 'fixed' placement of "
                 + "the keys instead of 'per_seed'.";

@@ -12,8 +12,12 @@ internal readonly record struct PreviewRunKey(string Setup, ulong Seed)
     public static string HashSetup(ScenarioFile cell) => Hash(ScenarioWriter.Write(GetSetup(cell)), cell);
 
     /// <summary>Lists the hashes under which results of the cell may be stored, starting with today's.</summary>
-    public static IEnumerable<string> ListStoredHashes(ScenarioFile cell) =>
-        ScenarioMigration.ListOldestTexts(GetSetup(cell)).Select(text => Hash(text, cell)).Prepend(HashSetup(cell));
+    public static IEnumerable<string> ListStoredHashes(ScenarioFile cell)
+    {
+        var basic = ProductionDefaults.Remove(GetSetup(cell));
+        return ScenarioMigration.ListOldestTexts(basic).Prepend(ScenarioWriter.WriteWithBasicDefaults(basic))
+            .Select(text => Hash(text, cell)).Prepend(HashSetup(cell));
+    }
 
     private static ScenarioFile GetSetup(ScenarioFile cell)
     {

@@ -89,7 +89,7 @@ internal sealed class RunRecipeConverter(Func<string, ScenarioFile?> findBuiltIn
 
     private static ScenarioFile ParseScenario(string text)
     {
-        var reading = ScenarioReader.Read(text);
+        var reading = ScenarioReader.ReadStored(text);
         return reading.File ?? throw new InvalidDataException($"This version of DynamoKv cannot load the run in this link ({reading.Problems[0]}). Open the link in a newer version.");
     }
 }

@@ -51,7 +51,7 @@ internal sealed class SharedLinkResolver(IRunRegistry registry, PageRunTracker r
         var eventNumber = link.Event ?? 0;
         if (FindClosedRun(link.Run) is not { } stored || stored.Events < eventNumber
             || registry.StoredRuns?.GetScenarioText(stored.Id) is not { } text
-            || ScenarioReader.Read(text).File is not { } saved || !Continues(saved, file)
+            || ScenarioReader.ReadStored(text).File is not { } saved || !Continues(saved, file)
             || (link.Picture == PictureMode.Embed && saved.ManualActions.Length != file.ManualActions.Length))
         {
             return null;

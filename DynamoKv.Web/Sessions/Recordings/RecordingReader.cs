@@ -73,7 +73,7 @@ internal sealed class RecordingReader(RecordingLimits limits, CancellationToken 
             throw CreateDamageError(); // The serializer does not check the elements of an array.
         }
 
-        var parsed = ScenarioReader.Read(summary.Scenario);
+        var parsed = ScenarioReader.ReadStored(summary.Scenario);
         var scenario = parsed.File ?? throw new InvalidDataException(
             $"This server cannot read the scenario in the recording ({parsed.Problems[0]}). "
             + "Open it with the version of DynamoKv that wrote it.");

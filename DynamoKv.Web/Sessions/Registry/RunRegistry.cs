@@ -103,7 +103,7 @@ public sealed class RunRegistry : IRunRegistry, IRunLifecycleManager, IDisposabl
             return open;
         }
 
-        var parsed = ScenarioReader.Read(StoredRuns.GetScenarioText(archiveId)!);
+        var parsed = ScenarioReader.ReadStored(StoredRuns.GetScenarioText(archiveId)!);
         var file = parsed.File ?? throw new RunReadOnlyException(
             $"This version of DynamoKv cannot read the run's scenario ({parsed.Problems[0]}). "
             + "You can only export or delete the run.");

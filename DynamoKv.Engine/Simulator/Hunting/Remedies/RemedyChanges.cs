@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Simulation.Clients;
 using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 
 namespace DynamoKv.Engine.Hunting.Remedies;
@@ -84,7 +83,7 @@ internal sealed class RemedyChanges(ScenarioFile scenario)
     {
         get
         {
-            var added = new ClientRetry(0, RetryTimeout) { Policy = RetryPolicyKind.DotNetClient };
+            var added = ProductionDefaults.GetRetry(scenario) with { Timeout = RetryTimeout };
             var retry = (scenario.Workload?.Retry ?? added) with { Max = RetryCount };
             return new Remedy(
                 "client retries",

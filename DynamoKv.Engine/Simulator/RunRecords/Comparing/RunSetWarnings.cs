@@ -45,6 +45,13 @@ internal static class RunSetWarnings
                 + "'placement: per_seed'. Real runs always use 'fixed'. Simulate with that placement too.";
         }
 
+        if (left.IsReal != right.IsReal && (left.IsReal ? right : left).Scenario is { } simulated
+            && simulated.Workload?.Retry != ExecutedScenario.Restrict(simulated).Workload?.Retry)
+        {
+            yield return "The two sides retried differently, because a real run has the basic defaults. "
+                + "State 'max', 'timeout', 'backoff' and 'longest_backoff' in 'workload.retry'.";
+        }
+
         if (!left.Records.Select(run => run.Seed).ToHashSet().SetEquals(right.Records.Select(run => run.Seed)))
         {
             yield return "The two sides ran different seeds, so they drew different operations and faults.";

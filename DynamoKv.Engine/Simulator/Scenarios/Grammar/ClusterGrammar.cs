@@ -84,7 +84,10 @@ internal static class ClusterGrammar
             part => part.Storage, (part, storage) => part with { Storage = storage }),
         ClusterFields.Define("disk", "Disk behavior when no fault is active.", CreateDiskCodec(), part => part.Disk, (part, disk) => part with { Disk = disk }),
         ClusterFields.Define<ServiceOptions>("service", "Limits capacity by making each node process one request at a time. If omitted, capacity is unlimited.",
-            CreateServiceCodec(), part => part.Service!, (part, service) => part with { Service = service }),
+            CreateServiceCodec(), part => part.Service!, (part, service) => part with { Service = service }) with
+        {
+            ListStatedFields = part => part.StatedFields,
+        },
         ClusterFields.Define("slow_nodes_queue",
             "Whether `slow.by` makes a node serve one request at a time even without `service`. "
                 + "Otherwise, it only delays each request.",
@@ -157,12 +160,16 @@ internal static class ClusterGrammar
             "cluster.service", "Limits capacity by making each node process one request at a time. If omitted, capacity is unlimited.", fields.Defaults,
             fields.Define("time", "Time that a node takes to process one client request or replica operation.",
                 LatencyGrammar.Latency, service => service.Time, (service, time) => service with { Time = time }, isRequired: true),
-            fields.Define<Latency>("background",
+            fields.Define<Latency?>("background",
                 "Time that a node takes for each row that it receives through hinted handoff, read repair, "
                     + "anti-entropy or a transfer. The rows wait in the same queue as requests, where a batch takes "
-                    + "one place and is not interrupted. Queued rows are not resent. If omitted, rows take no time.",
-                LatencyGrammar.Latency, service => service.Background!,
-                (service, time) => service with { Background = time }),
+                    + "one place and is not interrupted. Queued rows are not resent. With `free`, the basic default, "
+                    + "rows bypass the queue and take no time.",
+                new RecoveryCostCodec(), service => service.Background,
+                (service, time) => service with { Background = time }) with
+            {
+                ProductionDefault = "service.time",
+            },
             fields.Define("queue", "Maximum number of requests queued at a node. Further requests are rejected, and the client can immediately retry on the next node.",
                 ScalarCodecs.Integer(1, 100_000), service => service.MaxWaiting,
                 (service, max) => service with { MaxWaiting = max }));

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.Scenarios.Shapes;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
 using static DynamoKv.Engine.Simulation.ScenarioValueFormatter;
 
 namespace DynamoKv.Engine.Scenarios.Grammar;
@@ -15,8 +16,7 @@ internal static class WorkloadGrammar
     private static readonly MappingFieldFactory<KeyPart> KeyFields = new(new KeyPart());
     private static readonly MappingFieldFactory<MixPart> MixFields = new(new MixPart());
     private static readonly MappingFieldFactory<PutSettings> PutFields = new(new PutSettings(PutMode.LastRead, 0, []));
-    private static readonly MappingFieldFactory<ClientRetry> RetryFields =
-        new(new ClientRetry(1, ScenarioAssumptions.DefaultRetryTimeout) { Policy = RetryPolicyKind.DotNetClient });
+    private static readonly MappingFieldFactory<ClientRetry> RetryFields = new(DefaultedField.BasicRetry);
 
     public static MappingCodec<WorkloadPart> Workload { get; } = new(
         "workload", "Clients and their requests.", WorkloadFields.Defaults,
@@ -35,15 +35,22 @@ internal static class WorkloadGrammar
         WorkloadFields.DefineOptional("stop", "Time at which the clients stop. Defaults to `until`.",
             ScalarCodecs.Duration, part => part.Stop, (part, stop) => part with { Stop = stop }),
         WorkloadFields.Define("rate", "Request rate. Specify either `open` or `closed`.", RequestRateGrammar.RequestRate, part => part.Pace, (part, pace) => part with { Pace = pace }),
-        WorkloadFields.Define("keys", "Keys that the clients use.", CreateKeysCodec(), part => part.Keys, (part, keys) => part with { Keys = keys }),
+        WorkloadFields.Define("keys", "Keys that the clients use.", CreateKeysCodec(), part => part.Keys, (part, keys) => part with { Keys = keys }) with
+        {
+            ListStatedFields = part => part.StatedFields,
+        },
         WorkloadFields.Define("mix", "Proportions of reads, writes and deletes, which must add up to 100%.",
             CreateMixCodec(), part => part.Mix, (part, mix) => part with { Mix = mix }),
         WorkloadFields.Define("put", "Settings for the clients' writes.", CreatePutCodec(), part => new PutSettings(part.Puts, part.ValueBytes, part.Values),
             (part, put) => part with { Puts = put.Mode, ValueBytes = put.ValueBytes, Values = put.Values }),
         WorkloadFields.Define<ClientRetry>("retry",
-            "Gives clients a timeout, and makes them retry on another node. Without it, they make one attempt.",
+            "Gives clients a timeout, and makes them retry on another node. Without it, they make one attempt. "
+            + "The defaults below are those of the .NET client. `timeouts` has the basic defaults instead.",
             CreateRetryCodec(), part => part.Retry!,
-            (part, retry) => part with { Retry = retry }),
+            (part, retry) => part with { Retry = retry }) with
+        {
+            ListStatedFields = part => part.StatedFields,
+        },
         WorkloadFields.Define("request", "Options for every request.", ScriptGrammar.RequestOptionsCodec, part => part.Request, (part, request) => part with { Request = request }),
         WorkloadFields.Define("coordination", "Where clients send requests: to any node (`server_driven`) or to a primary replica of the key (`client_driven`). See the Dynamo paper, section 6.4. "
             + "`dotnet_client` ignores it.",
@@ -71,9 +78,13 @@ internal static class WorkloadGrammar
         KeyFields.Define("placement",
             "Which nodes store each key. With `fixed`, every seed has the same ring. With `per_seed`, the seed "
             + "chooses the nodes' tokens, so results over seeds cover many placements. Cells with the same seed "
-            + "share a placement. Real runs and hunts use `fixed` instead, and challenges require it.",
-            ScalarCodecs.Choice(("fixed", false), ("per_seed", true)), part => part.IsPlacedPerSeed,
-            (part, isPerSeed) => part with { IsPlacedPerSeed = isPerSeed }))
+            + "share a placement. `fixed` is the basic default, and that of a scenario with a `script` or `by_hand`. "
+            + "Real runs and hunts always use it, and challenges require it.",
+            ScalarCodecs.Choice((DefaultedField.Fixed, false), (DefaultedField.PerSeed, true)),
+            part => part.IsPlacedPerSeed, (part, isPerSeed) => part with { IsPlacedPerSeed = isPerSeed }) with
+        {
+            ProductionDefault = DefaultedField.PerSeed,
+        })
     {
         Validator = part => part.Names.FirstOrDefault(name => !Primitives.Key.TryCreate(name, out _, out _)) is { } bad
             ? $"'{bad}' is not a valid key. A key must be 1 to 1,024 bytes long." : null,
@@ -120,13 +131,25 @@ internal static class WorkloadGrammar
 
     private static MappingCodec<ClientRetry> CreateRetryCodec() => new(
         "workload.retry", "Makes clients retry a failed request on another node.", RetryFields.Defaults,
-        RetryFields.Define("max", "Maximum number of retries.", ScalarCodecs.Integer(0, 1_000), retry => retry.Max, (retry, max) => retry with { Max = max }),
-        RetryFields.Define("timeout", "Timeout for each attempt.", ScalarCodecs.Duration, retry => retry.Timeout, (retry, timeout) => retry with { Timeout = timeout }),
+        RetryFields.Define("max", "Maximum number of retries.", ScalarCodecs.Integer(0, 1_000), retry => retry.Max, (retry, max) => retry with { Max = max }) with
+        {
+            ProductionDefault = FormatNumber(DotNetClientInstance.Defaults.Max),
+        },
+        RetryFields.Define("timeout", "Timeout for each attempt.", ScalarCodecs.Duration, retry => retry.Timeout, (retry, timeout) => retry with { Timeout = timeout }) with
+        {
+            ProductionDefault = FormatDuration(DotNetClientInstance.Defaults.Timeout),
+        },
         RetryFields.Define("backoff",
             "Delay before the first retry. The delay doubles with each further retry. With `dotnet_client`, it is "
             + "`Retry.InitialDelay`, which applies only after every node has failed.",
-            ScalarCodecs.Duration, retry => retry.Backoff, (retry, backoff) => retry with { Backoff = backoff }),
-        RetryFields.Define("longest_backoff", "Maximum delay between retries.", ScalarCodecs.Duration, retry => retry.LongestBackoff, (retry, longest) => retry with { LongestBackoff = longest }),
+            ScalarCodecs.Duration, retry => retry.Backoff, (retry, backoff) => retry with { Backoff = backoff }) with
+        {
+            ProductionDefault = FormatDuration(DotNetClientInstance.Defaults.Backoff),
+        },
+        RetryFields.Define("longest_backoff", "Maximum delay between retries.", ScalarCodecs.Duration, retry => retry.LongestBackoff, (retry, longest) => retry with { LongestBackoff = longest }) with
+        {
+            ProductionDefault = FormatDuration(DotNetClientInstance.Defaults.LongestBackoff),
+        },
         RetryFields.Define("jitter",
             "Percentage of the backoff that is randomized. With `dotnet_client`, all of it always is.",
             ScalarCodecs.Fraction, retry => retry.Jitter, (retry, share) => retry with { Jitter = share }),

@@ -27,8 +27,11 @@ internal abstract record MappingField(string Name, string Summary)
     /// <summary>The default value as text, or null if the field has no printable default.</summary>
     public abstract string? Default { get; }
 
+    /// <summary>The default in the production profile, if it differs from <see cref="Default"/>.</summary>
+    public string? ProductionDefault { get; init; }
+
     /// <summary>The default value as a user would write it, or null if it is absent or empty.</summary>
-    public string? DocumentedDefault => Default switch
+    public string? DocumentedDefault => (ProductionDefault ?? Default) switch
     {
         null or "{}" or "[]" or "\"\"" => null,
         var value when value.StartsWith(ConstantLatencyPrefix, StringComparison.Ordinal) =>
@@ -40,10 +43,14 @@ internal abstract record MappingField(string Name, string Summary)
 /// <summary>A field in a YAML mapping that is parsed into an object of type T.</summary>
 internal abstract record MappingField<T>(string Name, string Summary) : MappingField(Name, Summary)
 {
+    /// <summary>For a mapping, returns the paths of the fields to write even if they have their default.</summary>
+    public Func<T, ImmutableArray<string>>? ListStatedFields { get; init; }
+
     public abstract T Read(T owner, TextNode node, ScenarioParseContext scope);
 
     /// <summary>Formats the field's value in flow style. Returns null if the value is the default.</summary>
-    public abstract string? Write(T owner);
+    /// <param name="isStated">True to format a default too.</param>
+    public abstract string? Write(T owner, bool isStated = false);
 
     /// <summary>Formats the field's value in block style. Returns null if the value is written inline.</summary>
     public abstract IEnumerable<string>? WriteLines(T owner);
@@ -60,7 +67,14 @@ internal sealed record MappingField<T, TValue>(string Name, string Summary, Scen
     public override T Read(T owner, TextNode node, ScenarioParseContext scope) => Set(owner, Value.Parse(node, scope));
 
     // Compare the formatted text, because values with the same text parse to the same result.
-    public override string? Write(T owner) => FormatValue(Get(owner)) is var text && text != Default ? text : null;
+    public override string? Write(T owner, bool isStated = false)
+    {
+        var value = Get(owner);
+        var text = value is not null && ListStatedFields is not null && Value is MappingCodec<TValue> mapping
+            ? mapping.Format(value, ListStatedFields(owner))
+            : FormatValue(value);
+        return isStated || text != Default ? text : null;
+    }
 
     public override IEnumerable<string>? WriteLines(T owner) => Value.FormatLines(Get(owner));
 
@@ -114,9 +128,18 @@ internal sealed class MappingCodec<T>(string title, string summary, T defaults, 
         return value;
     }
 
-    public override string Format(T value)
+    public override string Format(T value) => Format(value, []);
+
+    /// <param name="stated">The paths of the fields to write even if they have their default.</param>
+    public string Format(T value, ImmutableArray<string> stated)
     {
-        var pairs = fields.Select(definition => definition.Write(value) is { } text ? $"{definition.Name}: {text}" : null).OfType<string>().ToArray();
+        string[] pairs =
+        [
+            .. from definition in fields
+               let text = definition.Write(value, !stated.IsEmpty && stated.Contains($"{title}.{definition.Name}"))
+               where text is not null
+               select $"{definition.Name}: {text}",
+        ];
         return pairs.Length == 0 ? "{}" : $"{{ {string.Join(", ", pairs)} }}";
     }
 

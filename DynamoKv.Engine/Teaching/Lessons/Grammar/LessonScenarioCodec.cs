@@ -38,7 +38,7 @@ internal sealed class LessonScenarioCodec : ScenarioValueCodec<LessonScenarioSou
             scope.AddNestedError(problem);
         }
 
-        return new LessonScenarioSource(null, file ?? new ScenarioFile());
+        return new LessonScenarioSource(null, ProductionDefaults.Remove(file ?? new ScenarioFile()));
     }
 
     public override string Format(LessonScenarioSource value) => value.Name ?? "";

@@ -68,7 +68,7 @@ public sealed class ScenarioMigrationTests
     public void A_sweep_that_adds_retries_keeps_its_policy(string sweep, string policy)
     {
         var file = Read(1, $"name: a\nworkload: {{ clients: 1 }}\n{sweep}");
-        var expected = Read(2, $"name: a\nworkload: {{ clients: 1, retry: {{ policy: {policy} }} }}").Workload!.Retry;
+        var expected = Read(1, $"name: a\nworkload: {{ clients: 1, retry: {{ policy: {policy} }} }}").Workload!.Retry;
 
         Assert.Null(file.Workload!.Retry);
         Assert.All(

@@ -38,7 +38,12 @@ public sealed class ScenarioReaderTests
             (scenario.Clients!.Load!.GetShare, scenario.Clients.Load.DeleteShare, scenario.Clients.Load.ValueBytes,
                 scenario.Clients.Load.Keys.Zipf));
         Assert.Equal(
-            new ClientRetry(1, TimeSpan.FromMilliseconds(250)) { Policy = RetryPolicyKind.DotNetClient },
+            new ClientRetry(1, TimeSpan.FromMilliseconds(250))
+            {
+                Backoff = TimeSpan.FromMilliseconds(100),
+                LongestBackoff = TimeSpan.FromSeconds(5),
+                Policy = RetryPolicyKind.DotNetClient,
+            },
             scenario.Clients.Retry);
         Assert.Equal(["w1", "g1", "x1"], scenario.Clients.Script.Select(step => step.Id));
         Assert.Equal(12, scenario.Faults.Length);

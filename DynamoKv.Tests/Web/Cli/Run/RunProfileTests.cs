@@ -39,7 +39,8 @@ public sealed class RunProfileTests : IDisposable
 
         Assert.Single(
             output.Split('\n'),
-            "old: The file is in format 1. 'dynamokv: 2' would change cluster.profile from plain to production.");
+            "old: The file is in format 1. 'dynamokv: 2' would change cluster.profile from plain to production, "
+            + "and workload.keys.placement from fixed to per_seed.");
     }
 
     [Theory]
@@ -108,7 +109,7 @@ public sealed class RunProfileTests : IDisposable
 
         await CliRunner.RunAsync([command, Write(fields)], output, TextWriter.Null);
 
-        Assert.Equal(applies, output.ToString().Contains("time out after 250 ms", StringComparison.Ordinal));
+        Assert.Equal(applies, output.ToString().Contains("time out after 10 s", StringComparison.Ordinal));
     }
 
     private string Write(string fields, string name = "small") => _workspace.WriteScenario(

@@ -47,7 +47,7 @@ public sealed class AddedRetriesTests
 
         Assert.Null(draft.Compare(0, ExperimentSettings.Find(draft.File, "workload.retry.budget")));
 
-        Assert.True(draft.File.Workload!.Retry is { Max: 1, Policy: RetryPolicyKind.DotNetClient });
+        Assert.True(draft.File.Workload!.Retry is { Max: 5, Policy: RetryPolicyKind.DotNetClient });
     }
 
     [Fact]

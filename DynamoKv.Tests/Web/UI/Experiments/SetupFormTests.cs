@@ -31,7 +31,7 @@ public sealed class SetupFormTests : ComponentTestBase
 
         await ClickButtonsAsync(form, buttons);
 
-        Assert.Contains("250 ms", form.Find("[role=note]").TextContent, StringComparison.Ordinal);
+        Assert.Contains("10 s", form.Find("[role=note]").TextContent, StringComparison.Ordinal);
     }
 
     [Slow]

@@ -21,6 +21,9 @@ internal sealed class DotNetClientInstance
         _policy = new BackoffPolicy(CreateOptions(retry), _time, new JitterSource(random));
     }
 
+    /// <summary>The default options of the client, as a scenario's settings.</summary>
+    public static ClientRetry Defaults { get; } = ToRetry(new ClientRetryOptions());
+
     /// <summary>Converts a scenario's settings to the client's options. The budget is rounded up.</summary>
     public static ClientRetryOptions CreateOptions(ClientRetry retry) => new()
     {
@@ -55,6 +58,14 @@ internal sealed class DotNetClientInstance
 
         return new DotNetRequest(new RequestAttempts(addresses.Rotation, _policy, _time, first), addresses);
     }
+
+    private static ClientRetry ToRetry(ClientRetryOptions options) =>
+        new(options.MaxAttempts - 1, DynamoKvClientOptions.DefaultAttemptTimeout)
+        {
+            Backoff = options.InitialDelay,
+            LongestBackoff = options.MaxDelay,
+            Policy = RetryPolicyKind.DotNetClient,
+        };
 
     private DotNetAddressList CreateAddresses(int[] nodes) =>
         new(_host, nodes, _time, _random.NextDouble(), _attemptTimeout);

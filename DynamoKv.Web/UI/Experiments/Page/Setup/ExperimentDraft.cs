@@ -4,6 +4,7 @@ using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Planning;
 using DynamoKv.Web.UI.Experiments.Editing;
 using DynamoKv.Web.UI.Experiments.Page.Faults;
+using static DynamoKv.Engine.Scenarios.SweepPath;
 
 namespace DynamoKv.Web.UI.Experiments.Page.Setup;
 
@@ -45,7 +46,9 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
     {
         "cluster.nodes" => TextTemplate.Format("{0}", File.Cluster.Nodes.Length),
         "workload.rate.open" when File.Workload?.Pace is not Engine.Simulation.Clients.ClientPace.Open => "",
-        "workload.retry.max" when File.Workload?.Retry is { } retry => Tree.Get(setting.Path) ?? "1",
+        "workload.retry.max" when File.Workload?.Retry is { } retry => TextTemplate.Format("{0}", retry.Max),
+        "cluster.service.background" =>
+            File.Cluster.Service?.Background is { } time ? ScenarioValueFormatter.FormatDelay(time) : setting.Default,
         "workload.retry.timeout" when File.Workload?.Retry is { } retry => ScenarioValueFormatter.FormatDuration(retry.Timeout),
         "workload.keys.count" when File.Workload is { Keys.Names: [_, ..] names } => TextTemplate.Format("{0}", names.Length),
         "cluster.hints.window" when File.Cluster.Features.ApplyTo(File.Cluster.Profile).Has(ProtocolFeatures.SafeHints) =>
@@ -282,8 +285,4 @@ public sealed class ExperimentDraft(ScenarioDraft source, Action onChanged)
             is [_, ..] values
             ? axis with { Values = values }
             : axis;
-
-    private static bool Overlaps(string path, string other) =>
-        $"{path}.".StartsWith($"{other}.", StringComparison.OrdinalIgnoreCase)
-        || $"{other}.".StartsWith($"{path}.", StringComparison.OrdinalIgnoreCase);
 }

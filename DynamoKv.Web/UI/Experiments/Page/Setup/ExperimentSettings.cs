@@ -96,7 +96,7 @@ internal static class ExperimentSettings
 
     /// <summary>The timeout of each attempt. An empty value stands for clients that wait without a limit.</summary>
     public static ExperimentSetting ClientTimeout { get; } = new(
-        "workload.retry.timeout", SetupText.ClientTimeout, "", "", "20ms", "50ms", "250ms", "1s")
+        "workload.retry.timeout", SetupText.ClientTimeout, "", "", "20ms", "50ms", "250ms", "1s", "10s")
     {
         Compared = ["50ms", "250ms", "1s"],
     };
@@ -133,7 +133,7 @@ internal static class ExperimentSettings
             Note = SetupText.HedgingNote,
         }),
         (SetupText.ClientTimeout, ClientTimeout),
-        (SetupText.Retries, new("workload.retry.max", SetupText.ClientRetries, "0", "0", "1", "3", "10")),
+        (SetupText.Retries, new("workload.retry.max", SetupText.ClientRetries, "0", "0", "1", "3", "5", "10")),
         (SetupText.RetryBudget, new("workload.retry.budget", SetupText.RetryBudget, "1", "0.1", "0.5", "1")),
         (SetupText.RetryPolicy, RetryPolicy),
         (SetupText.ClientInstances, ClientInstances),

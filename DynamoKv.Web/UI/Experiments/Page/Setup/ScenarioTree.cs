@@ -9,7 +9,7 @@ internal sealed partial class ScenarioTree(ScenarioFile file)
 {
     private const string SwitchSuffix = ".enabled";
 
-    private readonly TextNode.Mapping _root = (TextNode.Mapping)YamlText.Parse(ScenarioWriter.Write(file));
+    private readonly TextNode.Mapping _root = ScenarioWriter.WriteTree(file);
 
     /// <summary>Formats a value, with a constant distribution as a plain duration.</summary>
     public static string FormatValue(TextNode value) => ConstantRegex().Replace(YamlFlowFormatter.Format(value), "$1");
