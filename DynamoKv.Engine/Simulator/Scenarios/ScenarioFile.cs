@@ -129,6 +129,7 @@ public sealed record ScenarioFile
         SlowNodesQueue = Cluster.SlowNodesQueue,
         Clients = Workload?.ToOptions(Instant.After(Until)),
         Workload = Background,
+        ClientsSkipNonMembers = Cluster.Profile == ProtocolProfile.Production,
         Faults = Faults,
         TriesChangesOnce = TriesChangesOnce,
         ManualActions = ManualActions,

@@ -48,6 +48,9 @@ public sealed record Scenario
     /// <summary>The named clients and their script. Cannot be combined with <see cref="Workload"/>.</summary>
     public ClientOptions? Clients { get; init; }
 
+    /// <summary>True if clients fail over to a node that was started later only once it is a member.</summary>
+    internal bool ClientsSkipNonMembers { get; init; }
+
     /// <summary>Planned faults, which can select nodes by role and can be triggered by events.</summary>
     public ImmutableArray<PlannedFault> Faults { get; init; } = [];
 

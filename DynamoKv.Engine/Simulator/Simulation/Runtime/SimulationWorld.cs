@@ -87,6 +87,11 @@ internal sealed class SimulationWorld : IDisposable
 
     public SimulatedNode GetProcess(NodeId node) => Processes[Nodes[node]];
 
+    /// <summary>Returns true if a client whose node is down may use another one, which is given by its index.</summary>
+    public bool AllowsFailoverTo(int node) => Processes[node].IsUp
+        && (!Scenario.ClientsSkipNonMembers || node < Scenario.Members.Length
+            || Membership.GetNewestPlacement()?.Current.HasMember(Nodes[node]) == true);
+
     /// <summary>Processes the next event. Returns false if the queue is empty.</summary>
     public bool Step()
     {

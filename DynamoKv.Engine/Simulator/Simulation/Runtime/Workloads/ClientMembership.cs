@@ -28,14 +28,13 @@ internal sealed class ClientMembership(IClientHost host, bool followsChanges)
     }
 
     /// <summary>Returns the first running node at or after an index, wrapping around, or null if none is.</summary>
-    /// <remarks>Clients that do not follow changes fail over to any started node, as saved runs replay it.</remarks>
     public int? FindNextRunning(int first)
     {
         Refresh();
         for (var tried = 0; tried < host.Nodes.Count; tried++)
         {
             var node = (first + tried) % host.Nodes.Count;
-            if ((!followsChanges || _members.Contains(node)) && host.IsUp(node))
+            if (followsChanges ? _members.Contains(node) && host.IsUp(node) : host.AllowsFailoverTo(node))
             {
                 return node;
             }

@@ -25,6 +25,9 @@ internal interface IClientHost
     /// <summary>Returns true if the node's process is running, even if it is paused.</summary>
     bool IsUp(int node);
 
+    /// <summary>Returns true if a client whose node is down may use this one instead.</summary>
+    bool AllowsFailoverTo(int node) => IsUp(node);
+
     /// <summary>Returns the key's primary replicas in the initial ring.</summary>
     ImmutableArray<NodeId> GetPrimaries(Key key);
 

@@ -21,6 +21,8 @@ internal sealed class SimulatedClientHost(SimulationWorld world, ClientRouter ro
 
     public bool IsUp(int node) => world.Processes[node].IsUp;
 
+    public bool AllowsFailoverTo(int node) => world.AllowsFailoverTo(node);
+
     public ImmutableArray<NodeId> GetPrimaries(Key key) =>
         world.Ring.PreferenceListOf(key, world.Scenario.Node.Quorum.N);
 

@@ -192,7 +192,7 @@ internal sealed class WorkloadClients
         for (var tried = 0; tried < _world.Nodes.Count; tried++)
         {
             var node = (first + tried) % _world.Nodes.Count;
-            if (_world.Processes[node].IsUp)
+            if (_world.AllowsFailoverTo(node))
             {
                 return node;
             }
