@@ -60,6 +60,14 @@ public sealed class KeyRows
     public static bool Replaces(HistoryRow newer, HistoryRow older) =>
         newer.Context is not null ? newer.Observes(older) : older.Precedes(newer);
 
+    /// <summary>Pairs each write with its client's next one, unless that client read the key in between.</summary>
+    internal IEnumerable<(HistoryRow Earlier, HistoryRow Later)> ListOwnOverwrites() =>
+        from client in Writes.Concat(Reads).Where(row => row.Process is not null).GroupBy(row => row.Process)
+        let rows = client.OrderBy(row => row.Start).ToList()
+        from pair in rows.Zip(rows.Skip(1))
+        where pair.First.IsWrite && pair.Second.IsWrite
+        select pair;
+
     /// <summary>Returns the earliest start of any write of a value, given its <see cref="WriterOf"/>.</summary>
     internal Moment GetEarliestStart(HistoryRow firstWriter) =>
         _earliestStarts.TryGetValue(firstWriter.Number, out var start) ? start : firstWriter.Start;

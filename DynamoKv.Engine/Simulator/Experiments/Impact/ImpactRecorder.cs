@@ -38,7 +38,7 @@ internal static class ImpactRecorder
             HeldRequests = history.Operations.Count(operation => operation.IsHeld),
             LostWrites = (int?)(lost?.Kinds.Puts + lost?.Kinds.Deletes + lost?.Kinds.SetAdditions),
             LossKinds = lost?.Kinds ?? default(LossKinds),
-            MayHideLosses = LossCounter.MayHideLosses(history),
+            MayHideLosses = LossCounter.MayHideLosses(evidence.File, history),
             LastLostWriteAt = lost?.Last?.IntendedAt.Microseconds,
             MostSiblings = history.Registers.SelectMany(key => key.Reads).Max(read => (int?)read.LiveCount) ?? 0,
             InSyncAfter = MeasureInSyncTime(evidence, transfersEndedAt),

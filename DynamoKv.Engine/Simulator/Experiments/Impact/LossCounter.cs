@@ -1,6 +1,7 @@
 // Counts the acknowledged writes of every kind that a run lost.
 using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Checking.Histories.Accounting;
+using DynamoKv.Engine.Scenarios;
 using DynamoKv.Engine.Scenarios.Running;
 
 namespace DynamoKv.Engine.Experiments.Impact;
@@ -12,7 +13,10 @@ internal readonly record struct LossKinds(long Puts, long Deletes, long SetAddit
         new(left.Puts + right.Puts, left.Deletes + right.Deletes, left.SetAdditions + right.SetAdditions);
 }
 
-/// <summary>Counts losses as 'no_lost_acked_writes', 'no_resurrection' and 'set_complete' do.</summary>
+/// <summary>
+/// Counts losses as 'no_lost_acked_writes', 'no_resurrection' and 'set_complete' do, except for the values that a
+/// client overwrote itself.
+/// </summary>
 internal static class LossCounter
 {
     /// <summary>Returns null if no write was acknowledged, or if none was lost but some could not be checked.</summary>
@@ -21,7 +25,11 @@ internal static class LossCounter
         var history = evidence.History;
         var acknowledged = evidence.ClientHistory.Rows.Where(row => row is { IsOk: true, IsWrite: true })
             .Select(row => row.Kind).ToHashSet();
-        var puts = Check(HistoryKind.Write, new LostWrites { SettledFrom = evidence.EndTime });
+        var puts = Check(HistoryKind.Write, new LostWrites
+        {
+            SettledFrom = evidence.EndTime,
+            AllowsOwnOverwrites = AllowsOwnOverwrites(evidence.File),
+        });
         var deletes = Check(HistoryKind.Delete, new Resurrection { SettledFrom = evidence.EndTime });
         var sets = SetAccounting.Measure(history);
 
@@ -44,10 +52,18 @@ internal static class LossCounter
     }
 
     /// <summary>
-    /// Returns true if a write without a context follows an acknowledged write of its key. The checkers assume that it
-    /// was meant to replace all earlier writes, including any that were already lost.
+    /// Returns true if a write without a context follows an acknowledged write of its key, or a client overwrites its
+    /// own value. Such a write is assumed to replace the earlier ones on purpose, including any that were already lost.
     /// </summary>
-    public static bool MayHideLosses(History history) => history.Registers.Any(key =>
+    public static bool MayHideLosses(ScenarioFile file, History history) => history.Registers.Any(key =>
+        HasLaterBlindWrite(key) || (AllowsOwnOverwrites(file) && key.ListOwnOverwrites().Any()));
+
+    private static bool HasLaterBlindWrite(KeyRows key) =>
         key.Writes.Where(write => write.IsOk).MinBy(write => write.EndMicroseconds) is { } first
-        && key.Writes.Any(write => write is { Context: null, Written.Dot: not null } && first.Precedes(write)));
+        && key.Writes.Any(write => write is { Context: null, Written.Dot: not null } && first.Precedes(write));
+
+    // Clients send the context of their last read, which never includes their own later writes.
+    private static bool AllowsOwnOverwrites(ScenarioFile file) =>
+        file.Cluster.Node.VersionMode == VersionMode.LastWriteWins
+        && file.Cluster.Profile == ProtocolProfile.Production;
 }

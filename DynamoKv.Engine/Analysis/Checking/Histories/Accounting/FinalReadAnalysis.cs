@@ -11,14 +11,18 @@ internal sealed class FinalReadAnalysis
     private readonly LatestMoments _blindWriteStarts = new(); // Of the reflected writes that have no context.
     private readonly HashSet<Dot> _unread = [];
     private readonly HistoryRow[] _writes;
+    private readonly Dictionary<int, int>? _ownOverwrites; // The row number of a write, and that of its replacement.
 
     // For each actor with an unread version, the reflected writes, starting with the greatest entry for that actor.
     private readonly Dictionary<VersionActor, SortedSet<HistoryRow>> _observers = [];
     private VectorClock _clock = VectorClock.Empty;
 
-    private FinalReadAnalysis(KeyRows key, HistoryRow read, bool countsAbsentDeletes = true)
+    private FinalReadAnalysis(KeyRows key, HistoryRow read, bool countsAbsentDeletes, bool allowsOwnOverwrites)
     {
         (_keyRows, FinalRead) = (key, read);
+        _ownOverwrites = allowsOwnOverwrites
+            ? key.ListOwnOverwrites().ToDictionary(pair => pair.Earlier.Number, pair => pair.Later.Number)
+            : null;
         _writes = [.. key.Writes];
         foreach (var write in _writes.Where(write => !write.Unread.IsEmpty))
         {
@@ -42,14 +46,17 @@ internal sealed class FinalReadAnalysis
     public bool HasUnknownVersion { get; private set; }
 
     /// <summary>Analyzes the last successful read. Returns null if there is none or it was too early.</summary>
-    public static FinalReadAnalysis? TryCreate(KeyRows key, Instant? quiescentFrom)
+    /// <param name="allowsOwnOverwrites">See <see cref="LostWrites.AllowsOwnOverwrites"/>.</param>
+    public static FinalReadAnalysis? TryCreate(KeyRows key, Instant? quiescentFrom, bool allowsOwnOverwrites = false)
     {
         for (var index = key.Rows.Length - 1; index >= 0; index--)
         {
             var row = key.Rows[index];
             if (row is { IsWrite: false, IsOk: true })
             {
-                return quiescentFrom is { } from && row.Invoked < from ? null : new FinalReadAnalysis(key, row);
+                return quiescentFrom is { } from && row.Invoked < from
+                    ? null
+                    : new FinalReadAnalysis(key, row, countsAbsentDeletes: true, allowsOwnOverwrites);
             }
         }
 
@@ -71,7 +78,7 @@ internal sealed class FinalReadAnalysis
             Invoked = Instant.Zero,
             Outcome = HistoryOutcome.Info,
         };
-        return new FinalReadAnalysis(key, read, countsAbsentDeletes: false);
+        return new FinalReadAnalysis(key, read, countsAbsentDeletes: false, allowsOwnOverwrites: false);
     }
 
     /// <summary>Returns true if the write completed before the read started, so the read must reflect it.</summary>
@@ -120,7 +127,7 @@ internal sealed class FinalReadAnalysis
         {
             var write = _writes[index];
             if (!_reflectedRowNumbers.Contains(write.Number)
-                && (IsObserved(write) || _blindWriteStarts.FindAfter(write.End) is not null))
+                && (IsObserved(write) || _blindWriteStarts.FindAfter(write.End) is not null || IsOverwritten(write)))
             {
                 MarkReflected(write);
             }
@@ -135,6 +142,9 @@ internal sealed class FinalReadAnalysis
     private static IEnumerable<Dot> GetDots(HistoryRow write) => write.OtherDots.Prepend(write.Written!.Value.Dot!.Value);
 
     private bool IsUnread(HistoryRow write) => write.Written?.Dot is { } dot && _unread.Contains(dot);
+
+    private bool IsOverwritten(HistoryRow write) => _ownOverwrites is not null
+        && _ownOverwrites.TryGetValue(write.Number, out var later) && _reflectedRowNumbers.Contains(later);
 
     private bool IsObserved(HistoryRow write) => KeyRows.ClockCoversWrite(_clock, write)
         && (!IsUnread(write) || GetDots(write).Any(dot =>

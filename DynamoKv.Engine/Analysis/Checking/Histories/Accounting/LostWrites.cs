@@ -13,6 +13,12 @@ public sealed class LostWrites : HistoryChecker
     /// <summary>The time at which the cluster became quiescent. If set, earlier reads are ignored.</summary>
     public Instant? SettledFrom { get; init; }
 
+    /// <summary>
+    /// True if a write also descends from its client's previous write of the key. A read in between ends that, because
+    /// its context then says whether the client saw its own value.
+    /// </summary>
+    internal bool AllowsOwnOverwrites { get; init; }
+
     /// <inheritdoc/>
     public override string Name => "no lost acknowledged writes";
 
@@ -25,7 +31,7 @@ public sealed class LostWrites : HistoryChecker
         long accounted = 0, unread = 0;
         foreach (var key in history.Registers)
         {
-            var last = FinalReadAnalysis.TryCreate(key, SettledFrom);
+            var last = FinalReadAnalysis.TryCreate(key, SettledFrom, AllowsOwnOverwrites);
             foreach (var write in key.Writes.Where(row => row is { IsOk: true, Kind: HistoryKind.Write }))
             {
                 if (last is null || !last.MustReflectWrite(write))
