@@ -19,7 +19,7 @@ network: { latency: 2ms }
 workload:
   clients: auto
   rate: { open: 150/s }
-  keys: { count: 2000, placement: per_seed }
+  keys: { count: 2000, preload: true, placement: per_seed }
   mix: { put: 1 }
   follow_membership: true
 faults:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
-# Anti-entropy is off, so only hints bring C up to date.
+# Anti-entropy is off, so only hints bring C up to date. C keeps its disk, so preloaded keys would not be copied.
 # Real nodes use a window of up to 1,024 hints, which shrinks under load.
 dynamokv: 2
 name: a-node-returns

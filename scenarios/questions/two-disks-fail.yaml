@@ -16,7 +16,7 @@ network: { latency: { dist: exponential, mean: 5ms } }
 workload:
   clients: auto
   rate: { open: 100/s }
-  keys: { count: 200, placement: per_seed }
+  keys: { count: 200, preload: true, placement: per_seed }
 faults:
   - { id: disks, at: 10s, for: 10s, crash: { node: [C, D], lose: disk } }
 repeat: 10

@@ -83,6 +83,9 @@ public enum StoreReason
 
     /// <summary>The row is part of a snapshot that replaced a simulated disk.</summary>
     Restored,
+
+    /// <summary>A scenario stored the row before its nodes started.</summary>
+    Preloaded,
 }
 
 /// <summary>The reason a node removed a row.</summary>

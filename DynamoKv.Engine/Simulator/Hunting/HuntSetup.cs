@@ -23,7 +23,7 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
             Seed = options.Seed ?? file.Seed,
 
             // Faults are aimed at the replicas of each key, and both the search and the shrinker change the seed.
-            Workload = HuntWorkload.From(file.WithFixedPlacement()),
+            Workload = HuntWorkload.From(file.WithEmptyFixedRing()),
             Background = null,
             Faults = [],
             ManualActions = [],
@@ -167,6 +167,11 @@ internal sealed record HuntSetup(ScenarioFile Scenario, ImmutableArray<string> N
         if (file.StatesPlacementPerSeed)
         {
             yield return "Every run used the 'fixed' placement of the keys instead of 'per_seed'.";
+        }
+
+        if (file.PreloadsKeys)
+        {
+            yield return "'workload.keys.preload' was ignored, so every run started with empty nodes.";
         }
 
         if (file.Repeat > 1)

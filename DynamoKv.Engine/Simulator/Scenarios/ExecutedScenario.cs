@@ -11,6 +11,6 @@ internal static class ExecutedScenario
         return executed with { Cluster = executed.Cluster with { Profile = ProtocolProfile.Production } };
     }
 
-    /// <summary>A real run has the basic defaults, and its nodes derive their tokens from their names.</summary>
-    public static ScenarioFile Restrict(ScenarioFile file) => ProductionDefaults.Remove(file).WithFixedPlacement();
+    /// <summary>A real run has the basic defaults, and its nodes start empty, with tokens from their names.</summary>
+    public static ScenarioFile Restrict(ScenarioFile file) => ProductionDefaults.Remove(file).WithEmptyFixedRing();
 }

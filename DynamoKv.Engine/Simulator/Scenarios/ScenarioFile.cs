@@ -108,8 +108,12 @@ public sealed record ScenarioFile
     internal RingOptions GetRingOptions(ulong seed) =>
         IsPlacedPerSeed ? Cluster.Ring with { TokenSeed = seed } : Cluster.Ring;
 
-    /// <summary>Returns the scenario with "workload.keys.placement: fixed", whose ring ignores the seed.</summary>
-    internal ScenarioFile WithFixedPlacement() => WithKeys(keys => keys with { IsPlacedPerSeed = false });
+    /// <summary>True for "workload.keys.preload: true".</summary>
+    internal bool PreloadsKeys => Workload is { Keys.IsPreloaded: true };
+
+    /// <summary>Returns the scenario with a ring that ignores the seed, and with nodes that start empty.</summary>
+    internal ScenarioFile WithEmptyFixedRing() =>
+        WithKeys(keys => keys with { IsPlacedPerSeed = false, IsPreloaded = false });
 
     /// <summary>Changes the keys of the workload, if there is one.</summary>
     internal ScenarioFile WithKeys(Func<KeyPart, KeyPart> change) =>
@@ -129,6 +133,9 @@ public sealed record ScenarioFile
         SlowNodesQueue = Cluster.SlowNodesQueue,
         Clients = Workload?.ToOptions(Instant.After(Until)),
         Workload = Background,
+        Preload = Workload is { Keys.IsPreloaded: true } load
+            ? new(load.Keys.ToKeyChoice().Keys, load.ValueBytes)
+            : null,
         ClientsSkipNonMembers = Cluster.Profile == ProtocolProfile.Production,
         Faults = Faults,
         TriesChangesOnce = TriesChangesOnce,

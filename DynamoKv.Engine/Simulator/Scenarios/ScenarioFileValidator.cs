@@ -2,6 +2,7 @@ using DynamoKv.Engine.Scenarios.Assertions;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 using DynamoKv.Engine.Simulation.Runtime.Validation;
 
 namespace DynamoKv.Engine.Scenarios;
@@ -62,6 +63,7 @@ internal static class ScenarioFileValidator
             .. file.Faults.Select(fault => ValidateForget(fault, file)).OfType<ScenarioError>(),
             .. ToErrorArray(ScenarioError.FromMessage(ScenarioError.WholeFile, ValidateWorkload(file))),
             .. ToErrorArray(ValidateBackground(file)),
+            .. ToErrorArray(ScenarioError.FromMessage("workload.keys.preload", ValidatePreload(file))),
         ];
     }
 
@@ -76,6 +78,25 @@ internal static class ScenarioFileValidator
 
         var (start, stop) = (ScenarioValueFormatter.FormatDuration(work.Start), ScenarioValueFormatter.FormatDuration(work.Stop ?? file.Until));
         return $"workload: The clients would start at {start} but stop at {stop}. The start time must be earlier than the stop time.";
+    }
+
+    private static string? ValidatePreload(ScenarioFile file)
+    {
+        if (file.Workload is not { Keys: { IsPreloaded: true } keys } work)
+        {
+            return null;
+        }
+
+        var rows = (long)(keys.Names.IsEmpty ? keys.Count : keys.Names.Length) * file.Cluster.Node.Quorum.N;
+        return work.UsesSets
+            ? "workload.keys.preload: A preloaded value is not a set. Remove this field or 'add_to_set'."
+            : rows > PreloadedKeys.MaxRows || rows * work.ValueBytes > (long)PreloadedKeys.MaxMebibytes << 20
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"workload.keys.preload: The replicas would store {rows:N0} rows, but the limit is "
+                    + $"{PreloadedKeys.MaxRows:N0} rows and {PreloadedKeys.MaxMebibytes} MiB of values. "
+                    + $"Lower 'keys.count' or 'put.value_bytes'.")
+                : null;
     }
 
     // Requests from background clients are logged only when a node accepts them, so lost requests would go uncounted.

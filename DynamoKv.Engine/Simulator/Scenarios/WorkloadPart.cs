@@ -50,6 +50,8 @@ public sealed record WorkloadPart
     /// <inheritdoc cref="ClusterPart.StatedFields"/>
     internal ImmutableArray<string> StatedFields { get; init; } = [];
 
+    internal bool UsesSets => Puts == PutMode.AddToSet || Script.Any(step => step.Ask is ScriptOperation.Add);
+
     /// <summary>Converts the section to engine options, with <paramref name="end"/> as the default stop time.</summary>
     public ClientOptions ToOptions(Instant end) => new()
     {
@@ -89,6 +91,9 @@ public sealed record KeyPart
 
     /// <summary>True if each seed has its own ring. The keys keep their names.</summary>
     internal bool IsPlacedPerSeed { get; init; }
+
+    /// <summary>True if every key is stored before the run starts.</summary>
+    internal bool IsPreloaded { get; init; }
 
     internal KeyChoice ToKeyChoice() => Names.IsEmpty ? KeyChoice.Numbered(Count, Zipf) : new KeyChoice([.. Names.Select(Key.Of)], Zipf);
 }

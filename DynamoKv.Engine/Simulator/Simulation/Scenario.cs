@@ -1,6 +1,7 @@
 // The definition of a simulation run and its scheduled actions.
 using DynamoKv.Engine.Simulation.Clients;
 using DynamoKv.Engine.Simulation.Planning;
+using DynamoKv.Engine.Simulation.Runtime.Nodes;
 
 namespace DynamoKv.Engine.Simulation;
 
@@ -41,6 +42,9 @@ public sealed record Scenario
 
     /// <summary>True if a slow node serves one request at a time, even if its capacity is otherwise unlimited.</summary>
     internal bool SlowNodesQueue { get; init; } = true;
+
+    /// <summary>Null if the cluster starts empty.</summary>
+    internal PreloadedKeys? Preload { get; init; }
 
     /// <summary>The background workload of anonymous clients, or null for none.</summary>
     public WorkloadOptions? Workload { get; init; }

@@ -22,6 +22,11 @@ internal static class RealRunNotes
                 + "the keys instead of 'per_seed'.";
         }
 
+        if (file.PreloadsKeys)
+        {
+            yield return "Real nodes start empty, so every run ignores workload.keys.preload.";
+        }
+
         if (FindUndeployableFields(file.Cluster).ToList() is [_, ..] fields)
         {
             yield return $"This run applies {string.Join(", ", fields)} in a way that 'dynamokv node' has no option "

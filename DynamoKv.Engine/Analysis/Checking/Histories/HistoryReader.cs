@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Checking.Histories;
 
 /// <summary>
 /// Builds a history from a run's events, supplied in order. An operation without a response stays open. A TTL
-/// expiration is recorded as a delete with an unknown outcome.
+/// expiration is recorded as a delete with an unknown outcome, and a preloaded value as an acknowledged write.
 /// </summary>
 public sealed class HistoryReader(HistoryReaderOptions? options = null)
 {
@@ -10,6 +10,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
     private readonly Dictionary<OperationId, LoggedOperation> _operationsById = [];
     private readonly List<LoggedOperation> _operations = [];
     private readonly HashSet<Dot> _knownDots = [];
+    private readonly List<(Key Key, Sibling Version, long Line)> _preloaded = [];
     private readonly UnreadVersionTracker? _unread = options?.Mode == VersionMode.VectorClock ? new() : null;
     // Requests that have not reached their nodes yet.
     private readonly Dictionary<OperationId, (WorldEvent.ClientAsked Asked, LogEntry Entry)> _inFlightRequests = [];
@@ -59,6 +60,10 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
             case TraceEvent.VersionsStored { Reason: StoreReason.Coordinated, Operation: { } id } stored:
                 RecoverWrite(id, stored, entry);
                 break;
+            case TraceEvent.VersionsStored { Reason: StoreReason.Preloaded, Versions.Siblings: [var version] } stored
+                when _knownDots.Add(version.Dot):
+                _preloaded.Add((stored.Key, version, entry.Number));
+                break;
             case TraceEvent.HintKept { Operation: { } id } hint when _operationsById.TryGetValue(id, out var known):
                 RecordNewVersions(known, hint.Versions, entry); // A fallback node that coordinates stores only a hint.
                 break;
@@ -88,6 +93,7 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         var left = _abandonedRequests.Select(item => item.Operation).ToHashSet();
         rows.AddRange(_inFlightRequests.Where(item => !left.Contains(item.Key)).OrderBy(item => item.Value.Entry.Number)
             .Select(item => CreateUndeliveredRow(item.Value.Asked, item.Value.Entry, null, ++last)));
+        rows.AddRange(_preloaded.Select(item => CreatePreloadRow(item.Key, item.Version, item.Line, ++last)));
         return History.Of(SetOperationConverter.ConvertRows(rows, _operations, _options.ElementsOf), _options.Mode != VersionMode.LastWriteWins);
     }
 
@@ -175,6 +181,22 @@ public sealed class HistoryReader(HistoryReaderOptions? options = null)
         BeginLine = begin.Number,
         EndLine = end?.Number ?? 0,
         TieBreak = TieBreak.FromEvents(begin.Number, end?.Number ?? 0),
+    };
+
+    private static HistoryRow CreatePreloadRow(Key key, Sibling version, long line, int number) => new()
+    {
+        Number = number,
+        Operation = HistoryRow.PreloadOperation,
+        Kind = HistoryKind.Write,
+        Key = key,
+        Written = new HistoryValue(HistoryValueLabel.Create(version.Value), version.Dot),
+        Context = VectorClock.Empty,
+        Invoked = Instant.Zero,
+        Returned = Instant.Zero,
+        Outcome = HistoryOutcome.Ok,
+        BeginLine = line,
+        EndLine = line,
+        TieBreak = TieBreak.FromEvents(line, line),
     };
 
     private static HistoryRow CreateExpirationRow(HistoryRow row, TimeSpan timeToLive, int number) => row with

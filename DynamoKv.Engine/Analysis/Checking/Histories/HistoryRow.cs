@@ -5,6 +5,9 @@ namespace DynamoKv.Engine.Checking.Histories;
 /// <summary>One client operation in a history, from invocation to completion.</summary>
 public sealed record HistoryRow
 {
+    /// <summary>The <see cref="Operation"/> of a value that was stored before the run.</summary>
+    internal const string PreloadOperation = "preload";
+
     /// <summary>The unique row number, which orders operations that start at the same time.</summary>
     public required int Number { get; init; }
 
@@ -26,6 +29,9 @@ public sealed record HistoryRow
 
     /// <summary>True if this row represents a TTL expiration rather than a client request.</summary>
     internal bool IsExpiration { get; init; }
+
+    /// <summary>False for an expiration and a preloaded value, which no client sent.</summary>
+    internal bool IsRequest => !IsExpiration && Operation != PreloadOperation;
 
     public required HistoryKind Kind { get; init; }
 

@@ -148,6 +148,7 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
                 _instantFaults.Add(($"Damaged row on {flipped.Node}", entry.At));
                 _comparedPlacement = null;
                 return;
+            case TraceEvent.VersionsStored { Reason: StoreReason.Preloaded }: break;
             case TraceEvent.VersionsStored { Reason: not (StoreReason.Coordinated or StoreReason.Replicated) }
                 when entry.Node is { } node:
                 _backgroundRows[node] = _backgroundRows.GetValueOrDefault(node) + 1;

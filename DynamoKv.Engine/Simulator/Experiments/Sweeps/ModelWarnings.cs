@@ -3,7 +3,9 @@ using DynamoKv.Engine.Checking.Histories.Service;
 using DynamoKv.Engine.Experiments.Plans;
 using DynamoKv.Engine.Experiments.Statistics;
 using DynamoKv.Engine.Scenarios;
+using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Clients;
+using DynamoKv.Engine.Simulation.Planning;
 
 namespace DynamoKv.Engine.Experiments.Sweeps;
 
@@ -18,6 +20,7 @@ internal static class ModelWarnings
     public const string SharedPlacement = "workload.keys.placement";
     public const string MultipliedClients = "workload.put";
     public const string FreeHotKey = "cluster.service.time";
+    public const string MissingKeys = "workload.keys.preload";
     public const string UnretriedRefusals = "workload.retry.policy";
     public const string SlowNodeQueue = "faults.slow.by";
 
@@ -32,21 +35,26 @@ internal static class ModelWarnings
     private const double MaxPlacementError = 0.01;
     private const int MinClientGrowth = 3;
     private const double MinHotKeyRate = 10;
+    private const int MinMissingKeys = 1_000;
 
     /// <summary>Returns the warnings whose effect was material in one run.</summary>
     /// <param name="backgroundRows">The largest number of background rows that one node stored.</param>
-    public static ImmutableArray<string> Detect(ScenarioFile file, History history, SweepRun run, int backgroundRows) =>
-    [
-        .. new[]
-        {
-            DoClientQueuesDominate(file, history) ? ClientQueues : null,
+    public static ImmutableArray<string> Detect(ScenarioFile file, History history, SweepRun run, int backgroundRows)
+    {
+        var requests = file.PreloadsKeys ? history.Filter(row => row.IsRequest) : history;
+        var isSimulated = run.Impact is not null;
+        string?[] warnings =
+        [
+            DoClientQueuesDominate(file, requests) ? ClientQueues : null,
             IsRecoveryFree(file, backgroundRows) ? FreeRecovery : null,
-            DoesPlacementMatter(file, history) ? SharedPlacement : null,
+            DoesPlacementMatter(file, requests) ? SharedPlacement : null,
             DoAddedClientsCauseFailures(file, run) ? MultipliedClients : null,
-            run.Impact is not null && IsHotKeyFree(file, history) ? FreeHotKey : null, // Only in simulations.
-            AreRefusalsNotRetried(file, history) ? UnretriedRefusals : null,
-        }.OfType<string>(),
-    ];
+            isSimulated && IsHotKeyFree(file, requests) ? FreeHotKey : null,
+            isSimulated && AreKeysMissing(file, requests) ? MissingKeys : null,
+            AreRefusalsNotRetried(file, requests) ? UnretriedRefusals : null,
+        ];
+        return [.. warnings.OfType<string>()];
+    }
 
     /// <summary>Returns the warnings of at least half of a cell's runs.</summary>
     public static ImmutableArray<string> Combine(IReadOnlyCollection<SweepRun> runs) =>
@@ -76,6 +84,8 @@ internal static class ModelWarnings
         SlowNodeQueue => $"A slow node{where} could not keep up, because it serves one request at a time, so its "
             + "queue grew. 'slow.by' adds only a delay without 'cluster.service' and with "
             + "'cluster.slow_nodes_queue: false'.",
+        MissingKeys => $"The cluster{where} started empty, and most of its keys did not exist yet when they had to be "
+            + "copied, so recovery looks too fast. Set 'workload.keys.preload: true' to store them first.",
         UnretriedRefusals => $"Clients{where} retried only timeouts, and not the requests that a node refused. "
             + "Set 'workload.retry.policy: dotnet_client' to retry as the .NET client does.",
         _ => $"The confidence intervals{where} hold for only one placement of the keys. "
@@ -86,6 +96,24 @@ internal static class ModelWarnings
         cells.Max(cell => cell.Impact?.Impact?.Clients) is var (final, initial)
             ? string.Create(CultureInfo.InvariantCulture, $"grew from {initial:N0} to {final:N0}")
             : "multiplied";
+
+    // A lost disk or a change of members copies only the keys that have been written by then.
+    private static bool AreKeysMissing(ScenarioFile file, History history)
+    {
+        if (file.Workload is not { Clients: > 0, Keys: { IsPreloaded: false, Names.IsEmpty: true } keys }
+            || file.Cluster.Profile != ProtocolProfile.Production
+            || file.Faults.Where(fault => CopiesRanges(fault.What)).Min(fault => fault.EarliestStart) is not { } start)
+        {
+            return false;
+        }
+
+        var missing = keys.Count - history.Keys.Count(key => key.Writes.Any(write => write.Invoked < start));
+        return missing >= MinMissingKeys && missing > keys.Count / 2;
+    }
+
+    private static bool CopiesRanges(PlannedAction action) => action
+        is PlannedAction.Crash { Loss: CrashLoss.Disk } or PlannedAction.Leave
+        or PlannedAction.Do { Action: JoinAction };
 
     // Background requests have no client, and ignore the retry settings.
     private static bool AreRefusalsNotRetried(ScenarioFile file, History history) =>

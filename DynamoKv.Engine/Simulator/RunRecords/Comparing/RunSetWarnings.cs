@@ -52,6 +52,11 @@ internal static class RunSetWarnings
                 + "State 'max', 'timeout', 'backoff' and 'longest_backoff' in 'workload.retry'.";
         }
 
+        if (left.Scenario is not null && right.Scenario is not null && PreloadsKeys(left) != PreloadsKeys(right))
+        {
+            yield return "Only one side started with stored keys. Real runs ignore 'workload.keys.preload'.";
+        }
+
         if (!left.Records.Select(run => run.Seed).ToHashSet().SetEquals(right.Records.Select(run => run.Seed)))
         {
             yield return "The two sides ran different seeds, so they drew different operations and faults.";
@@ -71,6 +76,8 @@ internal static class RunSetWarnings
     }
 
     private static bool IsPlacedPerSeed(RunSet runs) => runs is { IsReal: false, Scenario.IsPlacedPerSeed: true };
+
+    private static bool PreloadsKeys(RunSet runs) => runs is { IsReal: false, Scenario.PreloadsKeys: true };
 
     private static string CountRuns(int count, RunSet runs) =>
         $"{NumberText.FormatDigits(count)} of {CountedNoun.Format(runs.Records.Count, $"{runs.Name} run")}";

@@ -75,6 +75,11 @@ internal static class WorkloadGrammar
         KeyFields.Define("names", "Names of the keys. Use this instead of `count`.",
             new ListCodec<string>(ScalarCodecs.Text), part => part.Names, (part, names) => part with { Names = names }),
         KeyFields.Define("pick", "How clients choose a key for each request.", CreateKeyDistributionCodec(), part => part.Zipf, (part, zipf) => part with { Zipf = zipf }),
+        KeyFields.Define("preload",
+            "Whether every key is stored on its replicas before time zero. Such a value counts as an acknowledged "
+            + "write, but not as a request. It cannot be combined with sets, and real runs and hunts ignore it. "
+            + "The manual lists its limit in Limits.",
+            ScalarCodecs.Boolean, part => part.IsPreloaded, (part, isStored) => part with { IsPreloaded = isStored }),
         KeyFields.Define("placement",
             "Which nodes store each key. With `fixed`, every seed has the same ring. With `per_seed`, the seed "
             + "chooses the nodes' tokens, so results over seeds cover many placements. Cells with the same seed "

@@ -73,7 +73,7 @@ internal sealed record RunEvidence
     public static HistoryReaderOptions GetHistoryReaderOptions(ScenarioFile file) =>
         new() { Mode = file.Cluster.Node.VersionMode, ElementsOf = UsesSets(file) ? ClientSet.ElementsOf : null };
 
-    public static bool UsesSets(ScenarioFile file) => file.Workload is { } workload && (workload.Puts == PutMode.AddToSet || workload.Script.Any(step => step.Ask is ScriptOperation.Add));
+    public static bool UsesSets(ScenarioFile file) => file.Workload is { UsesSets: true };
 
     // A read performed as part of a set addition counts as an add, not as a get.
     private static History MarkSetAddReads(History history, RunSnapshot run)

@@ -84,7 +84,7 @@ public sealed record RunMetrics
             Done = service.Done,
             Failed = service.Failed,
             Unknown = service.Unknown,
-            Attempts = history.Rows.Count(row => !row.IsExpiration),
+            Attempts = history.Rows.Count(row => row.IsRequest),
             Rate = ComputeThroughput(history),
             Reads = stale.Reads,
             Stale = stale.Stale.Length,
@@ -100,13 +100,14 @@ public sealed record RunMetrics
 
     private static double? ComputeThroughput(History history)
     {
-        if (!history.Rows.Any())
+        var rows = history.Rows.Where(row => row.Operation != HistoryRow.PreloadOperation).ToList();
+        if (rows.Count == 0)
         {
             return null;
         }
 
         var completionTimes = HistoryIntent.Of(history).Select(intent => intent.DoneBy?.Returned);
-        var (first, last) = (history.Rows.Min(row => row.Invoked), history.Rows.Max(row => row.Invoked));
+        var (first, last) = (rows.Min(row => row.Invoked), rows.Max(row => row.Invoked));
         var half = (last - first) / 2;
         return half > TimeSpan.Zero ? completionTimes.Count(completedAt => completedAt > first + half && completedAt <= last) / half.TotalSeconds : null;
     }

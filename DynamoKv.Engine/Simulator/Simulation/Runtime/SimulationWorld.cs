@@ -36,6 +36,7 @@ internal sealed class SimulationWorld : IDisposable
         Clients = new ClientRouter(this);
         Commands = new CommandRouter(this);
         Messages = new InFlightMessageEditor(this);
+        scenario.Preload?.Store(this); // Before the faults listen, so that these rows trigger none.
         ScheduleTimeline();
         FaultScheduler = new FaultScheduler(this);
         foreach (var process in Processes)

@@ -44,7 +44,7 @@ internal sealed record HistoryIntent(ImmutableArray<HistoryRow> Attempts)
         var indexes = new Dictionary<(string? Process, string Intent), int>(rows.Length);
         var attempts = new List<ImmutableArray<HistoryRow>>(rows.Length);
         var retried = new Dictionary<int, List<HistoryRow>>(); // Most operations have a single attempt.
-        foreach (var row in rows.Where(row => !row.IsExpiration))
+        foreach (var row in rows.Where(row => row.IsRequest))
         {
             if (row.Intent is not { } intent || indexes.TryAdd((row.Process, intent), attempts.Count))
             {

@@ -243,7 +243,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
     private bool EncodesRows => Profile.Has(ProtocolFeatures.EncodedRows) && !world.Options.SkipsRowEncoding;
 
-    private IReplicaStore OpenStore() =>
+    public IReplicaStore OpenStore() =>
         world.Stores is MemoryStoreFactory memory && EncodesRows
             ? memory.Open(id, keepsBytes: true)
             : world.Stores.Open(id);
