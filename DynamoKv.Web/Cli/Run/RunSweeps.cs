@@ -25,7 +25,7 @@ internal sealed class RunSweeps
     public ImmutableArray<(string Scenario, ImmutableArray<SweepCellReport> Cells)> ImpactRows =>
         IsReal ? [.. Reports.Select(one => (one.File.Name, PairCells(one.File, one.Report)))] : Sweeps;
 
-    private bool IsReal => Records.FirstOrDefault()?.Real is not null;
+    public bool IsReal => Records.FirstOrDefault()?.Real is not null;
 
     /// <summary>The impact table and conclusion of each scenario that has a workload.</summary>
     public ImmutableArray<(string Scenario, Conclusion Conclusion)> Conclude() =>
@@ -37,8 +37,8 @@ internal sealed class RunSweeps
     ];
 
     /// <summary>Names the clients and the protocol that a scenario's runs used.</summary>
-    public string DescribeAssumptions(string scenario) => string.Join(' ', AssumptionsText.Describe(
-        Reports.First(one => one.File.Name == scenario).File, Records.Where(run => run.Scenario == scenario)));
+    public string DescribeAssumptions(string scenario) =>
+        string.Join(' ', RunAssumptions.Describe(Reports.First(one => one.File.Name == scenario).Report, IsReal));
 
     /// <summary>The column names for the swept parameters of all scenarios.</summary>
     public ImmutableArray<string> Columns { get; }

@@ -100,6 +100,7 @@ internal sealed class RealRunEvaluator
         return impact with
         {
             AreStaleReadsUnknown = screen.TraceProblem is not null,
+            CopiedKeys = sampler.CountCopiedKeys(impact),
             IsRecoveryUnknown = screen.StorageProblem is not null,
             SkippedActions = unfinished.Count > 0 ? unfinished : null,
         };

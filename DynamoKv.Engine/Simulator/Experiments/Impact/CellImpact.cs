@@ -31,6 +31,14 @@ internal sealed record CellImpact
     /// <summary>The shortest <see cref="RunImpact.RecoveryLimit"/> of the runs that did not get in sync.</summary>
     public long RecoveryLimit { get; init; } = long.MaxValue;
 
+    /// <summary>The sum of <see cref="RunImpact.CopiedKeys"/>, or null if any run did not measure it.</summary>
+    public long? CopiedKeys { get; init; } = 0;
+
+    /// <summary>The mean of <see cref="CopiedKeys"/>, such as "12 keys copied", or null if it is unknown.</summary>
+    public string? CopiedKeysText => CopiedKeys is { } keys && Runs > 0 && !Unobserved.Contains(Harm.Recovery)
+        ? $"{NumberText.FormatCount((long)Math.Round((double)keys / Runs), "key")} copied"
+        : null;
+
     /// <summary>The numbers of clients in the run that had the most.</summary>
     public (int Final, int Initial) Clients { get; init; }
 

@@ -50,11 +50,19 @@ internal sealed record ImpactCell(ImpactRow Row, Harm Column)
         _ => value.Amount ?? "",
     };
 
+    private string? FormatRecovery(ImpactValue value)
+    {
+        var unfinished = value.UnrecoveredRuns > 0 && Row.Impact!.Runs is > 1 and var runs
+            ? string.Create(CultureInfo.InvariantCulture, $"in {value.UnrecoveredRuns} of {runs} runs")
+            : null;
+        return (unfinished, Row.Impact?.CopiedKeysText) is (not null, { } copied)
+            ? $"{unfinished}, {copied}"
+            : unfinished ?? Row.Impact?.CopiedKeysText;
+    }
+
     private string? FormatAddition(ImpactValue value) => value switch
     {
-        { Harm: Harm.Recovery } => value.UnrecoveredRuns > 0 && Row.Impact!.Runs is > 1 and var runs
-            ? string.Create(CultureInfo.InvariantCulture, $"in {value.UnrecoveredRuns} of {runs} runs")
-            : null,
+        { Harm: Harm.Recovery } => FormatRecovery(value),
         { Harm: Harm.Siblings, Value: > 0 } when Row.Impact!.MostSiblings is { } most =>
             string.Create(CultureInfo.InvariantCulture, $"up to {most}"),
         { Harm: Harm.Throughput, IsMarked: true, Before: { } before } => $"from {value.Format(before)}",

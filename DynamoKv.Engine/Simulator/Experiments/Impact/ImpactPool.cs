@@ -75,6 +75,7 @@ internal sealed class ImpactPool
         MostSiblings = (_sums.MostSiblings, run.MostSiblings) is ({ } most, { } more) ? Math.Max(most, more) : null,
         InSyncAfter = run.InSyncAfter is { } time ? _sums.InSyncAfter.Add(time, 1) : _sums.InSyncAfter,
         RecoveryLimit = Math.Min(_sums.RecoveryLimit, run.InSyncAfter is null ? run.RecoveryLimit : long.MaxValue),
+        CopiedKeys = _sums.CopiedKeys + run.CopiedKeys,
         Clients = new[] { _sums.Clients, (run.Clients, run.InitialClients) }.Max(),
         SkippedActions = _sums.SkippedActions.SetItems((run.SkippedActions ?? []).Select(
             action => KeyValuePair.Create(action, _sums.SkippedActions.GetValueOrDefault(action) + 1))),

@@ -34,6 +34,10 @@ internal sealed record RunImpact(ulong Seed)
     /// <summary>The microseconds that the run continued after the last fault or, without one, the workload.</summary>
     public long RecoveryLimit { get; init; }
 
+    /// <summary>The different keys that nodes copied during the recovery. Null if an older version ran it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? CopiedKeys { get; init; }
+
     /// <summary>The number of clients before the first fault or, without one, in the first time interval.</summary>
     public int InitialClients { get; init; }
 

@@ -19,6 +19,7 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
     private readonly List<ClusterSample> _samples = [];
     private readonly List<(string What, Instant At)> _instantFaults = [];
     private readonly Dictionary<NodeId, int> _backgroundRows = [];
+    private readonly List<(long At, Key Key)> _copies = []; // The log's limit bounds this list.
     private (HashRing Ring, int N)? _comparedPlacement; // Null if every key must be compared again.
     private ImmutableArray<long> _sampledLoads = [];
     private int _nextEventIndex;
@@ -100,6 +101,14 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
         }
     }
 
+    /// <summary>Counts the keys that handoff, repair and transfers stored during a finished run's recovery.</summary>
+    public int CountCopiedKeys(RunImpact impact)
+    {
+        var start = run.Now.Microseconds - impact.RecoveryLimit;
+        var end = start + (impact.InSyncAfter ?? impact.RecoveryLimit);
+        return _copies.Where(copy => copy.At >= start && copy.At <= end).DistinctBy(copy => copy.Key).Count();
+    }
+
     public void AddMetrics(SweepRun result)
     {
         var metrics = result.Figures;
@@ -149,9 +158,14 @@ internal sealed class ClusterSampler(IObservedCluster run, TimelineGrid grid, Tr
                 _comparedPlacement = null;
                 return;
             case TraceEvent.VersionsStored { Reason: StoreReason.Preloaded }: break;
-            case TraceEvent.VersionsStored { Reason: not (StoreReason.Coordinated or StoreReason.Replicated) }
+            case TraceEvent.VersionsStored { Reason: not (StoreReason.Coordinated or StoreReason.Replicated) } stored
                 when entry.Node is { } node:
                 _backgroundRows[node] = _backgroundRows.GetValueOrDefault(node) + 1;
+                if (stored.Reason != StoreReason.Restored)
+                {
+                    _copies.Add((entry.At.Microseconds, stored.Key));
+                }
+
                 break;
         }
 

@@ -59,6 +59,9 @@ internal static class ImpactCsv
         ("earlier_operations_a_second", row => SweepTables.FormatNumber(row[Harm.Throughput].Before)),
         ("target", row => row.Target?.Text ?? ""),
         ("target_seeds_needed", row => SweepTables.FormatNumber(row.Target?.SeedsNeeded)),
+        ("copied_keys", row => row.Impact is { CopiedKeysText: not null } impact
+            ? SweepTables.FormatNumber((double?)impact.CopiedKeys / impact.Runs)
+            : ""),
     ];
 
     /// <summary>Returns a table with one row per report, of which a cell with real runs has two.</summary>

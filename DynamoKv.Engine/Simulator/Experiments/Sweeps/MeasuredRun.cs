@@ -47,6 +47,7 @@ internal sealed class MeasuredRun(ScenarioRunner runner)
         {
             Overloads = overloads,
             WaitsGrow = waitsGrow,
+            CopiedKeys = _sampler.CountCopiedKeys(impact),
             DrawnNodes = _sampler.DrawnNodes.Count > 0 ? [.. _sampler.DrawnNodes] : null,
         };
         metrics = metrics with { Impact = impact };

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Challenges;
+using DynamoKv.Engine.Experiments.Sweeps;
 using DynamoKv.Engine.Hunting;
 using DynamoKv.Engine.Scenarios;
 using DynamoKv.Tests.Grading;
@@ -124,6 +125,22 @@ public sealed class ProductionDefaultsTests
     [InlineData(Clients, "Clients time out after 10 s per attempt (workload.retry.timeout).")]
     public void The_assumptions_state_the_defaults(string fields, string sentence) =>
         Assert.Contains(sentence, ScenarioAssumptions.Describe(Read(2, fields)).ToArray());
+
+    [Fact]
+    public void The_report_of_an_older_run_states_the_cost_of_recovery_that_it_had()
+    {
+        var cell = SweepCells.Of(Read(2, Service + Clients))[0];
+        var run = SweepCellRunner.Run(cell.File, 1, TestContext.Current.CancellationToken);
+
+        Assert.Contains("4 ms per row", Report(run), StringComparison.Ordinal);
+        Assert.Contains(
+            "no time per row", Report(run with { Impact = run.Impact! with { CopiedKeys = null } }),
+            StringComparison.Ordinal);
+
+        string Report(SweepRun stored) => string.Join(
+            ' ',
+            RunAssumptions.Describe(SweepReportBuilder.Build([(cell, [(1UL, stored)])], [1UL], []), isReal: false));
+    }
 
     private static IEnumerable<string> DescribeCells(ScenarioFile file) =>
         SweepCells.Of(file).Select(cell => Describe(cell.File));

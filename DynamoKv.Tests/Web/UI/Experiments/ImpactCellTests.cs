@@ -56,7 +56,7 @@ public sealed class ImpactCellTests : ExperimentTestBase
 
         var lines = new ImpactCell(row, Harm.Recovery).Lines.Select(line => line.Text);
 
-        Assert.Equal(["over 2 s", "in 2 of 2 runs"], lines);
+        Assert.Equal(["over 2 s", "in 2 of 2 runs, 0 keys copied"], lines);
     }
 
     [Theory]

@@ -21,6 +21,9 @@ public sealed class PreloadTests
         Assert.Equal([true, false], cells.Select(cell => cell.Warnings.Contains(ModelWarnings.MissingKeys)));
         Assert.Equal(0, cells[0].Impact![Harm.Recovery].Value);
         Assert.InRange(cells[1].Impact![Harm.Recovery].Value!.Value, 2, 5);
+        Assert.Equal(
+            ["0 keys copied", "1,000 keys copied"],
+            cells.Select(cell => new ImpactCell(cell.Impact!, Harm.Recovery).Lines[1].Text));
     }
 
     [Fact]

@@ -39,7 +39,9 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
             Harm.ReadLatency => ImpactText.StateReadLatency,
             _ => ImpactText.StateRecovery,
         },
-        _value.Amount!);
+        harm == Harm.Recovery && row.Impact?.CopiedKeysText is { } copied
+            ? $"{_value.Amount} ({copied})"
+            : _value.Amount!);
 
     /// <summary>True for a latency that says little, because most requests of its kind failed in some period.</summary>
     public bool OmitsMostRequests =>

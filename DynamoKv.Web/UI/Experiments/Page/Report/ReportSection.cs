@@ -26,9 +26,8 @@ internal sealed record ReportSection(ScenarioFile File, string Text, ExperimentR
     /// <summary>The cells that have runs, in sweep order.</summary>
     public ImmutableArray<SweepCell> Cells => [.. Report.Cells.Select(cell => cell.Impact!.Cell)];
 
-    /// <summary>The sentences about the protocol and the retry timeout.</summary>
-    public ImmutableArray<string> Assumptions =>
-        ScenarioAssumptions.Describe([.. Cells.Select(cell => IsReal ? ExecutedScenario.From(cell.File) : cell.File)]);
+    /// <summary>The sentences about the clients, recovery and the protocol.</summary>
+    public ImmutableArray<string> Assumptions => RunAssumptions.Describe(Report, IsReal);
 
     /// <summary>Creates the section for the runs that the experiment page has finished.</summary>
     /// <param name="explanation">The explanation that the page shows, which is null after an edit.</param>
