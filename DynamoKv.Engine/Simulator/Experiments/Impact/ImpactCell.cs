@@ -66,7 +66,7 @@ internal sealed record ImpactCell(ImpactRow Row, Harm Column)
         { Harm: Harm.Siblings, Value: > 0 } when Row.Impact!.MostSiblings is { } most =>
             string.Create(CultureInfo.InvariantCulture, $"up to {most}"),
         { Harm: Harm.Throughput, IsMarked: true, Before: { } before } => $"from {value.Format(before)}",
-        { FailedPerRunText: { } count, MatchesBaseline: false } => $"{count} per run",
+        { FailedPerRunText: { } count, OccursWithoutFaults: false } => $"{count} per run",
         { IsMarked: true, WithoutFaults: { Size: { } size } baseline } =>
             $"normally {(baseline.IsLowerBound ? "≥ " : "")}{value.Format(size)}",
         _ => null,

@@ -67,7 +67,8 @@ internal sealed class ImpactRow(SweepCell cell, CellImpact? impact)
             return new ImpactValue(harm) { Note = NotMeasured };
         }
 
-        var value = AddBaseline(new ImpactEstimator(cell.File, impact, IsReal).Estimate(harm));
+        var estimate = new ImpactEstimator(cell.File, impact, IsReal).Estimate(harm);
+        var value = AddBaseline(new TargetMarks(cell.File.Target, impact).Apply(estimate));
         return value.LongestWait is { } wait ? value with { LongestWait = wait with { P99 = AddBaseline(wait.P99) } } : value;
     }
 

@@ -77,6 +77,9 @@ internal sealed record ImpactValue(Harm Harm)
     /// <summary>The causes of the failed requests with their counts, most frequent first.</summary>
     public ImmutableArray<(FailureCause Cause, long Count)> Causes { get; init; } = [];
 
+    /// <summary>Whether the value is beyond the scenario's target, or null if the target does not limit it.</summary>
+    public bool? IsBeyondTarget { get; init; }
+
     /// <summary>The estimate or its lower bound.</summary>
     public double? Size => Value ?? AtLeast;
 
@@ -84,15 +87,16 @@ internal sealed record ImpactValue(Harm Harm)
     public double? Magnitude => Harm == Harm.Throughput ? -Size : RecoveryLimit ?? Size;
 
     /// <summary>True for a share below 0.1% or below one request per run, which is shown as a count.</summary>
-    public bool IsRare => Harm.IsShare() && Value > 0 && (Value < MinMarkedShare || PerRun < 1);
+    public bool IsRare =>
+        Harm.IsShare() && Value > 0 && (Value < MinMarkedShare || PerRun < 1) && IsBeyondTarget != true;
 
     public bool IsRuledOut => Guarantee is { IsRuledOut: true };
 
     /// <summary>
     /// True for lost data, a share that is not rare, a doubled latency, a halved throughput, and an
-    /// unfinished recovery.
+    /// unfinished recovery. A target that limits the value decides instead.
     /// </summary>
-    public bool IsMarked => Harm switch
+    public bool IsMarked => IsBeyondTarget ?? Harm switch
     {
         _ when LongestWait is { } wait => wait.IsBeyondChance,
         Harm.Throughput => Value < Before / 2,
@@ -104,7 +108,8 @@ internal sealed record ImpactValue(Harm Harm)
     };
 
     /// <summary>True for a latency that only a baseline can be compared with.</summary>
-    public bool LacksEarlierLatency => Harm.IsLatency() && this is { Value: not null, Before: null, LongestWait: null };
+    public bool LacksEarlierLatency =>
+        Harm.IsLatency() && this is { Value: not null, Before: null, LongestWait: null, IsBeyondTarget: null };
 
     public bool NeedsBaseline => IsMarked || LacksEarlierLatency;
 
@@ -119,13 +124,13 @@ internal sealed record ImpactValue(Harm Harm)
         _ => WithoutFaults?.Size >= MatchingBaselineShare * Size || WithoutFaults?.Resembles(this) == true,
     };
 
-    /// <summary>True for a marked cell that is shown in gray. Lost data never is, whatever its cause.</summary>
-    public bool MatchesBaseline => OccursWithoutFaults && Harm != Harm.LostWrites;
+    /// <summary>True for a marked cell that is shown in gray. Lost data and a missed target never are.</summary>
+    public bool MatchesBaseline => OccursWithoutFaults && Harm != Harm.LostWrites && IsBeyondTarget is null;
 
     public bool IsRed => IsMarked && !MatchesBaseline;
 
-    /// <summary>True for a marked fraction below 1%.</summary>
-    public bool IsSlight => IsMarked && Harm.IsShare() && Value < SlightShare;
+    /// <summary>True for a marked fraction below 1% that no target limits.</summary>
+    public bool IsSlight => IsMarked && Harm.IsShare() && Value < SlightShare && IsBeyondTarget is null;
 
     /// <summary>The baseline of a marked cell as a table shows it, or null if there is none.</summary>
     public string? BaselineText => IsMarked ? WithoutFaults?.Amount : null;

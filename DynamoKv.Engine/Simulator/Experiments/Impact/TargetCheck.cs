@@ -48,7 +48,7 @@ internal sealed record TargetCheck(TargetPeriod Period, double Limit, Proportion
     {
         if (target.Success is { } success)
         {
-            yield return CheckFailures(period, Math.Round(1 - success, 12));
+            yield return CheckFailures(period, GetFailureLimit(success));
         }
 
         if (target.P99 is { } time && CheckLatency(period, time.TotalMilliseconds) is { } latency)
@@ -56,6 +56,8 @@ internal sealed record TargetCheck(TargetPeriod Period, double Limit, Proportion
             yield return latency;
         }
     }
+
+    public static double GetFailureLimit(double success) => Math.Round(1 - success, 12);
 
     /// <summary>Returns the factor by which the requests must grow if the measured share is the true one.</summary>
     public double GetGrowth()

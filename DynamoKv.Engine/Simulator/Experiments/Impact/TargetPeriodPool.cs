@@ -7,7 +7,11 @@ namespace DynamoKv.Engine.Experiments.Impact;
 
 /// <summary>Identifies the reads or the writes of one time.</summary>
 /// <param name="IsWhole">True for a fault's whole period or for all remaining time, and false for a part.</param>
-internal readonly record struct TargetPeriodKey(PeriodId Id, bool IsWhole, bool IsPut);
+internal readonly record struct TargetPeriodKey(PeriodId Id, bool IsWhole, bool IsPut)
+{
+    /// <summary>The column of the failures among these requests.</summary>
+    public Harm Failures => IsPut ? Harm.FailedWrites : Harm.FailedReads;
+}
 
 /// <summary>The reads or the writes of one time in all runs.</summary>
 /// <param name="Failures">The requests that did not succeed, out of all requests.</param>

@@ -57,8 +57,9 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     /// <summary>What the value means, or why it is missing.</summary>
     public string? Meaning => row.Impact is null ? ImpactText.NotMeasured : DescribeReason();
 
-    /// <summary>The values before the faults and without them.</summary>
-    public string Comparisons => Join([DescribeBefore(), DescribeBaseline()]);
+    /// <summary>The comparisons with the target, and with the values before the faults and without them.</summary>
+    public string Comparisons =>
+        Join([_value.IsBeyondTarget == true ? ImpactText.BeyondTarget : null, DescribeBefore(), DescribeBaseline()]);
 
     /// <summary>The heading, the findings and the comparisons as one paragraph.</summary>
     public string Summary => Join([$"{ValueWords.Capitalize(Heading)}.", Findings, Comparisons]);
