@@ -127,6 +127,17 @@ internal sealed record PeriodImpact(
 
     public PooledLatencies FailedWriteWaits { get; init; } = new();
 
+    /// <summary>Adds up the causes of the failed reads or writes in some periods, most frequent first.</summary>
+    public static ImmutableArray<(FailureCause Cause, long Count)> RankCauses(
+        IEnumerable<PeriodImpact> periods, Harm harm) =>
+    [
+        .. from one in periods.SelectMany(period => period.Causes)
+           where one.Key.Harm == harm && one.Value > 0
+           group one.Value by one.Key.Cause into cause
+           orderby cause.Sum() descending, cause.Key
+           select (cause.Key, cause.Sum()),
+    ];
+
     public PooledLatencies GetLatencies(bool isPut) => isPut ? Puts : Gets;
 
     public PooledLatencies GetFailedWaits(bool isPut) => isPut ? FailedWriteWaits : FailedReadWaits;

@@ -90,13 +90,7 @@ internal sealed class ImpactEstimator(ScenarioFile file, CellImpact cell, bool i
             P99Before = FindP99(harm, cell.Before),
             MayRiseByChance = MayRiseByChance(harm, period, cell.Before),
             Guarantee = isUnseen ? Restrict(HarmGuarantee.ForStaleReads(file)) : null,
-            Causes =
-            [
-                .. from one in period.Causes
-                   where one.Key.Harm == harm && one.Value > 0
-                   orderby one.Value descending, one.Key.Cause
-                   select (one.Key.Cause, one.Value),
-            ],
+            Causes = PeriodImpact.RankCauses([period], harm),
         };
     }
 

@@ -11,6 +11,12 @@ internal readonly record struct TargetPeriodKey(PeriodId Id, bool IsWhole, bool 
 {
     /// <summary>The column of the failures among these requests.</summary>
     public Harm Failures => IsPut ? Harm.FailedWrites : Harm.FailedReads;
+
+    /// <summary>Returns the whole time that a period of the impact table belongs to.</summary>
+    public static PeriodId GetWhole(PeriodId period) =>
+        period.Kind == RunPeriod.During ? period.GetWhole() : PeriodId.WholeRun;
+
+    public bool Includes(PeriodId period) => Id == (IsWhole ? GetWhole(period) : period);
 }
 
 /// <summary>The reads or the writes of one time in all runs.</summary>
@@ -27,7 +33,7 @@ internal sealed class TargetPeriodPool
 
     public void Add(IEnumerable<PeriodSlice> run)
     {
-        foreach (var whole in run.GroupBy(period => GetWhole(period.Id)))
+        foreach (var whole in run.GroupBy(period => TargetPeriodKey.GetWhole(period.Id)))
         {
             Add(whole.Key, isWhole: true, [.. whole.Select(period => period.Slice)]);
             foreach (var part in whole.Skip(1).Any() ? whole : Enumerable.Empty<PeriodSlice>())
@@ -46,9 +52,6 @@ internal sealed class TargetPeriodPool
             FailedWaits = PooledLatencies.Combine([period.FailedWaits]),
         }).OrderBy(period => period.Key.ToString(), StringComparer.Ordinal),
     ];
-
-    private static PeriodId GetWhole(PeriodId period) =>
-        period.Kind == RunPeriod.During ? period.GetWhole() : PeriodId.WholeRun;
 
     private static long[] Merge(IEnumerable<PackedLatencies> parts)
     {

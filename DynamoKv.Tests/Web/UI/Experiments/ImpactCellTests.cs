@@ -122,6 +122,20 @@ public sealed class ImpactCellTests : ExperimentTestBase
         });
     }
 
+    [Theory]
+    [InlineData("success: 90%")]
+    [SlowData("p99: 1s")]
+    [SlowData("success: 90%, p99: 1s")]
+    public void A_verdict_names_the_usual_cause_of_its_failures_once(string target)
+    {
+        var row = Run($"faults: [{Crash}]\ntarget: {{ {target} }}").Conclude().Table.Rows[0];
+
+        var sentences = new TargetExplanation(row, row.Target!).Summary.Split("Of the failed requests, ");
+
+        Assert.Equal(2, sentences.Length);
+        Assert.Matches(@"^(all|\d+%) found fewer than W = 3 replicas available\.", sentences[1]);
+    }
+
     [Fact]
     public void A_repeating_fault_is_not_active_in_its_gaps()
     {

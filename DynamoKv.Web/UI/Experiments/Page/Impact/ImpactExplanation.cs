@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Checking.Histories;
 using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
 using DynamoKv.Engine.Experiments.Timelines;
@@ -50,7 +49,8 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
     /// <summary>The time of the value, the faults that were active then, and the kinds of harm.</summary>
     public string Findings => Join(
     [
-        new ImpactTime(row, _value).Describe(), DescribeLossKinds(), DescribeCauses(), DescribeUnretriedWrites(),
+        new ImpactTime(row, _value).Describe(), DescribeLossKinds(),
+        new FailureCauseText(row, harm, _value.Causes).DescribeAll(), DescribeUnretriedWrites(),
         OmitsMostRequests ? TextTemplate.Format(ImpactText.OmitsFailures, row[harm.GetFailures()].Amount) : null,
     ]);
 
@@ -84,10 +84,6 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
         _ => harm.IsLatency() ? ImpactText.LatencyMeaning : null,
     };
 
-    private string? DescribeCauses() => ImpactLabels.JoinClauses(_value.Causes.Select(DescribeCause)) is { } causes
-        ? TextTemplate.Format(ImpactText.Causes, causes)
-        : null;
-
     private string? DescribeUnretriedWrites() =>
         _value is { Harm: Harm.FailedWrites, Causes: [_, ..] }
         && row.Cell.File.Workload?.Retry is { FollowsDotNetClient: true, Max: > 0 }
@@ -96,25 +92,6 @@ internal sealed class ImpactExplanation(ImpactRow row, Harm harm)
                 ImpactText.UnretriedWrites,
                 unknown.Hits == unknown.Trials ? ImpactText.All : _value.Format(unknown.Share))
             : null;
-
-    private string DescribeCause((FailureCause Cause, long Count) failures)
-    {
-        var share = (double)failures.Count / _value.Causes.Sum(one => one.Count);
-        var template = failures.Cause switch
-        {
-            FailureCause.TooFewReplicas => ImpactText.CauseTooFewReplicas,
-            FailureCause.Timeout => ImpactText.CauseTimeout,
-            FailureCause.Overload => ImpactText.CauseOverload,
-            FailureCause.SiblingLimit => ImpactText.CauseSiblingLimit,
-            _ => ImpactText.CauseOther,
-        };
-        var (node, request) = (row.Cell.File.Cluster.Node, row.Cell.File.Workload?.Request);
-        var quorum = harm == Harm.FailedWrites
-            ? TextTemplate.Format("W = {0}", request?.Write ?? node.Quorum.W)
-            : TextTemplate.Format("R = {0}", request?.Read ?? node.Quorum.R);
-        var amount = _value.Causes.Length == 1 ? ImpactText.All : _value.Format(share);
-        return TextTemplate.Format(template, amount, quorum, node.MaxSiblings);
-    }
 
     private string? DescribeLossKinds()
     {

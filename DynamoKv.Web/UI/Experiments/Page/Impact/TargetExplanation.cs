@@ -14,7 +14,7 @@ internal sealed class TargetExplanation(ImpactRow row, TargetVerdict verdict)
     /// <summary>The reason for the verdict, and then one paragraph for each period that decides it.</summary>
     public IEnumerable<string> Paragraphs =>
         new[] { DescribeOutcome(), DescribeLoss(), TargetWording.DescribeOverload(row) }.OfType<string>().Concat(
-            verdict.Findings.GroupBy(check => DescribeTime(check.Period.Key), Describe)
+            verdict.Findings.GroupBy(check => DescribeTime(check.Period.Key), DescribeWithCause)
                 .Select(period => string.Join(' ', period.Prepend(period.Key))));
 
     public string Summary => string.Join(' ', Paragraphs.Prepend($"{Heading}."));
@@ -49,6 +49,19 @@ internal sealed class TargetExplanation(ImpactRow row, TargetVerdict verdict)
                 LastPiece = key.IsWhole ? int.MaxValue : first.Id.Piece,
             })
             : null;
+
+    // A latency concerns failures only if they count as slow. Each time's cause is named once.
+    private string DescribeWithCause(TargetCheck check)
+    {
+        var key = check.Period.Key;
+        var concerned = verdict.Findings.FirstOrDefault(
+            other => other.Period.Key == key && (!other.IsLatency || other.SlowFailures > 0));
+        var periods = row.Impact!.Periods.Where(period => key.Includes(period.Id));
+        var causes = PeriodImpact.RankCauses(periods, key.Failures);
+        return check == concerned && new FailureCauseText(row, key.Failures, causes).DescribeUsual() is { } cause
+            ? $"{Describe(check)} {cause}"
+            : Describe(check);
+    }
 
     private string Describe(TargetCheck check)
     {
