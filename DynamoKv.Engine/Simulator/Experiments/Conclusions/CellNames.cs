@@ -29,9 +29,21 @@ internal sealed class CellNames
         string.Join(", ", _axes.Select((words, axis) => words.GetName(GetValue(cell, axis))));
 
     /// <summary>Names a row inside a sentence, such as "R = 1 and a timeout of 5 ms".</summary>
-    public string GetPhrase(int cell)
+    public string GetPhrase(int cell) => GetPhrase(cell, Enumerable.Range(0, _axes.Length));
+
+    /// <summary>Names rows by the settings that they share, or returns null if other rows have them too.</summary>
+    public string? FindPhrase(ImmutableArray<int> cells)
     {
-        string[] phrases = [.. _axes.Select((words, axis) => words.GetPhrase(GetValue(cell, axis)))];
+        var shared = Enumerable.Range(0, _axes.Length).Where(axis => cells.All(cell => Matches(cell, axis))).ToList();
+        var matches = Enumerable.Range(0, _cells.Count).Count(cell => shared.TrueForAll(axis => Matches(cell, axis)));
+        return matches == cells.Length ? GetPhrase(cells[0], shared) : null;
+
+        bool Matches(int cell, int axis) => GetValue(cell, axis) == GetValue(cells[0], axis);
+    }
+
+    private string GetPhrase(int cell, IEnumerable<int> axes)
+    {
+        string[] phrases = [.. axes.Select(axis => _axes[axis].GetPhrase(GetValue(cell, axis)))];
         return phrases.Length < 2 ? string.Concat(phrases) : $"{string.Join(", ", phrases[..^1])} and {phrases[^1]}";
     }
 

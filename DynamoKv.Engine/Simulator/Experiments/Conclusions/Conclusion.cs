@@ -5,10 +5,10 @@ using DynamoKv.Engine.Simulation.Clients;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
-/// <summary>An impact table, a headline that restates its marked cells, and notes on how to read it.</summary>
+/// <summary>An impact table, a headline that compares its rows, and notes on how to read it.</summary>
 internal sealed class Conclusion
 {
-    public const string NoDifference = "No column differs significantly between the rows.";
+    public const string OneSeed = "One seed cannot show whether a difference is due to chance.";
 
     public const string BlindWrites =
         "Writes without a context replace values that no client has read. This is not counted as a loss.";
@@ -24,20 +24,20 @@ internal sealed class Conclusion
         Names = new CellNames([.. Table.Rows.Select(row => row.Cell)]);
         if (cells.Any(cell => cell.Impact!.Impact is null))
         {
-            HarmHeadline = cells.Any(cell => cell.Runs == 0)
+            Headline = cells.Any(cell => cell.Runs == 0)
                 ? "Some rows have no runs yet."
                 : $"The impact was not measured. {SweepRunUpgrade.Notice}";
             return;
         }
 
-        Claims = HeadlineClaims.Select(Table);
-        TargetHeadline = TargetWording.Describe(Table, Names);
-        (HarmHeadline, Subhead) = new HeadlineWriter(Table, Names).Write(Claims);
+        Claims = new HeadlineClaims(Table, Names).Select();
+        Verdict = [.. TargetWording.Describe(Table, Names)];
+        (Headline, Subhead) = new HeadlineWriter(Table, Names).Write(Verdict, Claims);
         string?[] notes =
         [
             DescribeRestarts(), Table.Rows.Any(row => row.Impact!.HasHeldRequests) ? HeldRequestsFail : null,
             Table.Rows.Any(HasBlindWrites) ? BlindWrites : null, UnmeasuredHarm.Describe(Table),
-            DescribeMissingPrecondition(), DescribeSimilarRows(),
+            DescribeMissingPrecondition(), ComparesOneSeed() ? OneSeed : null,
         ];
         Notes = [.. notes.OfType<string>()];
         Warnings = [.. SkippedActionWarnings.Describe(Table), .. TargetWording.WarnOfOverload(Table, Names)];
@@ -47,7 +47,7 @@ internal sealed class Conclusion
     /// <summary>Creates a conclusion whose text has already been written.</summary>
     public Conclusion(ImpactTable table, string headline, ImmutableArray<string> notes, ImmutableArray<string> warnings)
     {
-        (Table, HarmHeadline, Notes, Warnings) = (table, headline, notes, warnings);
+        (Table, Headline, Notes, Warnings) = (table, headline, notes, warnings);
         Names = new CellNames([.. table.Rows.Select(row => row.Cell)]);
     }
 
@@ -58,20 +58,18 @@ internal sealed class Conclusion
     /// <summary>The cells that the headline and the subhead restate.</summary>
     public ImmutableArray<HeadlineClaim> Claims { get; } = [];
 
-    /// <summary>Sentences on the red cells or, if there are none, on the harm that was not seen.</summary>
-    public string HarmHeadline { get; }
+    /// <summary>Up to three sentences on the rows that meet the target. Empty without one.</summary>
+    public ImmutableArray<string> Verdict { get; } = [];
 
-    /// <summary>Sentences on the rows that meet the target, or null without one.</summary>
-    public string? TargetHeadline { get; }
+    /// <summary>The verdict, any lost writes, and the largest difference between the rows.</summary>
+    public string Headline { get; }
 
-    public string Headline => TargetHeadline is null ? HarmHeadline : $"{TargetHeadline} {HarmHeadline}";
-
-    /// <summary>The headline's second line, with the gray cells and their baselines. Null if there are none.</summary>
+    /// <summary>The headline's second line, with the remaining marked cells. Null if there are none.</summary>
     public string? Subhead { get; }
 
     /// <summary>
     /// Sentences on a restart, on writes without a context, on what was not measured, on a missing precondition, and
-    /// on rows that do not differ.
+    /// on a comparison of single runs.
     /// </summary>
     public ImmutableArray<string> Notes { get; } = [];
 
@@ -112,13 +110,8 @@ internal sealed class Conclusion
             : $"{subject} restarted when the workload ended, so \"{Harm.Recovery.GetHeading()}\" does not show a recovery without {pronoun}.";
     }
 
-    private string? DescribeSimilarRows()
-    {
-        var canCompare = Table is { IsComplete: true, Rows.Length: > 1 }
-            && Table.Rows.All(row => row.Impact!.Runs >= RowComparer.MinSeeds)
-            && !Claims.Any(claim => claim.NamesRow) && Table.Rows.DistinctBy(row => row.Target?.Outcome).Count() == 1;
-        return canCompare && !RowComparer.Differ(Table.Rows) ? NoDifference : null;
-    }
+    private bool ComparesOneSeed() =>
+        Table.IsComplete && Table.Rows.Any(row => row.Impact!.Runs == 1) && Claims.Any(claim => claim.Best is not null);
 
     private string? DescribeMissingPrecondition()
     {

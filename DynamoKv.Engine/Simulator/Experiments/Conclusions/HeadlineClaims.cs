@@ -3,78 +3,96 @@ using DynamoKv.Engine.Experiments.Impact;
 
 namespace DynamoKv.Engine.Experiments.Conclusions;
 
-/// <summary>One cell that a headline restates, which is the worst of its color in its column.</summary>
-/// <param name="Rows">The rows whose cells have that color, worst first.</param>
-/// <param name="IsGray">True if the claim belongs on the second line.</param>
-/// <param name="NamesRow">False if the headline gives the number of rows instead of the name of the worst.</param>
-internal sealed record HeadlineClaim(Harm Harm, ImmutableArray<int> Rows, bool IsGray, bool NamesRow)
+/// <summary>Why a headline states a column, in the order in which it does.</summary>
+internal enum ClaimKind
 {
-    public int Row => Rows[0];
+    Loss,
 
-    /// <summary>True if the claim is about its worst row alone.</summary>
-    public bool SinglesOutRow => NamesRow || Rows.Length == 1;
+    /// <summary>The largest difference between the rows.</summary>
+    Difference,
+
+    /// <summary>An unmarked column in which the best row of the largest difference is the worst.</summary>
+    Cost,
+    Red,
+    Gray,
 }
 
-/// <summary>Selects the most important cells of an impact table.</summary>
-internal static class HeadlineClaims
+/// <summary>What a headline says about one column.</summary>
+/// <param name="Rows">The marked rows and all that are at least as bad, or else the worst ones. Worst first.</param>
+internal sealed record HeadlineClaim(Harm Harm, ClaimKind Kind, ImmutableArray<int> Rows)
 {
-    public const int MaxOtherMeasures = 3;
+    /// <summary>The worst of the <see cref="Rows"/>, whose values are stated. The others are summarized.</summary>
+    public ImmutableArray<int> Stated { get; init; } = Rows;
 
-    /// <summary>Returns the claims in the order of the table's columns.</summary>
-    public static ImmutableArray<HeadlineClaim> Select(ImpactTable table) =>
-        Select(table.Rows, [.. ImpactColumns.All.Where(harm => table.Rows.Any(row => row[harm].IsMarked))]);
+    /// <summary>False if the rows are counted, because chance could explain which of them are the worst.</summary>
+    public bool NamesRows { get; init; }
 
-    private static ImmutableArray<HeadlineClaim> Select(ImmutableArray<ImpactRow> rows, List<Harm> marked)
+    /// <summary>The row that the stated ones are compared with, or null.</summary>
+    public int? Best { get; init; }
+}
+
+/// <summary>Selects the columns and rows that a headline states.</summary>
+internal sealed class HeadlineClaims(ImpactTable table, CellNames names)
+{
+    /// <summary>The least <see cref="RowDifference.Size"/> of a <see cref="ClaimKind.Cost"/>.</summary>
+    private const double MinCost = 0.25;
+
+    private readonly ImmutableArray<RowDifference> _differences = RowDifference.FindAll(table);
+
+    /// <summary>Returns the claims by kind, and then in the order of the table's columns.</summary>
+    public ImmutableArray<HeadlineClaim> Select()
     {
-        var others = marked.Where(harm => !IsAlwaysStated(harm))
-            .OrderBy(harm => (RepeatsRedP99(harm), !HasRedCell(harm), harm.IsMedian())).Take(MaxOtherMeasures);
-        var stated = marked.Where(IsAlwaysStated).Concat(others).Order().ToList();
-        var all = stated.SelectMany(harm => SelectInColumn(rows, harm, stated.Count)).ToList();
-        var claims = all.FindAll(claim => !all.Exists(other => IsP99(other) && IsRedundant(claim, other)));
+        var largest = _differences.FirstOrDefault(difference => difference.Harm != Harm.LostWrites);
+        List<HeadlineClaim> claims =
+        [
+            .. from harm in ImpactColumns.All
+               where harm != largest?.Harm && table.FindWorstMarked(harm) is not null
+               select Create(harm, GetKind(harm)),
+        ];
+        if (largest is not null)
+        {
+            claims.Add(Create(largest.Harm, ClaimKind.Difference));
+            claims.AddRange(FindCost(largest.Best, claims));
+        }
 
-        // An unmarked row is stated only for comparison with a red one.
-        var red = claims.Where(claim => rows[claim.Row][claim.Harm].IsRed).Select(claim => claim.Harm).ToHashSet();
-        claims.RemoveAll(claim => !claim.IsGray && !red.Contains(claim.Harm));
-
-        // An omitted median must not count toward the limit.
-        var omitted = stated.Except(claims.Select(claim => claim.Harm)).ToList();
-        return omitted.Count == 0 ? [.. claims] : Select(rows, [.. marked.Except(omitted)]);
-
-        // A longest wait says nothing about a typical request, so it does not replace a median.
-        bool IsP99(HeadlineClaim claim) => rows[claim.Row][claim.Harm].LongestWait is null;
-
-        bool HasRedCell(Harm harm) => rows.Any(row => row[harm].IsRed);
-
-        bool RepeatsRedP99(Harm harm) => harm.GetP99() is { } p99 && HasRedCell(p99);
+        return [.. claims.OrderBy(claim => claim.Kind)];
     }
 
-    public static bool IsAlwaysStated(Harm harm) => harm is Harm.LostWrites or Harm.Throughput or Harm.Recovery;
-
-    // A gray p99 does not replace a red median, which would then be missing from the first line.
-    private static bool IsRedundant(HeadlineClaim median, HeadlineClaim p99) =>
-        median.Harm.GetP99() == p99.Harm && median.Row == p99.Row && median.SinglesOutRow && p99.SinglesOutRow
-        && (median.IsGray || !p99.IsGray);
-
-    private static IEnumerable<HeadlineClaim> SelectInColumn(ImmutableArray<ImpactRow> rows, Harm harm, int columnCount)
+    // A row that a claim names has its cost already. A row can have more siblings just because its writes succeed.
+    private List<HeadlineClaim> FindCost(int best, List<HeadlineClaim> claims)
     {
-        // A rare share is shown as a count, so it is not compared with the others.
-        ImpactValue[] values = [.. rows.Select(row => row[harm])];
-        var order = Enumerable.Range(0, values.Length)
-            .OrderByDescending(row => (!values[row].IsRare, values[row].UnrecoveredRuns, values[row].Magnitude))
-            .ToList();
-        var worst = values[order[0]];
-        var areAlike = values.All(value => value.IsMarked && value.IsRed == worst.IsRed && value.Resembles(worst));
-        var namesRow = values.Length > 1 && !areAlike && RowNaming.IsAllowed(rows, harm, columnCount);
+        var costs = _differences.Where(other => other is { Size: >= MinCost, Harm: not Harm.Siblings })
+            .ExceptBy(claims.Select(claim => claim.Harm), other => other.Harm)
+            .Select(other => Create(other.Harm, ClaimKind.Cost)).Where(cost => cost.Stated.Contains(best));
+        return claims.Exists(claim => claim.NamesRows && claim.Stated.Contains(best)) ? [] : [.. costs.Take(1)];
+    }
 
+    private ClaimKind GetKind(Harm harm) => harm == Harm.LostWrites ? ClaimKind.Loss
+        : table.Rows.Any(row => row[harm].IsRed) ? ClaimKind.Red
+        : ClaimKind.Gray;
+
+    private HeadlineClaim Create(Harm harm, ClaimKind kind)
+    {
         // A row that was always slow is unmarked. Without it, the row whose latency doubled would seem the slowest.
-        if (namesRow && !worst.IsMarked && values.Any(value => value.IsRed))
+        var ranked = RowDifference.Rank(table, harm);
+        var last = Math.Max(0, ranked.FindLastIndex(row => GetValue(row).IsMarked));
+        ImmutableArray<int> rows =
+            [.. ranked.Where((row, rank) => rank <= last || GetValue(row).Amount == GetValue(ranked[last]).Amount)];
+
+        var difference = _differences.FirstOrDefault(one => one.Harm == harm);
+        var best = kind is ClaimKind.Red or ClaimKind.Gray ? null : difference?.Best;
+        var others = rows.RemoveAll(row => row == best);
+        var areAlike = others.All(row => GetValue(row).Resembles(GetValue(rows[0])));
+        var isUntested = ranked.Count < 2 || table.Rows.Any(row => row.Impact!.Runs < RowComparer.MinSeeds);
+        var claim = new HeadlineClaim(harm, kind, rows) { Best = best };
+        if ((difference is null && !isUntested) || (areAlike && others.Length == table.Rows.Length))
         {
-            yield return new HeadlineClaim(harm, [order[0]], IsGray: false, namesRow);
+            return claim;
         }
 
-        foreach (var color in order.Where(row => values[row].IsMarked).GroupBy(row => values[row].MatchesBaseline))
-        {
-            yield return new HeadlineClaim(harm, [.. color], IsGray: color.Key, namesRow);
-        }
+        var isGroup = areAlike && names.FindPhrase(others) is not null;
+        return claim with { NamesRows = true, Stated = isGroup ? others : [rows[0]] };
+
+        ImpactValue GetValue(int row) => table.Rows[row][harm];
     }
 }

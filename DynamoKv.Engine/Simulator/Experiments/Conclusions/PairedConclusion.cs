@@ -31,22 +31,15 @@ internal static class PairedConclusion
 
         var simulated = new Conclusion([.. counted[false]], isComplete);
         var real = new Conclusion([.. counted[true]], isComplete);
-
-        // The note on similar rows would seem to compare the two rows of a pair.
-        var notes = real.Notes.Remove(Conclusion.NoDifference);
         return new Conclusion(
-            table, DescribeTarget(simulated, real) + PairedHeadline.Write(simulated, real),
-            [.. DescribeLeftOut(table), .. DescribeEmptyRows(table), Method, .. notes],
+            table, PairedHeadline.Write(simulated, real),
+            [.. DescribeLeftOut(table), .. DescribeEmptyRows(table), Method, .. real.Notes],
             [
                 .. real.Warnings.Intersect(simulated.Warnings),
                 .. real.Warnings.Except(simulated.Warnings).Select(warning => $"On real processes: {warning}"),
                 .. simulated.Warnings.Except(real.Warnings).Select(warning => $"In the simulation: {warning}"),
             ]);
     }
-
-    private static string DescribeTarget(Conclusion simulated, Conclusion real) => real.TargetHeadline is null ? ""
-        : real.TargetHeadline == simulated.TargetHeadline ? $"{real.TargetHeadline} "
-        : $"On real processes: {real.TargetHeadline} In the simulation: {simulated.TargetHeadline} ";
 
     private static IEnumerable<string> DescribeLeftOut(ImpactTable table)
     {

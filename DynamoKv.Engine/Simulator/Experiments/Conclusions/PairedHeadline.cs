@@ -8,42 +8,59 @@ internal static class PairedHeadline
     /// <summary>Both conclusions must have the same cells.</summary>
     public static string Write(Conclusion simulated, Conclusion real)
     {
-        var claimed = simulated.Claims.Concat(real.Claims).Select(claim => claim.Harm).Distinct().ToList();
-        if (claimed.Count == 0)
+        ImmutableArray<HeadlineClaim> claims = [.. real.Claims.Concat(simulated.Claims).OrderBy(claim => claim.Kind)];
+        var columns = claims.DistinctBy(claim => claim.Harm).ToLookup(claim => claim.Kind == ClaimKind.Loss);
+        List<string> clauses =
+        [
+            .. columns[true].SelectMany(WriteColumn),
+            .. new HeadlineWriter(real.Table, real.Names).DescribeSimilarRows(claims, $" {GetPlace(real)}"),
+            .. columns[false].SelectMany(WriteColumn),
+        ];
+        if (!simulated.Table.Rows.Concat(real.Table.Rows).Any(row => row.Values.Any(value => value.IsRed)))
         {
-            return simulated.HarmHeadline == real.HarmHeadline
-                ? $"In the simulation and on real processes, {Uncapitalize(real.HarmHeadline)}"
-                : $"In the simulation, {Uncapitalize(simulated.HarmHeadline)} "
-                    + $"On real processes, {Uncapitalize(real.HarmHeadline)}";
+            clauses.AddRange(DescribeAbsentHarm(simulated, real));
         }
 
-        var others = claimed.Where(harm => !HeadlineClaims.IsAlwaysStated(harm))
-            .OrderBy(harm => (harm.IsMedian(), harm)).Take(HeadlineClaims.MaxOtherMeasures);
-        return string.Join(
-            ' ', claimed.Where(HeadlineClaims.IsAlwaysStated).Concat(others).Order().SelectMany(WriteColumn));
+        return string.Join(' ', HeadlineWriter.ToSentences(CombineVerdicts(simulated, real), clauses));
 
-        // One side's claims suffice only if they account for the marked rows of both.
-        IEnumerable<string> WriteColumn(Harm harm) =>
-            Covers(simulated, real, harm) ? Compare(simulated, real, harm)
-            : Covers(real, simulated, harm) ? Compare(real, simulated, harm)
-            : Compare(simulated, real, harm).Concat(Compare(real, simulated, harm));
+        // One side's claim suffices only if it accounts for the other's.
+        IEnumerable<string> WriteColumn(HeadlineClaim claim) =>
+            Covers(simulated, real, claim.Harm) ? Compare(simulated, real, claim.Harm)
+            : Covers(real, simulated, claim.Harm) ? Compare(real, simulated, claim.Harm)
+            : Compare(simulated, real, claim.Harm).Concat(Compare(real, simulated, claim.Harm));
     }
+
+    private static ImmutableArray<string> CombineVerdicts(Conclusion simulated, Conclusion real) =>
+        real.Verdict.SequenceEqual(simulated.Verdict)
+            ? real.Verdict
+            : real.Verdict.SetItem(0, $"On real processes: {real.Verdict[0]}")
+                .Add($"In the simulation: {simulated.Verdict[0]}");
+
+    private static IEnumerable<string> DescribeAbsentHarm(Conclusion simulated, Conclusion real) =>
+        from side in new[] { simulated, real }
+        from text in new HeadlineWriter(side.Table, side.Names).DescribeAbsentHarm()
+        group GetPlace(side) by text into places
+        select $"{string.Join(" and ", places)}, {places.Key}";
+
+    private static HeadlineClaim? FindClaim(Conclusion side, Harm harm) =>
+        side.Claims.FirstOrDefault(claim => claim.Harm == harm);
 
     private static bool Covers(Conclusion side, Conclusion other, Harm harm) =>
-        side.Claims.Any(claim => claim.Harm == harm)
-        && side.Table.Rows.Zip(other.Table.Rows).All(pair => pair.First[harm].IsMarked || !pair.Second[harm].IsMarked);
+        FindClaim(side, harm) is { } claim
+        && (FindClaim(other, harm) is not { } rival
+            || ((rival.Best is null || claim.Best is not null)
+                && rival.Rows.All(row => claim.Rows.Contains(row) || row == claim.Best)));
 
-    private static IEnumerable<string> Compare(Conclusion side, Conclusion other, Harm harm)
-    {
-        var writer = new HeadlineWriter(side.Table, side.Names);
-        return side.Claims.Where(claim => claim.Harm == harm).Select(claim =>
-            $"{writer.WriteOpening(claim, GetPlace(side))}, {DescribeOther(claim, other.Table)} {GetPlace(other)}.");
-    }
+    private static IEnumerable<string> Compare(Conclusion side, Conclusion other, Harm harm) =>
+        from claim in side.Claims
+        where claim.Harm == harm
+        let writer = new ClaimWriter(side.Table, side.Names, claim)
+        select $"{writer.Subject}{writer.Describe($" {GetPlace(side)}")}, {DescribeOther(claim, other.Table)} "
+            + GetPlace(other) + writer.DescribeBest(other.Table);
 
     private static string DescribeOther(HeadlineClaim claim, ImpactTable other)
     {
-        var values = claim.Rows.Take(claim.NamesRow ? 1 : claim.Rows.Length)
-            .Select(row => other.Rows[row][claim.Harm]).ToList();
+        var values = claim.Stated.Select(row => other.Rows[row][claim.Harm]).ToList();
         var worst = values.MaxBy(value => (value.IsMarked, value.Magnitude))!;
         if (worst.Size is not { } size || (!worst.IsMarked && values.Exists(value => value.Size is null)))
         {
@@ -64,6 +81,4 @@ internal static class PairedHeadline
 
     private static string GetPlace(Conclusion side) =>
         side.Table.Rows[0].IsReal ? "on real processes" : "in the simulation";
-
-    private static string Uncapitalize(string sentence) => char.ToLowerInvariant(sentence[0]) + sentence[1..];
 }

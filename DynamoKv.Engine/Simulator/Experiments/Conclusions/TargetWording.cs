@@ -8,45 +8,48 @@ internal static class TargetWording
     private const int MaxNamedRows = 4;
     private const string OtherChoices = "but other seeds would give the faults other nodes or times.";
 
-    /// <summary>Returns null if the scenario has no target.</summary>
-    public static string? Describe(ImpactTable table, CellNames names)
+    /// <summary>Returns up to three sentences, or none if the scenario has no target.</summary>
+    public static IEnumerable<string> Describe(ImpactTable table, CellNames names)
     {
         if (!table.HasTarget)
         {
-            return null;
+            yield break;
         }
 
         var rows = Enumerable.Range(0, table.Rows.Length).ToLookup(row => table.Rows[row].Target?.Outcome);
         var (met, open) = (rows[TargetOutcome.Met].ToList(), rows[TargetOutcome.Undecided].ToList());
         var seeds = open.Max(row => table.Rows[row].Target!.SeedsNeeded) is { } count
-            ? $" It would take {TargetVerdict.FormatSeeds(count)}."
+            ? $", which would take {TargetVerdict.FormatSeeds(count)}"
             : "";
         if (table.Rows is [{ Target: { } only }])
         {
-            return only.Outcome switch
+            yield return only.Outcome switch
             {
                 TargetOutcome.Met => "The target is met.",
                 TargetOutcome.Missed => "The target is missed.",
                 TargetOutcome.NoMissYet => $"The target has {only.Text}, {OtherChoices}",
                 TargetOutcome.SometimesOverloaded => "The target is not met, because some runs are overloaded.",
                 TargetOutcome.NotMeasured => "These stored runs cannot show that the target is met.",
-                _ => $"There are not enough requests to tell whether the target is met.{seeds}",
+                _ => $"There are not enough requests to tell whether the target is met{seeds}.",
             };
+            yield break;
         }
 
-        var verdict = met.Count == table.Rows.Length ? "Every row meets the target."
+        yield return met.Count == table.Rows.Length ? "Every row meets the target."
             : met.Count > 0 ? $"The target is met with {ListRows(met, names)}."
             : rows[TargetOutcome.Missed].Count() < table.Rows.Length ? "No row is shown to meet the target."
             : "No row meets the target.";
         if (rows[TargetOutcome.NoMissYet].ToList() is [_, ..] unmissed)
         {
             var fewest = unmissed.Select(row => table.Rows[row].Target!).MinBy(one => one.Runs)!;
-            verdict += $" With {ListRows(unmissed, names)}, there is {fewest.Text}, {OtherChoices}";
+            yield return $"With {ListRows(unmissed, names)}, there is {fewest.Text}, {OtherChoices}";
         }
 
-        return open.Count == 0
-            ? verdict
-            : $"{verdict} {CountedNoun.Format(open.Count, "row")} {(open.Count == 1 ? "has" : "have")} too few requests to tell.{seeds}";
+        if (open.Count > 0)
+        {
+            var verb = open.Count == 1 ? "has" : "have";
+            yield return $"{CountedNoun.Format(open.Count, "row")} {verb} too few requests to tell{seeds}.";
+        }
     }
 
     /// <summary>Describes growing waits and the node that cannot keep up. Returns null if there is neither.</summary>

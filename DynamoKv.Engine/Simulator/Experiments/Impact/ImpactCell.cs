@@ -32,10 +32,13 @@ internal sealed record ImpactCell(ImpactRow Row, Harm Column)
     }
 
     // By default, a client's link has no latency, so a request that only its entry node handles takes no time.
+    public static bool IsMostlyLocal(ImpactRow row, ImpactValue value) =>
+        value.Value == 0 && value.Harm.IsMedian() && !row.Cell.File.Network.Options.Latency.IsZero;
+
     private string FormatLatency(ImpactValue value) => value switch
     {
         { LongestWait: not null } => value.Amount!,
-        { Value: 0 } when value.Harm.IsMedian() && !Row.Cell.File.Network.Options.Latency.IsZero => "mostly local",
+        _ when IsMostlyLocal(Row, value) => "mostly local",
         _ => $"{(value.Harm.IsMedian() ? "median" : "p99")} {(value.Value is { } time ? value.Format(time) : "–")}",
     };
 

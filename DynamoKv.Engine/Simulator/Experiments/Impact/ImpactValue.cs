@@ -124,6 +124,10 @@ internal sealed record ImpactValue(Harm Harm)
         _ => WithoutFaults?.Size >= MatchingBaselineShare * Size || WithoutFaults?.Resembles(this) == true,
     };
 
+    /// <summary>True for a marked cell without a baseline, if 80% of its harm occurred before the faults.</summary>
+    public bool OccursEarlier => IsMarked && Before >= MatchingBaselineShare * Value
+        && this is { Harm: not Harm.Throughput, WithoutFaults: null, LongestWait: null };
+
     /// <summary>True for a marked cell that is shown in gray. Lost data and a missed target never are.</summary>
     public bool MatchesBaseline => OccursWithoutFaults && Harm != Harm.LostWrites && IsBeyondTarget is null;
 

@@ -87,15 +87,10 @@ public sealed class ConclusionTests
     }
 
     [Theory]
-    [InlineData("settle: [1s, 2s]", 5, true, true)]
-    [InlineData("settle: [1s, 2s]", 4, true, false)]
-    [InlineData("settle: [1s, 2s]", 5, false, false)]
-    [InlineData("network.latency: [1ms, 5ms]", 5, true, false)]
-    public void Rows_are_called_similar_only_if_five_finished_seeds_show_no_difference(
-        string sweep, int seeds, bool isComplete, bool expected)
-    {
-        var cells = Run($"sweep: {{ {sweep} }}", $"repeat: {seeds}", "until: 2s").Reports;
-
-        Assert.Equal(expected, new Conclusion(cells, isComplete).Notes.Contains(Conclusion.NoDifference));
-    }
+    [InlineData("network.latency: [1ms, 5ms]", 1, true)]
+    [InlineData("network.latency: [1ms, 5ms]", 2, false)]
+    [InlineData("settle: [1s, 2s]", 1, false)]
+    public void A_difference_in_one_seed_is_noted(string sweep, int seeds, bool isNoted) => Assert.Equal(
+        isNoted,
+        Run($"sweep: {{ {sweep} }}", $"repeat: {seeds}", "until: 2s").Conclude().Notes.Contains(Conclusion.OneSeed));
 }

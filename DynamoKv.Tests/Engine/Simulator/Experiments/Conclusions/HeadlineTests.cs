@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using DynamoKv.Engine.Experiments.Conclusions;
 using DynamoKv.Engine.Experiments.Impact;
 using static DynamoKv.Tests.Experiments.Impact.ImpactScenario;
 
@@ -11,68 +9,51 @@ public sealed class HeadlineTests
 {
     private const string LostDisks = "faults: [ { id: f, at: 1s, for: 1s, crash: { node: [A, B], lose: disk } } ]";
 
-    private static readonly (Harm Harm, string Pattern)[] Phrases =
-    [
-        (Harm.LostWrites, @"(\S+) (?:write is|writes are) (?:known to be )?lost per run"),
-        (Harm.FailedWrites, @"(\S+) of writes fail"),
-        (Harm.FailedReads, @"(\S+) of reads fail"),
-        (Harm.StaleReads, @"(\S+) of reads are stale"),
-        (Harm.WriteMedian, @"the median write takes (?:up to )?(\S+ m?s)"),
-        (Harm.WriteLatency, @"write p99 reaches (?:up to )?(\S+ m?s)"),
-        (Harm.WriteLatency, @"writes wait up to (\S+ m?s)"),
-        (Harm.ReadLatency, @"reads wait up to (\S+ m?s)"),
-        (Harm.ReadMedian, @"the median read takes (?:up to )?(\S+ m?s)"),
-        (Harm.ReadLatency, @"read p99 reaches (?:up to )?(\S+ m?s)"),
-        (Harm.Recovery, @"the replicas are not in sync within (\S+ m?s)"),
-    ];
-
     [Fact]
-    public void Each_row_has_one_sentence_that_restates_its_cells_and_only_three_other_measures_are_stated()
+    public void The_headline_of_a_generated_sweep_restates_its_table()
     {
         HashSet<Harm> seen = [];
         for (var seed = 0UL; seed < 16; seed++)
         {
             var conclusion = Run(Generate(new DeterministicRandom(seed))).Conclude();
-            var rows = conclusion.Table.Rows;
-            var marked = ImpactColumns.All.Where(harm => rows.Any(row => row[harm].IsMarked)).ToList();
 
-            string[] sentences = marked.Count == 0 ? [] : conclusion.Headline.Split(". ");
-
-            Assert.Distinct(sentences.Select(sentence => sentence.Split(',')[0]));
-            var stated = sentences.SelectMany(Parse).ToList();
-            Assert.All(stated, clause => Assert.Contains(
-                clause.Amount,
-                rows.Where(row => clause.W is null || row.Cell.File.Cluster.Node.Quorum.W == clause.W)
-                    .Select(row => row[clause.Harm]).Select(value => value.Format(value.Magnitude ?? 0))));
-            var columns = stated.Select(clause => clause.Harm).ToHashSet();
-            Harm[] always = [Harm.LostWrites, Harm.Recovery];
-            Assert.Equal(always.Intersect(marked), always.Intersect(columns));
-            Assert.InRange(
-                columns.Except(always).Count(), Math.Min(3, marked.Except(always).Count(harm => !harm.IsMedian())), 3);
+            seen.UnionWith(HeadlineChecker.Check(conclusion.Table, conclusion.Headline, conclusion.Subhead));
             Assert.All(
-                from row in rows from p99 in ImpactColumns.All where p99.GetMedian() is not null select (row, p99),
+                from row in conclusion.Table.Rows
+                from p99 in ImpactColumns.All
+                where p99.GetMedian() is not null
+                select (row, p99),
                 cell => Assert.False(cell.row[cell.p99].Value < cell.row[cell.p99.GetMedian()!.Value].Value));
-            seen.UnionWith(columns);
         }
 
-        Assert.InRange(seen.Count, 5, Phrases.Length);
+        Assert.InRange(seen.Count, 7, ImpactColumns.All.Length);
     }
 
     [Fact]
-    public void Lost_data_and_an_unfinished_recovery_are_stated_beside_three_other_measures() => Assert.Matches(
-        @"^\S+ writes are lost per run, \S+ of writes fail, \S+ of reads fail, \S+ of reads are stale, "
-        + @"and the replicas are not in sync within 1 s\.$",
+    public void Lost_data_has_the_first_sentence_and_every_other_harm_follows() => Assert.Matches(
+        @"^\S+ writes are lost per run\. \S+ of writes fail, \S+ of reads fail, \S+ of reads are stale, "
+        + @"and the replicas are not in sync within 1 s \(in 5 of 5 runs; \d+ keys? copied\)\.$",
         Run(Cluster("n: 2, r: 1, w: 1", "profile: plain"), LostDisks, "settle: 0s").Conclude().Headline);
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    public void Harmless_rows_are_compared_by_their_throughput(int seeds) => Assert.Matches(
+        @"^With W = 3, throughput is \d+/s, against \d+/s with W = 2\. No request failed",
+        Run(
+            "workload: { clients: 1, rate: { closed: true }, mix: { put: 1 } }", "until: 1s", $"repeat: {seeds}",
+            "network: { latency: 1ms }", "faults: [ { id: f, at: 0s, link: { to: C, delay: 1ms } } ]",
+            Cluster("n: 3, r: 2, w: 2", "nodes: 3"), "sweep: { cluster.quorum.w: [2, 3] }").Conclude().Headline);
 
     [Fact]
     public void Rows_with_the_same_number_of_unfinished_recoveries_state_it_exactly() => Assert.Contains(
-        "the replicas are not in sync within 1 s in 3 of 3 runs",
+        "the replicas are not in sync within 1 s (in 3 of 3 runs; ",
         Run(
             Cluster("n: 2, r: 1, w: 1", "profile: plain"), LostDisks, "settle: 0s", "repeat: 3",
-            "sweep: { cluster.quorum.r: [1, 2] }").Conclude().Headline);
+            "sweep: { cluster.quorum.r: [1, 2] }").Conclude().Text);
 
     [Fact]
-    public void A_gray_cell_is_on_the_second_line_with_its_own_baseline()
+    public void A_gray_cell_is_counted_together_with_a_red_one()
     {
         var conclusion = ConcludeWithBaseline(
             Cluster("n: 3, r: 1, w: 3", "service: { time: 10ms, queue: 5 }"), Crash, "repeat: 2",
@@ -80,10 +61,10 @@ public sealed class HeadlineTests
             "sweep: { workload.rate.open: [20/s, 900/s] }");
 
         var (red, gray) = (conclusion.Table.Rows[0][Harm.FailedWrites], conclusion.Table.Rows[1][Harm.FailedWrites]);
-        Assert.StartsWith($"With a load of 20 per second, {red.Amount} of writes fail", conclusion.Headline);
-        Assert.StartsWith(
-            $"With a load of 900 per second, {gray.Amount} of writes fail ({gray.BaselineText} without the fault)",
-            conclusion.Subhead);
+        Assert.Contains(
+            $"In every row, {red.Amount} to {gray.Amount} of writes fail "
+            + "(about as bad without the fault in 1 of 2 rows).",
+            conclusion.Text);
     }
 
     [Fact]
@@ -98,63 +79,46 @@ public sealed class HeadlineTests
         var lost = usual.Table.Rows[0][Harm.LostWrites];
         Assert.StartsWith(
             $"{lost.Amount} writes are lost per run ({lost.BaselineText} without the fault)", usual.Headline);
-        Assert.Contains(" writes are lost per run, ", caused.Headline);
+        Assert.Contains(" writes are lost per run. ", caused.Headline);
     }
 
     [Fact]
     public void A_row_that_loses_most_does_not_hide_that_others_lose_writes_too() => Assert.Matches(
-        @"^With N = 1, \S+ writes are lost per run \(writes are lost in 2 of 3 rows\)",
+        @"^With N = 1, \S+ writes are lost per run \(\S+ with N = 2\), against none( seen)? with N = 5\.",
         Run(Cluster("n: 1, r: 1, w: 1"), LostDisks, "sweep: { cluster.quorum.n: [1, 2, 5] }").Conclude().Headline);
 
-    [Fact]
-    public void A_median_is_stated_with_its_value_before_the_fault()
-    {
-        // The period has too few requests for a p99.
-        var conclusion = Run("repeat: 1", "faults: [ { id: f, at: 1s, for: 1500ms, link: { delay: 30ms } } ]")
-            .Conclude();
+    [Theory]
+    [InlineData(1)]
+    [InlineData(5)]
+    public void The_worst_row_is_compared_with_the_best(int seeds) => Assert.Matches(
+        @"^With W = 3, \d+% of writes fail, against (0%|\S+ per run) with W = [12]\.",
+        Run(Crash, $"repeat: {seeds}", "sweep: { cluster.quorum.w: [1, 2, 3] }").Conclude().Headline);
 
-        var median = conclusion.Table.Rows[0][Harm.WriteMedian];
-        Assert.Contains(
-            $"median write takes {median.Amount} ({median.Format(median.Before!.Value)} before the fault)",
-            conclusion.Headline);
-    }
+    [Fact]
+    public void Rows_that_do_not_differ_in_a_column_are_not_singled_out() => Assert.Matches(
+        @"In every row, (\d+% to )?\d+% of writes fail",
+        Run(Cluster("n: 3, r: 1, w: 3"), Crash, "sweep: { cluster.quorum.r: [1, 2] }").Conclude().Text);
 
     [Theory]
-    [InlineData(2)]
-    [InlineData(5)]
-    public void A_row_is_named_if_it_differs_or_if_there_are_too_few_seeds_to_tell(int seeds) => Assert.StartsWith(
-        "With W = 3, ", Run(Crash, $"repeat: {seeds}", "sweep: { cluster.quorum.w: [1, 2, 3] }").Conclude().Headline);
-
-    [Fact]
-    public void Rows_that_do_not_differ_in_a_column_are_not_singled_out() => Assert.StartsWith(
-        "In every row, ",
-        Run(Cluster("n: 3, r: 1, w: 3"), Crash, "sweep: { cluster.quorum.r: [1, 2] }").Conclude().Headline);
-
-    [Fact]
-    public void At_most_3_of_20_trials_name_one_of_five_equivalent_nodes()
+    [InlineData(3, "A, B, C")]
+    [InlineData(5, "A, B, C, D, E")]
+    public void At_most_3_of_20_trials_find_a_difference_between_equivalent_nodes(int seeds, string nodes)
     {
         var trials = Enumerable.Range(0, 20).Select(trial => Run(
-            $"seed: {1 + (100 * trial)}", "until: 1s", "settle: 0s",
+            $"seed: {1 + (100 * trial)}", $"repeat: {seeds}", "until: 1s", "settle: 0s",
             "cluster: { quorum: { w: 3, sloppy: false }, ring: { tokens: 4 }, timeout: 200ms }",
-            Workload(keys: 5, "rate: { open: 40/s }"),
+            Workload(keys: 5, "rate: { open: 40/s }"), "network: { latency: { dist: exponential, mean: 5ms } }",
             "faults: [ { id: f, at: 200ms, for: 500ms, crash: { node: A } } ]",
-            "sweep: { faults.f.crash.node: [A, B, C, D, E] }").Conclude()).ToList();
+            $"sweep: {{ faults.f.crash.node: [{nodes}] }}").Conclude().Text).ToList();
 
-        var unnamed = trials.FindAll(trial => !trial.Headline.Contains("With ", StringComparison.Ordinal));
-        Assert.InRange(unnamed.Count, 17, 20);
-        Assert.InRange(trials.Count(trial => RowNaming.IsAllowed(trial.Table.Rows, Harm.FailedWrites, 1)), 0, 3);
-        Assert.All(unnamed, trial => Assert.Matches(
-            @"^In (every row|\d of 5 rows), up to \S+ of writes fail", trial.Headline));
-    }
-
-    private static IEnumerable<(int? W, Harm Harm, string Amount)> Parse(string sentence)
-    {
-        var row = Regex.Match(sentence, @"^(?:With W = (\d)|In every row), ");
-        Assert.True(row.Success, sentence);
-        int? w = row.Groups[1].Success ? row.Groups[1].Value[0] - '0' : null;
-        return from phrase in Phrases
-               from match in Regex.Matches(sentence, phrase.Pattern)
-               select (w, phrase.Harm, match.Groups[1].Value);
+        var similar = trials.FindAll(text => !text.Contains("against", StringComparison.Ordinal));
+        Assert.InRange(similar.Count, 17, 20);
+        Assert.All(similar, text => Assert.StartsWith(
+            $"No column differs significantly between the rows in {seeds} seeds.", text, StringComparison.Ordinal));
+        if (seeds >= RowComparer.MinSeeds)
+        {
+            Assert.All(similar, text => Assert.DoesNotContain("With ", text, StringComparison.Ordinal));
+        }
     }
 
     private static string[] Generate(DeterministicRandom random)

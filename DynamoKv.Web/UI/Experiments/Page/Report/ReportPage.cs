@@ -18,7 +18,7 @@ internal sealed class ReportPage
     private const string Style = """
         .headline{font-size:1.25rem;font-weight:700;margin:.8rem 0 .4rem}
         .note{font-size:.9rem;margin:.3rem 0}
-        .subhead{color:light-dark(#555e6d,#b4bbc6)}
+        .subhead{font-weight:500}
         .warning{margin:.3rem 0}
         .warning::before{content:"\26A0\FE0E  " / ""}
         .wide{overflow-x:auto;overflow-wrap:normal;margin:1rem 0}
