@@ -54,6 +54,9 @@ public sealed class HuntReport
     /// <summary>The number of tests that sent requests, or 0 if the program names no tests.</summary>
     internal int NamedTests { get; init; }
 
+    /// <summary>The lines that say what each test of a program has covered.</summary>
+    internal IReadOnlyList<string> Tests { get; init; } = [];
+
     /// <summary>The sentence that names the protocol.</summary>
     internal string Protocol { get; init; } = "";
 
@@ -70,6 +73,7 @@ public sealed class HuntReport
             + $"{CountedNoun.Format(Requests, "request")} (seed {Seed}, {Elapsed.TotalSeconds:0.0} s). "
             + $"Faults that occurred: {faults}.\n{Reach.Describe()}")
             + $"\n{Protocol}"
+            + string.Concat(Tests.Select(test => $"\n{test}"))
             + string.Concat(Warnings.Select(warning => $"\nWarning: {warning}"));
     }
 }

@@ -30,6 +30,12 @@ internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> 
     /// <summary>True if the order comes from a run with other faults, so that the program need not fit it.</summary>
     public bool IsOrderTentative { get; init; }
 
+    /// <summary>How the order starts, in a run that explores orders. A case with an order has no plan.</summary>
+    public OrderPlan? Plan { get; init; }
+
+    /// <summary>The longest real time that each user is known to take between two requests.</summary>
+    public ImmutableDictionary<string, TimeSpan> Pauses { get; init; } = ImmutableDictionary<string, TimeSpan>.Empty;
+
     /// <summary>True if a program's user continues until it is quiet, so that the run avoids races.</summary>
     public bool AvoidsRaces { get; init; }
 
@@ -47,6 +53,7 @@ internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> 
         && OrderSimplifier.CountSwitches(named) >= named.Distinct().Count();
 
     /// <summary>Returns the case that repeats a run of this case, with the order that its users had.</summary>
-    public WorldCase WithOrderOf(WorldRunResult result) =>
-        Order.IsEmpty && result.Order.IsEmpty ? this : this with { Order = result.Order, IsOrderTentative = false };
+    public WorldCase WithOrderOf(WorldRunResult result) => Order.IsEmpty && result.Order.IsEmpty
+        ? this
+        : this with { Order = result.Order, IsOrderTentative = false, Plan = null };
 }

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Simulation.Logging;
+using DynamoKv.Engine.Testing.Hosted;
 
 namespace DynamoKv.Engine.Testing;
 
@@ -33,6 +34,12 @@ internal sealed record WorldRunResult(
 
     /// <summary>The <see cref="WorldCase.Order"/> that happened. Empty unless a program named several users.</summary>
     public ImmutableArray<string> Order { get; init; } = [];
+
+    /// <summary>The turns of a program's named users while faults were possible.</summary>
+    public ImmutableArray<UserStep> Steps { get; init; } = [];
+
+    /// <summary>The named users that sent a request while they waited for the response to another one.</summary>
+    public ImmutableArray<string> ParallelUsers { get; init; } = [];
 
     /// <summary>A sentence that says where a replay left its recorded order, or null if it did not.</summary>
     public string? Divergence { get; init; }

@@ -42,6 +42,7 @@ internal sealed class TestClusterConnection(HttpContext http, IRingProvider ring
     public async Task TakeOnlyTurnAsync()
     {
         await TakeTurnAsync();
+        _turn!.Extend();
         _hasOnlyTurn = true;
     }
 
@@ -62,7 +63,7 @@ internal sealed class TestClusterConnection(HttpContext http, IRingProvider ring
         }
 
         var response = cluster.Send(_user, via, request);
-        _turn!.Extend();
+        _turn!.Extend(request);
         if (response is null)
         {
             _isClosed = true;

@@ -15,16 +15,9 @@ internal static class ProgramAdvice
         + "cluster. Append '/api/v1/...' to the whole URL as text. Functions that resolve a URL against a base, such "
         + "as urljoin, new URL and HttpClient.BaseAddress, replace the base's path.";
 
-    public const string ChangingNames = "No test got faults, because each name in begin_test appeared in only one "
-        + "run, and the first run of a test has no faults. Give each test the same name in every run.";
-
-    public const string StoppedEarly = "The test was stopped before it had tried any fault.";
+    public const string StoppedEarly = "The test was stopped before it had tried any fault or a second order.";
 
     public const string StoppedIsolation = "The test was stopped before it had found out which test fails.";
-
-    public const string DoesNotRepeat = "The failure does not repeat reliably, so this is the original run. The "
-        + "program may send concurrent requests without naming their users, or depend on the real time or on random "
-        + "numbers.";
 
     public const string KeepsState = "The run without faults now fails too, so this is the original run. The program "
         + "may keep state between runs, such as a file, or fail at random.";
@@ -34,6 +27,26 @@ internal static class ProgramAdvice
 
     public static string TooManyTests { get; } = FormattableString.Invariant(
         $"The program has named more than {SuiteSearch.MaxTests:N0} tests. Run fewer tests, and keep their names.");
+
+    public static string DescribeUnexposedTests(IEnumerable<string?> tests) =>
+        $"No fault could affect {QuotedNames.Format(tests)}, because no data request came between 'start_faults' and "
+        + "'settle'. Run the code under test between these actions, or leave such tests out of the hunt.";
+
+    public static string DescribeUnrepeatedTests(IEnumerable<string?> tests) =>
+        $"No fault reached {QuotedNames.Format(tests)}, because each name appeared in only one run, and the first run "
+        + "of a test has no faults. Give each test the same name in begin_test in every run, and let it run each time.";
+
+    /// <param name="warning">A known reason, if there is one.</param>
+    public static string DescribeSingleOrder(string? warning) =>
+        "No test had more than one order of its requests, so no race could show. " + (warning
+            ?? "Give each concurrent user its own name, with DYNAMOKV_URL/as/{name}, and allow more than one run. "
+            + "Requests before 'start_faults' or after 'settle' are not ordered.");
+
+    public static string DescribeNoRepeat(IReadOnlyCollection<string> parallelUsers) =>
+        "The failure does not repeat reliably, so this is the original run. " + (parallelUsers.Count > 0
+            ? OrderSearch.DescribeParallelUsers(parallelUsers)
+            : "The program may send concurrent requests without naming their users, or depend on the real time or on "
+            + "random numbers.");
 
     public static string DescribeSkippedRun(int run) => FormattableString.Invariant(
         $"Run {run:N0} passed without a data request, so it tested nothing. {CachedResult}");

@@ -24,9 +24,10 @@ internal sealed class ProgramHunt(
     private long _phaseStart = time.GetTimestamp();
     private int _phaseRuns;
 
-    public ProgramVerdict Search(ScenarioFile file, int runs)
+    /// <param name="hasFaults">False to try only the orders of the users.</param>
+    public ProgramVerdict Search(ScenarioFile file, int runs, bool hasFaults = true)
     {
-        var search = new SuiteSearch(file);
+        var search = new SuiteSearch(file, hasFaults);
         try
         {
             if (FindVerdict(file, search, runs) is { } verdict)
@@ -42,8 +43,8 @@ internal sealed class ProgramHunt(
             }
         }
 
-        return !search.HasExposedRequests ? new ProgramVerdict.Untested(ProgramAdvice.NoExposedRequest)
-            : runs > 1 && !search.HasRepeatedTest ? new ProgramVerdict.Untested(ProgramAdvice.ChangingNames)
+        return (hasFaults ? FindFaultGap(search, _phaseRuns) : FindOrderGap(search, _phaseRuns)) is { } gap
+            ? new ProgramVerdict.Untested(gap)
             : new ProgramVerdict.NoFailure(
                 search.ToReport(_phaseRuns, time.GetElapsedTime(_phaseStart)), stop.IsCancellationRequested);
     }
@@ -68,6 +69,19 @@ internal sealed class ProgramHunt(
         }
     }
 
+    private static string? FindFaultGap(SuiteSearch search, int runs) => search switch
+    {
+        { HasExposedRequests: false } => ProgramAdvice.NoExposedRequest,
+        { UnexposedTests: [_, ..] tests } => ProgramAdvice.DescribeUnexposedTests(tests),
+        { UnrepeatedTests: [_, ..] tests } when runs > 1 => ProgramAdvice.DescribeUnrepeatedTests(tests),
+        _ => null,
+    };
+
+    private static string? FindOrderGap(SuiteSearch search, int runs) =>
+        search.HasSeveralOrders && search.HasExposedRequests
+            ? null
+            : ProgramAdvice.DescribeSingleOrder(search.FindWarnings(runs).FirstOrDefault());
+
     private static bool IsSameFailure(WorldRunResult first, WorldRunResult second) => (first, second) switch
     {
         ({ Problem: not null }, _) or (_, { Problem: not null }) => first.Problem?.Kind == second.Problem?.Kind,
@@ -80,7 +94,7 @@ internal sealed class ProgramHunt(
     private ProgramVerdict? FindVerdict(ScenarioFile file, SuiteSearch search, int runs)
     {
         ProgramRun? first = null;
-        for (var number = 1; number <= runs; number++)
+        for (var number = 1; number <= runs && !search.IsFinished; number++)
         {
             var run = Run(search.PlanRun(number), stop, (double)number / runs);
             var obstacle = run switch
@@ -173,9 +187,10 @@ internal sealed class ProgramHunt(
             }
 
             var original = best = alone.Without(passing).ToFailure(suite.Number);
+            var noRepeat = ProgramAdvice.DescribeNoRepeat(search.Orders.ParallelUsers);
             if (!Repeats(original, passing, 1, limit.Token))
             {
-                return new ProgramVerdict.Failing(original, ProgramAdvice.DoesNotRepeat);
+                return new ProgramVerdict.Failing(original, noRepeat);
             }
 
             best = search.Shrink(
@@ -186,7 +201,7 @@ internal sealed class ProgramHunt(
             var caveat = best.IsPartlyShrunk ? "Shrinking stopped early, so a smaller failure may exist." : null;
             return Repeats(best, passing, Confirmations, stop)
                 ? new ProgramVerdict.Failing(best, caveat)
-                : new ProgramVerdict.Failing(original, ProgramAdvice.DoesNotRepeat);
+                : new ProgramVerdict.Failing(original, noRepeat);
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {

@@ -36,6 +36,9 @@ internal sealed class TestCommand : CliCommand
         "The cluster, network and hunt sections of a scenario, as a file or as YAML text. "
         + "Default: five nodes with the production profile.");
 
+    private readonly Option<bool> _noFaultsOption = CliOptions.CreateFlag(
+        "--no-faults", "Try only the orders of named users' requests, and stop when all have been tried.");
+
     private readonly Option<WorldCase> _replayOption = CliOptions.Create(
         "--replay", "case", "Run the program once, with the faults of a reported failure.", ParseCase);
 
@@ -54,7 +57,8 @@ internal sealed class TestCommand : CliCommand
         : base("test", "Run a program against test clusters with random faults, and shrink its failure.")
     {
         Add(_programArgument);
-        AddOptions(_runsOption, _seedOption, _scenarioOption, _replayOption, _timeoutOption, _folderOption);
+        AddOptions(
+            _runsOption, _seedOption, _scenarioOption, _noFaultsOption, _replayOption, _timeoutOption, _folderOption);
     }
 
     public override string HelpNotes => """
@@ -62,6 +66,7 @@ internal sealed class TestCommand : CliCommand
         An exit code other than 0 is a failure. The program gets no input, and its child processes end with the run.
         In a suite, send the action begin_test before each test, which gives the test an empty cluster and its own
         faults. While one test is shrunk or replayed, DYNAMOKV_TEST has its name, so the others can be skipped.
+        Name concurrent users with DYNAMOKV_URL/as/{name}, and the runs also try the orders of their requests.
         Press Ctrl+C to stop and keep the best result so far.
 
         Example:
@@ -70,8 +75,8 @@ internal sealed class TestCommand : CliCommand
         Exit codes:
           0   No failure was found. A failure may still exist.
           1   A failure was found.
-          2   The input is invalid, the search was stopped, or the faults did not reach the program, for example
-              because its test runner reused a cached result.
+          2   The input is invalid, the search was stopped, or the faults did not reach every test, for example
+              because the test runner reused a cached result. With --no-faults, no test had more than one order.
         """;
 
     public override bool EndsOptions(string argument) => argument == "--";
@@ -79,9 +84,9 @@ internal sealed class TestCommand : CliCommand
     public override ParsedCommandLine Validate(ParseResult result, string[] arguments)
     {
         var parsed = base.Validate(result, arguments);
-        Option[] searchOptions = [_runsOption, _seedOption, _scenarioOption];
+        Option[] searchOptions = [_runsOption, _seedOption, _scenarioOption, _noFaultsOption];
         return result.GetResult(_replayOption) is not null
-            && searchOptions.FirstOrDefault(option => result.GetResult(option) is not null) is { } unused
+            && searchOptions.FirstOrDefault(option => result.GetResult(option) is { Implicit: false }) is { } unused
                 ? throw new SettingException(
                     $"Option {unused.Name} has no effect with --replay, which repeats one run with its own cluster, "
                     + $"seed and faults. Remove {unused.Name}.")
@@ -111,10 +116,11 @@ internal sealed class TestCommand : CliCommand
         var progress = new HuntProgressPrinter(context.Error, isTerminal, context.Time);
         var hunt = new ProgramHunt(host.Execute, progress.Report, context.Time, stop.Token);
         var (replay, runs) = (result.GetValue(_replayOption), result.GetValue(_runsOption) ?? DefaultRuns);
+        var hasFaults = !result.GetValue(_noFaultsOption);
 
         // The search blocks while the program runs, and the server needs the thread pool to answer it.
         var verdict = await Task.Factory.StartNew(
-            () => replay is null ? hunt.Search(file, runs) : hunt.Replay(replay),
+            () => replay is null ? hunt.Search(file, runs, hasFaults) : hunt.Replay(replay),
             CancellationToken.None,
             TaskCreationOptions.LongRunning,
             TaskScheduler.Default);

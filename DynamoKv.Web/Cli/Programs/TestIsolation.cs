@@ -8,7 +8,6 @@ namespace DynamoKv.Web.Cli.Programs;
 internal sealed class TestIsolation(SuiteSearch search, Func<SuiteRun, ProgramRun> execute)
 {
     private const int MaxGuesses = 3;
-    private const int MaxListedTests = 5;
 
     // This is enough to find one of the most tests that a suite can have, with two runs per halving.
     private const int MaxSuiteRuns = 40;
@@ -27,7 +26,7 @@ internal sealed class TestIsolation(SuiteSearch search, Func<SuiteRun, ProgramRu
         ImmutableArray<WorldCase> cases = [.. failed.Suite.Cases];
         if (!Fails(cases))
         {
-            return (null, ProgramAdvice.DoesNotRepeat);
+            return (null, ProgramAdvice.DescribeNoRepeat(search.ParallelUsers));
         }
 
         var needed = SuiteSearch.FindNeededCases(cases, Fails);
@@ -35,7 +34,7 @@ internal sealed class TestIsolation(SuiteSearch search, Func<SuiteRun, ProgramRu
         {
             [] => (null, ProgramAdvice.KeepsState),
             [var single] when RunAlone(single) is { } alone => (alone, null),
-            _ => (null, ProgramAdvice.DescribeSharedState(ListTests(needed))),
+            _ => (null, ProgramAdvice.DescribeSharedState(QuotedNames.Format(needed.Select(one => one.Test)))),
         };
     }
 
@@ -48,13 +47,6 @@ internal sealed class TestIsolation(SuiteSearch search, Func<SuiteRun, ProgramRu
             .OrderByDescending(one => one.Test!.Length)
             .Union(cases.Where(one => one.Test == failed.Suite.Focus.Case.Test))
             .Take(MaxGuesses);
-    }
-
-    private static string ListTests(ImmutableArray<WorldCase> cases)
-    {
-        var names = cases.Take(MaxListedTests).Select(one => one.Test is { } name ? $"'{name}'" : "the unnamed test");
-        var others = cases.Length - MaxListedTests;
-        return string.Join(", ", names) + (others > 0 ? $" and {CountedNoun.Format(others, "other")}" : "");
     }
 
     private ProgramRun? RunAlone(WorldCase worldCase) =>

@@ -1,60 +1,86 @@
 namespace DynamoKv.Engine.Testing.Hosted;
 
-/// <summary>Decides which user's request is next, from the case's order or its seed, and records the result.</summary>
+/// <summary>Decides which user's request is next, from the case's order, plan or seed, and records it.</summary>
 /// <remarks>
 /// The seed ranks the users, and the best-ranked user that is not quiet goes next. This gives the same order as waiting
 /// for every user before choosing, but it never waits for a user that would lose anyway. All times are real.
 /// </remarks>
 internal sealed class UserOrder(WorldCase worldCase)
 {
-    /// <summary>How long after its last response a user is expected to send another request.</summary>
+    /// <summary>How long after its last response a user without pauses is expected to send another request.</summary>
     public static readonly TimeSpan QuietTime = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>The quiet time for <see cref="WorldCase.WaitsForSlowUsers"/>.</summary>
-    public static readonly TimeSpan SlowQuietTime = TimeSpan.FromSeconds(1);
-
-    /// <summary>How long a test waits, in total, for the users that have not started.</summary>
+    /// <summary>How long a test waits, in total, for the users without pauses that have not started.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromMilliseconds(150);
+
+    /// <summary>How long a plan waits for a user without pauses. An earlier run has shown that it sends more.</summary>
+    public static readonly TimeSpan PlanTime = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>The longest wait for a user that pauses, except in a replay.</summary>
+    public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a replay waits for its next user. It is half of the .NET client's timeout.</summary>
     public static readonly TimeSpan ReplayTime = TimeSpan.FromSeconds(5);
 
-    // Some races need users to alternate, and others need one user to send many requests in a row.
-    private static readonly double[] RerankChances = [1, 0.5, 0.15];
-
-    private readonly DeterministicRandom _random = new(worldCase.File.Seed);
+    private readonly UserRanking _ranking = new(worldCase.Plan?.Seed ?? worldCase.File.Seed);
     private readonly HashSet<string> _named = [.. worldCase.Users.Concat(worldCase.Order).Where(IsNamed)];
     private readonly Dictionary<string, TimeSpan> _lastActive = [];
     private readonly HashSet<string> _followed = [];
     private readonly List<string> _recorded = [];
+    private UserStepRecorder _steps = new();
     private ImmutableArray<string>? _usersUntilSettling;
     private bool _isInSetup = worldCase.HasSetup;
-    private TimeSpan? _startDeadline, _replayDeadline;
+    private bool _hasLeftPlan;
+    private TimeSpan? _startOfWait, _turnDeadline;
     private string? _divergence;
-    private int _position, _steps, _ranking;
+    private int _position, _rankedTurns;
 
     public bool HasSeveralUsers => _named.Count > 1;
 
     private bool IsReplaying => !worldCase.Order.IsEmpty && !worldCase.IsOrderTentative && _divergence is null;
 
+    private bool IsOrdering => !_isInSetup && _usersUntilSettling is null;
+
+    private OrderPlan? Plan => IsOrdering ? worldCase.Plan : null;
+
     private ImmutableArray<string> StartedUsers => [.. _lastActive.Keys.Where(IsNamed).Order(StringComparer.Ordinal)];
 
-    /// <summary>Notes that a request of the user has arrived or ended.</summary>
-    public void RecordActivity(string user, TimeSpan now)
+    /// <summary>Notes that a request of the user has arrived.</summary>
+    /// <param name="isParallel">True if the user still waits for another response.</param>
+    public void RecordArrival(string user, TimeSpan now, bool isParallel)
     {
-        _lastActive[user] = now;
         if (IsNamed(user))
         {
             _named.Add(user);
+            if (IsOrdering)
+            {
+                // Unnamed requests that prepare the data must not use up the wait for the named users.
+                _startOfWait = _steps.HasArrivals ? _startOfWait : null;
+                _steps.RecordArrival(user, now, _lastActive.GetValueOrDefault(user, now), isParallel);
+            }
+        }
+
+        _lastActive[user] = now;
+    }
+
+    /// <summary>Notes that a request of the user has made progress or ended.</summary>
+    /// <param name="operation">The operation that the request has just performed, if any.</param>
+    public void RecordActivity(string user, TimeSpan now, ClientRequest? operation = null)
+    {
+        _lastActive[user] = now;
+        if (operation is not null && IsOrdering && IsNamed(user))
+        {
+            _steps.RecordOperation(user, operation);
         }
     }
 
-    /// <summary>Lets the seed decide from now on. A user that took part in the setup has yet to start.</summary>
+    /// <summary>Starts to order the users. A user that took part in the setup has yet to start.</summary>
     public void StartFaults()
     {
         _lastActive.Clear();
         _followed.Clear();
-        (_isInSetup, _usersUntilSettling, _startDeadline, _steps, _ranking) = (false, null, null, 0, 0);
+        _steps = new();
+        (_isInSetup, _usersUntilSettling, _startOfWait, _rankedTurns) = (false, null, null, 0);
     }
 
     /// <summary>Lets the requests pass in the order of their arrival, unless the case has an order.</summary>
@@ -64,43 +90,22 @@ internal sealed class UserOrder(WorldCase worldCase)
     /// <param name="waiting">The users of the held requests, in the order of arrival. It is not empty.</param>
     public (string? User, TimeSpan Until) TakeNext(List<string> waiting, TimeSpan now)
     {
-        for (; _position < worldCase.Order.Length; _position++)
+        // A plan orders only named users, so an unnamed request never waits for one that has yet to arrive.
+        var unnamed = Plan is null ? -1 : waiting.IndexOf(TestCluster.UnnamedUser);
+        var next = unnamed == 0
+            ? default
+            : FollowOrder(waiting, now) ?? FollowPlan(waiting, now) ?? FollowRanks(waiting, now);
+        if ((next.User ?? (unnamed < 0 ? null : TestCluster.UnnamedUser)) is not { } user)
         {
-            var user = worldCase.Order[_position];
-            if (waiting.Contains(user))
-            {
-                _position++;
-                return Take(user);
-            }
-
-            var until = IsReplaying ? _replayDeadline ??= now + ReplayTime : GetDeadline(user, now);
-            if (now < until)
-            {
-                return (null, until);
-            }
-
-            Diverge($"the next request belongs to '{user}', but only '{waiting[0]}' sent one");
+            return next;
         }
 
-        Diverge($"the order ends there, but '{waiting[0]}' sent another request");
-        foreach (var user in Rank())
-        {
-            if (waiting.Contains(user))
-            {
-                return Take(user);
-            }
-
-            if (GetDeadline(user, now) is var until && now < until)
-            {
-                return (null, until);
-            }
-        }
-
-        return Take(waiting[0]);
+        RecordTurn(user);
+        return (user, default);
     }
 
     /// <summary>Adds the users and their order to the result of a run that has ended.</summary>
-    public WorldRunResult AddTo(WorldRunResult result) => result with
+    public WorldRunResult AddTo(WorldRunResult result) => _steps.AddTo(result) with
     {
         Users = _usersUntilSettling ?? StartedUsers,
         Order = HasSeveralUsers ? [.. _recorded] : [],
@@ -111,7 +116,76 @@ internal sealed class UserOrder(WorldCase worldCase)
 
     private static bool IsNamed(string user) => user != TestCluster.UnnamedUser;
 
-    private (string?, TimeSpan) Take(string user)
+    // Returns null after the end of the case's order.
+    private (string? User, TimeSpan Until)? FollowOrder(List<string> waiting, TimeSpan now)
+    {
+        for (; _position < worldCase.Order.Length; _position++)
+        {
+            var user = worldCase.Order[_position];
+            if (waiting.Contains(user))
+            {
+                _position++;
+                return (user, TimeSpan.Zero);
+            }
+
+            var until = IsReplaying ? _turnDeadline ??= now + ReplayTime : GetDeadline(user, now);
+            if (now < until)
+            {
+                return (null, until);
+            }
+
+            Diverge($"the next request belongs to '{user}', but only '{waiting[0]}' sent one");
+        }
+
+        Diverge($"the order ends there, but '{waiting[0]}' sent another request");
+        return null;
+    }
+
+    // Returns null after the end of the plan's prefix, or once the program has left it.
+    private (string? User, TimeSpan Until)? FollowPlan(List<string> waiting, TimeSpan now)
+    {
+        if (_hasLeftPlan || Plan?.Prefix.ElementAtOrDefault(_steps.Count) is not { } user)
+        {
+            return null;
+        }
+
+        if (waiting.Contains(user))
+        {
+            return (user, TimeSpan.Zero);
+        }
+
+        var until = _turnDeadline ??= now + GetWait(user, PlanTime);
+        if (now < until)
+        {
+            return (null, until);
+        }
+
+        _hasLeftPlan = true;
+        _steps.RecordOverdue(user);
+        return null;
+    }
+
+    private (string? User, TimeSpan Until) FollowRanks(List<string> waiting, TimeSpan now)
+    {
+        foreach (var user in Rank())
+        {
+            if (waiting.Contains(user))
+            {
+                return (user, default);
+            }
+
+            if (GetDeadline(user, now) is var until && now < until)
+            {
+                return (null, until);
+            }
+
+            _steps.RecordOverdue(user);
+        }
+
+        return (waiting[0], default);
+    }
+
+    private void RecordTurn(string user)
     {
         if (_recorded is [.., var previous] && previous != user && _lastActive.ContainsKey(previous))
         {
@@ -119,36 +193,40 @@ internal sealed class UserOrder(WorldCase worldCase)
         }
 
         _recorded.Add(user);
-        _replayDeadline = null;
-        if (HasSeveralUsers)
+        if (IsOrdering && IsNamed(user))
         {
-            var chance = RerankChances[_random.Stream("reranking").NextInt32(RerankChances.Length)];
-            _ranking += _random.Stream(FormattableString.Invariant($"step {_steps++}")).NextBool(chance) ? 1 : 0;
+            _steps.RecordStep(user);
         }
 
-        return (user, default);
+        if (Plan is null || IsNamed(user))
+        {
+            _turnDeadline = null;
+            _rankedTurns += HasSeveralUsers ? 1 : 0;
+        }
     }
 
     private IEnumerable<string> Rank()
     {
-        var users = _lastActive.Keys.Union(worldCase.Users);
-        return _isInSetup || _usersUntilSettling is not null || users.Count(IsNamed) < 2 ? []
+        var users = _lastActive.Keys.Union(worldCase.Users).Where(user => Plan is null || IsNamed(user));
+        return !IsOrdering || users.Count(IsNamed) < 2 ? []
             : worldCase.AvoidsRaces || !worldCase.Order.IsEmpty ? _recorded.TakeLast(1)
-            : users.OrderBy(GetRank);
+            : users.OrderBy(user => _ranking.GetRank(user, _rankedTurns));
     }
 
-    // A rank depends only on the seed and the name, and not on which users have arrived so far.
-    private ulong GetRank(string user) =>
-        _random.Stream(FormattableString.Invariant($"rank {_ranking} {user}")).NextUInt64();
-
     private TimeSpan GetDeadline(string user, TimeSpan now) =>
-        _lastActive.TryGetValue(user, out var last) ? last + GetQuietTime(user)
-        : worldCase.Users.Contains(user) && _usersUntilSettling is null ? _startDeadline ??= now + StartTime
+        !_hasLeftPlan && Plan is { } plan && plan.Finished.Contains(user) ? now
+        : _lastActive.TryGetValue(user, out var last) ? last + GetQuietTime(user)
+        : worldCase.Users.Contains(user) && _usersUntilSettling is null
+            ? (_startOfWait ??= now) + GetWait(user, StartTime)
         : now;
 
     // Each user gets the long wait only once, because users that wait for each other would need it at every request.
     private TimeSpan GetQuietTime(string user) =>
-        worldCase.WaitsForSlowUsers && !_followed.Contains(user) ? SlowQuietTime : QuietTime;
+        worldCase.WaitsForSlowUsers && !_followed.Contains(user) ? MaxWait : GetWait(user, QuietTime);
+
+    // A pause counts twice, because its length varies with the load of the machine.
+    private TimeSpan GetWait(string user, TimeSpan withoutPauses) =>
+        withoutPauses + (worldCase.Pauses.GetValueOrDefault(user) * 2) is var wait && wait < MaxWait ? wait : MaxWait;
 
     private void Diverge(string reason)
     {

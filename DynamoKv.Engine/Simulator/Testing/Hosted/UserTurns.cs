@@ -23,7 +23,8 @@ internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
         var turn = new Turn(this, user);
         Update(() =>
         {
-            _order.RecordActivity(user, Now);
+            // A turn ends after its response is sent, so the user's next request can arrive before that.
+            _order.RecordArrival(user, Now, _held.Concat(_running).Any(one => one.User == user && !one.IsUsed));
             _held.Add(turn);
         });
         try
@@ -106,8 +107,16 @@ internal sealed class UserTurns(WorldCase worldCase, TimeProvider time)
 
         public TimeSpan IdleUntil { get; set; }
 
-        /// <summary>Reports that the turn is still in use.</summary>
-        public void Extend() => owner.Update(() => IdleUntil = owner.Now + MaxIdleTurn);
+        /// <summary>False as long as the user cannot have received a response.</summary>
+        public bool IsUsed { get; private set; }
+
+        /// <summary>Reports that the turn is still in use. Call it before a response is sent.</summary>
+        /// <param name="operation">The operation that the turn has just performed, if any.</param>
+        public void Extend(ClientRequest? operation = null) => owner.Update(() =>
+        {
+            (IsUsed, IdleUntil) = (true, owner.Now + MaxIdleTurn);
+            owner._order.RecordActivity(user, owner.Now, operation);
+        });
 
         public void Dispose() => owner.Update(() =>
         {

@@ -16,6 +16,8 @@ internal sealed class FaultCoverage
 
     public int Runs { get; private set; }
 
+    public long FaultCount => _faults.Values.Sum();
+
     /// <summary>True if a request was sent at a time when faults were possible.</summary>
     public bool HasExposedRequests => _exposedRequests > 0;
 
@@ -75,10 +77,11 @@ internal sealed class FaultCoverage
 
     /// <exception cref="SimulationMisuseException">The hunt did not reach what the test requires.</exception>
     public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed, PhaseNames names) =>
-        ToReport(file, elapsed, FindWarnings(names), namedTests: 0);
+        ToReport(file, elapsed, FindWarnings(names), namedTests: 0, tests: []);
 
     /// <inheritdoc cref="ToReport(ScenarioFile, TimeSpan, PhaseNames)"/>
-    public HuntReport ToReport(ScenarioFile file, TimeSpan elapsed, IEnumerable<string> warnings, int namedTests)
+    public HuntReport ToReport(
+        ScenarioFile file, TimeSpan elapsed, IEnumerable<string> warnings, int namedTests, IReadOnlyList<string> tests)
     {
         var missed = string.Join(", ", _conditions.Where(one => !one.Value).Select(one => $"'{one.Key}'"));
         var problem = _requests == 0
@@ -93,6 +96,7 @@ internal sealed class FaultCoverage
             Protocol = ScenarioAssumptions.DescribeProtocol(file),
             Runs = Runs,
             NamedTests = namedTests,
+            Tests = tests,
             Requests = _requests,
             Faults = _faults.AsReadOnly(),
             Elapsed = elapsed,

@@ -7,7 +7,8 @@ namespace DynamoKv.Engine.Testing.Search;
 /// Gives each test of a program its own <see cref="WorldSearch"/>, so that its cases do not depend on the other tests.
 /// A program that names no tests is one test, whose name is null.
 /// </summary>
-internal sealed class SuiteSearch(ScenarioFile file)
+/// <param name="hasFaults">False to try only the orders of the users.</param>
+internal sealed class SuiteSearch(ScenarioFile file, bool hasFaults = true)
 {
     public const int MaxTests = 10_000;
 
@@ -22,8 +23,21 @@ internal sealed class SuiteSearch(ScenarioFile file)
     /// <summary>True if a request was sent at a time when faults were possible.</summary>
     public bool HasExposedRequests => _searches.Values.Any(search => search.Coverage.HasExposedRequests);
 
-    /// <summary>True if a test has run more than once. The first run of a test has no faults.</summary>
-    public bool HasRepeatedTest => _searches.Values.Any(search => search.Coverage.Runs > 1);
+    /// <summary>The tests that sent no request at a time when faults were possible.</summary>
+    public List<string?> UnexposedTests => FindTests(search => !search.Coverage.HasExposedRequests);
+
+    /// <summary>The tests that have run only once. The first run of a test has no faults.</summary>
+    public List<string?> UnrepeatedTests => FindTests(search => search.Coverage.Runs < 2);
+
+    /// <summary>True if a test has had more than one order of its users.</summary>
+    public bool HasSeveralOrders => _searches.Values.Any(search => search.Orders.Count > 1);
+
+    /// <summary>True if further runs could only repeat earlier ones.</summary>
+    public bool IsFinished => !hasFaults && TestCount > 0 && !_searches.Values.Any(search => search.Orders.HasUntried);
+
+    /// <inheritdoc cref="WorldRunResult.ParallelUsers"/>
+    public IReadOnlyCollection<string> ParallelUsers =>
+        [.. _searches.Values.SelectMany(search => search.Orders.ParallelUsers).Distinct()];
 
     /// <summary>Removes the cases that the failure of a suite does not need.</summary>
     /// <remarks>The predicate completes synchronously, so the task is already complete.</remarks>
@@ -31,7 +45,7 @@ internal sealed class SuiteSearch(ScenarioFile file)
         ImmutableArray<WorldCase> cases, Func<ImmutableArray<WorldCase>, bool> stillFails) =>
         ListShrinker.ShrinkAsync(cases, fewer => new(stillFails(fewer))).GetAwaiter().GetResult();
 
-    public WorldSearch GetSearch(string? test) => _searches.GetValueOrDefault(test ?? "") ?? new(file, test);
+    public WorldSearch GetSearch(string? test) => _searches.GetValueOrDefault(test ?? "") ?? new(file, test, hasFaults);
 
     /// <summary>Plans a run in which every test gets its next case.</summary>
     /// <param name="run">The number of the run, starting at 1.</param>
@@ -49,22 +63,30 @@ internal sealed class SuiteSearch(ScenarioFile file)
     }
 
     /// <param name="runs">The number of complete runs.</param>
+    public IEnumerable<string> FindWarnings(int runs) => _searches.Values.SelectMany(test => FindWarnings(test, runs));
+
+    /// <param name="runs">The number of complete runs.</param>
     public HuntReport ToReport(int runs, TimeSpan elapsed)
     {
-        List<string> warnings = [.. _searches.Values.SelectMany(search => FindWarnings(search, runs))];
+        List<string> warnings = [.. FindWarnings(runs)];
         if (warnings.Count > MaxWarnings)
         {
             var omitted = CountedNoun.Format(warnings.Count - MaxWarnings + 1, "more warning");
             warnings = [.. warnings[..(MaxWarnings - 1)], $"{omitted} are omitted. Run fewer tests to see them."];
         }
 
+        var tests = SuiteSummary.Describe(_searches.Values, hasFaults);
         return FaultCoverage.Sum(_searches.Values.Select(search => search.Coverage), runs)
-            .ToReport(file, elapsed, warnings, _searches.Keys.Count(name => name.Length > 0));
+            .ToReport(file, elapsed, warnings, _searches.Keys.Count(name => name.Length > 0), tests);
     }
 
-    private static IEnumerable<string> FindWarnings(WorldSearch search, int runs)
+    private List<string?> FindTests(Func<WorldSearch, bool> predicate) =>
+        [.. _searches.Values.Where(predicate).Select(search => search.Plain.Test)];
+
+    private IEnumerable<string> FindWarnings(WorldSearch search, int runs)
     {
-        var warnings = search.Coverage.FindWarnings(PhaseNames.OfTestCluster);
+        var warnings = search.Orders.FindWarnings()
+            .Concat(hasFaults ? search.Coverage.FindWarnings(PhaseNames.OfTestCluster) : []);
         if (search.Coverage.Runs < runs)
         {
             warnings = warnings.Prepend(FormattableString.Invariant(

@@ -6,10 +6,15 @@ namespace DynamoKv.Engine.Testing.Search;
 /// <summary>Searches for a case in which a test fails, and shrinks it. The caller decides how a case is run.</summary>
 /// <param name="file">The seed, the cluster, the network and the limits on faults.</param>
 /// <param name="test">The name of the test in a program's suite, or null.</param>
-internal sealed class WorldSearch(ScenarioFile file, string? test = null)
+/// <param name="hasFaults">False to try only the orders of a program's users.</param>
+internal sealed class WorldSearch(ScenarioFile file, string? test = null, bool hasFaults = true)
 {
+    // With faults, one in this many runs tries a new order instead, as long as there is one.
+    private const int OrderInterval = 3;
+
     private WorldCaseGenerator? _generator;
     private ImmutableArray<string> _users = [];
+    private bool _hasSetup;
 
     /// <summary>The case of the first run, which has no faults. After that run, it also has its order.</summary>
     public WorldCase Plain { get; private set; } = new(file, []) { Test = test, AvoidsRaces = true };
@@ -17,11 +22,21 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null)
     /// <summary>What the passing runs have tried.</summary>
     public FaultCoverage Coverage { get; } = new();
 
+    public OrderSearch Orders { get; } = new();
+
     /// <summary>Returns the case of a run. It is <see cref="Plain"/> until the search has learned from a run.</summary>
     /// <param name="run">The number of the run, starting at 1.</param>
-    public WorldCase GetCase(int run) => _generator is null
-        ? Plain
-        : _generator.Generate(run) with { Test = test, Users = _users, AvoidsRaces = false };
+    public WorldCase GetCase(int run)
+    {
+        if (_generator is null)
+        {
+            return Plain;
+        }
+
+        var explores = !hasFaults || (Orders.HasUntried && (Coverage.Runs + 1) % OrderInterval == 0);
+        var worldCase = explores ? PlanOrder(run) : _generator.Generate(run);
+        return worldCase with { Test = test, Users = _users, Pauses = Orders.Pauses, AvoidsRaces = false };
+    }
 
     /// <summary>Takes the result of the latest case, at which the later cases aim their faults.</summary>
     public void Learn(WorldCase worldCase, WorldRunResult result)
@@ -29,14 +44,19 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null)
         if (_generator is null)
         {
             _generator = new WorldCaseGenerator(file with { Seed = GetGeneratorSeed() }, result);
-            (Plain, _users) = (Plain.WithOrderOf(result), result.Users);
+            (Plain, _users, _hasSetup) = (Plain.WithOrderOf(result), result.Users, result.SetUpAt is not null);
+            Orders.LearnFirstRun(result);
+        }
+        else
+        {
+            Orders.Learn(worldCase.Plan, result);
         }
 
         if (result.HasPassed)
         {
             var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
             observer.Read(result.Log, result.SetUpAt ?? TimeSpan.Zero);
-            _generator.Learn(worldCase, result, observer.Lineage.Finish());
+            _generator.Learn(worldCase with { Plan = null }, result, observer.Lineage.Finish());
             Coverage.Add(worldCase, result, observer);
         }
     }
@@ -77,6 +97,13 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null)
             HasVariedLatency = minimal.File.Network != file.Network,
             IsPartlyShrunk = shrinker.HasStoppedEarly,
         };
+    }
+
+    // The cluster keeps the seed and the latencies of the first run, so the same steps get the same responses.
+    private WorldCase PlanOrder(int run)
+    {
+        var random = new DeterministicRandom(GetGeneratorSeed()).Stream(FormattableString.Invariant($"order {run}"));
+        return new(file, []) { HasSetup = _hasSetup, Plan = Orders.Plan(random.NextUInt64()) };
     }
 
     // Tests with the same requests would otherwise get the same faults.

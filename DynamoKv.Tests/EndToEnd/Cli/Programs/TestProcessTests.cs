@@ -83,6 +83,21 @@ public sealed class TestProcessTests : IDisposable
         Assert.Matches(@"^Run \d+ fails with 1 fault:(?s:.*)RangeError: the put failed\n", output);
     }
 
+    [Fact]
+    public async Task Without_faults_a_program_can_expect_every_request_to_succeed()
+    {
+        const string Script = """
+            const url = process.env.DYNAMOKV_URL;
+            const put = user => fetch(`${url}/as/${user}/api/v1/data/k`, { method: "PUT", body: user });
+            for (const user of ["ann", "bob"]) put(user).then(() => put(user));
+            """;
+
+        var (code, output) = await TestAsync("--no-faults", "--", Requires.Program("node"), "-e", Script);
+
+        Assert.Equal(0, code);
+        Assert.Matches(@"\nThe program: \d+ runs, no faults, (all )?\d orders", output);
+    }
+
     [Theory]
     [InlineData("cat; echo no input", 0, "no input")]
     [InlineData("seq 7000000; echo the end; exit 3", 3, "7000000\nthe end")]

@@ -43,6 +43,24 @@ public sealed class TestClusterUserTests(ListeningServer server) : IClassFixture
     }
 
     [Fact]
+    public async Task A_step_has_the_content_of_every_line_of_its_batch()
+    {
+        using var cluster = server.Runs.CreateTestCluster(Plain);
+
+        foreach (var values in "xy xy zy xz".Split(' '))
+        {
+            using var batch = ServerFixture.CreateTextContent(
+                string.Concat(values.Select(value => $$"""{"op":"put","key":"k","value":"{{value}}"}""" + "\n")),
+                "application/x-ndjson");
+            await SendAsync(cluster, "ann", "data:batch", batch);
+        }
+
+        var result = cluster.TestCluster!.GetResult(null);
+        Assert.Equal([2, 1, 1], result.Steps.CountBy(step => step.Content).Select(pair => pair.Value));
+        Assert.Empty(result.ParallelUsers);
+    }
+
+    [Fact]
     public async Task The_seed_decides_whether_a_lost_response_closes_or_resets_the_connection()
     {
         using var cluster = server.Runs.CreateTestCluster(Plain);

@@ -171,16 +171,17 @@ public sealed class ProgramSuiteTests : IDisposable
         var (code, text) = await SearchAsync(runs: 4, program: async () =>
         {
             await BeginAsync("empty");
-            await BeginAsync("settled");
+            await PassAsync("settled");
             await ControlAsync(new { action = "settle" });
             await PutAsync();
             return await PassAsync(Runs == 1 ? ["a"] : ["a", "late"]);
         });
 
         Assert.Equal(0, code);
-        Assert.Contains("Warning: Test 'settled': No request ran before 'settle'", text, StringComparison.Ordinal);
+        Assert.Contains("Warning: Test 'settled': 4 writes ran after 'settle'", text, StringComparison.Ordinal);
         Assert.Contains("Warning: Test 'late': It sent requests in only 3 of 4 runs", text, StringComparison.Ordinal);
-        Assert.DoesNotMatch("'empty'|'a'", text);
+        Assert.Matches(@"\nTest 'late': 3 runs, \w+ faults?, 1 order \(fewer than two named users\)\n", text);
+        Assert.DoesNotMatch("'empty'|Warning: Test 'a'", text);
     }
 
     [Fact]
@@ -221,7 +222,9 @@ public sealed class ProgramSuiteTests : IDisposable
     [Theory]
     [InlineData("repeated name", "The test 'a' began twice")]
     [InlineData("repeated start", "The test 'a' sent start_faults twice.*begin_test")]
-    [InlineData("changing names", "No test got faults")]
+    [InlineData("changing names", "No fault reached 't1', 't2', 't3', because")]
+    [InlineData("one changing name", "No fault reached 't1', 't2', 't3', because")]
+    [InlineData("one settled test", "No fault could affect 'a', because")]
     [InlineData("cached", "Run 2 passed without a data request.*Gradle, 'go test' and make")]
     public async Task A_suite_that_the_faults_miss_does_not_pass(string mistake, string expected)
     {
@@ -234,10 +237,18 @@ public sealed class ProgramSuiteTests : IDisposable
                 await ControlAsync(new { action = "start_faults" });
             }
 
+            if (mistake == "one settled test")
+            {
+                await BeginAsync("a");
+                await ControlAsync(new { action = "settle" });
+                await PutAsync();
+            }
+
             return await PassAsync(mistake switch
             {
                 "repeated name" => ["a", "a"],
                 "changing names" => [$"t{Runs}"],
+                "one changing name" => ["b", $"t{Runs}"],
                 "cached" when Runs > 1 => [],
                 _ => ["b"],
             });

@@ -24,15 +24,16 @@ public sealed class TestCommandTests
         Assert.Contains(expected, await GetErrorAsync(line), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("--runs")]
-    [InlineData("--seed")]
-    [InlineData("--scenario")]
-    public async Task Replay_refuses_the_options_of_a_search(string option)
+    [InlineData("--runs", "5")]
+    [InlineData("--seed", "5")]
+    [InlineData("--scenario", "5")]
+    [InlineData("--no-faults", "")]
+    public async Task Replay_refuses_the_options_of_a_search(string option, string value)
     {
         var file = DynamoKv.Engine.Testing.Hosted.TestClusterScenario.Parse(null);
         var text = DynamoKv.Engine.Testing.Search.WorldCaseText.Format(new(file, []));
 
-        var error = await GetErrorAsync($"--replay {text} {option} 5 -- a");
+        var error = await GetErrorAsync($"--replay {text} {option} {value} -- a");
 
         Assert.StartsWith($"Option {option} has no effect with --replay", error, StringComparison.Ordinal);
     }

@@ -68,7 +68,7 @@ public sealed class UserTurnsTests
     public async Task Users_that_wait_for_each_other_get_the_long_wait_only_once()
     {
         var turns = new UserTurns(Plain with { AvoidsRaces = true, WaitsForSlowUsers = true }, _time);
-        var (slow, usual) = (UserOrder.SlowQuietTime, UserOrder.QuietTime);
+        var (slow, usual) = (UserOrder.MaxWait, UserOrder.QuietTime);
         (await Request(turns, "a")).Dispose();
 
         foreach (var (user, wait) in new[] { ("b", slow), ("a", slow), ("b", usual), ("a", usual) })
@@ -181,6 +181,17 @@ public sealed class UserTurnsTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => held);
         (await Request(turns, "a")).Dispose();
         Assert.Equal(("a", 0), (GetOrder(turns), _time.ActiveTimerCount));
+    }
+
+    [Fact]
+    public async Task A_user_is_parallel_only_if_it_cannot_have_had_its_response()
+    {
+        var turns = new UserTurns(WithOrder("aabb"), _time);
+
+        (await Request(turns, "a")).Extend();
+        _ = (Request(turns, "a"), Request(turns, "b"), Request(turns, "b"));
+
+        Assert.Equal("b", Assert.Single(turns.AddTo(Empty).ParallelUsers));
     }
 
     private static WorldCase WithSeed(int seed) => TwoUsers with { File = Plain.File with { Seed = (ulong)seed } };
