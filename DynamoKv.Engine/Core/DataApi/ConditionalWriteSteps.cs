@@ -8,6 +8,9 @@ namespace DynamoKv.Engine.DataApi;
 /// <remarks>The host submits <see cref="Next"/> and calls <see cref="Receive"/> until no request is left.</remarks>
 internal sealed class ConditionalWriteSteps(ClientRequest write, WriteConditions conditions)
 {
+    /// <summary>The write as the client sent it.</summary>
+    public ClientRequest Write => write;
+
     public ClientRequest? Next { get; private set; } = write is ClientRequest.Put put && conditions.IsOnlyIfAbsent
         ? put with { Context = null, OnlyIfAbsent = true, Options = WithOnlyIfUnchanged(put) }
         : new ClientRequest.Get(default, write.Key, new RequestOptions(

@@ -94,6 +94,11 @@ internal sealed record ReplayTimeline(IReadOnlyList<ReplayFrame> Frames, bool Is
     private static Caption? Narrate(
         LogEntry entry, ClusterSnapshot before, Dictionary<OperationId, ReplayRequest> known, HashSet<OperationId> lost)
     {
+        if (entry.What is WorldEvent.ClientAsked asked && known.GetValueOrDefault(asked.Operation)?.Client is { } name)
+        {
+            entry = entry with { What = asked with { Client = name } };
+        }
+
         var client = entry.What is TraceEvent.ClientAnswered answered
             ? known.GetValueOrDefault(answered.Response.Operation)?.Client
             : null;

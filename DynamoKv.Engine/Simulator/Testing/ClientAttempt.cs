@@ -1,3 +1,5 @@
+using DynamoKv.Engine.DataApi;
+
 namespace DynamoKv.Engine.Testing;
 
 /// <summary>One request that a client sent to one node. Each retry is another attempt.</summary>
@@ -18,6 +20,9 @@ public sealed record ClientAttempt(string Client, string Node, OperationKind Ope
     public TimeSpan? EndedAt { get; init; }
 
     internal ClientRequest? Request { get; init; }
+
+    /// <summary>The conditional write of a program that this request is a step of, if any.</summary>
+    internal ConditionalWriteSteps? Steps { get; init; }
 
     /// <summary>The node's response, even if the client never received it.</summary>
     internal ClientResponse? Response { get; init; }

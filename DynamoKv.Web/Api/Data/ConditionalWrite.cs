@@ -11,9 +11,11 @@ internal static class ConditionalWrite
     {
         var steps = new ConditionalWriteSteps(write, conditions.ForWrites);
         var stepClient = client.ForSteps(timeout: null);
-        while (steps.Next is { } request)
+        while (steps.Next is { } next)
         {
-            steps.Receive(await stepClient.SubmitAsync(request, cancellation));
+            steps.Receive(stepClient is IConditionalWriteClient recorder
+                ? await recorder.SubmitNextAsync(steps, cancellation)
+                : await stepClient.SubmitAsync(next, cancellation));
         }
 
         if (steps.IsRejectedByRead)

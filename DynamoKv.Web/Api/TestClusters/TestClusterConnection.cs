@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Testing.Hosted;
 using DynamoKv.Web.Api.Data;
 using DynamoKv.Web.Sessions.Simulation;
@@ -8,7 +9,7 @@ namespace DynamoKv.Web.Api.TestClusters;
 
 /// <summary>Submits the operations of one HTTP request to a test cluster, and closes the connection if one is lost.</summary>
 internal sealed class TestClusterConnection(HttpContext http, IRingProvider rings, TestClusterSession cluster, NodeId? via)
-    : IDataClient
+    : IDataClient, IConditionalWriteClient
 {
     private readonly string _user = TestClusterMiddleware.GetUser(http);
     private UserTurns.Turn? _turn;
@@ -46,7 +47,14 @@ internal sealed class TestClusterConnection(HttpContext http, IRingProvider ring
         _hasOnlyTurn = true;
     }
 
-    public async Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation)
+    public Task<ClientResponse> SubmitAsync(ClientRequest request, CancellationToken cancellation) =>
+        SendAsync(request, steps: null, cancellation);
+
+    public Task<ClientResponse> SubmitNextAsync(ConditionalWriteSteps steps, CancellationToken cancellation) =>
+        SendAsync(steps.Next!, steps, cancellation);
+
+    private async Task<ClientResponse> SendAsync(
+        ClientRequest request, ConditionalWriteSteps? steps, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
 
@@ -62,7 +70,7 @@ internal sealed class TestClusterConnection(HttpContext http, IRingProvider ring
             await TakeTurnAsync();
         }
 
-        var response = cluster.Send(_user, via, request);
+        var response = cluster.Send(_user, via, request, steps);
         _turn!.Extend(request);
         if (response is null)
         {

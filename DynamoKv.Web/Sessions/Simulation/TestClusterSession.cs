@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Hosted;
 
@@ -31,11 +32,12 @@ internal sealed class TestClusterSession(
     public bool TakeIsReset(string user) => state.ReadUnderLock(() => _endings.TakeIsReset(user));
 
     /// <inheritdoc cref="TestCluster.Send"/>
-    public ClientResponse? Send(string user, NodeId? via, ClientRequest request) => Simulate(() =>
-    {
-        state.ThrowIfPaused();
-        return _cluster.Send(user, via, request);
-    });
+    public ClientResponse? Send(string user, NodeId? via, ClientRequest request, ConditionalWriteSteps? steps = null) =>
+        Simulate(() =>
+        {
+            state.ThrowIfPaused();
+            return _cluster.Send(user, via, request, steps);
+        });
 
     public void LoseNextWriteResponse(string user) => driver.Update(() => _cluster.LoseNextWriteResponse(user));
 

@@ -1,4 +1,5 @@
 using DynamoKv.Client.Transport;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Testing.Runtime;
 
@@ -47,9 +48,9 @@ internal sealed class TestCluster
     public bool HasEndedSetup => _setUpAt is not null;
 
     /// <inheritdoc cref="TestClusterChannel.Send"/>
-    public ClientResponse? Send(string user, NodeId? via, ClientRequest request)
+    public ClientResponse? Send(string user, NodeId? via, ClientRequest request, ConditionalWriteSteps? steps = null)
     {
-        var response = _channel.Send(user, via, request);
+        var response = _channel.Send(user, via, request, steps);
         if (response is null)
         {
             _clock.Simulate(DefaultRetryDelay);

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Runtime.Workloads;
 using DynamoKv.Engine.Testing.Runtime;
@@ -40,10 +41,11 @@ internal sealed class TestClusterChannel
     /// <summary>Returns the response, or null if the client must see a closed connection.</summary>
     /// <param name="user">The client to which the request and its faults belong.</param>
     /// <param name="via">The node to contact, or null for the next one that is not down.</param>
-    public ClientResponse? Send(string user, NodeId? via, ClientRequest request)
+    /// <param name="steps">The conditional write that the request is a step of, if any.</param>
+    public ClientResponse? Send(string user, NodeId? via, ClientRequest request, ConditionalWriteSteps? steps = null)
     {
         var node = via ?? ChooseNode();
-        var index = _journal.Begin(user, request with { Operation = new OperationId(node, 0) });
+        var index = _journal.Begin(user, request with { Operation = new OperationId(node, 0) }, steps);
         var outcome = Transmit(index, node);
         _journal.End(index, outcome);
         return outcome is AttemptOutcome.Succeeded or AttemptOutcome.Failed ? _journal[index].Response : null;

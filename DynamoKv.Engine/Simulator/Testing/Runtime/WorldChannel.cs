@@ -1,4 +1,5 @@
 using DynamoKv.Client.Transport;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Listings;
 using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Engine.Simulation.Runtime.DotNetClients;
@@ -78,16 +79,10 @@ internal sealed class WorldChannel(
         return reply.Task;
     }
 
-    public bool TakeResponseLoss(string client, Key key)
+    public bool EndAtCheck(string client, NodeId node, ConditionalWriteSteps steps)
     {
         var isLost = faults.TakeInjectedWriteLoss(client);
-        if (isLost)
-        {
-            journal.AddNote(
-                WorldNoteKind.ClientFault,
-                $"The network loses the response to {client}'s rejected conditional write to '{key.Text}'.");
-        }
-
+        journal.AddUnsentWrite(client, node, steps, isLost);
         return isLost;
     }
 

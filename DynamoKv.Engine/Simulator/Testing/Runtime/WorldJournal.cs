@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Simulation.Runtime;
 using DynamoKv.Engine.Simulation.Runtime.Workloads;
 
@@ -26,6 +27,21 @@ internal sealed class WorldJournal(SimulationWorld engine)
     public void AddNote(WorldNoteKind kind, string text) =>
         _notes.Add(new WorldNote(engine.Now.SinceStart, kind, text, _attempts.Count));
 
+    /// <summary>Records a conditional write that its read has ended, so that it made no attempt.</summary>
+    /// <param name="isLost">True if the client does not receive the response.</param>
+    public void AddUnsentWrite(string client, NodeId node, ConditionalWriteSteps steps, bool isLost)
+    {
+        var now = engine.Now.SinceStart;
+        var check = new ClientAttempt(client, node.Value, OperationKind.Get, steps.Write.Key.Text, now)
+        {
+            Steps = steps,
+            Outcome = isLost ? AttemptOutcome.ConnectionLost : AttemptOutcome.Succeeded,
+            Loss = isLost ? ClientFaultKind.LoseResponse : null,
+        };
+        var kind = isLost ? WorldNoteKind.ClientFault : WorldNoteKind.Call;
+        _notes.Add(new WorldNote(now, kind, "", _attempts.Count) { Check = check });
+    }
+
     /// <summary>Returns true if a request for a key has failed since a time. A null client matches all.</summary>
     public bool HasFailedSince(TimeSpan start, string? client, string key) => Enumerable.Range(1, _attempts.Count)
         .Select(age => _attempts[^age])
@@ -34,13 +50,14 @@ internal sealed class WorldJournal(SimulationWorld engine)
             && one.Outcome is not (AttemptOutcome.Succeeded or AttemptOutcome.Pending));
 
     /// <summary>Records that a client sent a request, and returns the index of the attempt.</summary>
-    public int Begin(string client, ClientRequest request)
+    public int Begin(string client, ClientRequest request, ConditionalWriteSteps? steps = null)
     {
         var (operation, now) = (request.Operation, engine.Now);
         _attempts.Add(new ClientAttempt(client, operation.Entry.Value, request.Kind, request.Key.Text, now.SinceStart)
         {
             Number = _attemptCounts[client] = _attemptCounts.GetValueOrDefault(client) + 1,
             Request = request,
+            Steps = steps,
         });
         Log(new WorldEvent.ClientAsked(client, operation.ToString(), operation, request.Kind, request.Key, 1, now));
         return _attempts.Count - 1;

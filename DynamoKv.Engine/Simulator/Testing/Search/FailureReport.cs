@@ -61,7 +61,9 @@ internal static class FailureReport
             result.Log,
             result.Attempts.Select(one => new ReplayRequest(
                 one.Request!.Operation,
-                one.Client == TestCluster.UnnamedUser ? null : one.Client,
+                one is { Steps: not null, Operation: OperationKind.Get } ? $"{one.Client}'s precondition check"
+                    : one.Client == TestCluster.UnnamedUser ? null
+                    : one.Client,
                 IsUnheard: one.Outcome is AttemptOutcome.ConnectionLost or AttemptOutcome.Abandoned)));
 
     /// <summary>Returns the test's own failure, followed by the reason that the run could not finish.</summary>

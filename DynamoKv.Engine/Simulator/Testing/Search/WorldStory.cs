@@ -20,7 +20,7 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
         // At the same instant, node faults come first, and a note precedes the requests that were sent after it.
         var faults = FailureStory.DescribeFaults(result.Log)
             .Select(line => new Candidate(line, Order: -1, IsUnusual: true));
-        var notes = result.Notes.Select(note => new Candidate(
+        var notes = result.Notes.Where(note => note.Check is null).Select(note => new Candidate(
             Line: new StoryLine(
                 note.At, (note.Kind == WorldNoteKind.Test ? "Note: " : "") + Clean(note.Text, MaxNoteLength))
             {
@@ -30,20 +30,13 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
             IsUnusual: note.Kind != WorldNoteKind.Test));
         var stores = result.Log.Where(entry => FindStoredOperation(entry) is not null)
             .ToLookup(entry => FindStoredOperation(entry)!.Value);
-        var puts = result.Attempts.Select(attempt => attempt.Request).OfType<ClientRequest.Put>();
+        StoryRequest[] sent = [.. StoryRequest.FromRun(result)];
+        var puts = sent.Select(request => request.Attempt.Request).OfType<ClientRequest.Put>();
         var teller = new WorldStory(new(puts.Select(put => put.Content.Value)), stores, namesHolders);
-        var requests = result.Attempts.Select((attempt, index) => new Candidate(
-            Line: new StoryLine(attempt.SentAt, teller.Describe(attempt))
-            {
-                IsFault = attempt.Loss is not null || attempt.Delay is not null,
-                FullValues = teller.GetFullValues(attempt),
-            },
-            Order: (2 * index) + 1,
-            IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null,
-            IsWrite: attempt.Operation != OperationKind.Get));
+        var requests = sent.Select(teller.ToCandidate);
         var arrivals = teller.DescribeLateWrites(result.Attempts)
             .Select(line => new Candidate(line, Order: -1, IsUnusual: true, IsWrite: true));
-        var all = faults.Concat(arrivals).Concat(notes).Concat(requests)
+        var all = faults.Concat(arrivals).Concat(requests).Concat(notes)
             .OrderBy(one => one.Line.At).ThenBy(one => one.Order).ToArray();
 
         var (story, next) = (ImmutableArray.CreateBuilder<StoryLine>(), 0);
@@ -81,17 +74,36 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
         _ => null,
     };
 
-    private static string DescribeTerms(ClientRequest? request)
+    private static string DescribeTerms(ClientAttempt attempt)
     {
+        var request = attempt.Request;
+        var isConditional = attempt.Steps is not null
+            || request is { Options.OnlyIfUnchanged: true } or ClientRequest.Put { OnlyIfAbsent: true };
         string?[] terms =
         [
             request is ClientRequest.Put { Content.TimeToLive: { } ttl }
                 ? $" with a TTL of {DurationText.Exact(ttl)}"
                 : null,
-            request is ClientRequest.Put { Context: null, OnlyIfAbsent: false }
-                or ClientRequest.Delete { Context: null } ? " without a context" : null,
+            isConditional ? " with a precondition"
+                : request is ClientRequest.Put { Context: null } or ClientRequest.Delete { Context: null }
+                    ? " without a context"
+                    : null,
         ];
         return string.Join(" and", terms.OfType<string>());
+    }
+
+    private Candidate ToCandidate(StoryRequest request)
+    {
+        var attempt = request.Attempt;
+        return new(
+            Line: new StoryLine(attempt.SentAt, Describe(attempt))
+            {
+                IsFault = attempt.Loss is not null || attempt.Delay is not null,
+                FullValues = GetFullValues(attempt),
+            },
+            Order: request.Order,
+            IsUnusual: attempt.Outcome != AttemptOutcome.Succeeded || attempt.Delay is not null,
+            IsWrite: attempt.Operation != OperationKind.Get);
     }
 
     // A write gets a second line if it takes effect after its client has given up, or if a delay lets others overtake.
@@ -106,7 +118,7 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
             ? $"write of {DescribeValue(put.Content.Value)} to"
             : "delete of"
         let text = $"{Clean(write.Client, MaxValueLength)}'s late {what} '{Clean(write.Key, MaxValueLength)}'"
-            + $"{DescribeTerms(write.Request)} takes effect."
+            + $"{DescribeTerms(write)} takes effect."
         select new StoryLine(at, text) { Event = first.Number };
 
     // Deferred, because only the replay page needs the values.
@@ -139,7 +151,7 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
             ClientRequest.Delete => $"deletes {key}",
             _ => $"reads {key}",
         };
-        var route = attempt.Node + DescribeTerms(attempt.Request) + (attempt.Delay is { } delay
+        var route = attempt.Node + DescribeTerms(attempt) + (attempt.Delay is { } delay
             ? $" (the network delays the request by {ScenarioValueFormatter.FormatDuration(delay)})"
             : "");
         return $"{Clean(attempt.Client, MaxValueLength)} {action} via {route}{DescribeOutcome(attempt)}.";
@@ -154,6 +166,8 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
         var effect = namesHolders && isStored && attempt.Operation != OperationKind.Get
             ? $". The write {verb} on {StoryText.List(nodes.Order(StringComparer.Ordinal))}"
             : attempt.Response is ClientResponse.Stored ? ". The write is applied anyway"
+            : attempt is { Response: ClientResponse.Changed or ClientResponse.AlreadyExists }
+                or { Response: ClientResponse.Read, Operation: not OperationKind.Get } ? ". Nothing is written"
             : "";
         return attempt.Outcome switch
         {
@@ -173,8 +187,8 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
         ClientResponse.Written { Versions.LiveCount: > 1 and var count } => $", which leaves {count} siblings",
         ClientResponse.Deleted { Versions.LiveCount: > 0 } => ", but a concurrent value remains",
         ClientResponse.NothingToDelete => ", but finds nothing to delete",
-        ClientResponse.AlreadyExists => ", but the key already exists",
-        ClientResponse.Changed => ", but the key has changed",
+        ClientResponse.AlreadyExists => ", but the key already exists (412)",
+        ClientResponse.Changed => ", but the precondition fails (412)",
         ClientResponse.TooManySiblings => ", but the key has too many siblings",
         ClientResponse.QuorumMissed { MayBeSeen: true } => ", but the quorum is missed. The write may take effect",
         ClientResponse.QuorumMissed => ", but the quorum is missed",

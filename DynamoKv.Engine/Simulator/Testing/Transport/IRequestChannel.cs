@@ -1,3 +1,5 @@
+using DynamoKv.Engine.DataApi;
+
 namespace DynamoKv.Engine.Testing.Transport;
 
 /// <summary>The connections from simulated clients to simulated nodes. Used only on the simulation's thread.</summary>
@@ -22,9 +24,9 @@ internal interface IRequestChannel
         string client, NodeId node, ClientRequest request, bool isConditionCheck, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Returns true if the test asked to lose the response to a conditional write that ended with its condition check.
+    /// Reports a conditional write that ended with its condition check. Returns true if its response is lost.
     /// </summary>
-    bool TakeResponseLoss(string client, Key key);
+    bool EndAtCheck(string client, NodeId node, ConditionalWriteSteps steps);
 
     /// <summary>Returns the placement that a node knows, or null if the node has none or is not running.</summary>
     Placement? FindPlacement(NodeId node);

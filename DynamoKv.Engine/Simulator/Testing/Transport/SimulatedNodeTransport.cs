@@ -182,7 +182,7 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
             }
 
             steps.Receive(responded.Response);
-            if (next is ClientRequest.Get && steps.Next is null && channel.TakeResponseLoss(client, request.Key))
+            if (next is ClientRequest.Get && steps.Next is null && channel.EndAtCheck(client, id, steps))
             {
                 return new ChannelReply.ConnectionBroken();
             }

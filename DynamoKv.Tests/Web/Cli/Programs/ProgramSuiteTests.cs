@@ -156,6 +156,21 @@ public sealed class ProgramSuiteTests : IDisposable
     }
 
     [Fact]
+    public async Task A_story_shows_each_conditional_put_as_one_write()
+    {
+        var (_, text) = await SearchAsync(runs: 1, program: async () =>
+        {
+            await LikeAsync("cy");
+            await LikeAsync("ann", whileLiking: "bob");
+            return new ProgramExit(1);
+        });
+
+        Assert.Equal(3, Regex.Count(text, " reads 'likes'"));
+        Assert.Matches(@"bob writes bob to 'likes' via . with a precondition\.\n", text);
+        Assert.Matches(@"ann writes ann to 'likes' via . with a precondition, but .* \(412\)\.\n", text);
+    }
+
+    [Fact]
     public async Task Requests_before_the_first_test_get_no_faults()
     {
         var (code, text) = await SearchAsync(runs: 20, program: async () =>

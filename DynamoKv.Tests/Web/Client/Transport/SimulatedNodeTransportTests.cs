@@ -1,5 +1,6 @@
 using DynamoKv.Client;
 using DynamoKv.Client.Transport;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Testing.Transport;
 using DynamoKv.Tests.Api.Data;
 using DynamoKv.Tests.Testing.Transport;
@@ -156,7 +157,7 @@ public sealed class SimulatedNodeTransportTests(SimulatedNodeTransportTests.List
 
         public Task<bool> ProbeAsync(string client, NodeId node) => throw new NotSupportedException();
 
-        public bool TakeResponseLoss(string client, Key key) => false;
+        public bool EndAtCheck(string client, NodeId node, ConditionalWriteSteps steps) => false;
 
         public Task<ChannelReply> ScanAsync(
             string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken) =>

@@ -1,4 +1,5 @@
 using DynamoKv.Client;
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Testing.Transport;
 using DynamoKv.Tests.Client.Transport;
 using DynamoKv.Tests.Testing.Transport;
@@ -190,7 +191,7 @@ public sealed class RetryParityTests(SimulatedNodeTransportTests.Listener listen
 
         public Task<bool> ProbeAsync(string client, NodeId node) => throw new NotSupportedException();
 
-        public bool TakeResponseLoss(string client, Key key) => false;
+        public bool EndAtCheck(string client, NodeId node, ConditionalWriteSteps steps) => false;
 
         public Task<ChannelReply> ScanAsync(
             string client, NodeId node, string prefix, Key? after, CancellationToken cancellationToken) =>

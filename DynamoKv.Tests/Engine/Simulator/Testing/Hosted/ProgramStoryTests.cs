@@ -26,6 +26,40 @@ public sealed class ProgramStoryTests
             line => Assert.Equal("The time advances by 2 h.", line));
     }
 
+    [Theory]
+    [InlineData("*", null, ".")]
+    [InlineData("stale", null, ", but the precondition fails (412).")]
+    [InlineData("*", nameof(ClientFaultKind.DropRequest), ", but the network drops the request.")]
+    [InlineData("*", nameof(ClientFaultKind.LoseResponse), ", but the network loses the response. Nothing is written.")]
+    [InlineData("*", nameof(ClientFaultKind.DelayRequest), " (the network delays the request by 2s).")]
+    public void A_conditional_put_is_one_write_whatever_happens_to_its_read(string tag, string? kind, string ending)
+    {
+        var fault = kind is null ? null : new ClientFault("ann", 2, Enum.Parse<ClientFaultKind>(kind), Seconds(2));
+
+        var result = Run(fault, program =>
+        {
+            program.Write("k", "one", null);
+            program.WriteIfMatch("k", "two", tag);
+        });
+
+        var line = Assert.Single(Tell(result).Skip(1));
+        Assert.StartsWith("ann writes two to 'k' via ", line, StringComparison.Ordinal);
+        Assert.EndsWith($" with a precondition{ending}", line, StringComparison.Ordinal);
+        Assert.DoesNotContain("ann reads", Render(result), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_conditional_put_follows_the_write_that_overtakes_it()
+    {
+        var story = Tell(Run(null, program =>
+        {
+            program.Write("k", "one", null);
+            program.WriteIfMatch("k", "two", "*", afterStep: () => program.Write("k", "other", null));
+        }));
+
+        Assert.Equal(["one", "other", "two", "other"], story.Select(line => line.Split(' ')[2]));
+    }
+
     [Fact]
     public void A_late_write_has_a_line_between_the_writes_that_it_destroys_and_the_read()
     {

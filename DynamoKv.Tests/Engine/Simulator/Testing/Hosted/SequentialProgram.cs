@@ -1,3 +1,4 @@
+using DynamoKv.Engine.DataApi;
 using DynamoKv.Engine.Scenarios.Running;
 using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Hosted;
@@ -38,6 +39,19 @@ internal sealed class SequentialProgram(TestCluster cluster)
         var content = WriteContent.Text(value) with { TimeToLive = ttl };
         var request = new ClientRequest.Put(default, Key.Of(key), Options, content, context, OnlyIfAbsent: false);
         return Send(request) is ClientResponse.Written;
+    }
+
+    /// <summary>Sends the steps of a put with If-Match, as a server does.</summary>
+    /// <param name="afterStep">Runs after each step that gets a response.</param>
+    public void WriteIfMatch(string key, string value, string tag, Action? afterStep = null)
+    {
+        var put = new ClientRequest.Put(default, Key.Of(key), Options, WriteContent.Text(value), null, false);
+        var steps = new ConditionalWriteSteps(put, new(EntityTagCondition.Parse(tag), null));
+        while (steps.Next is { } next && cluster.Send(User, via: null, next, steps) is { } response)
+        {
+            steps.Receive(response);
+            afterStep?.Invoke();
+        }
     }
 
     /// <summary>Reads, changes and writes a key, and returns true if one of three attempts succeeds.</summary>

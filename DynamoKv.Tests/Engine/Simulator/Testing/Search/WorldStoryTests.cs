@@ -30,6 +30,29 @@ public sealed class WorldStoryTests
         Assert.Contains($"ann {line}", WorldStory.Tell(result, 24).Select(one => one.Text));
     }
 
+    [Theory]
+    [InlineData(false, false, "but the precondition fails (412).")]
+    [InlineData(true, false, "but the key already exists (412).")]
+    [InlineData(false, true, "but the network loses the response. Nothing is written.")]
+    public void A_rejected_conditional_put_is_shown_with_its_value(bool ifAbsent, bool isLost, string ending)
+    {
+        var result = Pass(async world =>
+        {
+            var ann = world.Pin("ann", "A");
+            await ann.WriteAsync("milk");
+            if (isLost)
+            {
+                world.Faults.LoseNextWriteResponse("ann");
+            }
+
+            WriteOptions options = ifAbsent ? new() { IfAbsent = true } : new() { IfMatch = "\"stale\"" };
+            await ann.PutAsync(KeyContext.Blind("k"), "eggs", options, NoToken);
+        });
+
+        Assert.Equal(
+            $"ann writes eggs to 'k' via A with a precondition, {ending}", WorldStory.Tell(result, 24)[1].Text);
+    }
+
     [Fact]
     public void Each_call_that_meets_a_fault_has_one_line_with_its_outcome()
     {
