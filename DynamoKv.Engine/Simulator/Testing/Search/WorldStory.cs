@@ -96,7 +96,7 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
     {
         var attempt = request.Attempt;
         return new(
-            Line: new StoryLine(attempt.SentAt, Describe(attempt))
+            Line: new StoryLine(attempt.SentAt, Describe(attempt) + DescribeFallbacks(request))
             {
                 IsFault = attempt.Loss is not null || attempt.Delay is not null,
                 FullValues = GetFullValues(attempt),
@@ -155,6 +155,31 @@ internal sealed class WorldStory(ValueExcerpts excerpts, ILookup<OperationId, Lo
             ? $" (the network delays the request by {ScenarioValueFormatter.FormatDuration(delay)})"
             : "");
         return $"{Clean(attempt.Client, MaxValueLength)} {action} via {route}{DescribeOutcome(attempt)}.";
+    }
+
+    // A response names only the nodes of its quorum, and a fallback node can store a write after that.
+    private string DescribeFallbacks(StoryRequest request)
+    {
+        var attempt = request.Attempt;
+        LogEntry[] entries = attempt.Operation == OperationKind.Get ? [] : [.. stores[attempt.Request!.Operation]];
+        var replicas = entries.Where(entry => entry.What is TraceEvent.VersionsStored).Select(entry => entry.Node);
+        var holders =
+            from entry in entries
+            let hint = entry.What as TraceEvent.HintKept
+            where hint is not null && !replicas.Contains(entry.Node)
+            select new FallbackReplica(entry.Node!.Value, hint.Target);
+        FallbackReplica[] fallbacks =
+        [
+            .. request.Check?.Response?.Replicas.Hinted ?? [], .. attempt.Response?.Replicas.Hinted ?? [], .. holders,
+        ];
+        NodeId[] nodes = [.. fallbacks.Select(one => one.Holder).Distinct().Order()];
+        var absent = StoryText.List(fallbacks.Select(one => one.Intended).Distinct().Order());
+        return nodes switch
+        {
+            [] => "",
+            [var only] => $" Fallback node {only} takes part in place of {absent}.",
+            _ => $" Fallback nodes {StoryText.List(nodes)} take part in place of {absent}.",
+        };
     }
 
     private string DescribeOutcome(ClientAttempt attempt)

@@ -53,6 +53,32 @@ public sealed class WorldStoryTests
             $"ann writes eggs to 'k' via A with a precondition, {ending}", WorldStory.Tell(result, 24)[1].Text);
     }
 
+    [Theory]
+    [InlineData(0, @"(context|milk)\.$")]
+    [InlineData(2, @"\. Fallback nodes? . (and . )?takes? part in place of [A-E]( and .)?\.$")]
+    public void A_line_names_the_fallback_nodes_of_a_read_or_a_write(int crashes, string ending)
+    {
+        var result = Pass(async world =>
+        {
+            var replicas = world.ReplicasOf("k");
+            await world.DelayAsync(Seconds(3));
+            foreach (var node in replicas.Skip(1).Take(crashes))
+            {
+                world.Faults.Crash(node);
+            }
+
+            await world.DelayAsync(Seconds(30));
+            var ann = world.Pin("ann", replicas[0]);
+            await ann.WriteAsync("milk");
+            await ann.ReadAsync();
+        });
+
+        Assert.Collection(
+            WorldStory.Tell(result, 24).Select(line => line.Text).TakeLast(2),
+            line => Assert.Matches($"^ann writes milk.*{ending}", line),
+            line => Assert.Matches($"^ann reads.*{ending}", line));
+    }
+
     [Fact]
     public void Each_call_that_meets_a_fault_has_one_line_with_its_outcome()
     {
