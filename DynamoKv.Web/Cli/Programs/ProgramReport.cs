@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using DynamoKv.Engine.Hunting.Stories;
 using DynamoKv.Engine.Storage.Files;
+using DynamoKv.Engine.Testing;
 using DynamoKv.Engine.Testing.Search;
 using DynamoKv.Web.Sessions.Hosting;
 
@@ -34,10 +35,7 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
                 Write(output, $"Run 1 fails without generated faults: {DescribeEnding(run.Exit)}");
                 return ExitCodes.Failure;
             case ProgramVerdict.FailingSuite(var number, var run, { } reason):
-                WriteCause(
-                    FormattableString.Invariant($"Run {number:N0} fails"),
-                    run.Result.Problem?.Message ?? run.Exit.Describe());
-                Write(output, reason);
+                PrintSuiteFailure(number, run, reason);
                 return ExitCodes.Failure;
             default:
                 throw new UnreachableException($"Unknown verdict {verdict}.");
@@ -58,6 +56,8 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
             ? []
             : lines.TakeLast(MaxOutputLines).Select(ErrorLine.Shorten).Select(Indent).Prepend(heading);
     }
+
+    private static string FormatReplayOption(WorldCase worldCase) => $"--replay '{WorldCaseText.Format(worldCase)}'";
 
     private static string Indent(string line) => $"  {line}";
 
@@ -89,12 +89,11 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
         var programOutput = DescribeOutput(wholeExit).ToList();
         var cause = result.Problem?.Message
             ?? (wholeExit is null ? result.Exception!.Message : DescribeEnding(wholeExit));
-        var story = FailureStory.Format(WorldStory.Tell(result, FailureReport.MaxMessageLines, namesHolders: true));
 
         Write(output, programOutput);
         WriteCause(headline, cause);
         Write(output, cause.Contains('\n') ? ["What happened:"] : []);
-        Write(output, story.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Indent));
+        WriteStory(result);
         string?[] notes =
         [
             failure.HasVariedLatency ? "Message latencies vary in this run, so replicas can lag behind." : null,
@@ -102,15 +101,61 @@ internal sealed class ProgramReport(string[] commandLine, string folder, TextWri
             failing.Caveat,
         ];
         Write(output, notes.OfType<string>());
+        var summary = string.Join(' ', notes.OfType<string>().Prepend($"{headline}."));
+        WritePage("Repeat it", failure.Case, result, summary, cause.Split('\n').Concat(programOutput));
+    }
 
-        var option = $"--replay '{WorldCaseText.Format(failure.Case)}'";
+    // No test is known to fail alone, so the story is that of the most likely one.
+    private void PrintSuiteFailure(int number, ProgramRun run, string reason)
+    {
+        var (suite, problem) = (run.Suite, run.Result.Problem);
+        var headline = FormattableString.Invariant($"Run {number:N0} fails");
+        var cause = problem?.Message ?? run.Exit.Describe();
+        WriteCause(headline, cause);
+        if (suite.Cases is not [.., var last])
+        {
+            Write(output, reason);
+            return;
+        }
+
+        var named = problem is null ? run.FindNamedCases().FirstOrDefault() : null;
+        var told = named ?? suite.Cases.FirstOrDefault(one => one.Test == suite.Focus.Case.Test) ?? last;
+        var name = QuotedNames.Format([told.Test]);
+        var subject = problem is not null || suite.Cases.Count == 1 ? name
+            : named is null ? $"{name}, the last test (the output does not name the failed one)"
+            : $"{name}, which the output names";
+        if (suite.FindResult(told.Test) is not { } result)
+        {
+            Write(output, reason, $"The suite is too large to keep the story of {subject}.");
+            Write(output, $"Rerun that test with {FormatReplayOption(told)}.");
+            return;
+        }
+
+        Write(output, $"What happened in {subject}:");
+        WriteStory(result);
+        Write(output, reason);
+        var summary = $"{headline}. This page shows {subject}. {reason}";
+        WritePage("Rerun that test", told, result, summary, cause.Split('\n'));
+    }
+
+    private void WriteStory(WorldRunResult result)
+    {
+        var story = FailureStory.Format(WorldStory.Tell(result, FailureReport.MaxMessageLines, namesHolders: true));
+        Write(output, story.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Indent));
+    }
+
+    /// <param name="advice">The start of the last line, which has the replay option and the path of the page.</param>
+    private void WritePage(
+        string advice, WorldCase worldCase, WorldRunResult result, string summary, IEnumerable<string> cause)
+    {
+        var option = FormatReplayOption(worldCase);
         var path = SavePage(FailureReport.RenderPage(
             result,
-            string.Join(' ', notes.OfType<string>().Prepend($"{headline}.")),
-            string.Join('\n', cause.Split('\n').Concat(programOutput).Select(TerminalText.Escape)),
+            summary,
+            string.Join('\n', cause.Select(TerminalText.Escape)),
             $"dynamokv test {option} -- {string.Join(' ', commandLine.Select(ShellQuoting.Quote))}",
             namesHolders: true));
-        Write(output, $"Repeat it with {option}{(path is null ? "" : $", or open {path}")}.");
+        Write(output, $"{advice} with {option}{(path is null ? "" : $", or open {path}")}.");
     }
 
     private string? SavePage(string page)

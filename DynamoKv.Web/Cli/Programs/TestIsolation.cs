@@ -40,14 +40,9 @@ internal sealed class TestIsolation(SuiteSearch search, Func<SuiteRun, ProgramRu
 
     // A guess costs a run of one test, and can save many runs of the suite. Test runners print the name of a failed
     // test, or stop after it.
-    private static IEnumerable<WorldCase> Guess(ProgramRun failed)
-    {
-        var (output, cases) = (failed.Exit.Describe(), failed.Suite.Cases);
-        return cases.Where(one => one.Test is { } name && output.Contains(name, StringComparison.Ordinal))
-            .OrderByDescending(one => one.Test!.Length)
-            .Union(cases.Where(one => one.Test == failed.Suite.Focus.Case.Test))
-            .Take(MaxGuesses);
-    }
+    private static IEnumerable<WorldCase> Guess(ProgramRun failed) => failed.FindNamedCases()
+        .Union(failed.Suite.Cases.Where(one => one.Test == failed.Suite.Focus.Case.Test))
+        .Take(MaxGuesses);
 
     private ProgramRun? RunAlone(WorldCase worldCase) =>
         execute(SuiteRun.Select(worldCase)) is { HasPassed: false, HasRequests: true } run ? run : null;

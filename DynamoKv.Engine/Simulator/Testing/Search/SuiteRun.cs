@@ -3,8 +3,8 @@ using DynamoKv.Engine.Simulation;
 namespace DynamoKv.Engine.Testing.Search;
 
 /// <summary>
-/// One run of a program, whose tests follow each other. It hands out their cases, and keeps only one of their event
-/// logs, however many tests there are. Not thread-safe.
+/// One run of a program, whose tests follow each other. It hands out their cases, and keeps a bounded number of their
+/// results. Not thread-safe.
 /// </summary>
 /// <param name="getCase">Returns the case of a test. The name is null until the program names its first test.</param>
 /// <param name="learn">Receives the result of each test that has sent a request, as soon as the test ends.</param>
@@ -12,6 +12,7 @@ internal sealed class SuiteRun(Func<string?, WorldCase> getCase, Action<WorldCas
 {
     private readonly HashSet<string> _names = [];
     private readonly List<WorldCase> _cases = [];
+    private readonly RecentResults _results = new();
     private WorldCase? _selected;
 
     /// <summary>The case of the requests that precede the first named test, if there is one.</summary>
@@ -44,6 +45,9 @@ internal sealed class SuiteRun(Func<string?, WorldCase> getCase, Action<WorldCas
     /// <summary>Returns the case of the next test, or null if this run has already had a test of that name.</summary>
     public WorldCase? BeginTest(string name) => _names.Add(name) ? getCase(name) : null;
 
+    /// <summary>Returns the result of one of the <see cref="Cases"/>, or null if it is no longer kept.</summary>
+    public WorldRunResult? FindResult(string? test) => test == Focus.Case.Test ? Focus.Result : _results.Find(test);
+
     /// <summary>Records the result of a test. Call it after the next test's <see cref="BeginTest"/>.</summary>
     public void EndTest(WorldCase worldCase, WorldRunResult result)
     {
@@ -58,6 +62,7 @@ internal sealed class SuiteRun(Func<string?, WorldCase> getCase, Action<WorldCas
         if (!result.Attempts.IsEmpty && (isSelected || (_selected is null && !isPreparation)))
         {
             _cases.Add(worldCase.WithOrderOf(result));
+            _results.Add(worldCase.Test, result);
             learn?.Invoke(worldCase, result);
         }
     }

@@ -95,7 +95,34 @@ public sealed class ProgramSuiteTests : IDisposable
 
         Assert.Equal(1, code);
         Assert.Contains("Faults in 'a', 'c' make the suite fail", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("--replay", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Repeat it", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("FAILED cart > keeps", "cart > keeps", "which the output names")]
+    [InlineData("x keeps\nx likes", "likes > keeps", "which the output names")]
+    [InlineData("A like is lost.", "votes", "the last test")]
+    public async Task A_failure_that_does_not_repeat_has_a_story_and_a_page(string error, string test, string why)
+    {
+        var (code, text) = await SearchAsync(async () =>
+        {
+            foreach (var name in "cart > keeps,likes > keeps,votes".Split(','))
+            {
+                await BeginAsync(name);
+                await PutAsync($"{name.Split(' ')[0]} in run {Runs}");
+            }
+
+            await BeginAsync("empty");
+            return Runs == 3 ? new(1, error) : new(0);
+        });
+
+        Assert.Equal(1, code);
+        var write = $"writes {test.Split(' ')[0]} in run 3";
+        Assert.Matches($"(?s)^Run 3 fails.*What happened in '{test}', {why}.*{write}.*does not repeat", text);
+        Assert.Equal(test, WorldCaseText.Parse(Regex.Match(text, "--replay '(.*)'").Groups[1].Value).Test);
+        var page = Path.Combine(_folder.Path, "replay.html");
+        Assert.Contains(
+            write, await File.ReadAllTextAsync(page, TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -337,11 +364,11 @@ public sealed class ProgramSuiteTests : IDisposable
     private async Task ControlAsync(object body) =>
         (await _http.PostAsJsonAsync($"{_url}/api/v1/control", body)).Dispose();
 
-    private async Task<bool> PutAsync()
+    private async Task<bool> PutAsync(string value = "milk")
     {
         try
         {
-            using var body = new StringContent("milk");
+            using var body = new StringContent(value);
             using var response = await _http.PutAsync($"{_url}/api/v1/data/cart", body);
             return true;
         }
