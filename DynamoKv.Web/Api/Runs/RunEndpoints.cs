@@ -64,10 +64,11 @@ internal static class RunEndpoints
             + "\"seek\", \"to\": n} advances the run to n simulated seconds, or returns 503 if the run reaches its "
             + "limit on events. {\"action\": \"fork\", \"event\": n} "
             + "starts a new run that is identical to this one up to event n. A test cluster also accepts settle, "
-            + "start_faults, lose_write_response, advance with \"seconds\", and begin_test with a \"name\", which "
-            + "replaces the cluster with an empty one at the same address. If the run is stored in the archive, the "
-            + "server reopens it under a new name. Use the name from the response in later requests. Returns 409 for "
-            + "a real cluster, a recording, or a run that belongs to a classroom session.", 400, 404, 409, 415, 503)
+            + "start_faults, lose_write_response, advance with \"seconds\", and begin_test and end_test with a "
+            + "\"name\". The action begin_test replaces the cluster with an empty one at the same address. If the "
+            + "run is stored in the archive, the server reopens it under a new name. Use the name from the response "
+            + "in later requests. Returns 409 for a real cluster, a recording, or a run that belongs to a classroom "
+            + "session.", 400, 404, 409, 415, 503)
             .ProducesResponse<RunCreatedAnswer>(StatusCodes.Status201Created, "application/json")
             .WithMetadata(
                 SupportsStoredRuns.Instance,
@@ -171,11 +172,13 @@ internal static class RunEndpoints
         var body = await ReadJsonBodyAsync(
             call, "action", "speed", "to", "event", TestClusterRequests.SecondsField, TestClusterRequests.NameField);
         var action = body.GetOptionalString("action");
-        RejectInapplicableField(body, action, "speed");
+        RejectInapplicableField(body, action, "speed", "speed");
         RejectInapplicableField(body, action, "to", "seek");
         RejectInapplicableField(body, action, "event", "fork");
         RejectInapplicableField(body, action, TestClusterRequests.SecondsField, TestClusterRequests.AdvanceAction);
-        RejectInapplicableField(body, action, TestClusterRequests.NameField, TestClusterRequests.BeginTestAction);
+        RejectInapplicableField(
+            body, action, TestClusterRequests.NameField, TestClusterRequests.BeginTestAction,
+            TestClusterRequests.EndTestAction);
         if (TestClusterRequests.IsAction(action))
         {
             await (action == TestClusterRequests.AdvanceAction ? call.TakeTurnAsync() : Task.CompletedTask);
@@ -187,7 +190,7 @@ internal static class RunEndpoints
         {
             throw ApiException.BadRequest(
                 "The field 'action' must be play, pause, step, speed, seek or fork. A test cluster also accepts "
-                + "begin_test, start_faults, settle, advance and lose_write_response.");
+                + "begin_test, end_test, start_faults, settle, advance and lose_write_response.");
         }
 
         var session = call.StoredRun is { } stored ? await Task.Run(() => call.Runs.Open(stored.Id, new ReplayMonitor(_ => { }, call.Http.RequestAborted))) : call.Session;
@@ -298,11 +301,13 @@ internal static class RunEndpoints
             "The run was closed and deleted from the archive." : "The run was closed. It was not in the archive.")));
     }
 
-    private static void RejectInapplicableField(JsonElement body, string? action, string property, string? requiredAction = null)
+    private static void RejectInapplicableField(
+        JsonElement body, string? action, string property, params string[] actions)
     {
-        if (action != (requiredAction ?? property) && body.TryGetProperty(property, out _))
+        if (!actions.Any(one => one == action) && body.TryGetProperty(property, out _))
         {
-            throw ApiException.BadRequest($"The field '{property}' is valid only with the action '{requiredAction ?? property}'.");
+            throw ApiException.BadRequest(
+                $"The field '{property}' is valid only with the action '{string.Join("' or '", actions)}'.");
         }
     }
 

@@ -16,6 +16,7 @@ internal static class TestClusterRequests
     public const string AdvanceAction = "advance";
     public const string NameField = "name";
     public const string BeginTestAction = "begin_test";
+    public const string EndTestAction = "end_test";
 
     private const int MaxNameLength = 1_000;
     private const string SettleAction = "settle";
@@ -23,7 +24,8 @@ internal static class TestClusterRequests
     private const string LoseResponseAction = "lose_write_response";
 
     public static bool IsAction([NotNullWhen(true)] string? action) =>
-        action is BeginTestAction or SettleAction or AdvanceAction or StartFaultsAction or LoseResponseAction;
+        action is BeginTestAction or EndTestAction or SettleAction or AdvanceAction or StartFaultsAction
+            or LoseResponseAction;
 
     public static async Task<IClusterSession> CreateAsync(ApiRequestContext call, ulong? seed)
     {
@@ -46,6 +48,10 @@ internal static class TestClusterRequests
         {
             case BeginTestAction:
                 error = BeginTest(call.Runs, (SimulationSession)call.Session, ParseName(body));
+                break;
+            case EndTestAction:
+                var name = ParseName(body);
+                error = ((SimulationSession)call.Session).TestSuite?.CheckEndOfTest(name);
                 break;
             case SettleAction:
                 error = cluster.Settle();

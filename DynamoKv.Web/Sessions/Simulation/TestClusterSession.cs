@@ -11,8 +11,9 @@ namespace DynamoKv.Web.Sessions.Simulation;
 internal sealed class TestClusterSession(
     SimulationState state, SimulationDriver driver, WorldCase worldCase, TimeProvider time)
 {
-    public const string RepeatedStart = "The setup has already ended. Send start_faults once in each test, after it "
-        + "has prepared its data. If the program has several tests, start each one with the action begin_test.";
+    public const string OverlapAdvice = "The tests share one address, so run them one at a time: without "
+        + "pytest-xdist, or with 'node --test --test-concurrency=1', 'jest --runInBand' or "
+        + "'vitest --no-file-parallelism'.";
 
     private readonly TestCluster _cluster = new(state.Run, worldCase);
     private readonly UserTurns _turns = new(worldCase, time);
@@ -20,6 +21,12 @@ internal sealed class TestClusterSession(
 
     /// <summary>True if the program has sent start_faults twice, so that its later tests had no faults.</summary>
     public bool HasRepeatedStart { get; private set; }
+
+    /// <summary>Says how to avoid a second start_faults.</summary>
+    public string RepeatedStartAdvice => "Send start_faults once in each test, after it has prepared its data. "
+        + (worldCase.Test is null
+            ? "If the program has several tests, start each one with the action begin_test, and run them one at a time."
+            : $"A subtest needs a cluster of its own. {OverlapAdvice}");
 
     /// <summary>The simulated time that remains before the run ends.</summary>
     public TimeSpan RemainingTime => state.ReadUnderLock(() => state.Runner.End - state.Run.Now);
@@ -76,7 +83,9 @@ internal sealed class TestClusterSession(
     public string? EndSetup() => Simulate(() =>
     {
         HasRepeatedStart |= _cluster.HasEndedSetup;
-        var error = _cluster.HasEndedSetup ? RepeatedStart : _cluster.EndSetup();
+        var error = _cluster.HasEndedSetup
+            ? $"The setup has already ended. {RepeatedStartAdvice}"
+            : _cluster.EndSetup();
         if (error is null)
         {
             _turns.StartFaults();

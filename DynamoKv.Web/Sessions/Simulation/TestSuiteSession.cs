@@ -45,6 +45,22 @@ internal sealed class TestSuiteSession : IDisposable
         }
     }
 
+    /// <summary>Checks that a test that has finished had its cluster to itself. Returns an error, or null.</summary>
+    public string? CheckEndOfTest(string name)
+    {
+        lock (_gate)
+        {
+            // Only the test's own subtests may have begun since.
+            var current = _cluster.TestCase!.Test;
+            var error = !_suite.HasBegun(name)
+                ? $"The test '{name}' ended, but never began. Send the same name in begin_test and end_test."
+                : $"{current} > ".StartsWith($"{name} > ", StringComparison.Ordinal) ? null
+                : $"The tests '{name}' and '{current}' overlap. {TestClusterSession.OverlapAdvice}";
+            Misuse ??= error;
+            return error;
+        }
+    }
+
     /// <summary>Ends the last test, after the program has exited.</summary>
     public void End()
     {
@@ -70,8 +86,10 @@ internal sealed class TestSuiteSession : IDisposable
         close();
         if (cluster.HasRepeatedStart)
         {
-            var sender = worldCase.Test is { } test ? $"The test '{test}'" : "The program";
-            Misuse ??= $"{sender} sent start_faults twice. {TestClusterSession.RepeatedStart}";
+            var cause = worldCase.Test is { } test
+                ? $"The test '{test}' sent start_faults twice, or it overlaps with another test."
+                : "The program sent start_faults twice.";
+            Misuse ??= $"{cause} {cluster.RepeatedStartAdvice}";
         }
 
         _suite.EndTest(worldCase, result);

@@ -45,6 +45,8 @@ internal sealed class SuiteRun(Func<string?, WorldCase> getCase, Action<WorldCas
     /// <summary>Returns the case of the next test, or null if this run has already had a test of that name.</summary>
     public WorldCase? BeginTest(string name) => _names.Add(name) ? getCase(name) : null;
 
+    public bool HasBegun(string name) => _names.Contains(name);
+
     /// <summary>Returns the result of one of the <see cref="Cases"/>, or null if it is no longer kept.</summary>
     public WorldRunResult? FindResult(string? test) => test == Focus.Case.Test ? Focus.Result : _results.Find(test);
 

@@ -263,7 +263,7 @@ public sealed class ProgramSuiteTests : IDisposable
 
     [Theory]
     [InlineData("repeated name", "The test 'a' began twice")]
-    [InlineData("repeated start", "The test 'a' sent start_faults twice.*begin_test")]
+    [InlineData("repeated start", "The test 'a' sent start_faults twice, or it overlaps.*one at a time")]
     [InlineData("changing names", "No fault reached 't1', 't2', 't3', because")]
     [InlineData("one changing name", "No fault reached 't1', 't2', 't3', because")]
     [InlineData("one settled test", "No fault could affect 'a', because")]
@@ -297,6 +297,29 @@ public sealed class ProgramSuiteTests : IDisposable
         });
 
         Assert.Equal(2, code);
+        Assert.Matches(expected, text);
+    }
+
+    [Theory]
+    [InlineData("+a,-a,+b,-b", 0, "No failure found")]
+    [InlineData("+a,+a > b,-a > b,+a > c,-a > c,-a", 0, "No failure found")]
+    [InlineData("+a,+b,-a,-b", 2, "The tests 'a' and 'b' overlap.*one at a time")]
+    [InlineData("+a,+ab,-ab,-a", 2, "The tests 'a' and 'ab' overlap")]
+    [InlineData("+a,-b", 2, "The test 'b' ended, but never began")]
+    public async Task Only_subtests_may_begin_before_a_test_ends(string steps, int exitCode, string expected)
+    {
+        var (code, text) = await SearchAsync(runs: 1, program: async () =>
+        {
+            foreach (var step in steps.Split(','))
+            {
+                await ControlAsync(new { action = step[0] == '+' ? "begin_test" : "end_test", name = step[1..] });
+                await PutAsync();
+            }
+
+            return new ProgramExit(0);
+        });
+
+        Assert.Equal(exitCode, code);
         Assert.Matches(expected, text);
     }
 
