@@ -8,6 +8,7 @@ WORKDIR /source
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig appsettings.json ./
 COPY docs/ docs/
 COPY examples/cart.py examples/
+COPY examples/testing/conftest.py examples/testing/cluster.mjs examples/testing/
 COPY scenarios/ scenarios/
 COPY exercises/ exercises/
 COPY DynamoKv.Client/ DynamoKv.Client/

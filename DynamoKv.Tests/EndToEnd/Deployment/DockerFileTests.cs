@@ -20,7 +20,8 @@ public sealed class DockerFileTests
         ProblemAssert.None(copied.Where(path => !File.Exists(Repository.GetPath(path)) && !Directory.Exists(Repository.GetPath(path))));
         string[] needed = ["Directory.Build.props", "Directory.Packages.props", "DynamoKv.Client/", "DynamoKv.Engine/", "DynamoKv.Web/",
             .. GetExternalIncludes("DynamoKv.Engine"), .. GetExternalIncludes("DynamoKv.Web"),
-            "docs/", "examples/cart.py"]; // DynamoKv.Web/Manual embeds these.
+            "docs/", "examples/cart.py", // DynamoKv.Web/Manual embeds these, and the fixtures.
+            "examples/testing/conftest.py", "examples/testing/cluster.mjs"];
         ProblemAssert.None(needed.Where(path => !copied.Any(from => path == from || (from.EndsWith('/') && path.StartsWith(from, StringComparison.Ordinal)))));
     }
 

@@ -9,13 +9,47 @@ public sealed class SuiteExampleTests : IDisposable
 
     private readonly TemporaryFolder _folder = new();
 
-    [Theory]
-    [InlineData("conftest.py")]
-    [InlineData("cluster.mjs")]
-    public void The_guide_shows_the_fixture(string file) => Assert.Contains(
-        string.Join('\n', File.ReadLines(Repository.GetPath($"examples/testing/{file}")).Skip(1)),
-        File.ReadAllText(Repository.GetPath("docs/build/testing-your-code.md")).ReplaceLineEndings("\n"),
-        StringComparison.Ordinal);
+    [Fact]
+    public Task The_pytest_fixture_accepts_equal_names_subtests_and_long_parameters() => CheckFixtureAsync(
+        "conftest.py", "test_suite.py", $"{Requires.Program("pytest-3")} -q -p no:cacheprovider", """
+        import urllib.request, pytest
+
+        def exercise(cluster):
+            cluster.post("control", action="start_faults")
+            urllib.request.urlopen(urllib.request.Request(f"{cluster.url}/api/v1/data/k", b"v", {
+                "Content-Type": "application/octet-stream"}, method="PUT")).close()
+
+        class TestLikes:
+            def test_survive(self, cluster): exercise(cluster)
+
+        class TestVotes:
+            def test_survive(self, cluster): exercise(cluster)
+
+        @pytest.mark.parametrize("value", ["x" * 5000 + "a", "x" * 5000 + "b"])
+        def test_long(cluster, value): exercise(cluster)
+
+        def test_parent(cluster):
+            for title in ("one", "two\nlines"):
+                with cluster.subtest(title): exercise(cluster)
+        """);
+
+    [Fact]
+    public Task The_node_fixture_accepts_equal_names_subtests_and_long_titles() => CheckFixtureAsync(
+        "cluster.mjs", "suite.test.mjs", $"{Requires.Program("node")} --test", """
+        import { describe } from "node:test";
+        import { clusterTest } from "./cluster.mjs";
+
+        async function exercise({ url, control }) {
+          await control("start_faults");
+          await fetch(`${url}/api/v1/data/k`, { method: "PUT", body: "v" });
+        }
+
+        for (const group of ["likes", "votes"]) describe(group, () => { clusterTest("survive", exercise); });
+        for (const end of ["a", "b"]) clusterTest("x".repeat(5000) + end, exercise);
+        clusterTest("parent", async () => {
+          for (const title of ["one", "two\nlines"]) await clusterTest(title, exercise);
+        });
+        """);
 
     [Fact]
     public async Task The_pytest_suite_passes()
@@ -43,11 +77,21 @@ public sealed class SuiteExampleTests : IDisposable
         var output = await RunAsync(
             $"BUG=1 dynamokv test -- {Requires.Program("node")} --test '{Likes}'", expectedCode: 1);
 
-        Assert.Contains("'concurrent likes survive'", output, StringComparison.Ordinal);
+        Assert.Contains("'likes.test.mjs > concurrent likes survive'", output, StringComparison.Ordinal);
         Assert.Contains("A like is lost.", output, StringComparison.Ordinal);
     }
 
     public void Dispose() => _folder.Dispose();
+
+    private async Task CheckFixtureAsync(string fixture, string file, string runner, string suite)
+    {
+        File.Copy(Repository.GetPath($"examples/testing/{fixture}"), Path.Combine(_folder.Path, fixture));
+        await File.WriteAllTextAsync(Path.Combine(_folder.Path, file), suite, TestContext.Current.CancellationToken);
+
+        var output = await RunAsync($"dynamokv test --runs 1 -- {runner} {file}", expectedCode: 0);
+
+        Assert.Contains("No failure found in 1 run of 6 tests", output, StringComparison.Ordinal);
+    }
 
     private async Task<string> RunAsync(string command, int expectedCode)
     {

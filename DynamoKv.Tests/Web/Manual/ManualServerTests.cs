@@ -40,12 +40,15 @@ public sealed class ManualServerTests(SharedServer server)
     public async Task The_folder_redirects_to_the_index(string path) =>
         Assert.Equal("/help/manual/index.html", (await server.GetAsync(path)).Headers["Location"]);
 
-    [Fact]
-    public async Task The_Python_cart_is_served_as_text()
+    [Theory]
+    [InlineData("examples/cart.py")]
+    [InlineData("examples/testing/conftest.py")]
+    [InlineData("examples/testing/cluster.mjs")]
+    public async Task A_program_to_copy_is_served_as_text(string path)
     {
-        var response = await server.GetAsync("/help/manual/examples/cart.py");
+        var response = await server.GetAsync($"/help/manual/{path}");
 
-        Assert.Equal(File.ReadAllText(Repository.GetPath("examples/cart.py")), response.Text);
+        Assert.Equal(File.ReadAllText(Repository.GetPath(path)), response.Text);
         Assert.StartsWith("text/plain", response.Headers["Content-Type"], StringComparison.Ordinal);
     }
 
