@@ -18,7 +18,10 @@ internal enum GivenUpData
 internal readonly record struct GivenUpMember(NodeId Node, int Generation, GivenUpData Data);
 
 /// <summary>The decisions about the members that are leaving, which gossip spreads and every member stores.</summary>
-/// <remarks>The decisions are not part of the view or of its digest.</remarks>
+/// <remarks>
+/// The decisions are not part of the view or of its digest. Each names its member's generation, and none affects a
+/// plan's ID.
+/// </remarks>
 /// <param name="Members">At most one decision per member, sorted by node ID.</param>
 internal sealed record GivenUpMembers(ImmutableArray<GivenUpMember> Members)
 {

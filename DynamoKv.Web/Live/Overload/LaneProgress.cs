@@ -4,6 +4,10 @@ namespace DynamoKv.Web.Live.Overload;
 /// Finds the work of one lane that is stalled, as work is that waits for a failed member (docs/adr/0071). The type is
 /// pure: the caller supplies the time. It is not thread-safe.
 /// </summary>
+/// <remarks>
+/// Stalled work is recognized only after it has started, so each large request in the queue can delay the work behind
+/// it by that time. A lane whose latency exceeds a third of the timeout gets extra work until its requests fail.
+/// </remarks>
 internal sealed class LaneProgress
 {
     /// <summary>The most weight that can count as stalled, which bounds its memory. It equals 64 MiB.</summary>

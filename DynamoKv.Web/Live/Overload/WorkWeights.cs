@@ -4,6 +4,7 @@ namespace DynamoKv.Web.Live.Overload;
 /// Estimates the work that a request causes, in units of one small request. The size of a get is unknown until it ends,
 /// so it is predicted from the key's last known size, or else from the node's recent reads. Thread-safe.
 /// </summary>
+/// <remarks>The first wave of unexpectedly large gets can therefore exceed the limit.</remarks>
 internal sealed class WorkWeights
 {
     /// <summary>The size from which a value counts as large.</summary>

@@ -1,7 +1,11 @@
 namespace DynamoKv.Engine.Node.Handoff;
 
 /// <summary>Keeps an undelivered hint until W replicas have it, and refuses new hints at the limits.</summary>
-/// <remarks>Real nodes use these rules (docs/adr/0070).</remarks>
+/// <remarks>
+/// Real nodes use these rules (docs/adr/0070). A node refills its window when half of it is acknowledged. It lists its
+/// oldest hints again instead of keeping a cursor, so it reads each key about twice, and cannot skip a hint that
+/// changed meanwhile.
+/// </remarks>
 internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHintPolicy
 {
     /// <summary>Enough small hints for both nodes to share each commit among hundreds of them.</summary>

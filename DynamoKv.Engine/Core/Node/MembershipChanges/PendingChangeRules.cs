@@ -3,7 +3,10 @@ using DynamoKv.Engine.Node.FailureDetection;
 namespace DynamoKv.Engine.Node.MembershipChanges;
 
 /// <summary>Decides when a membership change that is in progress may be canceled or amended.</summary>
-/// <remarks>This keeps a lost member from blocking the change forever (docs/adr/0011).</remarks>
+/// <remarks>
+/// This keeps a lost member from blocking the change forever (docs/adr/0011). If the other owners cannot supply a range
+/// of a canceled joiner, or one of them is rebuilding, the change waits for 'forget'.
+/// </remarks>
 internal sealed class PendingChangeRules(NodeScope scope, DepartureGate departures, Func<MembershipView> view)
 {
     /// <param name="isRemoval">True for 'forget' and 'replace'.</param>

@@ -4,9 +4,11 @@ namespace DynamoKv.Engine.Node.Reaping;
 
 /// <summary>Decides how long a node keeps clients' deletes, so that a mistake can still be undone.</summary>
 /// <remarks>
-/// The retention only delays proposals. Votes and safety rules use the grace period. A node with too many deletes
-/// gives up the oldest ones. It remembers where they end instead of how many they are, because the other replicas give
-/// up the same deletes, and the numbers would add up.
+/// The retention only delays proposals. Votes and safety rules use the grace period. A node with too many deletes gives
+/// up the oldest ones. It remembers where they end instead of how many they are, because the other replicas give up the
+/// same deletes, and the numbers would add up. The scan goes by key, so one pass counts the deletes and samples their
+/// times, and the next pass proposes those up to a cutoff. The key's hash orders deletes of the same time. A restarted
+/// node counts again first.
 /// </remarks>
 internal sealed class TombstoneRetention(NodeScope scope, LocalReplica local)
 {

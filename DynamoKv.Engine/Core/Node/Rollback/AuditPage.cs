@@ -1,6 +1,10 @@
 namespace DynamoKv.Engine.Node.Rollback;
 
 /// <summary>Sends the requests for the keys that an audit checks together, and matches the responses to them.</summary>
+/// <remarks>
+/// A member is presumed down after ten gossip rounds of silence, and is ignored if it is also being removed. If a live
+/// member leaves a page unanswered for 15 seconds, the scan continues, and the keys that need it stay undecided.
+/// </remarks>
 /// <param name="unresponsive">The replicas that the page does not wait for, because an earlier page timed out.</param>
 internal sealed class AuditPage(
     NodeScope scope, List<AuditedKey> keys, IReadOnlySet<NodeId> unresponsive, DeterministicRandom random)

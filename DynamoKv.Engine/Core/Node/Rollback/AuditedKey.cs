@@ -3,7 +3,9 @@ namespace DynamoKv.Engine.Node.Rollback;
 /// <summary>Collects what a key's other replicas know about the versions on an old copy of a disk.</summary>
 /// <remarks>
 /// A witness is a complete replica that has responded, and its word is final. A replica that is auditing or rebuilding
-/// may hold a reaped version or lack a live one, so its evidence counts only if no witness is available.
+/// may hold a reaped version or lack a live one, so its evidence counts only if no witness is available. A version then
+/// stays if such a replica holds it, if one sends no evidence, if the key has no other replica, or if at least one
+/// sends a horizon and none is later than the write. Otherwise, it is set aside.
 /// </remarks>
 /// <param name="doubtful">The live versions that the cluster may have reaped.</param>
 internal sealed class AuditedKey(

@@ -7,7 +7,8 @@ namespace DynamoKv.Engine.Node.Transfers;
 /// <remarks>
 /// No range transfer covers these rows, and they may be the only copies. They include the member's own ranges, if the
 /// change leaves fewer replicas and no member takes its place. The scan passes a row only after every owner has
-/// confirmed or rejected it. Nothing is removed, because an amended change may give the row to other owners.
+/// confirmed or rejected it. Nothing is removed, because an amended change may give the row to other owners. Silence
+/// and a full disk are not rejections. An amendment, a restart or a new orphaned row starts another scan.
 /// </remarks>
 internal sealed class OrphanedRowHandoff(
     NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)

@@ -3,6 +3,11 @@ using DynamoKv.Engine.Node.Replicas;
 namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Pulls the ranges that this node will own, and requests the next batch after storing one.</summary>
+/// <remarks>
+/// On real nodes, each batch from a move's source suspends the streams from the other owners, but a heartbeat or an
+/// offer does not. A suspended stream keeps its cursor, never counts as done, and resumes if the source delivers
+/// nothing for four retry intervals.
+/// </remarks>
 internal sealed class TransferReceiver(
     NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
 {

@@ -4,7 +4,8 @@ namespace DynamoKv.Engine.Node.Writes;
 /// <remarks>
 /// One in-memory counter serves all keys. Each restart and each damaged row starts a new durable incarnation. A replica
 /// that has lost one of its own writes must not keep counting under the same actor, or contexts would appear to cover
-/// writes that no client has seen (riak_kv issue 679).
+/// writes that no client has seen (riak_kv issue 679). For keys that the node does not store, it remembers a limited
+/// number of dots, and takes a new incarnation at that limit.
 /// </remarks>
 internal sealed class DotGenerator(NodeScope scope, IReplicaStore store)
 {
