@@ -17,7 +17,6 @@ public sealed class LineFileTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [Limit("Line of a backup or a results file")]
     [InlineData(16_384, 512)]
     [InlineData(256, 64)]
     public void The_limit_is_512_MiB_or_a_quarter_of_the_memory(long memory, int expected) =>

@@ -24,7 +24,6 @@ public sealed class RemoteMemberClientTests
     }
 
     [Fact]
-    [Limit("Requests forwarded with via, per member")]
     public async Task Request_that_times_out_in_the_queue_is_rejected_as_busy()
     {
         var wait = TimeSpan.FromMilliseconds(250);

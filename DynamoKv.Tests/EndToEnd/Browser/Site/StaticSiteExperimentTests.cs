@@ -54,7 +54,6 @@ public sealed class StaticSiteExperimentTests(StaticSiteFixture fixture) : Brows
     }
 
     [Fact]
-    [Limit("Web Workers for experiment pages (static site)")]
     public async Task Workers_cancel_an_abandoned_experiment_and_compute_the_next_one()
     {
         await using var watched = await OpenGalleryAsync(fixture.Address);

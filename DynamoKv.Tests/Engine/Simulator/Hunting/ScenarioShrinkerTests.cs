@@ -196,7 +196,6 @@ public sealed class ScenarioShrinkerTests
     }
 
     [Fact]
-    [Limit("Shrinking a failure in a hunt")]
     public async Task Stops_at_the_work_limit()
     {
         var failure = Fail(Parse(WeakQuorums + Split + Load));

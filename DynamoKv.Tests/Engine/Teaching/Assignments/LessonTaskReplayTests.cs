@@ -106,7 +106,6 @@ public sealed class LessonTaskReplayTests
 
     [Fact]
     [Slow]
-    [Limit("Memory for the replay of a lesson task")]
     public void Stops_a_task_at_its_memory_limits()
     {
         var lesson = LessonFiles.Parse(SampleLesson.Text

@@ -73,7 +73,6 @@ public sealed class SubmissionReaderTests
         AssertUnreadable(answer, reason);
 
     [Fact]
-    [Limit("Answer to a lesson in a submission")]
     public void An_answer_over_a_count_limit_is_unreadable()
     {
         AssertUnreadable($"{{ answers: [{Repeat("x", 21)}] }}", "limit of 20");

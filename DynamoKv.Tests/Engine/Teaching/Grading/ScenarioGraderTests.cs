@@ -250,7 +250,6 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
-    [Limit("Replay page of a graded run")]
     public async Task A_run_with_many_faults_has_a_replay_of_limited_size()
     {
         var faults = Enumerable.Range(0, 400)
@@ -295,7 +294,6 @@ public sealed class ScenarioGraderTests
     }
 
     [Fact]
-    [Limit("Memory allocated per run of a submitted scenario")]
     public void A_run_with_huge_values_stops_at_the_memory_limit()
     {
         var adds = Enumerable.Range(0, 400).Select(index =>

@@ -92,7 +92,6 @@ public sealed class ScenarioMoveRulesTests
     [InlineData("faults", "at: 1s, join: { node: D, tokens: 10001 }")]
     [InlineData("by_hand", "fault: { id: f, join: { node: D, tokens: 10001 } }")]
     [InlineData("by_hand", "command: { node: A, stage_join: { node: D, tokens: 10001 } }")]
-    [Limit("Tokens that a submitted scenario adds to the ring")]
     public async Task Moves_that_add_too_many_tokens_are_rejected(string section, string move) => Assert.Equal(
         "Rejected: The moves add more than 10,000 tokens to the ring.",
         (await CreateGrader(Puzzle, RestrictedMove.Membership).GradeAsync(Submit(section, move))).Reason);

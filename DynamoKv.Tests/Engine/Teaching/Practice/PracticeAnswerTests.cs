@@ -130,7 +130,6 @@ public sealed class PracticeAnswerTests
     }
 
     [Fact]
-    [Limit("Answer to a practice question")]
     public void An_answer_past_the_length_limit_is_unreadable()
     {
         var question = Ask("preference-list");

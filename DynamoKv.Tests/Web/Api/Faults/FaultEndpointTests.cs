@@ -109,7 +109,6 @@ public sealed class FaultEndpointTests(SharedServer server)
 
     [Slow]
     [Fact]
-    [Limit("Wait for a healed node to start")]
     public async Task A_heal_reports_a_node_that_cannot_finish_starting()
     {
         var run = server.CreateIsolatedRun();

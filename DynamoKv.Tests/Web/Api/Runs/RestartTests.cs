@@ -39,7 +39,6 @@ public sealed class RestartTests
     }
 
     [Fact]
-    [Limit("Wait for main after a restart")]
     public async Task Requests_wait_for_the_main_run_to_be_restored_until_a_timeout()
     {
         var time = new ManualTimeProvider();

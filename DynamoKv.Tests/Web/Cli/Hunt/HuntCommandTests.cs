@@ -177,7 +177,6 @@ public sealed class HuntCommandTests : IDisposable
     [InlineData("--assert frsh", "Did you mean 'fresh'?")]
     [InlineData("--cell r=1", "does not define a sweep")]
     [InlineData("other.yaml", "exactly one scenario file")]
-    [Limit("Length of a hunt")]
     public async Task Invalid_options_are_refused(string options, string expected) =>
         Assert.Contains(expected, await GetErrorAsync([_input, .. options.Split(' ')]), StringComparison.Ordinal);
 

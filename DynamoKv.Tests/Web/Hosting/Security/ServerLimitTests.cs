@@ -20,7 +20,6 @@ public sealed class ServerLimitTests(SharedServer server)
     [Theory]
     [InlineData(15, 400, "'value' must be a string")]
     [InlineData(16, 400, "not valid JSON")]
-    [Limit("JSON nesting depth")]
     public async Task Rejects_JSON_nested_deeper_than_16_levels(int arrays, int status, string expected)
     {
         var body = "{\"value\":" + new string('[', arrays) + new string(']', arrays) + "}";
@@ -45,7 +44,6 @@ public sealed class ServerLimitTests(SharedServer server)
     }
 
     [Fact]
-    [Limit("Time allowed for request headers")]
     public void Configures_Kestrel_with_header_timeout_connection_and_body_size_limits()
     {
         using var app = DynamoKvServer.Build(["--DynamoKv:Storage:Kind=memory", "--DynamoKv:Limits:MaxConnections=7"]) as IDisposable;

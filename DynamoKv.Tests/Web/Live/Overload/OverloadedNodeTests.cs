@@ -27,7 +27,6 @@ public sealed class OverloadedNodeTests : IClassFixture<LiveServerFixture>, IDis
     public void Dispose() => ReleaseCapacity();
 
     [Fact]
-    [Limit("Client work in flight")]
     public async Task A_put_that_cannot_start_within_its_timeout_gets_503_and_has_no_effect()
     {
         var reply = await _server.PutAsync($"{Data}/refused?timeout_ms=20", new { value = "v" });

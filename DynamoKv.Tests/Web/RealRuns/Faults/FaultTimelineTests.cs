@@ -136,7 +136,6 @@ public sealed class FaultTimelineTests
     }
 
     [Fact]
-    [Limit("Active faults per node in a real run")]
     public void Refuses_more_overlapping_faults_than_a_node_accepts()
     {
         var error = Assert.Throws<RealRunException>(

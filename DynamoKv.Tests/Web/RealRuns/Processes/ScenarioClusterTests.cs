@@ -69,7 +69,6 @@ public sealed class ScenarioClusterTests : IDisposable
     [InlineData(600, 0)]
     [InlineData(1_000, 2)]
     [InlineData(100_000, 20)]
-    [Limit("Processes that a real run starts in advance for restarts and joins")]
     public async Task Limits_standbys_by_memory_and_count(long freeMebibytes, int standbys)
     {
         _machine.Capacity = new(2, freeMebibytes << 20);

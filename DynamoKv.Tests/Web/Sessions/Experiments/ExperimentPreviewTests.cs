@@ -165,7 +165,6 @@ public sealed class ExperimentPreviewTests : IDisposable
 
     [Slow]
     [Fact]
-    [Limit("Threads for experiment pages")]
     public async Task One_thread_serves_a_new_page_before_an_older_page_finishes()
     {
         using var older = Open(Vary(("until: 3s", "until: 60s"), ("repeat: 2", "repeat: 100")));
@@ -247,7 +246,6 @@ public sealed class ExperimentPreviewTests : IDisposable
     }
 
     [Fact]
-    [Limit("Cached runs of experiment pages")]
     public void Cache_evicts_the_least_recently_used_run()
     {
         var run = SweepCellRunner.Run(SweepCells.Of(Vary())[0].File, 1, TestContext.Current.CancellationToken);

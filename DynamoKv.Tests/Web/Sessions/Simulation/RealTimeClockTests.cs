@@ -97,7 +97,6 @@ public sealed class RealTimeClockTests
     }
 
     [Fact]
-    [Limit("Share of a run's events that idle time can fill")]
     public void Waiting_leaves_a_quarter_of_the_event_log_for_requests()
     {
         using var harness = new SessionTestHarness(new SimulationOptions { MaxLogEntries = 2_000 });
@@ -117,7 +116,6 @@ public sealed class RealTimeClockTests
 
     [Fact]
     [Slow]
-    [Limit("Events simulated before an API request")]
     public void One_catch_up_adds_a_bounded_number_of_events()
     {
         using var harness = new SessionTestHarness(new SimulationOptions { MaxCatchUp = TimeSpan.FromDays(1) });

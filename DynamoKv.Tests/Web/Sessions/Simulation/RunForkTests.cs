@@ -25,7 +25,6 @@ public sealed class RunForkTests : IDisposable
 
     [Slow]
     [Fact]
-    [Limit("Runs being replayed at once")]
     public void Parent_run_serves_reads_while_a_fork_replays_its_history()
     {
         var (progressValues, served) = (new List<double>(), 0);

@@ -15,7 +15,6 @@ public sealed class ScanThrottleTests
         new() { Reaping = ReapingOptions.OfRealNode with { Grace = TimeSpan.FromSeconds(30) } };
 
     [Fact]
-    [Limit("Rate of each background scan (corrupt rows, orphaned rows, tombstones)")]
     public void Scan_for_orphaned_rows_reads_1000_rows_per_second()
     {
         using var cluster = new TransferTestCluster("ABCD", new NodeOptions(), ScanThrottle.Production).Populate(4_000);
@@ -62,7 +61,6 @@ public sealed class ScanThrottleTests
     }
 
     [Fact]
-    [Limit("Keys proposed for reaping, per node")]
     public void Reaping_speeds_up_with_the_backlog_and_keeps_both_votes_and_their_pause()
     {
         using var cluster = CreatePopulatedCluster("ABC", ReapingNodeOptions, 30_000, CreateExpiredValue("value"));

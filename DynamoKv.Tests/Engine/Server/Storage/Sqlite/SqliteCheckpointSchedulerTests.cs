@@ -72,7 +72,6 @@ public sealed class SqliteCheckpointSchedulerTests : SqliteStoreTestBase
 
     [Slow]
     [Fact]
-    [Limit("SQLite write-ahead log")]
     public void Write_ahead_log_is_reset_at_47_MiB_by_default()
     {
         using var store = OpenStore(new() { Durability = SqliteDurability.Normal });

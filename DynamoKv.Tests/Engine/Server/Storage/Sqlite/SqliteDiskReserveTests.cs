@@ -24,7 +24,6 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
     [InlineData(160, 16, 8)]
     [InlineData(1 << 20, 64, 16)]
     [Limit("Disk reserve")]
-    [Limit("Ballast file")]
     public void Reserve_and_ballast_scale_with_the_volume_up_to_a_limit(long volume, long reserve, long ballast)
     {
         var budget = new DiskBudget { Volume = new(volume * Mebibyte, 0) };
@@ -113,7 +112,6 @@ public sealed class SqliteDiskReserveTests : SqliteStoreTestBase
     [InlineData(37, 3, 2)]
     [InlineData(51, 2, 2)]
     [InlineData(53, 2, 1)]
-    [Limit("Disk reserve for tombstones")]
     public void Thresholds_have_a_margin_and_do_not_move_with_the_ballast(long free, int previous, int expected)
     {
         var budget = new DiskBudget(new(1L << 40, free * Mebibyte), default, 0, 0, BallastBytes: 16 * Mebibyte);

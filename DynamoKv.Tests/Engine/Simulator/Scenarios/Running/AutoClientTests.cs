@@ -103,7 +103,6 @@ public sealed class AutoClientTests
 
     [Slow]
     [Fact]
-    [Limit("Clients with workload.clients: auto")]
     public void Requests_queue_when_10000_clients_are_busy()
     {
         using var run = RunFile(ReadFile("""

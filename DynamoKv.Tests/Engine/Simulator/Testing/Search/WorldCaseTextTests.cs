@@ -90,7 +90,6 @@ public sealed class WorldCaseTextTests
         WorldCaseText.Format(Default with { ClientFaults = [new("ann", 0, ClientFaultKind.DropRequest)] }), "damaged");
 
     [Fact]
-    [Limit("Size of a case to replay")]
     public void Rejects_a_case_that_expands_past_the_limit()
     {
         var fault = new ClientFault(new string('a', WorldCaseText.MaxBodyBytes), 1, ClientFaultKind.DropRequest);

@@ -90,7 +90,6 @@ public sealed class ClassStateTests
     }
 
     [Fact]
-    [Limit("Lesson steps tracked per class")]
     public void A_class_tracks_at_most_200_steps()
     {
         var classroom = AssertAccepted(CreateClass("Ann").StartSubject("1", "All", Enumerable.Range(0, 300).Select(number => new ClassStep($"step-{number}", "Step"))));

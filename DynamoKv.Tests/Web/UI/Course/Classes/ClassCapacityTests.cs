@@ -19,7 +19,6 @@ public sealed class ClassCapacityTests
     private const int ConnectionsPerBrowser = 6;
 
     [Fact]
-    [Limit("Disconnected pages that wait for their browsers")]
     public async Task The_default_limits_fit_300_students_at_one_address_who_explore_and_take_a_lesson()
     {
         await using var server = await RealServer.StartAsync();

@@ -58,7 +58,6 @@ public sealed class LectureReaderTests
     }
 
     [Fact]
-    [Limit("Steps per lecture")]
     public void A_lecture_has_at_most_500_steps()
     {
         var longest = string.Join(',', Enumerable.Repeat("gossip:1..10", 50));

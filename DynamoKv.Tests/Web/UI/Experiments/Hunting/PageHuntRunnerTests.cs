@@ -21,7 +21,6 @@ public sealed class PageHuntRunnerTests : IDisposable
     public void Dispose() => _gate.Dispose();
 
     [Fact]
-    [Limit("Concurrent Find a failure searches")]
     public async Task A_hunt_waits_for_a_free_slot()
     {
         var slot = await _gate.EnterAsync(Cancellation);
@@ -68,7 +67,6 @@ public sealed class PageHuntRunnerTests : IDisposable
     [Theory]
     [InlineData(2, 1_000_000, "at most 2.")]
     [InlineData(3, 50, "more than 50 events")]
-    [Limit("Events per run of a Find a failure search, before faults are added")]
     public async Task A_scenario_that_is_too_large_is_refused(int maxNodes, int maxEvents, string reason)
     {
         var limits = new SimulationOptions { MaxNodes = maxNodes, MaxLogEntries = maxEvents };

@@ -148,7 +148,6 @@ public sealed class CsvHistoryTests
     [Theory]
     [InlineData(33)]
     [InlineData(80)]
-    [Limit("CSV row or field")]
     public void Rejects_a_field_larger_than_32_MiB(int mebibytes)
     {
         var bytes = new byte[mebibytes << 20];
@@ -161,7 +160,6 @@ public sealed class CsvHistoryTests
     }
 
     [Fact]
-    [Limit("Fields per CSV row")]
     public void Rejects_a_row_with_more_than_16384_fields() => Assert.Matches(
         "^line 2, .*more than 16,384 fields",
         Assert.Throws<RecordedHistoryException>(() => ParseRows(new string(',', 16_384))).Message);
@@ -182,7 +180,6 @@ public sealed class CsvHistoryTests
     }
 
     [Fact]
-    [Limit("Titles and comments above a CSV header")]
     public void The_header_must_be_in_the_first_1000_lines()
     {
         var text = new string('\n', 999) + CsvHeader + "a,put,x,1,0,1,ok";
