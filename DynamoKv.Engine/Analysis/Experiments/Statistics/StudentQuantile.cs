@@ -1,6 +1,10 @@
 namespace DynamoKv.Engine.Experiments.Statistics;
 
 /// <summary>Provides the critical values of Student's t-distribution for 95% confidence intervals.</summary>
+/// <remarks>
+/// A mean over n seeds, or over their paired differences, has n - 1 degrees of freedom. Its interval is clipped to the
+/// metric's range.
+/// </remarks>
 internal static class StudentQuantile
 {
     // Standard table values for 1 to 30 degrees of freedom.

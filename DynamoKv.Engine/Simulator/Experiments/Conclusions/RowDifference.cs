@@ -7,6 +7,13 @@ namespace DynamoKv.Engine.Experiments.Conclusions;
 /// A column whose worst and best rows differ by more than chance. One of several equivalent rows is always the worst,
 /// so unlike <see cref="RowComparer"/>, this corrects for multiple comparisons.
 /// </summary>
+/// <remarks>
+/// The values must be more than 5% or a percentage point apart. With five or more seeds, they need a paired t-test at
+/// the 5% level, with a Bonferroni correction for the pairs of rows and the columns, or a factor of two with disjoint
+/// intervals. With two to four seeds, the intervals must be disjoint, or each run must take about twice as long as any
+/// in the best row. With one seed, a share's intervals must be disjoint, a p99 must double, and any other value must be
+/// 25% higher. A marked value always differs from one that is ruled out.
+/// </remarks>
 /// <param name="Size">
 /// The gap on a scale for all columns, on which 1 is a doubling, or a percentage point of failed or stale requests.
 /// </param>

@@ -10,6 +10,11 @@ namespace DynamoKv.Engine.Experiments.Impact;
 /// Says whether a scenario's settings and faults rule a harm out, and why. Only the settings and faults that are listed
 /// here are covered, so anything else, including any new kind of fault, leaves the harm possible.
 /// </summary>
+/// <remarks>
+/// Every case needs dotted version vectors, unbuffered writes, a coordinator other than the entry node, and a workload
+/// without a script or request options. Crashes, pauses, network faults, slow nodes, slow disks and clock offsets of up
+/// to a minute are covered, but not a lost disk together with a wrong clock.
+/// </remarks>
 internal sealed record HarmGuarantee(bool IsRuledOut, string Reason)
 {
     private const int MaxGeneratedTextBytes = 32;

@@ -11,6 +11,10 @@ namespace DynamoKv.Engine.Experiments.Impact;
 internal sealed record LongestWait(ImpactValue P99, bool IsBeyondChance);
 
 /// <summary>One value of the impact table.</summary>
+/// <remarks>
+/// A doubled median is marked only if it has also risen by 5 ms or exceeds the earlier p99, and its share of slow
+/// requests has grown beyond chance.
+/// </remarks>
 internal sealed record ImpactValue(Harm Harm)
 {
     private const double SlightShare = 0.01;

@@ -14,6 +14,11 @@ namespace DynamoKv.Engine.Experiments.Impact;
 internal sealed record NodeOverload(string Node, double Load);
 
 /// <summary>Samples the nodes' queues and the clients' unfinished requests while the workload runs.</summary>
+/// <remarks>
+/// A run is overloaded if its unfinished requests grow by at least 10 in the last period, and by 5 in its second half.
+/// The mean wait must also rise beyond chance: in every quarter or, if a node cannot keep up, from the first quarter to
+/// the last.
+/// </remarks>
 internal sealed class OverloadRecorder(ScenarioFile file)
 {
     // A cluster that keeps up can end a short period with a few more requests waiting.

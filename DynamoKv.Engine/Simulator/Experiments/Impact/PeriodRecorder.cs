@@ -6,6 +6,10 @@ using DynamoKv.Engine.Scenarios;
 namespace DynamoKv.Engine.Experiments.Impact;
 
 /// <summary>Counts the requests of one run in the periods of its own faults.</summary>
+/// <remarks>
+/// A request belongs to the period in which it was scheduled or, if no fault was active then, to a fault that
+/// interrupts it. If a fault waits for an event, or the scenario has manual actions, the run's log gives the times.
+/// </remarks>
 internal sealed class PeriodRecorder
 {
     private readonly List<(long From, long Until, PeriodId Period)> _windows;

@@ -18,6 +18,10 @@ internal enum CheckOutcome
 }
 
 /// <summary>The share of failed or slow requests in one period.</summary>
+/// <remarks>
+/// A target is met if no period or piece is beyond it, and the intervals of every fault's whole period, and of the
+/// remaining time, are within it.
+/// </remarks>
 /// <param name="Limit">The highest share that the target allows.</param>
 internal sealed record TargetCheck(TargetPeriod Period, double Limit, Proportion Counts, Interval Interval)
 {

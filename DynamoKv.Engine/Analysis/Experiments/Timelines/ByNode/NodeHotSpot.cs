@@ -1,6 +1,9 @@
 namespace DynamoKv.Engine.Experiments.Timelines.ByNode;
 
 /// <summary>How far the highest nodes stood out from the median node, in every run of a cell.</summary>
+/// <remarks>
+/// A node stands out if it has at least 1.5 times the median, and no other node comes within 20% of it.
+/// </remarks>
 /// <param name="Nodes">
 /// The nodes that stood out in every run, in name order. Empty if another node was ever about as high as one of them.
 /// </param>

@@ -4,6 +4,10 @@ using DynamoKv.Engine.Checking.Histories.Service;
 namespace DynamoKv.Engine.Experiments.Timelines.ByNode;
 
 /// <summary>Builds a <see cref="NodeTimeline"/> from a run's events, its history and one sample per interval.</summary>
+/// <remarks>
+/// A replica request has failed if the node refuses it, is unreachable, or does not answer within the cluster's
+/// timeout, or 250 ms more for a forwarded request.
+/// </remarks>
 /// <param name="founders">The nodes that run from the start.</param>
 /// <param name="isObserved">Tells which metrics the run can provide. The others are not stored.</param>
 /// <param name="readWork">Returns a node's counters. Failed requests and hints do not need them.</param>
