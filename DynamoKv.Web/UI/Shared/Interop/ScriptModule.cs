@@ -8,6 +8,10 @@ namespace DynamoKv.Web.UI.Shared.Interop;
 /// <see cref="ScriptFailures"/> instead of throwing, and the next call tries it again. A call does not succeed if the
 /// script fails or the browser has disconnected.
 /// </summary>
+/// <remarks>
+/// A retry uses a new URL, because many browsers remember a failed import. In those browsers, a failed import within a
+/// script needs a reload.
+/// </remarks>
 [SuppressMessage("Usage", "BL0016", Justification = "Every call runs inside the try block of GuardAsync.")]
 internal sealed class ScriptModule(IJSRuntime browser, string path)
 {
