@@ -51,11 +51,16 @@ internal sealed class GrammarMarkdownWriter(
         }
     }
 
-    public void WriteUnionCases(string heading, string introduction, ScenarioValueCodec tagged)
+    /// <summary>Writes a section that lists the kinds of a union.</summary>
+    /// <param name="describesKinds">False if the introduction links to a page that defines the kinds.</param>
+    public void WriteUnionCases(
+        string heading, string introduction, ScenarioValueCodec tagged, bool describesKinds = true)
     {
         text.Append($"\n## {heading}\n\n{introduction}");
         text.Append($" The required field `{tagged.DiscriminatorField}` selects one of the kinds below.\n");
-        WriteAlternatives("kind", [.. tagged.Mappings.Select(kind => new ListItem($"`{GetCaseName(kind)}`", kind.Summary, kind.Fields, []))]);
+        var kinds = tagged.Mappings.Select(kind =>
+            new ListItem($"`{GetCaseName(kind)}`", describesKinds ? kind.Summary : "", kind.Fields, []));
+        WriteAlternatives("kind", [.. kinds]);
     }
 
     private void WriteAlternatives(string noun, ListItem[] items)
@@ -81,7 +86,8 @@ internal sealed class GrammarMarkdownWriter(
 
     private void WriteItem(string indent, ListItem item)
     {
-        text.Append($"{indent}- {item.Label}: {item.Text}{FormatFieldSentence("Accepts", item.AcceptedFields)}\n");
+        var description = (item.Text + FormatFieldSentence("Accepts", item.AcceptedFields)).TrimStart();
+        text.Append($"{indent}- {item.Label}{(description.Length > 0 ? ": " : "")}{description}\n");
         foreach (var field in item.Fields)
         {
             WriteItem(indent + "  ", CreateItem(field));

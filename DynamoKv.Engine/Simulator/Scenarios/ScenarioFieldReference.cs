@@ -31,7 +31,8 @@ internal static class ScenarioFieldReference
         var text = new StringBuilder(GrammarMarkdownWriter.JoinContinuedLines(Introduction));
         var links = Sections.Select(section => section.Title).Concat(Outlines)
             .Select(title => (title, "#" + title.Replace(".", "", StringComparison.Ordinal)))
-            .Append((AssertionGrammar.Assertion.Mappings.First().Title, "#assert"));
+            .Append((AssertionGrammar.Assertion.Mappings.First().Title, "#assert"))
+            .Append(("hunt.max_per_kind", "../experiment/hunt.md#choose-the-faults"));
         var tables = ScenarioReference.CreateWriter(text, LanguagePage, links);
         foreach (var (title, actions) in Sections)
         {
@@ -43,7 +44,9 @@ internal static class ScenarioFieldReference
             tables.WriteOutline(title, ScenarioReference.FindMapping(title));
         }
 
-        tables.WriteUnionCases("assert", "See the [exact definitions](measures.md).", AssertionGrammar.Assertion);
+        tables.WriteUnionCases(
+            "assert", "[Assertions](measures.md#assertions) defines each kind.", AssertionGrammar.Assertion,
+            describesKinds: false);
         tables.WriteUnionCases("Distributions", "A distribution describes a latency.", LatencyGrammar.Latency);
         return text.ToString();
     }

@@ -51,10 +51,7 @@ internal static class ScenarioReference
 
             # yaml-language-server: $schema=../docs/scenario.schema.json
 
-        Bundled scenarios and YAML saved in the server's data folder have such a line. The path is relative to the \
-        file, so DynamoKv omits the line from links and from the copy that it hashes and saves with results. A \
-        download instead starts with a comment that says where the schema is. To add the line to your own file, use the schema in the `docs` folder next to the bundled `scenarios` \
-        folder. `dynamokv scenarios` prints that location.
+        The schema is in the `docs` folder next to the `scenarios` folder that `dynamokv scenarios` prints.
 
         ## Time
 
@@ -103,10 +100,9 @@ internal static class ScenarioReference
         ## cluster
 
         The `cluster` section defines the nodes and their settings, and `network` defines how messages travel when \
-        no fault is active. The default profile, `production`, is the protocol of real nodes, and turns on \
-        everything in `features`. `plain` is based on the Dynamo paper, but it uses \
-        [dotted version vectors](../adr/0003-dotted-version-vectors.md), which the paper does not. For the paper's \
-        clocks, set `versions.mode` to `vector_clock`.
+        no fault is active. Both [profiles](../experiment/run-a-scenario.md#choose-the-protocol) use \
+        [dotted version vectors](../adr/0003-dotted-version-vectors.md). For the paper's clocks, set `versions.mode` \
+        to `vector_clock`.
 
         ```yaml
         cluster:
@@ -119,10 +115,7 @@ internal static class ScenarioReference
 
         ## workload
 
-        A workload generates requests at a `rate`, or follows a `script`. Each script step sends one request, either \
-        at a fixed time or after another step. The `background` section adds unnamed clients that send requests at \
-        random (Poisson) intervals. Their writes use the context of the last read, and their requests appear in the \
-        event log only once a node has accepted them.
+        A workload generates requests at a `rate`, or follows a `script`.
 
         ```yaml
         workload:
@@ -134,8 +127,7 @@ internal static class ScenarioReference
         ## faults
 
         Each fault has one trigger: a time (`at`), an [event](#faultson) (`on`) or an interval (`every`, with \
-        `between`). It also has one action: `partition`, `cut`, `link`, `crash`, `pause`, `slow`, `clock`, `disk`, \
-        `rollback`, `join`, `leave` or `forget`.
+        `between`). It also has one [action](scenario-fields.md#faults).
 
         ```yaml
         faults:
@@ -145,17 +137,13 @@ internal static class ScenarioReference
         ```
 
         A cluster makes one membership change at a time. If another change blocks a `join` or `leave`, the fault \
-        waits and is retried, in order, until the run ends. It also waits for a plan that was staged by hand. A \
-        warning names a join or leave that was refused for another reason or did not finish. In `by_hand`, lessons, \
-        challenges and grading, a change is tried only once.
-
-        An experiment also warns about a skipped fault, such as a crash of a node that is already down, about a \
-        crash or pause that another action ended early, and about a `forget` that did not finish.
+        waits and is retried, in order, until the run ends. In `by_hand`, lessons, challenges and grading, a change is \
+        tried only once. An experiment warns about a fault that was skipped, ended early or did not finish.
 
         ## by_hand
 
-        Each entry is one manual action, such as a request, a fault or an admin command. Nodes are given by name, \
-        not by selector. [Scenario fields](scenario-fields.md#by_hand) lists the actions.
+        Each entry is one manual action, such as a request, a fault or an admin command. \
+        [Scenario fields](scenario-fields.md#by_hand) lists the actions.
 
         ```yaml
         by_hand:
@@ -201,8 +189,8 @@ internal static class ScenarioReference
 
         ## Distributions
 
-        A distribution is written as `{ dist: uniform, low: 1ms, high: 5ms }`. The kinds are `constant`, `uniform`, \
-        `normal`, `lognormal`, `exponential`, `pareto`, `empirical` and `mixture`.
+        A distribution is written as `{ dist: uniform, low: 1ms, high: 5ms }`. \
+        [Scenario fields](scenario-fields.md#distributions) lists the kinds.
 
         """;
 
