@@ -36,6 +36,11 @@ public sealed class WorldCaseTextTests
     }
 
     [Fact]
+    public void Reads_the_order_of_a_released_case() => Assert.Equal(
+        "ann bob bob ann",
+        string.Join(' ', WorldCaseText.Parse("v4.scBURmMQLE5NTbFSMLIwMDM3MjG0MOJiZGBgYk7My2NOyk-CM1gYGBkZAA").Order));
+
+    [Fact]
     public void A_new_case_keeps_the_production_profile() => Assert.Equal(
         ProtocolProfile.Production, WorldCaseText.Parse(WorldCaseText.Format(Default)).File.Cluster.Profile);
 
