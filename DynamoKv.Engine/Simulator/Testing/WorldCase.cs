@@ -39,6 +39,9 @@ internal sealed record WorldCase(ScenarioFile File, ImmutableArray<ClientFault> 
     /// <summary>True if a program's user continues until it is quiet, so that the run avoids races.</summary>
     public bool AvoidsRaces { get; init; }
 
+    /// <summary>True if users that begin together start by name, so that real time does not decide.</summary>
+    public bool StartsByName { get; init; }
+
     /// <summary>True if a user must be quiet for longer before the first time that another user follows it.</summary>
     public bool WaitsForSlowUsers { get; init; }
 

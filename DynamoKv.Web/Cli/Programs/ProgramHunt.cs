@@ -130,13 +130,14 @@ internal sealed class ProgramHunt(
             : new ProgramVerdict.Failing(failed.ToFailure(1));
     }
 
-    // The first run avoids races, but a user that pauses is overtaken. Returns null if no user was.
+    // The first run avoids races, but a user that pauses is overtaken, and the order of the names may be a failing one.
+    // Returns null if no test has several users.
     private ProgramRun? RunUsersApart(SuiteSearch search, ProgramRun failed)
     {
         var raced = failed.Suite.Cases.Where(one => one.HasInterleavedUsers).Select(one => one.Test).ToHashSet();
         try
         {
-            return raced.Count > 0 ? Run(search.PlanFirstRun(raced), stop) : null;
+            return failed.Suite.Cases.All(one => one.Order.IsEmpty) ? null : Run(search.PlanFirstRun(raced), stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

@@ -41,6 +41,10 @@ internal sealed class UserOrder(WorldCase worldCase)
 
     private bool IsOrdering => !_isInSetup && _usersUntilSettling is null;
 
+    private bool StartsByName => worldCase.StartsByName && worldCase.Order.IsEmpty && IsOrdering;
+
+    private bool IsGathering => StartsByName && _steps is { HasArrivals: true, Count: 0 };
+
     private OrderPlan? Plan => IsOrdering ? worldCase.Plan : null;
 
     private ImmutableArray<string> StartedUsers => [.. _lastActive.Keys.Where(IsNamed).Order(StringComparer.Ordinal)];
@@ -90,8 +94,8 @@ internal sealed class UserOrder(WorldCase worldCase)
     /// <param name="waiting">The users of the held requests, in the order of arrival. It is not empty.</param>
     public (string? User, TimeSpan Until) TakeNext(List<string> waiting, TimeSpan now)
     {
-        // A plan orders only named users, so an unnamed request never waits for one that has yet to arrive.
-        var unnamed = Plan is null ? -1 : waiting.IndexOf(TestCluster.UnnamedUser);
+        // These waits concern only named users, so they do not hold an unnamed request.
+        var unnamed = Plan is null && !IsGathering ? -1 : waiting.IndexOf(TestCluster.UnnamedUser);
         var next = unnamed == 0
             ? default
             : FollowOrder(waiting, now) ?? FollowPlan(waiting, now) ?? FollowRanks(waiting, now);
@@ -167,6 +171,11 @@ internal sealed class UserOrder(WorldCase worldCase)
 
     private (string? User, TimeSpan Until) FollowRanks(List<string> waiting, TimeSpan now)
     {
+        if (IsGathering && (_startOfWait ??= now) + StartTime is var start && now < start)
+        {
+            return (null, start);
+        }
+
         foreach (var user in Rank())
         {
             if (waiting.Contains(user))
@@ -182,7 +191,8 @@ internal sealed class UserOrder(WorldCase worldCase)
             _steps.RecordOverdue(user);
         }
 
-        return (waiting[0], default);
+        var fresh = waiting.Where(user => StartsByName && IsNamed(user) && !_steps.HasStarted(user));
+        return (fresh.Min(StringComparer.Ordinal) ?? waiting[0], default);
     }
 
     private void RecordTurn(string user)

@@ -16,6 +16,8 @@ internal sealed class UserStepRecorder
 
     public bool HasArrivals => _firstArrival is not null;
 
+    public bool HasStarted(string user) => _counts.ContainsKey(user);
+
     /// <param name="lastActive">When the user's previous request ended.</param>
     /// <param name="isParallel">True if the user still waits for another response.</param>
     public void RecordArrival(string user, TimeSpan now, TimeSpan lastActive, bool isParallel)

@@ -51,9 +51,9 @@ internal sealed class SuiteSearch(ScenarioFile file, bool hasFaults = true)
     /// <param name="run">The number of the run, starting at 1.</param>
     public SuiteRun PlanRun(int run) => new(test => GetSearch(test).GetCase(run), Learn);
 
-    /// <summary>Plans a first run in which the given tests wait for slow users, so that these do not race.</summary>
-    public SuiteRun PlanFirstRun(IReadOnlySet<string?> raced) =>
-        new(test => GetSearch(test).Plain with { WaitsForSlowUsers = raced.Contains(test) }, Learn);
+    /// <summary>Plans a first run whose users start as they arrive. The given tests wait for slow users.</summary>
+    public SuiteRun PlanFirstRun(IReadOnlySet<string?> raced) => new(
+        test => GetSearch(test).Plain with { StartsByName = false, WaitsForSlowUsers = raced.Contains(test) }, Learn);
 
     /// <summary>Plans a run of all tests, in which only those with one of the given cases have faults.</summary>
     public SuiteRun PlanRun(IEnumerable<WorldCase> cases)

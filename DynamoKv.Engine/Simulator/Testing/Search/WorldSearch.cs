@@ -17,7 +17,8 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null, bool h
     private bool _hasSetup;
 
     /// <summary>The case of the first run, which has no faults. After that run, it also has its order.</summary>
-    public WorldCase Plain { get; private set; } = new(file, []) { Test = test, AvoidsRaces = true };
+    public WorldCase Plain { get; private set; } =
+        new(file, []) { Test = test, AvoidsRaces = true, StartsByName = true };
 
     /// <summary>What the passing runs have tried.</summary>
     public FaultCoverage Coverage { get; } = new();
@@ -44,7 +45,8 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null, bool h
         if (_generator is null)
         {
             _generator = new WorldCaseGenerator(file with { Seed = GetGeneratorSeed() }, result);
-            (Plain, _users, _hasSetup) = (Plain.WithOrderOf(result), result.Users, result.SetUpAt is not null);
+            Plain = Plain.WithOrderOf(result) with { StartsByName = false };
+            (_users, _hasSetup) = (result.Users, result.SetUpAt is not null);
             Orders.LearnFirstRun(result);
         }
         else
@@ -56,7 +58,7 @@ internal sealed class WorldSearch(ScenarioFile file, string? test = null, bool h
         {
             var observer = new RunObserver(worldCase.File, result.SettledAt ?? result.Elapsed);
             observer.Read(result.Log, result.SetUpAt ?? TimeSpan.Zero);
-            _generator.Learn(worldCase with { Plan = null }, result, observer.Lineage.Finish());
+            _generator.Learn(worldCase with { Plan = null, StartsByName = false }, result, observer.Lineage.Finish());
             Coverage.Add(worldCase, result, observer);
         }
     }

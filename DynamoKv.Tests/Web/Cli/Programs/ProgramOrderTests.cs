@@ -64,6 +64,22 @@ public sealed class ProgramOrderTests : IDisposable
         Assert.DoesNotContain("original run", text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_first_run_that_fails_in_the_order_of_the_names_is_a_race()
+    {
+        var (code, text) = await SearchAsync(suite =>
+        {
+            var worldCase = suite.BeginTest("a")!;
+            var result = Execute(worldCase, [.. Pair(1).OrderByDescending(user => user.Name, StringComparer.Ordinal)]);
+            suite.EndTest(worldCase, result);
+            return result.Order[0] == "bob";
+        });
+
+        Assert.Equal(1, code);
+        Assert.StartsWith("Run 1 fails in the test 'a' without generated faults", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("original run", text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(0, 0, "2 orders (perhaps not all)\nWarning: Test 'a': Requests of 'ann' ran in parallel")]
     [InlineData(2, 1, "so this is the original run. Requests of 'ann' ran in parallel")]

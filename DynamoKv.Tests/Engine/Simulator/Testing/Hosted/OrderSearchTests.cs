@@ -87,6 +87,21 @@ public sealed class OrderSearchTests
     }
 
     [Fact]
+    public async Task The_cases_do_not_depend_on_which_user_arrives_first()
+    {
+        Assert.Equal(await GetCasesAsync(0, 5, 10), await GetCasesAsync(100, 50, 0));
+
+        static async Task<string> GetCasesAsync(params int[] starts)
+        {
+            var (runs, _) = await HuntAsync(
+                _ => [.. starts.Select((start, user) => Repeat($"u{user}", 2) with { Start = start })],
+                limit: 12,
+                hasFaults: true);
+            return string.Join(' ', runs.Select(run => WorldCaseText.Format(run.Case.WithOrderOf(run.Result))));
+        }
+    }
+
+    [Fact]
     public async Task A_huge_tree_is_sampled_broadly()
     {
         var (runs, report) = await HuntAsync(_ => [Repeat("a", 12), Repeat("b", 12), Repeat("c", 12)], limit: 60);

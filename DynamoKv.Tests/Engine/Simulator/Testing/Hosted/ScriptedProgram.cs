@@ -17,7 +17,7 @@ internal static class ScriptedProgram
         var time = new ManualTimeProvider();
         var turns = new UserTurns(worldCase, time);
         List<Sender> senders = [.. users.Select(user => new Sender(user)).Where(sender => sender.Keys.MoveNext())];
-        var (now, served) = (0, 0);
+        var (now, served, steps) = (0, 0, 0);
         for (; senders.Count > 0; now++)
         {
             Assert.InRange(now, 0, 60_000);
@@ -32,6 +32,7 @@ internal static class ScriptedProgram
                 using var turn = await granted.Turn!;
                 turn.Extend(new ClientRequest.Get(default, Key.Of(granted.Keys.Current), RequestOptions.None));
                 (granted.Turn, granted.Wait) = (null, granted.User.Pause);
+                steps += granted.User.Name == TestCluster.UnnamedUser ? 0 : 1;
                 if (!granted.Keys.MoveNext())
                 {
                     senders.Remove(granted);
@@ -43,12 +44,14 @@ internal static class ScriptedProgram
 
         return (turns.AddTo(OneWrite), now);
 
-        // Until two users have names, there is no order, and every request gets its turn at once.
+        // Until two users have names, there is no order, and an unnamed request gets its turn at once.
         Sender? FindGranted()
         {
-            var order = turns.AddTo(OneWrite).Order;
-            return senders.Find(one => one.Turn is not null
-                && (order.IsEmpty ? one.Turn.IsCompleted : one.User.Name == order.ElementAtOrDefault(served)));
+            var result = turns.AddTo(OneWrite);
+            var name = result.Order.IsEmpty
+                ? result.Steps.ElementAtOrDefault(steps)?.User ?? TestCluster.UnnamedUser
+                : result.Order.ElementAtOrDefault(served);
+            return senders.Find(one => one.Turn is not null && one.User.Name == name);
         }
     }
 
