@@ -140,7 +140,7 @@ public sealed class ClusterEndpointTests(SharedServer server)
         var partial = await server.GetAsync(run + "/keys?partial=true");
         Assert.Equal("""{"answered":3,"needed":5,"missing":["A","B"]}""", refused["coverage"].GetRawText());
         Assert.Equal((200, refused["coverage"].GetRawText()), (partial.Status, partial["coverage"].GetRawText()));
-        Assert.Equal(["k"], partial["keys"].GetStrings());
+        Assert.Contains("k", partial["keys"].GetStrings()); // The demo writes keys of its own.
     }
 
     [Fact]
