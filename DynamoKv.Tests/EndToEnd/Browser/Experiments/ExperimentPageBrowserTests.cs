@@ -32,9 +32,14 @@ public sealed class ExperimentPageBrowserTests(BrowserFixture fixture) : Browser
     [Fact]
     public Task A_fault_is_dragged_resized_and_edited_by_pointer_and_keyboard() => RunAsync(async (page, user) =>
     {
-        var (bar, track) = (page.Locator(".fault-bar"), (await page.Locator(".fault-track").BoundingBoxAsync())!);
+        var bar = page.Locator(".fault-bar");
         async Task DragAsync(float fromSecond, float toSecond, string expected)
         {
+            // New results can change the height of the conclusion above the track.
+            await Expect(page.Locator(".experiment-results[data-running], .experiment-headline.is-outdated"))
+                .ToHaveCountAsync(0, new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+            await PictureGeometry.WaitUntilSettledAsync(page);
+            var track = (await page.Locator(".fault-track").BoundingBoxAsync())!;
             await page.Mouse.MoveAsync(track.X + (track.Width * fromSecond / 30), track.Y + 17);
             await page.Mouse.DownAsync();
             await page.Mouse.MoveAsync(track.X + (track.Width * toSecond / 30), track.Y + 17, new MouseMoveOptions { Steps = 4 });
