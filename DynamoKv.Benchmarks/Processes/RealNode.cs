@@ -36,8 +36,8 @@ public sealed class RealNode(string id, int port, IReadOnlyList<string> argument
     /// <summary>The CPU to pin the process to at the next start (Linux only), or null for no pinning.</summary>
     public int? PinnedCpu { get; set; }
 
-    /// <summary>How long the node may take to become ready.</summary>
-    public TimeSpan StartTimeout { get; set; } = ProcessTimeout;
+    /// <summary>How long the node may take to become ready. On a busy machine, that can exceed a minute.</summary>
+    public TimeSpan StartTimeout { get; set; } = TimeSpan.FromMinutes(3);
 
     /// <summary>How long a graceful shutdown may take.</summary>
     public TimeSpan StopTimeout { get; set; } = TimeSpan.FromSeconds(15);
