@@ -22,7 +22,7 @@ internal static class DataResults
 
         if (ShortResponses.TryAddWriteHeaders(call, context, written.Dot))
         {
-            // There is no warning about a mislabeled body, because finding it can take a parse of the whole value.
+            // The warning about a mislabeled body is omitted, because it can require parsing the whole value.
             call.Http.Response.Headers[ShortResponses.WarningHeader] = FindExpiryWarnings(call, content);
             return WithContextHeader(call, context, Results.Empty);
         }

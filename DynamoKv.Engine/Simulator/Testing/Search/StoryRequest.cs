@@ -25,7 +25,7 @@ internal sealed record StoryRequest(ClientAttempt Attempt, int Order, ClientAtte
             }
             else if (attempt.Operation != OperationKind.Get)
             {
-                // If another request came between the steps, the write is told where it takes effect.
+                // If another request came between the steps, the story shows the write where it takes effect.
                 var sentAt = attempts[index - 1].Steps == attempt.Steps ? check.SentAt : attempt.SentAt;
                 var delay = check.Delay + attempt.Delay ?? check.Delay ?? attempt.Delay;
                 yield return new(attempt with { SentAt = sentAt, Delay = delay }, order, check);

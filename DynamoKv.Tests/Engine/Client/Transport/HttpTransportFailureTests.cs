@@ -63,7 +63,7 @@ public sealed class HttpTransportFailureTests : IDisposable
     [InlineData(503, """ "read_result":{"nodes_responded":1}, """, true)]
     [InlineData(503, """ "replication_result":{"silent_nodes":["B"]}, """, true)]
     [InlineData(503, "", false)]
-    public async Task A_missed_quorum_is_told_from_a_refusal(int status, string fields, bool isQuorumFailure)
+    public async Task A_missed_quorum_differs_from_a_refusal(int status, string fields, bool isQuorumFailure)
     {
         var body = $$"""{ {{fields}} "status":{{status}},"error":"Failed.","detail":"Failed."}""";
         using var server = new CannedResponseServer(Format(status, body));

@@ -137,7 +137,7 @@ public sealed class RealClientHostTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_probe_is_sent_but_is_no_attempt_and_decides_whether_the_node_returns(bool passes)
+    public void A_probe_decides_whether_the_node_returns_and_does_not_count_as_an_attempt(bool passes)
     {
         var file = Parse("""
             until: 8s

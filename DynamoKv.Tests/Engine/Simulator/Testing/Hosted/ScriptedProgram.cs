@@ -44,7 +44,7 @@ internal static class ScriptedProgram
 
         return (turns.AddTo(OneWrite), now);
 
-        // Until two users have names, there is no order, and an unnamed request gets its turn at once.
+        // Requests are ordered only once two users have names. An unnamed request gets its turn at once.
         Sender? FindGranted()
         {
             var result = turns.AddTo(OneWrite);
