@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.AntiEntropy;
@@ -110,7 +111,9 @@ internal sealed class MerkleForestManager(NodeScope scope, LocalReplica local, A
 
         // A restarted node cannot catch up without its trees. Later builds leave the time to the change's transfers.
         var isUrgent = scope.Pacer.IsEnabled && !_hasFinishedBuild;
-        var pause = isUrgent ? scope.Pacer.GetRest(options.BuildEvery) : options.BuildEvery;
+        var pause = isUrgent ? scope.Pacer.GetRest(options.BuildEvery)
+            : scope.Pacer.IsTransferring ? RecoveryPacer.MaxRest
+            : options.BuildEvery;
         scope.Outbox.Schedule(pause, new NodeTimer.BuildTrees(_buildNumber));
     }
 

@@ -23,6 +23,7 @@ internal sealed class RecoveryPacer(NodeScope scope)
     private Instant? _lastClientAt; // Null if the node has had no clients lately.
     private double _load;
     private Instant _restUntil;
+    private Instant _transferringUntil;
 
     /// <summary>False in the plain profile, in which small messages are sent one at a time.</summary>
     public bool IsEnabled { get; } = scope.Environment.Profile.Has(ProtocolFeatures.PipelinedRecovery);
@@ -32,6 +33,11 @@ internal sealed class RecoveryPacer(NodeScope scope)
 
     /// <summary>The limits for the next message.</summary>
     public CopyLimits Limits => _lastClientAt is null ? IdleLimits : IdleLimits.UnderLoad(_load);
+
+    /// <summary>True while this node sends a transfer as fast as it can, so that other scans should yield.</summary>
+    public bool IsTransferring => IsEnabled && scope.Now < _transferringUntil;
+
+    public void RecordUnlimitedTransfer() => _transferringUntil = scope.Now + MaxRest;
 
     /// <summary>Returns how long to wait before the next message, or zero to send it now.</summary>
     /// <param name="max">The longest wait that the caller can afford.</param>

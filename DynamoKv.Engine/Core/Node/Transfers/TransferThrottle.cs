@@ -64,5 +64,9 @@ internal sealed class TransferThrottle(NodeScope scope, TransferStateStore state
             var start = _nextSendAt > scope.Now ? _nextSendAt : scope.Now;
             _nextSendAt = start + TimeSpan.FromSeconds((double)keys / Math.Max(1, rate));
         }
+        else
+        {
+            scope.Pacer.RecordUnlimitedTransfer();
+        }
     }
 }

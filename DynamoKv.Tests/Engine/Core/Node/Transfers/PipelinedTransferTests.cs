@@ -112,6 +112,27 @@ public sealed class PipelinedTransferTests
         Assert.InRange(cluster.GetWorkTimes(new NodeId(busy)).Recovery / elapsed, 0.05, 0.15);
     }
 
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(200, true)]
+    public void Building_new_trees_yields_only_to_a_transfer_without_a_rate_limit(int? keysPerSecond, bool isBuiltFirst)
+    {
+        var options = new NodeOptions
+        {
+            Transfers = SmallBatches with { BatchKeys = 1, KeysPerSecond = keysPerSecond },
+            AntiEntropy = new AntiEntropyOptions { Every = TimeSpan.FromDays(100), BuildRows = 20 },
+        };
+        using var cluster = new TransferTestCluster("A", options, ScanThrottle.Unbounded);
+        cluster.Populate(KeyCount).Upgrade("A").RunFor(1);
+        cluster.DeliveryDelays = _ => [TimeSpan.FromMilliseconds(10)];
+        cluster.TraceEvents.Clear();
+
+        Join(cluster);
+
+        Assert.Equal(isBuiltFirst, cluster.GetEvents<TraceEvent.TreesReady>(A).Any());
+        Assert.Single(cluster.RunFor(1).GetEvents<TraceEvent.TreesReady>(A));
+    }
+
     private static TransferTestCluster CreateCluster(
         TransferOptions options, bool isSourceUpgraded = true, bool isTargetUpgraded = true)
     {
