@@ -30,8 +30,7 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
 
     /// <summary>Parses the JSON that <see cref="ToJson"/> returns.</summary>
     /// <exception cref="InvalidDataException">The data is not a set.</exception>
-    public static ObservedRemoveSet FromJson(BinaryData json) =>
-        MergeableJson.Read(json, TypeTag, ["seen", "elements"], Read);
+    public static ObservedRemoveSet FromJson(BinaryData json) => FromJson(json, Empty);
 
     /// <summary>Returns true if the set contains the element. The comparison is ordinal.</summary>
     public bool Contains(string element)
@@ -105,6 +104,10 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
     bool IMergeableState<ObservedRemoveSet>.IsAheadOf(ObservedRemoveSet other, string actor) =>
         _seen[actor] > other._seen[actor];
 
+    /// <summary>Parses a set, which shares the memory of its unchanged elements with a similar set.</summary>
+    internal static ObservedRemoveSet FromJson(BinaryData json, ObservedRemoveSet similar) =>
+        MergeableJson.Read(json, TypeTag, ["seen", "elements"], root => Read(root, similar));
+
     /// <summary>Removes the adds of some elements that the actor made, or that an earlier state had observed.</summary>
     internal ObservedRemoveSet RemoveObserved(IEnumerable<string> elements, string actor, ObservedRemoveSet observed)
     {
@@ -130,19 +133,39 @@ public sealed class ObservedRemoveSet : IMergeableState<ObservedRemoveSet>
         }
     }
 
-    private static ObservedRemoveSet Read(JsonElement root)
+    // Walks both sets in order. An element that is out of order is removed first, and added again when it appears.
+    private static ObservedRemoveSet Read(JsonElement root, ObservedRemoveSet similar)
     {
         var seen = ActorCounts.Read(root.GetProperty("seen"));
-        var elements = Empty._dots.ToBuilder();
-        foreach (var element in root.GetProperty("elements").EnumerateObject())
+        var elements = similar._dots.ToBuilder();
+        using var known = similar._dots.GetEnumerator();
+        var hasKnown = known.MoveNext();
+        foreach (var property in root.GetProperty("elements").EnumerateObject())
         {
-            var dots = ActorCounts.Read(element.Value);
+            var (element, dots) = (property.Name, ActorCounts.Read(property.Value));
             MergeableJson.Require(
                 !dots.IsEmpty && seen.Dominates(dots), "Each element must have dots, and 'seen' must include them.");
-            elements.Add(element.Name, dots);
+            RemoveKnownBefore(element);
+            var isKnown = hasKnown && known.Current.Key == element;
+            if (!isKnown || !known.Current.Value.HasSameEntries(dots))
+            {
+                elements[element] = dots;
+            }
+
+            hasKnown = isKnown ? known.MoveNext() : hasKnown;
         }
 
+        RemoveKnownBefore(end: null);
         return new(seen, elements.ToImmutable());
+
+        void RemoveKnownBefore(string? end)
+        {
+            while (hasKnown && (end is null || string.CompareOrdinal(known.Current.Key, end) < 0))
+            {
+                elements.Remove(known.Current.Key);
+                hasKnown = known.MoveNext();
+            }
+        }
     }
 
     /// <summary>Returns the dots of an element that another set has too, or has not seen.</summary>

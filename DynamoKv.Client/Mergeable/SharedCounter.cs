@@ -15,7 +15,7 @@ public sealed class SharedCounter
     /// <param name="key">The key that stores the counter.</param>
     /// <param name="actor">An ID that has never been used for this key. Omit it, except in tests.</param>
     public SharedCounter(IDynamoKvClient client, string key, string? actor = null) =>
-        _handle = new(client, key, actor, new(PnCounter.Empty, PnCounter.FromJson));
+        _handle = new(client, key, actor, new(PnCounter.Empty, (json, _) => PnCounter.FromJson(json)));
 
     /// <summary>
     /// How long the key lives after each change through this handle, or <see cref="Timeout.InfiniteTimeSpan"/> to

@@ -32,7 +32,7 @@ public sealed class SharedRegister<T>
         serializerOptions ??= client.SerializerOptions;
         _empty = new(serializerOptions);
         _handle = new(client, key, actor, new(
-            _empty, json => LastWriteWinsRegister<T>.FromJson(json, serializerOptions), serializerOptions));
+            _empty, (json, _) => LastWriteWinsRegister<T>.FromJson(json, serializerOptions), serializerOptions));
         _timeProvider = timeProvider ?? ISimulationContext.Current?.Time ?? TimeProvider.System;
     }
 

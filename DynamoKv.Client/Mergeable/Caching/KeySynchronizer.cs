@@ -226,7 +226,7 @@ internal sealed class KeySynchronizer<TState>(
 
         try
         {
-            return type.Parse(stored);
+            return type.Parse(stored, memory.State);
         }
         catch (InvalidDataException error)
         {

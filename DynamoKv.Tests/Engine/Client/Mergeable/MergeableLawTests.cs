@@ -1,5 +1,6 @@
 // Checks the merge laws on states that three actors can reach by changing their copies and merging each other's.
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using CsCheck;
 using DynamoKv.Client.Mergeable;
 
@@ -35,12 +36,36 @@ public sealed class MergeableLawTests
                     ListDots(states[0].Merge(states[1])).ToHashSet()),
                 iter: Cases);
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_parsed_set_does_not_depend_on_the_remembered_set_or_the_order_of_its_elements(bool isReversed) =>
+        Reachable(
+                ObservedRemoveSet.Empty,
+                (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]))
+            .ForAll(
+                states =>
+                {
+                    var json = isReversed ? ReverseElements(states[0].ToJson()) : states[0].ToJson();
+                    Assert.Equal(
+                        states[0].ToJson().ToString(), ObservedRemoveSet.FromJson(json, states[1]).ToJson().ToString());
+                },
+                iter: Cases);
+
     [Fact]
     public void Register_merge_is_commutative_associative_and_idempotent() =>
         Reachable(
                 new LastWriteWinsRegister<int>(),
                 (register, actor, n) => register.Set(actor, n, DateTimeOffset.UnixEpoch.AddSeconds(n % 2)))
             .ForAll(states => AssertLaws(states, json => LastWriteWinsRegister<int>.FromJson(json)), iter: Cases);
+
+    private static BinaryData ReverseElements(BinaryData set)
+    {
+        var root = JsonNode.Parse(set.ToString())!;
+        root["elements"] = new JsonObject(root["elements"]!.AsObject().Reverse()
+            .Select(element => KeyValuePair.Create(element.Key, element.Value?.DeepClone())));
+        return BinaryData.FromString(root.ToJsonString());
+    }
 
     private static IEnumerable<(string Element, string Actor, long Number)> ListDots(ObservedRemoveSet set) =>
         from element in JsonElement.Parse(set.ToJson().ToString()).GetProperty("elements").EnumerateObject()
