@@ -50,7 +50,17 @@ internal sealed class PeerRpcServer(TransportContext context, IPeerRequestHandle
         }
 
         using var frame = input.Current;
-        return PeerRequestFrame.Decode(frame.Bytes);
+        var request = PeerRequestFrame.Decode(frame.Bytes);
+
+        // A call that ends before the caller has finished writing is reset, which can fail that write.
+        if (await input.MoveNext(timeout.Token).ConfigureAwait(false))
+        {
+            input.Current.Dispose();
+            throw HandshakeResponder.CreateRejection(
+                StatusCode.InvalidArgument, "The connecting node sent more than one request.");
+        }
+
+        return request;
     }
 
     private async Task RespondAsync(

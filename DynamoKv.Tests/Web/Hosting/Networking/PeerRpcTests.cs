@@ -20,6 +20,27 @@ public sealed class PeerRpcTests
     }
 
     [Fact]
+    public async Task A_request_is_served_only_after_the_caller_has_ended_its_stream()
+    {
+        await using var callee = await TransportTestNode.StartAsync("b");
+        var self = RawFrameClient.CreateIdentity("a");
+        using var caller = new RawFrameClient(callee.Address);
+        await caller.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Question, callee.Id));
+        await caller.ReceiveAsync(FrameField.Welcome);
+        var request = new WireWriter();
+        request.WriteString(1, "echo");
+
+        await caller.SendAsync(FrameField.Question, request.Written.ToArray());
+
+        // The rejection can fail this write.
+        await Record.ExceptionAsync(() => caller.SendAsync(FrameField.Question, request.Written.ToArray()));
+
+        var rejection = await caller.WaitForRejectionAsync();
+        Assert.Contains("more than one request", rejection.Detail, StringComparison.Ordinal);
+        Assert.Equal(0, callee.Transport.Snapshot().QuestionsAnswered);
+    }
+
+    [Fact]
     public async Task Seed_node_can_be_called_by_address()
     {
         await using var a = await TransportTestNode.StartAsync("a");
