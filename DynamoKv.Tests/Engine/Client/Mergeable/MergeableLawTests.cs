@@ -13,6 +13,9 @@ public sealed class MergeableLawTests
     private static readonly string[] Actors = ["a", "b", "c"];
     private static readonly string[] Items = ["milk", "", "é\"\n😀"];
 
+    private static Gen<ObservedRemoveSet[]> ReachableSets => Reachable(
+        ObservedRemoveSet.Empty, (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]));
+
     [Fact]
     public void Counter_merge_is_commutative_associative_and_idempotent() =>
         Reachable(PnCounter.Empty, (counter, actor, n) => counter.Add(actor, (n - 2) * ((1L << 53) + 1)))
@@ -20,16 +23,11 @@ public sealed class MergeableLawTests
 
     [Fact]
     public void Set_merge_is_commutative_associative_and_idempotent() =>
-        Reachable(
-                ObservedRemoveSet.Empty,
-                (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]))
-            .ForAll(states => AssertLaws(states, ObservedRemoveSet.FromJson), iter: Cases);
+        ReachableSets.ForAll(states => AssertLaws(states, ObservedRemoveSet.FromJson), iter: Cases);
 
     [Fact]
     public void A_merged_set_has_the_dots_that_both_sets_have_or_that_one_has_not_seen() =>
-        Reachable(
-                ObservedRemoveSet.Empty,
-                (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]))
+        ReachableSets
             .ForAll(
                 states => Assert.Equal(
                     ListSurvivors(states[0], states[1]).Union(ListSurvivors(states[1], states[0])).ToHashSet(),
@@ -40,9 +38,7 @@ public sealed class MergeableLawTests
     [InlineData(false)]
     [InlineData(true)]
     public void A_parsed_set_does_not_depend_on_the_remembered_set_or_the_order_of_its_elements(bool isReversed) =>
-        Reachable(
-                ObservedRemoveSet.Empty,
-                (set, actor, n) => n < 3 ? set.Add(actor, Items[n]) : set.Remove(Items[n - 3]))
+        ReachableSets
             .ForAll(
                 states =>
                 {
