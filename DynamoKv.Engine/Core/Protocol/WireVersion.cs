@@ -12,7 +12,7 @@ internal static class WireVersion
     /// <summary>The first version in which a fallback node stores a bulk put as hints.</summary>
     public const int HintedBulkPuts = 4;
 
-    public const int Current = 4;
+    public const int Current = 5;
 
     /// <summary>Returns the oldest supported version that can read a message.</summary>
     public static int RequiredFor(Message message) => message switch
