@@ -79,6 +79,20 @@ public sealed class ReleasedArchiveTests
         });
     }
 
+    // 0.12.0 stored a student's run like a teacher's, so only the mark of 0.13.0 makes a run public.
+    [Theory]
+    [InlineData("40f31f2e5", "archive.db", false)]
+    [InlineData("d2f2eac4c", "archive.db", true)]
+    [InlineData("d2f2eac4c", "production.db", false)]
+    public void A_saved_run_is_public_only_if_its_release_marked_it(string commit, string kind, bool isPublic)
+    {
+        using var folder = new TemporaryFolder();
+        ReleasedArchive.Unpack(commit, folder.Path, kind);
+        using var database = ArchiveDatabase.Open(folder.Path);
+
+        Assert.Equal(isPublic, RunPrivacy.Of(new RunArchive(database).Find(2)!).IsPublic);
+    }
+
     [Fact]
     public void Reads_the_kinds_of_loss_written_by_a_released_version()
     {
@@ -183,12 +197,16 @@ public sealed class ReleasedArchiveTests
             run.Tracks.SelectMany(track => track.Spans ?? []).Select(span => span.Kind).Distinct().Order()));
     }
 
-    [Fact]
-    public void Reads_the_replica_failures_and_response_times_written_by_a_released_version()
+    [Theory]
+    [InlineData("3fc690d13")]
+    [InlineData("e3651c05c")]
+    [InlineData("40f31f2e5")]
+    [InlineData("d2f2eac4c")]
+    public void Reads_the_replica_failures_and_response_times_written_by_a_released_version(string commit)
     {
         using var folder = new TemporaryFolder();
-        ReleasedArchive.Unpack("3fc690d13", folder.Path);
-        var released = File.ReadAllText(ReleasedFiles.Unpack("3fc690d13", "nodes.csv", folder.Path));
+        ReleasedArchive.Unpack(commit, folder.Path);
+        var released = File.ReadAllText(ReleasedFiles.Unpack(commit, "nodes.csv", folder.Path));
         using var archive = ArchiveDatabase.Open(folder.Path);
         using var scheduler = new ExperimentScheduler(new ExperimentStore(archive), TimeProvider.System);
 

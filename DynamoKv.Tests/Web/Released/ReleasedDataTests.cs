@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using DynamoKv.Engine.Hosting;
+using DynamoKv.Engine.Hosting.Members;
 using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Tests.Cli.Admin;
 using DynamoKv.Tests.Hosting;
@@ -12,6 +14,9 @@ namespace DynamoKv.Tests.Released;
 /// <summary>Opens replica databases, backups and exports written by released versions.</summary>
 public sealed class ReleasedDataTests : IDisposable
 {
+    /// <summary>The address at which 0.13.0 ran <c>node-1</c>.</summary>
+    private const string ReleasedAddress = "http://127.0.0.1:21338";
+
     private static readonly string LargeValue = string.Concat(Enumerable.Repeat("0123456789", 10_000));
 
     private readonly TemporaryFolder _folder = new();
@@ -19,6 +24,8 @@ public sealed class ReleasedDataTests : IDisposable
     public static TheoryData<string> Databases => ReleasedFiles.GetCommitsWithFile("replica.db");
 
     public static TheoryData<string> GivenUpDatabases => ReleasedFiles.GetCommitsWithFile("given-up.db");
+
+    public static TheoryData<string> ImportedDatabases => ReleasedFiles.GetCommitsWithFile("imported.db");
 
     public static TheoryData<string> Backups => ReleasedFiles.GetCommitsWithFile("backup");
 
@@ -93,10 +100,12 @@ public sealed class ReleasedDataTests : IDisposable
         await WithTimeout(host.StopAsync());
     }
 
-    [Fact]
-    public async Task Reads_the_plan_written_by_a_released_version()
+    [Theory]
+    [InlineData("dc5180256")]
+    [InlineData("d2f2eac4c")]
+    public async Task Reads_the_plan_written_by_a_released_version(string commit)
     {
-        ReleasedFiles.Unpack("dc5180256", "replica.db", Path.Combine(_folder.Path, "node-1"));
+        ReleasedFiles.Unpack(commit, "replica.db", Path.Combine(_folder.Path, "node-1"));
 
         using var disks = new SqliteStoreFactory(_folder.Path);
         using var host = CreateHost(disks, FastOptions with { Quorum = new Quorum(3, 2, 2) }, NodeHostOptions.Default);
@@ -109,12 +118,14 @@ public sealed class ReleasedDataTests : IDisposable
         await WithTimeout(host.StopAsync());
     }
 
-    [Fact]
-    public async Task Resumes_the_new_disk_exemption_written_by_a_released_version()
+    // The first start is in microseconds. The stored boundary is 1,024 times as large.
+    [Theory]
+    [InlineData("9576bd0d8", 1_798_980_485_873_411)]
+    [InlineData("d2f2eac4c", 1_799_535_865_589_118)]
+    public async Task Resumes_the_new_disk_exemption_written_by_a_released_version(string commit, long firstStart)
     {
-        const long FirstStart = 1_798_980_485_873_411; // In microseconds. The stored boundary is 1,024 times as large.
         var folder = Path.Combine(_folder.Path, "node-1");
-        File.Move(ReleasedFiles.Unpack("9576bd0d8", "new-disk.db", folder), Path.Combine(folder, "replica.db"));
+        File.Move(ReleasedFiles.Unpack(commit, "new-disk.db", folder), Path.Combine(folder, "replica.db"));
 
         using var disks = new SqliteStoreFactory(_folder.Path);
         using var host = CreateHost(disks, FastOptions with { Quorum = new Quorum(3, 2, 2) }, NodeHostOptions.Default);
@@ -123,9 +134,45 @@ public sealed class ReleasedDataTests : IDisposable
             host.LookAsync(node => node.DiskRegistry.IsDiskNewerThan(new Instant(time)), CancellationToken.None));
 
         // A node that missed the stored exemption would begin a new one at the current time.
-        Assert.True(await IsDiskNewerThanAsync(FirstStart - 1));
-        Assert.False(await IsDiskNewerThanAsync(FirstStart));
+        Assert.True(await IsDiskNewerThanAsync(firstStart - 1));
+        Assert.False(await IsDiskNewerThanAsync(firstStart));
         await WithTimeout(host.StopAsync());
+    }
+
+    [Fact]
+    public void A_database_of_a_released_version_needs_the_move_option_only_at_another_address()
+    {
+        ReleasedFiles.Unpack("d2f2eac4c", "replica.db", Path.Combine(_folder.Path, "node-1"));
+        using var disks = new SqliteStoreFactory(_folder.Path);
+        using var store = disks.Open(Node1);
+        void Start(string address) => new MoveGuard(address, IsMoveAllowed: false)
+            .ApplyTo(store, NodeHostOptions.Default with { Address = address });
+
+        Start(ReleasedAddress);
+        var refusal = Assert.Throws<StoreRefusedException>(() => Start("http://127.0.0.1:8081"));
+
+        Assert.Contains(ReleasedAddress, refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(ImportedDatabases))]
+    public void Reads_the_origins_of_the_values_that_a_released_version_imported(string commit)
+    {
+        var folder = Path.Combine(_folder.Path, "node-1");
+        File.Move(ReleasedFiles.Unpack(commit, "imported.db", folder), Path.Combine(folder, "replica.db"));
+        ReleasedFiles.Unpack(commit, "replica.db", Path.Combine(_folder.Path, "source", "node-1"));
+        using var disks = new SqliteStoreFactory(_folder.Path);
+        using var sourceDisks = new SqliteStoreFactory(Path.Combine(_folder.Path, "source"));
+        using var store = disks.Open(Node1);
+        using var source = sourceDisks.Open(Node1);
+
+        AssertValues(commit, key => GetSortedValues(store.Read(Key.Of(key)).Versions));
+        Assert.All(store.Scan(null, 100), row => Assert.All(row.Value.Siblings, copy =>
+        {
+            var (originals, origin) = (source.Read(row.Key).Versions.Siblings, ImportOrigin.Read(copy));
+            Assert.Equal(originals.Single(one => one.ValueAsText() == copy.ValueAsText()).Dot, origin?.Dot);
+            Assert.True(origin?.FollowsSource);
+        }));
     }
 
     [Fact]
@@ -160,7 +207,13 @@ public sealed class ReleasedDataTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Exports))]
-    public Task Imports_an_export_written_by_a_released_version(string commit) => AssertImportAsync(commit, "export");
+    public Task Imports_an_export_written_by_a_released_version(string commit) =>
+        AssertImportAsync(commit, "export", "--accept-other-cluster");
+
+    [Slow]
+    [Fact]
+    public Task Imports_an_export_that_names_no_cluster_without_a_confirmation() =>
+        AssertImportAsync("40f31f2e5", "export");
 
     [Slow]
     [Theory]
@@ -183,9 +236,27 @@ public sealed class ReleasedDataTests : IDisposable
     }
 
     [Fact]
-    public async Task Detects_truncation_from_the_line_positions_written_by_a_released_version()
+    public async Task Refuses_to_overwrite_another_cluster_than_the_one_that_a_released_export_names()
     {
-        var file = ReleasedFiles.Unpack("334a494a", "export", _folder.Path);
+        var header = File.ReadLines(ReleasedFiles.Unpack("d2f2eac4c", "backup", _folder.Path)).First();
+        var cluster = (string?)JsonNode.Parse(header)!["cluster"];
+        var file = ReleasedFiles.Unpack("d2f2eac4c", "export", _folder.Path);
+        await using var node = new AdminCommandFixture();
+        await node.InitializeAsync();
+
+        var refused = await node.RunAsAdminAsync("restore", "--file", file, "--overwrite");
+
+        Assert.Equal(1, refused.Code);
+        Assert.Contains($"from cluster {cluster},", refused.Errors, StringComparison.Ordinal);
+        Assert.Equal(["milk"], await node.Host.GetValuesAsync("cart"));
+    }
+
+    [Theory]
+    [InlineData("334a494a")]
+    [InlineData("d2f2eac4c")]
+    public async Task Detects_truncation_from_the_line_positions_written_by_a_released_version(string commit)
+    {
+        var file = ReleasedFiles.Unpack(commit, "export", _folder.Path);
         var truncatedFile = Path.Combine(_folder.Path, "truncated");
         await File.WriteAllLinesAsync(
             truncatedFile, File.ReadLines(file).SkipLast(1), TestContext.Current.CancellationToken);

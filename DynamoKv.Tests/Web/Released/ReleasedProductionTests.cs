@@ -96,6 +96,18 @@ public sealed class ReleasedProductionTests : IDisposable
             before.Zip(now), row => Assert.StartsWith(row.First + ",", row.Second + ",", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void A_sweep_keeps_its_copied_keys_and_whether_its_waits_grew()
+    {
+        using var database = ArchiveDatabase.Open(Unpack("d2f2eac4c"));
+        using var scheduler = new ExperimentScheduler(new ExperimentStore(database), TimeProvider.System);
+
+        var runs = scheduler.GetResults(scheduler.Find(FinishedSweep)!)!.Cells.SelectMany(cell => cell.Runs);
+
+        (int?, bool?)[] stored = [(10, false), (8, false), (10, false), (8, false)];
+        Assert.Equal(stored, runs.Select(one => one.Run.Impact!).Select(run => (run.CopiedKeys, run.WaitsGrow)));
+    }
+
     [Theory]
     [MemberData(nameof(Archives))]
     public void The_page_of_a_sweep_adds_no_baselines_of_this_version(string commit)
@@ -145,8 +157,7 @@ public sealed class ReleasedProductionTests : IDisposable
 
     private string Unpack(string commit)
     {
-        var archive = ReleasedArchive.Unpack(commit, _folder.Path, "production.db");
-        File.Move(archive, Path.Combine(_folder.Path, ArchiveDatabase.FileName));
+        ReleasedArchive.Unpack(commit, _folder.Path, "production.db");
         return _folder.Path;
     }
 }

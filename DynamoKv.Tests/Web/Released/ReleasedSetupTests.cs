@@ -30,6 +30,18 @@ public sealed class ReleasedSetupTests
     }
 
     [Fact]
+    public void A_baseline_of_0_13_is_found()
+    {
+        var file = ScenarioReader.Require(
+            "dynamokv: 2\nname: b\nuntil: 2s\nsettle: 0\ncluster: { service: { time: 1ms } }\n"
+            + $"workload: {{ clients: 1, keys: {{ count: 5, preload: true }}, retry: {{}} }}\n{Crash}");
+
+        Assert.Contains(
+            "17F4E3BF8FECFB58439C5DF943129CB0647981B8741AF0A35FAD4EEB6D7DDA8D",
+            PreviewRunKey.ListStoredHashes(BaselinePlan.Create(file).File!));
+    }
+
+    [Fact]
     public void A_baseline_of_0_12_is_found_although_its_file_now_has_other_defaults()
     {
         var file = ScenarioReader.Require(
