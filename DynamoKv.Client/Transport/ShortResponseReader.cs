@@ -2,7 +2,7 @@ namespace DynamoKv.Client.Transport;
 
 /// <summary>
 /// Reads the fields of a response to "Prefer: return=minimal". A short response has them in headers, and the body of a
-/// read is the value. Siblings, errors and all responses of 0.12.0 are JSON.
+/// read is the value. Siblings and errors are JSON, and so is every response if a proxy removes the preference.
 /// </summary>
 internal static class ShortResponseReader
 {

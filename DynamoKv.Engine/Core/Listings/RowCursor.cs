@@ -86,7 +86,7 @@ internal sealed class RowCursor(NodeId node, RowQuery query)
         }
 
         (_scannedRows, _scannedBytes) = (_scannedRows + scan.Rows, _scannedBytes + scan.Bytes);
-        foreach (var range in scan.Omitted ?? (scan.HasOmittedRows ? [new OmittedRange(null, null)] : []))
+        foreach (var range in scan.Omitted)
         {
             _omitted.Enqueue(range);
         }

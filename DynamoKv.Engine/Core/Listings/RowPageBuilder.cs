@@ -72,9 +72,7 @@ internal sealed class RowPageBuilder(RowQuery query, ListingBudget budget)
 
     public RowPage Build(bool isLast) => new(_rows.ToImmutable(), isLast)
     {
-        Scan = query.Filter is null
-            ? null
-            : new FilteredScan(LastKey, _scannedRows, _scannedBytes, HasOmittedRows) { Omitted = _omitted },
+        Scan = query.Filter is null ? null : new FilteredScan(LastKey, _scannedRows, _scannedBytes, _omitted),
     };
 
     private static int GetSize(Key? key) => Encoding.UTF8.GetByteCount(key?.Text ?? "");

@@ -31,14 +31,8 @@ internal sealed record RowPage(ImmutableArray<NodeRow> Rows, bool IsLast)
 /// <summary>The rows that a node read for a filtered page, including those that it omitted.</summary>
 /// <param name="LastKey">The key after which the next page starts.</param>
 /// <param name="Bytes">The size of the rows' values.</param>
-internal sealed record FilteredScan(Key? LastKey, int Rows, long Bytes, bool HasOmittedRows)
-{
-    /// <summary>
-    /// The ranges that contain every omitted row, sorted by their first keys. A member of 0.12.0 sends null, and may
-    /// have omitted any key.
-    /// </summary>
-    public IReadOnlyList<OmittedRange>? Omitted { get; init; }
-}
+/// <param name="Omitted">The ranges that contain every omitted row, sorted by their first keys.</param>
+internal sealed record FilteredScan(Key? LastKey, int Rows, long Bytes, IReadOnlyList<OmittedRange> Omitted);
 
 /// <summary>A range in which a node may store rows that it did not send. Both ends are inclusive.</summary>
 /// <param name="First">The first key, or null for the start of the store.</param>

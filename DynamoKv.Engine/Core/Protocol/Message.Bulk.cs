@@ -17,8 +17,7 @@ public closed partial record Message
     }
 
     /// <summary>
-    /// Replicates several puts that share the same replicas. Each row acts as a durable <see cref="ReplicaPut"/>. Sent
-    /// only to nodes that support bulk writes.
+    /// Replicates several puts that share the same replicas. Each row acts as a durable <see cref="ReplicaPut"/>.
     /// </summary>
     /// <param name="Operation">The first row's operation ID, which identifies the bulk write.</param>
     /// <param name="Rows">The puts, in the order in which they were applied.</param>

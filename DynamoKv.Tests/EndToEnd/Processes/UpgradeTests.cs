@@ -176,7 +176,7 @@ public sealed class UpgradeTests : IDisposable
         await BackUpAsync(_nodes[0]);
         var leave = await RunCommandAsync(_nodes[0], "admin", "plan", "leave", _nodes[1].Id);
         Assert.Equal(1, leave.Code);
-        Assert.Contains("this command needs 0.12.0 or later", leave.Text, StringComparison.Ordinal);
+        Assert.Contains("this command needs 0.13.0 or later", leave.Text, StringComparison.Ordinal);
 
         await _nodes[1].TerminateAsync();
         _nodes[1].AssemblyPath = RealNode.DefaultAssemblyPath;
@@ -192,7 +192,7 @@ public sealed class UpgradeTests : IDisposable
     }
 
     private static Task AssertLogsRefusalAsync(RealNode node, RealNode old) => Eventually.AssertAsync(
-        () => Task.FromResult(node.RecentOutput.Contains($"{old.Id} runs a release older than 0.12.0", StringComparison.Ordinal)),
+        () => Task.FromResult(node.RecentOutput.Contains($"{old.Id} runs a release older than 0.13.0", StringComparison.Ordinal)),
         $"{node.Id} logs the refusal");
 
     private static async Task<(int Code, string Text)> RunCommandAsync(RealNode node, params string[] arguments)

@@ -115,8 +115,8 @@ internal sealed class AdminClient : IDisposable
         json => JsonElement.Parse(json));
 
     /// <summary>
-    /// Refuses a server that is too old. It would accept the same requests, but bring back deleted keys in an import,
-    /// and give up the data of silent members in a commit.
+    /// Refuses a server that is too old. It would accept the same requests, but may ignore the parts that make a
+    /// change safe.
     /// </summary>
     /// <exception cref="RequestRejectedException">The server is too old, or does not report its version.</exception>
     public async Task RequireSupportedReleaseAsync()

@@ -100,7 +100,7 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
         ClientRequest request, NodeId entry, ImmutableArray<NodeId> primaries, Instant startedAt)
     {
         CoreInvariant.Assert(entry == request.Operation.Entry, "a relayed request must not join a bulk write", entry);
-        var key = new GroupKey(ImmutableCollectionsMarshal.AsArray(primaries)!, [], startedAt, Entry: null);
+        var key = new GroupKey(ImmutableCollectionsMarshal.AsArray(primaries)!, [], startedAt);
         var group = GetOrCreateGroup(key, request);
         if (group is { FirstOperation.Replicas.StandIns.IsEmpty: false })
         {
@@ -111,9 +111,7 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
             group = GetOrCreateGroup(key, request);
         }
 
-        return group?.BulkWrite.OnlyEntry is { } only && only != entry
-            ? GetOrCreateGroup(key with { Entry = entry }, request)
-            : group;
+        return group;
     }
 
     private PreferenceListGroup? GetOrCreateGroup(GroupKey key, ClientRequest request)
@@ -144,33 +142,17 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
             && operation.CreateWriteQuorumCounter().CanBeReachedWith(scope.GetReachableMask(replicas.Nodes));
     }
 
-    // An unreachable replica may have no known version, but every version can read an ordinary bulk put.
-    private bool CanSendBulkPut(NodeId peer, bool isFallback)
-    {
-        var version = scope.Environment.GetWireVersion(peer);
-        return scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts)
-            && (isFallback ? version >= WireVersion.HintedBulkPuts : version is not null || !scope.IsReachable(peer));
-    }
-
-    private bool CanMixEntryNodes(ImmutableArray<NodeId> replicas)
-    {
-        foreach (var replica in replicas)
-        {
-            if (replica != scope.Self && scope.Environment.GetWireVersion(replica) is not >= WireVersion.BulkForwarding)
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    // A node that the write waits for must be connected. Nothing waits for an unreachable replica.
+    private bool CanSendBulkPut(NodeId peer, bool isFallback) =>
+        scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts)
+        && (scope.Environment.GetWireVersion(peer) is not null || (!isFallback && !scope.IsReachable(peer)));
 
     private PendingBulkWrite GetOrCreateBulkWrite(CoordinatedOperation operation)
     {
         var (replicas, fallbacks) = (operation.Replicas.Nodes, operation.Replicas.StandIns);
         foreach (var bulk in _openBulkWrites)
         {
-            if (bulk.StartedAt == operation.StartedAt && (bulk.OnlyEntry ?? operation.Entry) == operation.Entry
+            if (bulk.StartedAt == operation.StartedAt
                 && NodeBitmask.GetMask(replicas, bulk.QuorumCounter.Asked) == NodeBitmask.GetFullMask(replicas)
                 && AreSame(fallbacks, bulk.QuorumCounter.Replicas.StandIns))
             {
@@ -181,7 +163,6 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
         _openBulkWrites.Add(new PendingBulkWrite(operation.CreateWriteQuorumCounter(), _lastBulkWriteSize)
         {
             StartedAt = operation.StartedAt,
-            OnlyEntry = CanMixEntryNodes(replicas) ? null : operation.Entry,
             AwaitedMask = scope.GetReachableMask(replicas),
         });
         return _openBulkWrites[^1];
@@ -191,12 +172,11 @@ internal sealed class BulkWriteBatcher(NodeScope scope, ReplicaSelector selector
     private static bool AreSame(ImmutableArray<FallbackReplica> left, ImmutableArray<FallbackReplica> right) =>
         left.Length == right.Length && (left.IsEmpty || left.All(right.Contains));
 
-    /// <summary>Identifies a group. The entry node is set only if the list's first group excludes that node.</summary>
+    /// <summary>Identifies the puts that have the same preference order and start time.</summary>
     /// <param name="FallbackOrder">The preference list of all members, or empty without fallback nodes.</param>
-    private readonly record struct GroupKey(
-        NodeId[] PreferenceList, NodeId[] FallbackOrder, Instant StartedAt, NodeId? Entry)
+    private readonly record struct GroupKey(NodeId[] PreferenceList, NodeId[] FallbackOrder, Instant StartedAt)
     {
-        public bool Equals(GroupKey other) => StartedAt == other.StartedAt && Entry == other.Entry
+        public bool Equals(GroupKey other) => StartedAt == other.StartedAt
             && NodeListComparer.Instance.Equals(PreferenceList, other.PreferenceList)
             && NodeListComparer.Instance.Equals(FallbackOrder, other.FallbackOrder);
 

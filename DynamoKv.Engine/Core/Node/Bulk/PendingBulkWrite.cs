@@ -16,9 +16,6 @@ internal sealed class PendingBulkWrite(QuorumCounter tally, int expectedCount)
     /// <summary>When the puts started. They share a timeout, so they must have started together.</summary>
     public required Instant StartedAt { get; init; }
 
-    /// <summary>The entry node of all puts if a replica's wire version cannot mix them; otherwise, null.</summary>
-    public required NodeId? OnlyEntry { get; init; }
-
     /// <summary>The contacted nodes that were reachable when the puts started. They suffice for the quorum.</summary>
     /// <remarks>An unreachable replica without a fallback node gets the puts too, but nothing waits for it.</remarks>
     public required ulong AwaitedMask { get; init; }

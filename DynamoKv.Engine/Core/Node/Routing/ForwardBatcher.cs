@@ -53,7 +53,7 @@ internal sealed class ForwardBatcher(NodeScope scope)
             : new Message.ForwardedBatch(requests[0].Operation, [.. requests], scope.Now));
 
     private bool CanSendBatch(NodeId peer) => scope.Environment.Profile.Has(ProtocolFeatures.BulkPuts)
-        && scope.Environment.GetWireVersion(peer) >= WireVersion.BulkForwarding;
+        && scope.Environment.GetWireVersion(peer) is not null;
 
     private sealed class OpenBatch
     {

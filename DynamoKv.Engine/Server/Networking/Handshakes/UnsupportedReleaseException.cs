@@ -7,10 +7,10 @@ internal sealed class UnsupportedReleaseException(NodeId peer, NodeId self)
     : RpcException(new Status(StatusCode.FailedPrecondition, Describe(peer, self)), Describe(peer, self))
 {
     /// <summary>The title of the manual's section on releases before <see cref="OldestRelease"/>.</summary>
-    public const string ManualSection = "Upgrade from 0.11.0 or earlier";
+    public const string ManualSection = "Upgrade from 0.12.0 or earlier";
 
     /// <summary>The first release that has the oldest of <see cref="WireVersions.Supported"/>.</summary>
-    public static Version OldestRelease { get; } = new(0, 12, 0);
+    public static Version OldestRelease { get; } = new(0, 13, 0);
 
     private static string Describe(NodeId peer, NodeId self) =>
         $"{peer} runs a release older than {OldestRelease}, which {self} cannot work with. Either do a rolling upgrade "

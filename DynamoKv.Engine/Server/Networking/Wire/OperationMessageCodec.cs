@@ -138,19 +138,16 @@ internal static class OperationMessageCodec
     private static AuditEvidence ReadEvidence(WireReader reader) => new(
         reader.TrySeekField(1) ? reader.ReadSiblingSet(1) : null, MembershipMessageCodec.ReadHorizon(ref reader, 2));
 
-    // A peer that is rolled back while a message is queued would skip the rows' entry nodes, and confuse their
-    // operations. Such messages therefore have their own numbers, which that peer skips as a whole.
-    private static bool MixesEntryNodes(Message bulk) => WireVersion.RequiredFor(bulk) >= WireVersion.BulkForwarding;
-
     private static int GetFieldNumber(Message.OfOperation message) => message switch
     {
         Message.ReplicaPut => EnvelopeField.ReplicaPut,
         Message.ReplicaPutAcknowledged => EnvelopeField.ReplicaPutAcknowledged,
-        // Without its own number, a peer that is rolled back would store these hints as its own rows.
         Message.BulkPut { IntendedFor: not null } => EnvelopeField.HintedBulkPut,
-        Message.BulkPut => MixesEntryNodes(message) ? EnvelopeField.MixedBulkPut : EnvelopeField.BulkPut,
-        Message.BulkPutAnswered =>
-            MixesEntryNodes(message) ? EnvelopeField.MixedBulkPutAnswered : EnvelopeField.BulkPutAnswered,
+        Message.BulkPut bulk =>
+            bulk.Rows.Any(row => row.Entry is not null) ? EnvelopeField.MixedBulkPut : EnvelopeField.BulkPut,
+        Message.BulkPutAnswered answered => answered.Refused.Any(row => row.Entry is not null)
+            ? EnvelopeField.MixedBulkPutAnswered
+            : EnvelopeField.BulkPutAnswered,
         Message.ReplicaGet => EnvelopeField.ReplicaGet,
         Message.ReplicaGetAnswered => EnvelopeField.ReplicaGetAnswered,
         Message.ReplicaGetMatched => EnvelopeField.ReplicaGetMatched,

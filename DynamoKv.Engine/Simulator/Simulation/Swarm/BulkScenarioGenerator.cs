@@ -13,8 +13,6 @@ internal static class BulkScenarioGenerator
 
     public static bool HasBursts(ulong seed) => seed % 5 == 2;
 
-    public static bool MixesWireVersions(ulong seed) => seed % 4 == 3;
-
     public static SwarmPlan Generate(ulong seed)
     {
         var plan = SwarmPlan.Generate(seed, VersionMode.Dotted);
@@ -24,7 +22,7 @@ internal static class BulkScenarioGenerator
             | ProtocolFeatures.EncodedRows | ProtocolFeatures.SendBeforeCommit);
         var workload = plan.Scenario.Workload! with { Clients = 12, OperationsPerSecond = 300, GetShare = 0.2 };
         var scenario = plan.Scenario with { Disk = disk, Workload = workload, Profile = profile };
-        if (MixesWireVersions(seed))
+        if (seed % 4 == 3)
         {
             var random = new SwarmRandom(new DeterministicRandom(seed).Stream("wire versions"));
             NodeId[] old = [random.Pick(scenario.Members).Id, random.Pick(scenario.Members).Id];

@@ -101,7 +101,7 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
     public async Task A_repair_fails_if_a_full_disk_rejected_rows()
     {
         await using var server = WebApplication.CreateSlimBuilder([$"--urls={_nodes.Url(0)}"]).Build();
-        var response = new { version = "0.12.0", current_node = "node-1", storage = new { }, rejected = 2 };
+        var response = new { version = "0.13.0", current_node = "node-1", storage = new { }, rejected = 2 };
         server.Run(Results.Json(response).ExecuteAsync);
         await server.StartAsync(TestContext.Current.CancellationToken);
 

@@ -101,7 +101,13 @@ public sealed class EnvelopeCodecTests
     public void Exactly_the_messages_that_the_oldest_version_cannot_read_have_a_type_that_it_skips() =>
         Assert.All(MessageSamples.All, message => Assert.Equal(
             WireVersion.RequiredFor(message) > WireVersion.Oldest,
-            (int)Generated.Frame.Parser.ParseFrom(EncodeFrame(message)).Envelopes[0].KindCase is >= 16 and <= 19));
+            !IsKnownToOldestVersion((int)Generated.Frame.Parser.ParseFrom(EncodeFrame(message)).Envelopes[0].KindCase)));
+
+    [Fact]
+    public void Bulk_messages_have_the_field_numbers_that_the_last_release_sends() => Assert.Equal(
+        [13, 17, 18, 19, 19, 14, 14],
+        MessageSamples.All.Where(message => message is Message.BulkPut or Message.BulkPutAnswered)
+            .Select(message => (int)Generated.Frame.Parser.ParseFrom(EncodeFrame(message)).Envelopes[0].KindCase));
 
     [Fact]
     public void Field_numbers_match_the_Protobuf_schema()
@@ -196,6 +202,10 @@ public sealed class EnvelopeCodecTests
 
         return writer.Written.ToArray();
     }
+
+    // The fields of Envelope in release 0.13.0.
+    private static bool IsKnownToOldestVersion(int kind) => kind is
+        (>= 1 and <= 26) or (>= 30 and <= 32) or (>= 40 and <= 41) or (>= 50 and <= 52) or (>= 60 and <= 68);
 
     private static (List<Message> Messages, WireSkipCounters Tally) DecodeFrame(ReadOnlySpan<byte> frame)
     {

@@ -40,19 +40,19 @@ public sealed class OldServerTests : IDisposable
     [MemberData(nameof(Commands))]
     public async Task A_command_refuses_an_old_server_before_it_sends_a_change(string command)
     {
-        var (code, _, errors) = await RunAsync(command, "0.11.0");
+        var (code, _, errors) = await RunAsync(command, "0.12.0");
 
         Assert.Equal((1, 0), (code, _changeCount));
-        Assert.Matches("runs DynamoKv 0.11.0, but this command needs 0.12.0 or later.*Upgrade the cluster", errors);
+        Assert.Matches("runs DynamoKv 0.12.0, but this command needs 0.13.0 or later.*Upgrade the cluster", errors);
     }
 
     [Theory]
     [InlineData("0.9.0", false)]
-    [InlineData("0.11.7", false)]
+    [InlineData("0.12.7", false)]
     [InlineData("unknown", false)]
     [InlineData(null, false)]
-    [InlineData("0.12.0", true)]
-    [InlineData("0.13.0-rc.1", true)]
+    [InlineData("0.13.0", true)]
+    [InlineData("0.14.0-rc.1", true)]
     [InlineData("0.100.0", true)]
     [InlineData("1.0.0", true)]
     public async Task Only_a_version_that_is_known_to_be_supported_gets_the_change(string? version, bool isSupported)

@@ -7,7 +7,7 @@ namespace DynamoKv.Tests.Cli.Admin;
 /// <summary>Starts a server that reports a version, and leaves every other request to the test.</summary>
 internal static class ScriptedServer
 {
-    public static async Task<WebApplication> StartAsync(RequestDelegate respond, string? version = "0.12.0")
+    public static async Task<WebApplication> StartAsync(RequestDelegate respond, string? version = "0.13.0")
     {
         var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
         builder.Logging.ClearProviders();

@@ -211,7 +211,7 @@ public sealed class HttpNodeTransportTests(ListeningServer server) : IClassFixtu
     private Task<WriteResponse> WriteAsync(KeyContext context, BinaryData? value, WriteOptions? options = null) =>
         Transport.WriteAsync(Address, context, value, options ?? AllReplicas, Token);
 
-    /// <summary>Makes the server respond like 0.12.0, which ignores the Prefer header.</summary>
+    /// <summary>Acts like a proxy that removes the Prefer header.</summary>
     private sealed class PreferenceRemover() : DelegatingHandler(HttpHandlerFactory.Create(Options))
     {
         protected override Task<HttpResponseMessage> SendAsync(

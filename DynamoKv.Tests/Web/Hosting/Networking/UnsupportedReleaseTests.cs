@@ -7,14 +7,14 @@ namespace DynamoKv.Tests.Hosting.Networking;
 /// <summary>Tests which releases a node works with, against peers that offer their wire versions.</summary>
 public sealed class UnsupportedReleaseTests
 {
-    private const string Refusal = "^old runs a release older than 0.12.0.* up to 0.12.0 first, or stop every node";
+    private const string Refusal = "^old runs a release older than 0.13.0.* up to 0.13.0 first, or stop every node";
 
-    private static readonly WireVersions LastRelease = new(3, 2), OlderRelease = new(2, 1);
+    private static readonly WireVersions LastRelease = new(4, 3), OlderRelease = new(3, 2);
 
     private static CancellationToken TestCancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(2)]
+    [InlineData(3)]
     [InlineData(1)]
     public async Task Messages_from_an_older_peer_are_refused_with_both_ways_to_upgrade(int wireVersion)
     {

@@ -30,14 +30,11 @@ public sealed class KeyListingTests : IDisposable
             var random = new DeterministicRandom(seed);
             var rows = CreateRandomRows(random, rules);
             NodeId[] down = [.. Nodes.Where(_ => random.NextBool(0.1))];
-            NodeId[] old = [.. Nodes.Where(_ => random.NextBool(0.2))];
             var stub = new PreparedDisks(node => rows[node])
             {
                 Mode = mode,
                 NextBudget = () => new(1 + random.NextInt32(30), long.MaxValue),
-                Deliver = (node, _, page) => down.Contains(node) ? null
-                    : old.Contains(node) ? page with { Scan = page.Scan! with { Omitted = null } } // As 0.12.0 does.
-                    : page,
+                Deliver = (node, _, page) => down.Contains(node) ? null : page,
             }.Attach(_harness.Main);
             stub.Options = stub.Options with { VersionMode = mode };
             var (prefix, limit) = (random.NextBool(0.3) ? "k1" : "", 1 + random.NextInt32(20));

@@ -10,7 +10,7 @@ internal static class RecoveryTestCluster
 
     public static NodeId B { get; } = new("B");
 
-    /// <summary>Restarts nodes with pipelined recovery. The other nodes act like those of release 0.12.0.</summary>
+    /// <summary>Restarts nodes with pipelined recovery. The other nodes keep the plain profile.</summary>
     public static TransferTestCluster Upgrade(this TransferTestCluster cluster, string nodes)
     {
         cluster.Features = ProtocolFeatures.PipelinedRecovery;

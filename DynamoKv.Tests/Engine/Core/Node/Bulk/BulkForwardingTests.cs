@@ -52,13 +52,11 @@ public sealed class BulkForwardingTests
         Assert.Equal("milk", Assert.Single(cluster.GetStoredVersions(coordinator, "cart").Siblings).ValueAsText());
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void An_old_or_disconnected_coordinator_gets_single_requests(bool isOld)
+    [Fact]
+    public void A_disconnected_coordinator_gets_single_requests()
     {
         using var cluster = new TestCluster(5);
-        (isOld ? cluster.OldNodes : cluster.DisconnectedNodes).Add(cluster.GetReplicas("cart")[0]);
+        cluster.DisconnectedNodes.Add(cluster.GetReplicas("cart")[0]);
 
         var puts = cluster.SubmitBatch(cluster.GetNonReplica("cart"), [Put("cart"), Put("cart")]);
 
@@ -66,20 +64,17 @@ public sealed class BulkForwardingTests
             puts, cluster.InFlightMessages.Select(sent => Assert.IsType<Message.ForwardedRequest>(sent.Message).Operation));
     }
 
-    [Theory]
-    [InlineData(false, new[] { 4, 4 })]
-    [InlineData(true, new[] { 2, 2, 2, 2 })]
-    public void Puts_of_several_entry_nodes_share_a_message_unless_a_replica_is_old(bool isOld, int[] rowCounts)
+    [Fact]
+    public void Puts_of_several_entry_nodes_share_a_message_even_to_a_replica_of_the_last_release()
     {
         using var cluster = new TestCluster(5);
         var replica = cluster.GetReplicas("cart")[2];
-        cluster.OldNodes.UnionWith(cluster.NodeIds.Where(node => isOld && node == replica));
+        cluster.OldNodes.Add(replica);
 
         var puts = ForwardAlternately(cluster);
 
         var bulks = cluster.InFlightMessages.Select(sent => Assert.IsType<Message.BulkPut>(sent.Message)).ToList();
-        Assert.Equal(rowCounts, bulks.Select(bulk => bulk.Rows.Length));
-        Assert.All(bulks, bulk => Assert.Equal(isOld, WireVersion.RequiredFor(bulk) == WireVersion.Oldest));
+        Assert.Equal([4, 4], bulks.Select(bulk => bulk.Rows.Length));
         cluster.Deliver();
         Assert.Equal(
             [1, 2, 3, 4], puts.Select(put => Assert.IsType<ClientResponse.Written>(cluster.Responses[put]).Dot.Counter));

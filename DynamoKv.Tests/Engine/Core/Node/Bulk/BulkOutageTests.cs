@@ -117,10 +117,10 @@ public sealed class BulkOutageTests
     }
 
     [Fact]
-    public void A_fallback_node_of_the_oldest_version_gets_single_puts()
+    public void A_disconnected_fallback_node_gets_single_puts()
     {
         using var cluster = StartOutage(4, Sloppy, C);
-        cluster.OldNodes.Add(D);
+        cluster.DisconnectedNodes.Add(D);
 
         cluster.SubmitBatch(A, CreatePuts(cluster, B, C));
 
