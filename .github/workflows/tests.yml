@@ -27,6 +27,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0 # The end-to-end stage builds the last release from the history.
       - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json

@@ -38,7 +38,7 @@ public sealed class UpgradeTests : IDisposable
     public async Task Mixed_version_cluster_loses_no_writes_while_growing_from_one_node_to_three()
     {
         Requires.Signals();
-        Requires.OldProgram(_oldProgramPath);
+        Requires.LastRelease(_oldProgramPath);
         CreateNodes();
 
         // A node running the old version creates the cluster, and a node running the current version joins.
@@ -67,7 +67,7 @@ public sealed class UpgradeTests : IDisposable
     public async Task A_cluster_loses_no_writes_while_it_is_upgraded_and_rolled_back_in_place()
     {
         Requires.Signals();
-        Requires.OldProgram(_oldProgramPath);
+        Requires.LastRelease(_oldProgramPath);
         CreateNodes();
         _nodes.ForEach(node => node.AssemblyPath = _oldProgramPath);
         await _nodes[0].StartAsync();
@@ -99,7 +99,7 @@ public sealed class UpgradeTests : IDisposable
     [Fact]
     public async Task An_old_and_a_new_node_continue_each_others_listing()
     {
-        Requires.OldProgram(_oldProgramPath);
+        Requires.LastRelease(_oldProgramPath);
         CreateNodes();
         var (old, current) = (_nodes[0], _nodes[1]);
         old.AssemblyPath = _oldProgramPath;
@@ -133,7 +133,7 @@ public sealed class UpgradeTests : IDisposable
     public async Task Members_of_both_releases_that_start_together_work_together()
     {
         Requires.Signals();
-        Requires.OldProgram(_oldProgramPath);
+        Requires.LastRelease(_oldProgramPath);
         CreateNodes(areFounders: true);
         _nodes[0].AssemblyPath = _nodes[2].AssemblyPath = _oldProgramPath;
 
@@ -151,7 +151,7 @@ public sealed class UpgradeTests : IDisposable
     [InlineData(1)]
     public async Task A_join_is_refused_if_the_seed_or_the_newcomer_is_too_old(int old)
     {
-        Requires.OldProgram(_unsupportedProgramPath);
+        Requires.UnsupportedRelease(_unsupportedProgramPath);
         CreateNodes();
         _nodes[old].AssemblyPath = _unsupportedProgramPath;
         await _nodes[0].StartAsync();
@@ -167,7 +167,7 @@ public sealed class UpgradeTests : IDisposable
     public async Task A_cluster_that_is_too_old_refuses_a_rolling_upgrade_and_keeps_its_keys_through_a_full_stop()
     {
         Requires.Signals();
-        Requires.OldProgram(_unsupportedProgramPath);
+        Requires.UnsupportedRelease(_unsupportedProgramPath);
         CreateNodes();
         _nodes.ForEach(node => node.AssemblyPath = _unsupportedProgramPath);
         await _nodes[0].StartAsync();

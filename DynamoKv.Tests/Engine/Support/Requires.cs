@@ -64,8 +64,16 @@ internal static class Requires
     public static void NoDisplay(bool hasDisplay) =>
         Assert.SkipWhen(hasDisplay, "This test would open a window on your screen.");
 
-    public static void OldProgram(string? path) =>
-        Assert.SkipUnless(File.Exists(path), "Needs the build of an older release (docs/contributing/testing.md).");
+    /// <summary>Requires a build of the last release. DYNAMOKV_UPGRADE_TESTS=required makes a skip a failure.</summary>
+    public static void LastRelease(string path)
+    {
+        const string Reason = "Set DYNAMOKV_OLD_PROGRAM to the path that .ci/last-release prints.";
+        Assert.False(!File.Exists(path) && IsRequired("DYNAMOKV_UPGRADE_TESTS"), Reason);
+        Assert.SkipUnless(File.Exists(path), Reason);
+    }
+
+    public static void UnsupportedRelease(string path) =>
+        Assert.SkipUnless(File.Exists(path), "Needs a build of an unsupported release (docs/contributing/testing.md).");
 
     /// <summary>Fails the test instead of skipping it if DYNAMOKV_BROWSER_TESTS makes a browser mandatory.</summary>
     public static void Chromium((bool IsFailure, string Reason)? absence)
@@ -93,10 +101,13 @@ internal static class Requires
     {
         var reason = $"This test requires {name}. Install the package '{package}'.";
         var path = FindProgram(name, "/usr/sbin");
-        Assert.False(path is null && Environment.GetEnvironmentVariable(modeVariable) == "required", reason);
+        Assert.False(path is null && IsRequired(modeVariable), reason);
         Assert.SkipWhen(path is null, reason);
         return path!;
     }
+
+    private static bool IsRequired(string modeVariable) =>
+        Environment.GetEnvironmentVariable(modeVariable) == "required";
 
     private static string? FindProgram(string name, params string[] extraFolders) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Concat(extraFolders)
