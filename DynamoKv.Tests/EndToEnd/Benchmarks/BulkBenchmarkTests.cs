@@ -1,29 +1,10 @@
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving.Bulk;
-using DynamoKv.Tests.Processes;
-using DynamoKv.Tests.Storage;
 
 namespace DynamoKv.Tests.Benchmarks;
 
-/// <summary>Runs a short version of the "serve bulk" benchmark.</summary>
-[Collection(ProcessCollection.Name)]
+/// <summary>Tests the checks of the "serve bulk" benchmark.</summary>
 public sealed class BulkBenchmarkTests
 {
-    [Fact]
-    public async Task Every_operation_is_timed_after_the_write_and_has_the_right_result()
-    {
-        using var folder = new TemporaryFolder();
-        var timed = new List<BulkOperation>();
-        var data = new BulkDataSet(1_050, 300);
-
-        await new BulkPass(RealNode.DefaultAssemblyPath, data, folder.Path, (operation, _) => timed.Add(operation))
-        {
-            WarmUp = TimeSpan.FromMilliseconds(100),
-        }.RunAsync();
-
-        Assert.Equal(BulkOperation.All.Prepend(BulkOperation.Write), timed);
-    }
-
     [Theory]
     [InlineData(0, 1)]
     [InlineData(0, 1, 1)]

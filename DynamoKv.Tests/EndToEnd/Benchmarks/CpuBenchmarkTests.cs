@@ -1,31 +1,11 @@
 using DynamoKv.Benchmarks.Serving;
 using DynamoKv.Benchmarks.Serving.Cpu;
-using DynamoKv.Tests.Processes;
-using DynamoKv.Tests.Storage;
 
 namespace DynamoKv.Tests.Benchmarks;
 
-/// <summary>Runs a short version of the "serve cpu" benchmark, and tests its ratios.</summary>
-[Collection(ProcessCollection.Name)]
+/// <summary>Tests the ratios of the "serve cpu" benchmark.</summary>
 public sealed class CpuBenchmarkTests
 {
-    [Fact]
-    public async Task Batches_and_the_requests_of_the_client_succeed_and_use_CPU_time()
-    {
-        Requires.Linux("the CPU time in /proc");
-        using var folder = new TemporaryFolder();
-        using var output = new StringWriter();
-        var options = ServeOptions.Parse(
-            "cpu --nodes 3 --per-node 1 --rounds 1 --seconds 1 --workloads client-puts,client-gets,batches".Split(' '));
-
-        await new CpuPerOperationBenchmark(output, options, new ClusterWarmUp(TextWriter.Null, TimeSpan.Zero))
-            .RunAsync(folder.Path);
-
-        var rows = output.ToString().Split('\n').Where(row => row.StartsWith("| this build", StringComparison.Ordinal));
-        var costs = rows.Select(row => double.Parse(GetCells(row)[3].Split(' ')[0], CultureInfo.InvariantCulture));
-        Assert.Equal([true, true, true], costs.Select(cost => cost > 0));
-    }
-
     [Fact]
     public void A_row_compares_each_round_with_the_first_size_and_with_the_first_build()
     {

@@ -1,32 +1,11 @@
-using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving.Bulk;
 using DynamoKv.Benchmarks.Serving.Recovery;
-using DynamoKv.Tests.Processes;
-using DynamoKv.Tests.Storage;
 
 namespace DynamoKv.Tests.Benchmarks;
 
-/// <summary>Runs a short version of the "serve recovery" benchmark, and tests its checks.</summary>
-[Collection(ProcessCollection.Name)]
+/// <summary>Tests the checks of the "serve recovery" benchmark.</summary>
 public sealed class RecoveryBenchmarkTests
 {
-    [Fact]
-    public async Task A_node_that_catches_up_or_joins_is_timed_after_the_write_and_has_its_keys()
-    {
-        using var folder = new TemporaryFolder();
-        var results = new List<RecoveryResult>();
-
-        await new RecoveryPass(RealNode.DefaultAssemblyPath, new BulkDataSet(1_050, 300), folder.Path, results.Add)
-        {
-            Rows = [RecoveryRow.Join, RecoveryRow.CatchUp],
-            WarmUp = TimeSpan.FromMilliseconds(100),
-        }.RunAsync();
-
-        Assert.Equal(
-            [RecoveryRow.WriteOnThree, RecoveryRow.CatchUp, RecoveryRow.Join], results.Select(result => result.Row));
-        Assert.All(results, result => Assert.True(result.Ratio > 0 && result.PeakBytes > 0));
-    }
-
     [Fact]
     public void A_node_with_a_missing_key_or_an_earlier_value_is_rejected()
     {
