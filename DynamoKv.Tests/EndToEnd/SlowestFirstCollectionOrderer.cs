@@ -1,5 +1,6 @@
 using DynamoKv.Tests;
 using DynamoKv.Tests.Browser;
+using DynamoKv.Tests.Browser.Site;
 using DynamoKv.Tests.Processes;
 using Xunit.Sdk;
 using Xunit.v3;
@@ -14,7 +15,11 @@ namespace DynamoKv.Tests;
 /// </summary>
 public sealed class SlowestFirstCollectionOrderer : ITestCollectionOrderer
 {
-    private static readonly string[] SlowCollections = [BrowserCollection.Name, LabBrowserCollection.Name, ProcessCollection.Name, LessonBrowserCollection.Name];
+    private static readonly string[] SlowCollections =
+    [
+        BrowserCollection.Name, LabBrowserCollection.Name, ProcessCollection.Name, StaticSiteCollection.Name,
+        LessonBrowserCollection.Name,
+    ];
 
     /// <inheritdoc/>
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(IReadOnlyCollection<TTestCollection> testCollections)

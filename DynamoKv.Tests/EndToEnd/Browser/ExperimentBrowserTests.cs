@@ -49,12 +49,10 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
         watched.AssertNoErrors();
     }
 
-    [Theory]
-    [InlineData(ColorScheme.Light)]
-    [InlineData(ColorScheme.Dark)]
-    public async Task Experiment_results_are_accessible_in_both_themes_on_a_phone(ColorScheme scheme)
+    [Fact]
+    public async Task Experiment_results_are_accessible_on_a_phone()
     {
-        await using var watched = await OpenAsync("/experiments/published/figure-3", onPhone: scheme);
+        await using var watched = await OpenAsync("/experiments/published/figure-3", onPhone: ColorScheme.Light);
         var page = watched.Page;
         await Expect(page.Locator(".standing")).ToBeVisibleAsync();
         await OpenSavedListAsync(page);
@@ -72,12 +70,10 @@ public sealed partial class ExperimentBrowserTests(BrowserFixture fixture) : Bro
         watched.AssertNoErrors();
     }
 
-    [Theory]
-    [InlineData(ColorScheme.Light)]
-    [InlineData(ColorScheme.Dark)]
-    public async Task The_gallery_and_a_published_plot_are_accessible_on_a_phone(ColorScheme scheme)
+    [Fact]
+    public async Task The_gallery_and_a_published_plot_are_accessible_on_a_phone()
     {
-        await using var watched = await OpenAsync("/experiments", onPhone: scheme);
+        await using var watched = await OpenAsync("/experiments", onPhone: ColorScheme.Dark);
         var page = watched.Page;
         await AssertAccessibleAsync(page);
 

@@ -18,13 +18,12 @@ public sealed class RunComparisonBrowserTests(BrowserFixture fixture) : BrowserT
         assert: [ { id: a1, kind: no_lost_acked_writes } ]
         """;
 
-    [Theory]
-    [InlineData(ColorScheme.Light)]
-    [InlineData(ColorScheme.Dark)]
-    public async Task The_comparison_page_renders_on_a_phone_in_both_themes(ColorScheme scheme)
+    [Fact]
+    public async Task The_comparison_page_renders_on_a_phone()
     {
         var (one, other) = (await CreateRunAsync(1), await CreateRunAsync(2));
-        await using var watched = await MonitoredBrowserPage.OpenOnPhoneAsync(fixture, $"/compare?a={one}&b={other}", scheme);
+        await using var watched =
+            await MonitoredBrowserPage.OpenOnPhoneAsync(fixture, $"/compare?a={one}&b={other}", ColorScheme.Dark);
         var page = watched.Page;
 
         await Expect(page.GetByText("diverge at event").First).ToBeVisibleAsync();

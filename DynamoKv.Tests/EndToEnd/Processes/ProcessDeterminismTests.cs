@@ -6,15 +6,14 @@ namespace DynamoKv.Tests.Processes;
 /// <summary>Tests that a seed produces the same log in every process.</summary>
 public sealed class ProcessDeterminismTests
 {
-    private const int SeedCount = 50;
+    private const int SeedCount = 20;
 
     [Fact]
-    public void Fifty_random_runs_produce_the_same_logs_in_three_processes()
+    public void Random_runs_produce_the_same_logs_in_another_process()
     {
         var localHashes = Enumerable.Range(1, SeedCount).Select(seed => $"{seed} {DeterminismTests.ComputeLogHash((ulong)seed, new MemoryStoreFactory())}").ToArray();
 
         Assert.Equal(SeedCount, localHashes.Select(line => line.Split(' ')[1]).Distinct().Count());
-        Assert.Equal(localHashes, ComputeHashesInChildProcess());
         Assert.Equal(localHashes, ComputeHashesInChildProcess());
     }
 

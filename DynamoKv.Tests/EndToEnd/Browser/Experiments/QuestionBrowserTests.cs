@@ -31,6 +31,10 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
     private static readonly LocatorAssertionsToContainTextOptions Patiently =
         new() { Timeout = ChromiumLauncher.LongTimeoutMs };
 
+    /// <summary>By default, the question with the most rows, and one with long row names.</summary>
+    public static TheoryData<string> Experiments =>
+        [.. BrowserBreadth.SelectExperiments("which-quorums", "a-data-center-is-lost")];
+
     [Fact]
     public Task Losing_one_of_three_sites_loses_no_writes() => AskAsync("A data center is lost", async (page, user) =>
     {
@@ -106,36 +110,32 @@ public sealed class QuestionBrowserTests(BrowserFixture fixture) : BrowserTest
         Assert.InRange(user.Clicks, 1, MaxClicksFromTheLab);
     }
 
-    [Fact]
-    public async Task Every_bundled_question_is_readable_and_fits_the_window()
+    [Theory]
+    [MemberData(nameof(Experiments))]
+    public async Task A_bundled_experiment_is_readable_and_fits_the_window(string path)
     {
         await using var watched = await OpenAsync("/help");
-        var page = watched.Page;
-        List<string> problems = [];
-        foreach (var path in BrowserBreadth.Experiments)
+        var (page, name) = (watched.Page, Path.GetFileName(path));
+        await page.SetViewportSizeAsync(1280, 720);
+        await page.GotoAndWaitAsync($"{fixture.Address}/experiments/{name}");
+        await Expect(page.Locator(".chart-picture").First)
+            .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
+        List<string> problems = [.. await PictureGeometry.FindProblemsAsync(page, name)];
+        if (path.StartsWith("questions/", StringComparison.Ordinal))
         {
-            var name = Path.GetFileNameWithoutExtension(path);
-            await page.SetViewportSizeAsync(1280, 720);
-            await page.GotoAndWaitAsync($"{fixture.Address}/experiments/{name}");
-            await Expect(page.Locator(".chart-picture").First)
-                .ToBeVisibleAsync(new() { Timeout = ChromiumLauncher.LongTimeoutMs });
-            problems.AddRange(await PictureGeometry.FindProblemsAsync(page, name));
-            if (path.Contains("questions", StringComparison.Ordinal) && await page.EvaluateAsync<bool>(
+            if (await page.EvaluateAsync<bool>(
                 "() => ['html', '.experiment-results', '.experiment-fields'].map(one => document.querySelector(one)).some(box => box.scrollHeight > box.clientHeight)"))
             {
                 problems.Add($"{name} scrolls.");
             }
 
-            if (path.Contains("questions", StringComparison.Ordinal))
-            {
-                var cells = await page.EvaluateAsync<string[]>(FindWrappedCellsScript);
-                problems.AddRange(cells.Select(text => $"In {name}, '{text}' does not fit its cell."));
-            }
-
-            await page.SetViewportSizeAsync(375, 720);
-            problems.AddRange(await PictureGeometry.FindProblemsAsync(page, $"{name} on a phone"));
-            await LabPageDriver.AssertNoHorizontalOverflowAsync(page, name);
+            var cells = await page.EvaluateAsync<string[]>(FindWrappedCellsScript);
+            problems.AddRange(cells.Select(text => $"In {name}, '{text}' does not fit its cell."));
         }
+
+        await page.SetViewportSizeAsync(375, 720);
+        problems.AddRange(await PictureGeometry.FindProblemsAsync(page, $"{name} on a phone"));
+        await LabPageDriver.AssertNoHorizontalOverflowAsync(page, name);
 
         ProblemAssert.None(problems);
         watched.AssertNoErrors();

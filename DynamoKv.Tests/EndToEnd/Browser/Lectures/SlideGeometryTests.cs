@@ -55,8 +55,7 @@ public sealed class SlideGeometryTests(BrowserFixture fixture) : BrowserTest
         }
         """;
 
-    public static TheoryData<string> LessonNames =>
-        [BundledLecture.Id, .. BrowserBreadth.SelectLessons("n-r-w", "merkle-trees", "always-writeable")];
+    public static TheoryData<string> LessonNames => [BundledLecture.Id, .. BrowserBreadth.SelectLessons()];
 
     [Theory]
     [InlineData(ColorScheme.Light)]

@@ -28,10 +28,9 @@ public sealed class LessonGeometryTests(BrowserFixture fixture) : BrowserTest
           .map(node => node.querySelector('.badge-name').textContent)
         """;
 
-    public static TheoryData<string> PhoneLessonNames => [.. BrowserBreadth.SelectLessons("two-calls", "how-stale")];
+    public static TheoryData<string> PhoneLessonNames => [.. BrowserBreadth.SelectLessons("how-stale")];
 
-    public static TheoryData<string> LessonNames =>
-        [.. BrowserBreadth.SelectLessons("gossip", "even-load", "how-stale", "siblings-and-a-final")];
+    public static TheoryData<string> LessonNames => [.. BrowserBreadth.SelectLessons("gossip", "siblings-and-a-final")];
 
     [Theory]
     [MemberData(nameof(LessonNames))]

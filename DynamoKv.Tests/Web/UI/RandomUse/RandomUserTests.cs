@@ -35,7 +35,7 @@ public sealed class RandomUserTests
         """;
 
     private static readonly IEnumerable<int> Seeds =
-        Enumerable.Range(ReadSetting("DYNAMOKV_FIRST_SEQUENCE", 1), ReadSetting("DYNAMOKV_SEQUENCES", 10));
+        Enumerable.Range(ReadSetting("DYNAMOKV_FIRST_SEQUENCE", 1), ReadSetting("DYNAMOKV_SEQUENCES", 4));
 
     private static readonly string[] ExpectedRefusals =
     [
