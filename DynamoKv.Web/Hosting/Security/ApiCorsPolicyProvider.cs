@@ -38,7 +38,7 @@ internal sealed partial class ApiCorsPolicyProvider(IReadOnlyList<string> origin
         {
             "data/" => _data,
             "data:batch" => _batch,
-            "keys" or "status" or "ring" => _readOnly,
+            "keys" or "status" or "ring" or "routing-table" => _readOnly,
             _ => null,
         });
 

@@ -37,7 +37,7 @@ public sealed partial class CorsTests(CorsTests.CorsServer server) : IClassFixtu
         string[] expected =
         [
             "GET /data/x", "HEAD /data/x", "PUT /data/x", "DELETE /data/x", "POST /data:batch", "GET /keys",
-            "GET /status", "GET /ring",
+            "GET /status", "GET /ring", "GET /routing-table",
         ];
         var routes = from route in server.Services.GetRequiredService<EndpointDataSource>().Endpoints
                      let pattern = (route as RouteEndpoint)?.RoutePattern.RawText ?? ""
