@@ -110,7 +110,10 @@ def _read_live_siblings(headers, body):
     if "Preference-Applied" in headers:  # The body is the only value.
         expiry = headers["X-Dynamo-Expires-At"]
         return [{"value": body, "expires_at": expiry and float(expiry)}]
-    return [sibling for sibling in json.loads(body)["siblings"] if not sibling["deleted"]]
+    match json.loads(body):
+        case {"siblings": [_, *_] as siblings}:
+            return [sibling for sibling in siblings if not sibling["deleted"]]
+    raise RuntimeError("The response has no siblings. A proxy may hide Preference-Applied.")
 
 
 def _require_string(item):

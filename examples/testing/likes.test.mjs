@@ -10,10 +10,15 @@ const headers = { "Content-Type": "application/json", Prefer: "return=minimal" }
 async function read(url) {
   const response = await fetch(`${url}/api/v1/data/likes`, { headers });
   if (![200, 300, 404].includes(response.status)) throw new Error(`The read failed with status ${response.status}.`);
+  const context = response.headers.get("X-Dynamo-Context");
+  if (!context) throw new Error("The response has no context. Check the address and the proxy.");
+  if (response.status === 404) return { users: new Set(), context };
   const isOnlyValue = response.headers.has("Preference-Applied");
-  const siblings = isOnlyValue ? [{ value: await response.text() }] : (await response.json()).siblings ?? [];
-  const users = siblings.slice(0, process.env.BUG ? 1 : undefined).flatMap(sibling => JSON.parse(sibling.value));
-  return { users: new Set(users), context: response.headers.get("X-Dynamo-Context") };
+  const siblings = isOnlyValue ? [{ value: await response.text() }] : (await response.json()).siblings;
+  if (!siblings?.length) throw new Error("The response has no siblings. A proxy may hide Preference-Applied.");
+  const live = siblings.filter(sibling => !sibling.deleted);
+  const users = live.slice(0, process.env.BUG ? 1 : undefined).flatMap(sibling => JSON.parse(sibling.value));
+  return { users: new Set(users), context };
 }
 
 // Returns true if the like was stored, or false if its outcome is unknown.

@@ -35,6 +35,12 @@ public sealed class CrossOriginBrowserTests(BrowserFixture fixture) : BrowserTes
     [Fact]
     public Task Example_keeps_the_latest_expiry() => RunExampleAsync(example => example.CheckExpiryAsync());
 
+    [Theory]
+    [InlineData("Preference-Applied")]
+    [InlineData("X-Dynamo-Context")]
+    public Task Example_writes_nothing_if_a_proxy_hides_a_header(string header) =>
+        RunExampleAsync(example => example.CheckHiddenHeaderAsync(header));
+
     [Fact]
     public Task Example_accepts_an_address_that_ends_in_a_slash() =>
         RunExampleAsync(example => example.CheckTrailingSlashAsync());

@@ -31,6 +31,12 @@ public sealed class PythonExampleTests : IDisposable
     [Fact]
     public Task Example_keeps_the_latest_expiry() => Example.CheckExpiryAsync();
 
+    [Theory]
+    [InlineData("Preference-Applied")]
+    [InlineData("X-Dynamo-Context")]
+    public Task Example_writes_nothing_if_a_proxy_hides_a_header(string header) =>
+        Example.CheckHiddenHeaderAsync(header);
+
     [Fact]
     public Task Example_accepts_an_address_that_ends_in_a_slash() => Example.CheckTrailingSlashAsync();
 

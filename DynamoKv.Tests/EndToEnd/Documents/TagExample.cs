@@ -1,5 +1,6 @@
 using System.Text.Json;
 using DynamoKv.Tests.Api;
+using Microsoft.AspNetCore.Http;
 
 namespace DynamoKv.Tests.Documents;
 
@@ -83,6 +84,20 @@ internal sealed class TagExample(InterceptingServer server, Func<string, string,
         await AddTagAsync(Key, "dune");
 
         Assert.Null(Assert.Single(await ReadExpiriesAsync()));
+    }
+
+    public async Task CheckHiddenHeaderAsync(string header)
+    {
+        await server.PutAsync(KeyPath + "?w=3", new { value = """["sun"]""" });
+        server.InterceptNext(HttpMethods.Get, (context, next) =>
+        {
+            context.Response.OnStarting(() => Task.FromResult(context.Response.Headers.Remove(header)));
+            return next(context);
+        });
+
+        Assert.Contains("proxy", await AddTagAsync(Key, "dune"), StringComparison.Ordinal);
+
+        Assert.Equal(["sun"], await ReadSiblingsAsync());
     }
 
     public async Task CheckTrailingSlashAsync() => Assert.Equal("dune", await call(server.Address + "/", Key, "dune"));
