@@ -53,7 +53,9 @@ internal sealed class HttpExchange(Uri node, TimeProvider time) : IDisposable
             _response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
                 .ConfigureAwait(false);
             var stream = await _response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
-            IsShort = GetHeader("Preference-Applied") is not null;
+
+            // Either header suffices, so that a value is not parsed as a JSON response if a proxy hides the other.
+            IsShort = (GetHeader("Preference-Applied") ?? GetHeader(ShortResponseReader.KeyHeader)) is not null;
 
             // The length is only a hint, because a browser reports it for the compressed body. One more byte lets the
             // last read find the end.

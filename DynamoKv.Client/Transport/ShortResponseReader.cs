@@ -6,7 +6,8 @@ namespace DynamoKv.Client.Transport;
 /// </summary>
 internal static class ShortResponseReader
 {
-    private const string KeyHeader = "X-Dynamo-Key";
+    public const string KeyHeader = "X-Dynamo-Key";
+
     private const string DotHeader = "X-Dynamo-Dot";
     private const string TimestampHeader = "X-Dynamo-Timestamp";
     private const string ExpiresAtHeader = "X-Dynamo-Expires-At";

@@ -43,6 +43,27 @@ public sealed class ShortResponseReaderTests : IDisposable
     }
 
     [Fact]
+    public async Task A_value_is_read_as_a_value_if_a_proxy_hides_the_applied_preference()
+    {
+        using var server = new CannedResponseServer(Format(200, Lookalike, Headers[Applied.Length..]));
+
+        Assert.Equal(Lookalike, Assert.Single((await GetAsync(server)).Siblings).Value.ToString());
+    }
+
+    [Theory]
+    [InlineData("""["ann"]""")]
+    [InlineData("{}")]
+    [InlineData("")]
+    public async Task A_short_read_without_its_headers_is_not_taken_for_a_missing_key(string value)
+    {
+        using var server = new CannedResponseServer(Format(200, value, Context));
+
+        var error = await Assert.ThrowsAsync<DynamoKvException>(() => GetAsync(server));
+
+        Assert.Equal(DynamoKvError.UnexpectedResponse, error.Error);
+    }
+
+    [Fact]
     public async Task A_write_takes_its_context_and_dot_from_headers()
     {
         using var server = new CannedResponseServer(Format(200, "", Headers + "X-Dynamo-Dot: A/1:3\r\n"));
