@@ -29,7 +29,8 @@ internal sealed class SendOnceContent : HttpContent
         : throw new InvalidOperationException(
             "An HTTP handler tried to send the request again. Remove retrying and redirecting handlers.");
 
-    // An empty body is sent in chunks. With Content-Length: 0, the headers alone would be a complete request.
+    // An empty body is sent in chunks. With Content-Length: 0, the headers alone would be a complete request,
+    // and the server would take an empty text with a TTL for a mistake.
     protected override bool TryComputeLength(out long length)
     {
         length = _bytes.Length;

@@ -10,6 +10,10 @@ internal sealed class PreconditionMessages(string ifMatch, string ifNoneMatch)
         "The stored version does not satisfy the request's precondition, so its value was not returned. To read the "
         + "current version, remove If-Match and If-Unmodified-Since.";
 
+    public const string OnlyDate =
+        "Nothing was changed, because If-Unmodified-Since cannot detect another write in the same second. Replace it "
+        + "with If-Match and the ETag from your read, or also send the context from that read.";
+
     public static PreconditionMessages ForHeaders { get; } = new("If-Match", "If-None-Match");
 
     public static PreconditionMessages ForBatchLines { get; } = new("if_match", "if_none_match");

@@ -3,6 +3,8 @@ namespace DynamoKv.Engine.DataApi;
 /// <summary>The preconditions of a write, and their evaluation (RFC 9110, section 13).</summary>
 internal sealed record WriteConditions(EntityTagCondition? IfMatch, EntityTagCondition? IfNoneMatch)
 {
+    public static WriteConditions OnlyIfAbsent { get; } = new(IfMatch: null, new EntityTagCondition(true, []));
+
     /// <summary>The latest acceptable write time of the stored version, in Unix seconds.</summary>
     public long? IfUnmodifiedSince { get; init; }
 
@@ -15,6 +17,12 @@ internal sealed record WriteConditions(EntityTagCondition? IfMatch, EntityTagCon
     public bool IsOnlyIfAbsent => IfNoneMatch is { IsWildcard: true } && IfMatch is null && IfUnmodifiedSince is null;
 
     public bool HasSpecificETags => IfMatch is { IsWildcard: false };
+
+    /// <summary>
+    /// True if the conditions fail after any write that the client has not read. A date does not, because it misses a
+    /// write of the same second.
+    /// </summary>
+    public bool ProtectsUnreadWrites => HasSpecificETags || IfNoneMatch is { IsWildcard: true };
 
     /// <summary>Returns true if the stored version satisfies the preconditions for a write.</summary>
     /// <param name="tag">The stored version's quoted ETag, or null if the key has no live value.</param>

@@ -18,10 +18,10 @@ internal static class DataEndpoints
 {
     public const string ContextHeader = "X-Dynamo-Context";
 
-    public static readonly string[] PutBodyFields = ["value", "context", "ttl_seconds"];
-
     private const string KeyRoutePattern = "/data/{key}";
     private const string RawContentType = "application/octet-stream";
+
+    private static readonly string[] PutBodyFields = ["value", "context", "ttl_seconds"];
 
     private static readonly RequestBodyMetadata PutBody = RequestBodyMetadata
         .Required(("value", ApiValueKind.Text), ("context", ApiValueKind.Text), ("ttl_seconds", ApiValueKind.Number))
@@ -60,7 +60,9 @@ internal static class DataEndpoints
                 + "With If-Match, the write succeeds only if the ETag matches the stored version. With If-None-Match: "
                 + "*, it succeeds only if the key does not exist. After ttl_seconds, the value is treated as deleted. "
                 + "Returns 400 for such a JSON body, or for an empty body with a TTL, if the content type is missing "
-                + "or is a default: a form's type, or exactly text/plain;charset=UTF-8. "
+                + "or is a default: a form's type, or exactly text/plain;charset=UTF-8. An empty StringContent of "
+                + ".NET with a TTL also returns 400. So does a JSON body with a context of this key, under every type "
+                + "except application/json and application/vnd.dynamokv.value+json. "
                 + "The response includes the ETag of the new version unless the key has siblings. It contains a "
                 + "warning in \"message\" if expires_at_ms has already passed, if an empty value was stored with a "
                 + "TTL, or if a JSON body was stored verbatim because it was sent with another content type. A "
@@ -102,16 +104,18 @@ internal static class DataEndpoints
     {
         RoutingEndpoints.AddOffer(call);
         var options = ParseWriteOptions(call);
-        var conditions = Preconditions.Parse(call.Http.Request.Headers);
-        var (content, contextText) = await ReadContentAsync(call);
+        var (content, contextText, envelope) = await ReadContentAsync(call);
         var context = ParseContext(call.Key, contextText);
+        var conditions = Preconditions.ParseForWrite(call.Http.Request.Headers, context);
         var put = new ClientRequest.Put(default, call.Key, options, content, context, OnlyIfAbsent: false);
-        var (response, failure) = conditions is { AppliesToWrites: true }
+        var mayOnlyCreate = conditions is null && PutEnvelope.MayOnlyCreate(envelope, put);
+        conditions = mayOnlyCreate ? Preconditions.OnlyIfAbsent : conditions;
+        var (response, failure) = conditions is not null
             ? await ConditionalWrite.SubmitAsync(call.Client, put, conditions, call.CancellationToken)
             : (await call.Client.SubmitAsync(put, call.CancellationToken), null);
         OperationDetails.AddIfRequested(call, response);
-        return failure is null
-            ? DataResults.FromPut(call, response, content)
+        return failure is null ? DataResults.FromPut(call, response, content, envelope)
+            : mayOnlyCreate ? throw ApiException.BadRequest(PutEnvelope.Refusal)
             : DataResults.PreconditionFailed(call, failure);
     }
 
@@ -131,8 +135,8 @@ internal static class DataEndpoints
         var options = ParseWriteOptions(call);
         var context = ParseContext(call.Key, await ReadDeleteContextAsync(call.Http));
         var delete = new ClientRequest.Delete(default, call.Key, options, context);
-        var conditions = Preconditions.Parse(call.Http.Request.Headers);
-        var (response, failure) = conditions is { AppliesToWrites: true }
+        var conditions = Preconditions.ParseForWrite(call.Http.Request.Headers, context);
+        var (response, failure) = conditions is not null
             ? await ConditionalWrite.SubmitAsync(call.Client, delete, conditions, call.CancellationToken)
             : (await call.Client.SubmitAsync(delete, call.CancellationToken), null);
         OperationDetails.AddIfRequested(call, response);
@@ -174,7 +178,8 @@ internal static class DataEndpoints
     private static string? GetHeader(HttpRequest request, string name) =>
         request.Headers.TryGetValue(name, out var values) ? values.ToString() : null;
 
-    private static async Task<(WriteContent Content, string? Context)> ReadContentAsync(ApiRequestContext call)
+    private static async Task<(WriteContent Content, string? Context, EnvelopeKind Envelope)> ReadContentAsync(
+        ApiRequestContext call)
     {
         var http = call.Http;
         var ttl = ParseTimeToLive(call.Query);
@@ -185,16 +190,18 @@ internal static class DataEndpoints
             {
                 TimeToLive = ApplyExpiration(call, ttl),
             };
-            return MistakenPut.FindProblem(http.Request, content) is { } problem
+            var envelope = PutEnvelope.Classify(call.Key, content);
+            return MistakenPut.FindProblem(http.Request, content, envelope) is { } problem
                 ? throw ApiException.BadRequest(problem)
-                : (content, GetHeader(http.Request, ContextHeader));
+                : (content, GetHeader(http.Request, ContextHeader), envelope);
         }
 
         var body = await RequestBody.ReadJsonAsync(http);
         var value = ReadEnvelopeValue(body);
         RequestBody.ValidateValueSize(Encoding.UTF8.GetByteCount(value));
         ttl = ApplyExpiration(call, ResolveTimeToLive(ParseTimeToLive(body), ttl));
-        return (WriteContent.Text(value) with { TimeToLive = ttl }, GetContextText(http.Request, body));
+        var text = WriteContent.Text(value) with { TimeToLive = ttl };
+        return (text, GetContextText(http.Request, body), EnvelopeKind.None);
     }
 
     // A body of another shape is most likely a document that the caller meant to store.

@@ -1,5 +1,4 @@
 using DynamoKv.Engine.DataApi;
-using DynamoKv.Web.Api.Http.Bodies;
 
 namespace DynamoKv.Web.Api.Data;
 
@@ -7,7 +6,8 @@ namespace DynamoKv.Web.Api.Data;
 internal static class DataResults
 {
     /// <summary>Creates the response to a put, with a warning about each likely mistake in the request.</summary>
-    public static IResult FromPut(ApiRequestContext call, ClientResponse response, WriteContent content)
+    public static IResult FromPut(
+        ApiRequestContext call, ClientResponse response, WriteContent content, EnvelopeKind envelope)
     {
         if (response is not ClientResponse.Written written)
         {
@@ -22,8 +22,7 @@ internal static class DataResults
 
         if (ShortResponses.TryAddWriteHeaders(call, context, written.Dot))
         {
-            // The warning about a mislabeled body is omitted, because it can require parsing the whole value.
-            call.Http.Response.Headers[ShortResponses.WarningHeader] = FindExpiryWarnings(call, content);
+            call.Http.Response.Headers[ShortResponses.WarningHeader] = FindWarnings(call, content, envelope);
             return WithContextHeader(call, context, Results.Empty);
         }
 
@@ -32,7 +31,7 @@ internal static class DataResults
             call.Key.Text, value, encoding, context, written.Dot.ToString(), GetFirstPrimaryReplica(call), written.Coordinator.Value, GetContactedNodes(written),
             ApiDtoMapper.ToWriteResult(call.Key, written.Replicas, true), ApiDtoMapper.ToCounterMap(written.Versions.Context), call.Session.LastEvent, call.UnixTimeNow)
         {
-            Message = FindWarnings(call, content),
+            Message = FindWarnings(call, content, envelope),
         }));
     }
 
@@ -94,11 +93,8 @@ internal static class DataResults
     public static IReadOnlyList<string> GetContactedNodes(ClientResponse response) => ApiDtoMapper.ToNodeNames(
         response is ClientResponse.Read ? response.Replicas.Contacted : response.Replicas.Asked);
 
-    private static string? FindWarnings(ApiRequestContext call, WriteContent content)
-    {
-        var mislabeled = RequestBody.IsJson(call.Http.Request) ? null : MistakenPut.FindWarning(content);
-        return JoinSentences(mislabeled, FindExpiryWarnings(call, content));
-    }
+    private static string? FindWarnings(ApiRequestContext call, WriteContent content, EnvelopeKind envelope) =>
+        JoinSentences(MistakenPut.FindWarning(content, envelope), FindExpiryWarnings(call, content));
 
     private static string? FindExpiryWarnings(ApiRequestContext call, WriteContent content) =>
         JoinSentences(ExpiryWarning.Find(content), RunClock.GetTimeToLiveWarning(call.Session, content.TimeToLive));

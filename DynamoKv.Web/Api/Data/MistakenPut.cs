@@ -1,4 +1,6 @@
-using System.Text.Json;
+using DynamoKv.Engine.DataApi;
+using Microsoft.AspNetCore.HttpOverrides;
+using Microsoft.Net.Http.Headers;
 
 namespace DynamoKv.Web.Api.Data;
 
@@ -10,55 +12,58 @@ internal static class MistakenPut
     // Only this exact spelling counts, because the .NET client and the commands send "text/plain; charset=utf-8".
     private const string FetchContentType = "text/plain;charset=UTF-8";
 
-    private const string UnlabeledEnvelope =
-        "Nothing was stored, because the body has the fields of a JSON put but was not sent as JSON. Add the header "
-        + "'Content-Type: application/json'. To store the whole body as the value, send it as "
-        + "application/vnd.dynamokv.value+json.";
-
     private const string OnlyTimeToLive =
         "Nothing was stored, because the put has a TTL but no value, and a put cannot change only the TTL. Read the "
         + "key, and write its value again with the context and the new TTL. To store an empty value, send the "
         + "header 'Content-Type: application/octet-stream'.";
 
-    /// <summary>Returns the reason to refuse the put, or null.</summary>
-    public static string? FindProblem(HttpRequest request, WriteContent content) =>
-        HasDefaultType(request) && IsEnvelope(content.Value)
-            ? UnlabeledEnvelope
+    private const string RiakEnvelope =
+        "Nothing was stored, because the body has the fields of a JSON put, which Riak routes do not accept. Send only "
+        + "the value as the body, and the context of your read in the X-Riak-Vclock header. To store the whole body as "
+        + "the value, send it as application/json.";
+
+    // A proxy or a browser adds one of these. The server renames X-Forwarded-For if it trusts the proxy.
+    private static readonly string[] RelayHeaders =
+    [
+        ForwardedHeadersDefaults.XForwardedForHeaderName, ForwardedHeadersDefaults.XOriginalForHeaderName, "Forwarded",
+        HeaderNames.Via, "Sec-Fetch-Mode", HeaderNames.Origin,
+    ];
+
+    /// <summary>Returns the reason to refuse a put on the data route, or null.</summary>
+    public static string? FindProblem(HttpRequest request, WriteContent content, EnvelopeKind envelope) =>
+        envelope == EnvelopeKind.ForThisKey || (envelope != EnvelopeKind.None && HasDefaultType(request))
+            ? PutEnvelope.Refusal
             : FindTimeToLiveProblem(request, content);
 
-    /// <summary>Returns the reason to refuse a put that seems meant to change only the TTL, or null.</summary>
-    public static string? FindTimeToLiveProblem(HttpRequest request, WriteContent content) =>
-        content is { Value.IsEmpty: true, TimeToLive: not null } && HasDefaultType(request) ? OnlyTimeToLive : null;
+    /// <summary>Returns the reason to refuse a Riak object, or null.</summary>
+    public static string? FindRiakProblem(HttpRequest request, Key key, WriteContent content) =>
+        PutEnvelope.Classify(key, content) == EnvelopeKind.ForThisKey
+            ? RiakEnvelope
+            : FindTimeToLiveProblem(request, content);
 
     /// <summary>Returns a warning if a stored value looks like the body of a JSON put, or null otherwise.</summary>
-    public static string? FindWarning(WriteContent content) => IsEnvelope(content.Value)
-        ? $"The entire body was stored as the value because it was sent as {content.ContentType}. To store only the "
-            + "'value' field, send the body as application/json."
-        : null;
+    public static string? FindWarning(WriteContent content, EnvelopeKind envelope) => envelope == EnvelopeKind.None
+        ? null
+        : $"The entire body was stored as the value because it was sent as {content.ContentType}. To store only the "
+            + "'value' field, send the body as application/json.";
+
+    private static string? FindTimeToLiveProblem(HttpRequest request, WriteContent content) =>
+        content is { Value.IsEmpty: true, TimeToLive: not null }
+        && (HasDefaultType(request) || IsEmptyStringContent(request))
+            ? OnlyTimeToLive
+            : null;
 
     // A client that chose a content type means what it sends, but curl and JavaScript's fetch add one by default.
     private static bool HasDefaultType(HttpRequest request) => request.ContentType is null or "" or FetchContentType
         || request.ContentType.StartsWith(FormContentType, StringComparison.OrdinalIgnoreCase);
 
-    private static bool IsEnvelope(ReadOnlyMemory<byte> bytes)
-    {
-        var json = bytes.Span.StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
-        if (!json.Span.TrimStart(" \t\r\n"u8).StartsWith("{"u8))
-        {
-            return false;
-        }
+    // The .NET client gives text the same type as StringContent does, but sends an empty body in chunks. If a proxy or
+    // a browser has replaced the chunks with a length, only the client's request for a short response sets it apart.
+    private static bool IsEmptyStringContent(HttpRequest request) =>
+        request is { ContentType: WriteContent.TextContentType, ContentLength: 0 }
+        && !(ShortResponses.IsRequested(request.Headers) && IsRelayed(request));
 
-        try
-        {
-            using var body = JsonDocument.Parse(json);
-            var root = body.RootElement;
-            return (root.TryGetProperty("value", out _) && root.TryGetProperty("context", out _))
-                || (root.GetPropertyCount() > 0
-                    && root.EnumerateObject().All(field => DataEndpoints.PutBodyFields.Contains(field.Name)));
-        }
-        catch (Exception problem) when (problem is JsonException or InvalidOperationException)
-        {
-            return false; // The value is not JSON, or a property name has an unpaired surrogate.
-        }
-    }
+    // Unless it is configured otherwise, nginx adds no header and uses HTTP/1.0.
+    private static bool IsRelayed(HttpRequest request) =>
+        HttpProtocol.IsHttp10(request.Protocol) || RelayHeaders.Any(request.Headers.ContainsKey);
 }

@@ -13,6 +13,8 @@ namespace DynamoKv.Web.Api.Data;
 /// </remarks>
 internal sealed record Preconditions(WriteConditions ForWrites)
 {
+    public static Preconditions OnlyIfAbsent { get; } = new(WriteConditions.OnlyIfAbsent);
+
     private DateTimeOffset? IfModifiedSince { get; init; }
 
     /// <summary>
@@ -35,6 +37,25 @@ internal sealed record Preconditions(WriteConditions ForWrites)
             IfUnmodifiedSince = match.Count == 0 ? ParseDate(unmodified)?.ToUnixTimeSeconds() : null,
         };
         return new Preconditions(forWrites) { IfModifiedSince = noneMatch.Count == 0 ? ParseDate(modified) : null };
+    }
+
+    /// <summary>Parses the conditions of a put or delete of one key, or returns null if none applies.</summary>
+    /// <exception cref="ApiException">An ETag list is malformed, or only a date identifies what was read.</exception>
+    public static Preconditions? ParseForWrite(IHeaderDictionary headers, CausalContext? context)
+    {
+        if (Parse(headers) is not { } conditions)
+        {
+            return null;
+        }
+
+        // The header counts even if its date is invalid or If-Match: * overrides it, because the client relies on it.
+        var hasDate = headers.IfUnmodifiedSince.Count > 0;
+        if (hasDate && context is null && !conditions.ForWrites.ProtectsUnreadWrites)
+        {
+            throw ApiException.BadRequest(PreconditionMessages.OnlyDate);
+        }
+
+        return conditions.AppliesToWrites ? conditions : null;
     }
 
     /// <summary>Rejects a conditional write to a resource that has no ETag.</summary>

@@ -8,7 +8,7 @@ namespace DynamoKv.Web.Api.Data;
 /// </summary>
 /// <remarks>
 /// The status stays 200, so that generated clients keep their types. If headers could not carry the fields unchanged,
-/// the preference is ignored, and the caller gets the JSON body that it would get from an older release.
+/// the preference is ignored, and the caller gets the usual JSON body.
 /// </remarks>
 internal static class ShortResponses
 {
@@ -73,7 +73,7 @@ internal static class ShortResponses
     private static bool ArrivesUnchanged(Sibling sibling) =>
         sibling.ContentType is [not ' ', ..] and [.., not ' '] && RiakMetadata.GetContentEncoding(sibling) is null;
 
-    private static bool IsRequested(IHeaderDictionary headers) =>
+    public static bool IsRequested(IHeaderDictionary headers) =>
         headers.TryGetValue(PreferHeader, out var values) && (values == Preference || IsListed(headers));
 
     // Only the first "return" preference counts, and its parameters are ignored (RFC 7240, section 2).

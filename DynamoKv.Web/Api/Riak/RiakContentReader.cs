@@ -22,7 +22,7 @@ internal static class RiakContentReader
         var timeToLive = DataEndpoints.ParseTimeToLive(call.Query);
         var value = await RequestBody.ReadEncodedValueAsync(call.Http);
         var content = new WriteContent(value, type) { Metadata = metadata, TimeToLive = timeToLive };
-        return MistakenPut.FindTimeToLiveProblem(request, content) is { } problem
+        return MistakenPut.FindRiakProblem(request, call.Name.ObjectKey, content) is { } problem
             ? throw RiakApiException.BadRequest(problem)
             : content;
     }

@@ -36,12 +36,12 @@ internal static class RiakObjectEndpoints
         var bucket = await call.GetBucketPropertiesAsync();
         var options = RiakQueryParser.GetWriteOptions(call, bucket);
         var content = await RiakContentReader.ReadAsync(call);
-        var conditions = Preconditions.Parse(call.Http.Request.Headers);
         var vclock = ParseVclockHeader(call);
+        var conditions = Preconditions.ParseForWrite(call.Http.Request.Headers, vclock);
         var isOnlyIfAbsent = conditions is { IsOnlyIfAbsent: true };
-        var stored = conditions is { AppliesToWrites: true } && !isOnlyIfAbsent
+        var stored = conditions is not null && !isOnlyIfAbsent
             ? await CheckPreconditionsAsync(
-                call, bucket, conditions, RiakQueryParser.GetPreconditionReadOptions(call, bucket))
+                call, bucket, conditions, vclock, RiakQueryParser.GetPreconditionReadOptions(call, bucket))
             : null;
         if (stored is not null && conditions!.HasSpecificETags)
         {
@@ -63,9 +63,9 @@ internal static class RiakObjectEndpoints
             throw RiakApiException.PreconditionFailed(); // The object does not exist yet, so If-Match cannot succeed.
         }
 
-        var content = await RiakContentReader.ReadAsync(call);
         var key = RiakObject.ToBase62(BitConverter.ToUInt128(RandomNumberGenerator.GetBytes(16)));
         var created = call.WithName(call.Name with { Key = key });
+        var content = await RiakContentReader.ReadAsync(created);
         var written = await PutAsync(created, bucket, options, content, null, onlyIfAbsent: false);
         call.Http.Response.Headers.Location = call.Http.Request.ToPublicPath(call.Name.GetObjectPath(key));
         await WriteStoreResponseAsync(created, bucket, written, StatusCodes.Status201Created, StatusCodes.Status201Created);
@@ -76,9 +76,10 @@ internal static class RiakObjectEndpoints
         var bucket = await call.GetBucketPropertiesAsync();
         var options = RiakQueryParser.GetDeleteOptions(call, bucket);
         var vclock = ParseVclockHeader(call);
-        if (Preconditions.Parse(call.Http.Request.Headers) is { AppliesToWrites: true } conditions)
+        if (Preconditions.ParseForWrite(call.Http.Request.Headers, vclock) is { } conditions)
         {
-            var stored = await CheckPreconditionsAsync(call, bucket, conditions, RiakQueryParser.GetDeletePreconditionOptions(call, bucket, options), isDelete: true);
+            var read = RiakQueryParser.GetDeletePreconditionOptions(call, bucket, options);
+            var stored = await CheckPreconditionsAsync(call, bucket, conditions, vclock, read, isDelete: true);
             (vclock, options) = conditions.HasSpecificETags ? (stored.Context, WithOnlyIfUnchanged(options)) : (vclock ?? stored.Context, options);
         }
 
@@ -90,7 +91,9 @@ internal static class RiakObjectEndpoints
     /// <exception cref="RiakApiException">
     /// A precondition fails (412), or the object to delete does not exist (404).
     /// </exception>
-    private static async Task<RiakObject> CheckPreconditionsAsync(RiakRequestContext call, BucketProperties bucket, Preconditions conditions, RequestOptions read, bool isDelete = false)
+    private static async Task<RiakObject> CheckPreconditionsAsync(
+        RiakRequestContext call, BucketProperties bucket, Preconditions conditions, CausalContext? vclock,
+        RequestOptions read, bool isDelete = false)
     {
         var stored = await FetchObjectAsync(call, bucket, read);
         if (stored.IsMissing && isDelete)
@@ -100,7 +103,7 @@ internal static class RiakObjectEndpoints
 
         if (stored.IsMissing
             ? conditions.AllowsWrite(tag: null, default)
-            : conditions.AllowsWrite(stored.ETag, stored.LastModified))
+            : conditions.AllowsWrite(stored.ETag, stored.LastModified) && !WouldHide(call, bucket, vclock, stored))
         {
             return stored;
         }
@@ -108,6 +111,18 @@ internal static class RiakObjectEndpoints
         call.Session.OperationObserver?.RecordPreconditionFailure(isDelete ? OperationKind.Delete : OperationKind.Put);
         throw RiakApiException.PreconditionFailed();
     }
+
+    /// <summary>
+    /// Returns true if a write with If-Unmodified-Since has missed a version of the same second. That version would
+    /// become a sibling, which is as good as lost in a bucket that shows only the newest one.
+    /// </summary>
+    private static bool WouldHide(
+        RiakRequestContext call, BucketProperties bucket, CausalContext? vclock, RiakObject stored) =>
+        !bucket.KeepsSiblings && HasDateCondition(call) && vclock?.Clock.Covers(stored.Siblings[0].Dot) == false;
+
+    private static bool HasDateCondition(RiakRequestContext call) =>
+        call.Http.Request.Headers is { IfUnmodifiedSince.Count: > 0 } headers
+        && Preconditions.Parse(headers) is { HasSpecificETags: false };
 
     private static RequestOptions WithOnlyIfUnchanged(RequestOptions options) => options with { OnlyIfUnchanged = true };
 
@@ -148,11 +163,13 @@ internal static class RiakObjectEndpoints
     private static async Task<ClientResponse.Written> PutAsync(
         RiakRequestContext call, BucketProperties bucket, RequestOptions options, WriteContent content, CausalContext? context, bool onlyIfAbsent)
     {
-        var effectiveContext = bucket.LastWriteWins && !options.OnlyIfUnchanged ? null : context;
+        var mayDropContext = !options.OnlyIfUnchanged && !HasDateCondition(call);
+        var effectiveContext = bucket.LastWriteWins && mayDropContext ? null : context;
         var response = await SubmitAsync(effectiveContext);
         // Stale vclocks can leave hidden siblings in a bucket that exposes only one value. Writing without a context
         // discards them.
-        return response is ClientResponse.TooManySiblings && !bucket.KeepsSiblings && effectiveContext is not null && !options.OnlyIfUnchanged
+        return response is ClientResponse.TooManySiblings && !bucket.KeepsSiblings
+            && effectiveContext is not null && mayDropContext
             ? RequireWritten(await SubmitAsync(null))
             : RequireWritten(response);
 

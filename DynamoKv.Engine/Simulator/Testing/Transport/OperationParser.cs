@@ -48,6 +48,15 @@ internal sealed class OperationParser(Uri address, NodeOptions cluster)
         _ => null,
     };
 
+    /// <summary>Classifies a value that is the whole body of a put, and rejects an envelope for its own key.</summary>
+    public EnvelopeKind ParseEnvelope(ClientRequest.Put put)
+    {
+        var envelope = PutEnvelope.Classify(put.Key, put.Content);
+        return envelope == EnvelopeKind.ForThisKey ? throw RejectEnvelope() : envelope;
+    }
+
+    public DynamoKvException RejectEnvelope() => Reject(PutEnvelope.Refusal);
+
     private bool? ParseSloppy(bool? isSloppy)
     {
         Require(WriteLimits.FindSloppyProblem(isSloppy, cluster));

@@ -42,11 +42,17 @@ internal sealed class SimulatedNodeTransport(string client, IRequestChannel chan
         _ = AsHeader(options?.IfMatch, "ETag");
         var parser = new OperationParser(node, channel.Options);
         var request = parser.ParseWrite(context.Key, token, value, contentType, options);
-        var reply = await SendAsync(node, request, parser.ParseConditions(options), cancellationToken);
+        var conditions = parser.ParseConditions(options);
+        var mayOnlyCreate = request is ClientRequest.Put put
+            && PutEnvelope.MayOnlyCreate(parser.ParseEnvelope(put), put) && conditions is null;
+        var reply = await SendAsync(
+            node, request, mayOnlyCreate ? WriteConditions.OnlyIfAbsent : conditions, cancellationToken);
         ReportOffer(node, reply);
         var result = ToResult(
             node, value is null ? new BatchOperation.Delete(context) : new BatchOperation.Put(context, value), reply);
-        return result.Write ?? throw result.Error!;
+        return mayOnlyCreate && result.Write?.Outcome == WriteOutcome.ConditionFailed
+            ? throw parser.RejectEnvelope()
+            : result.Write ?? throw result.Error!;
     }
 
     public async Task<ListedKeys> ListKeysAsync(

@@ -39,7 +39,7 @@ public sealed class ExpiryWarningTests(SharedServer simulator, LiveServerFixture
         var (server, root) = GetTarget(isReal);
         var path = $"{root}/data/lease";
         await server.PutAsync($"{path}?w={(isReal ? 2 : 3)}", new { value = "old" });
-        using var empty = ServerFixture.CreateTextContent("", "text/plain");
+        using var empty = ServerFixture.CreateTextContent("", "application/octet-stream");
 
         var plain = await server.SendAsync(HttpMethod.Put, $"{root}/data/marker");
         var untyped = await server.SendAsync(HttpMethod.Put, $"{path}?ttl_seconds=30");

@@ -18,7 +18,7 @@ public sealed class PreconditionAdviceTests(SharedServer server)
     [InlineData("If-Match", "\"open", 400, "Send a quoted ETag from an earlier read")]
     [InlineData("If-None-Match", "*", 412, "replace If-None-Match " + ReplaceWithIfMatch)]
     [InlineData("If-None-Match", "{}", 412, "replace If-None-Match with If-Match and the same ETag")]
-    [InlineData("If-Unmodified-Since", DistantPast, 412, "replace If-Unmodified-Since " + ReplaceWithIfMatch)]
+    [InlineData("If-Unmodified-Since", DistantPast, 400, "with If-Match and the ETag from your read")]
     public async Task Advice_to_send_the_current_etag_works(string header, string value, int status, string advice)
     {
         foreach (var method in new[] { HttpMethod.Put, HttpMethod.Delete })

@@ -24,7 +24,8 @@ public sealed class RejectedWriteContextTests(SharedServer server)
             var path = $"{root}/data/{Guid.NewGuid():N}";
             await server.PutAsync(path + "?w=3", new { value = "winner" });
 
-            var refused = await server.SendAsync(new(method), path, null, (header, value), (DetailsHeader, "true"));
+            var refused = await server.SendAsync(
+                new(method), path, null, (header, value), (ContextHeader, EmptyContext), (DetailsHeader, "true"));
 
             Assert.DoesNotContain("context", refused.AssertProblem(412).PropertyNames);
             Assert.DoesNotContain(ContextHeader, refused.Headers);

@@ -59,6 +59,8 @@ public sealed class StoredValueTests(ListeningServer server) : IClassFixture<Lis
     [InlineData(Fetch, "ttl_seconds=5000")]
     [InlineData(Fetch, "expires_at_ms=100000000000")]
     [InlineData(Form, "ttl_seconds=5000")]
+    [InlineData("text/plain; charset=utf-8", "ttl_seconds=5000")]
+    [InlineData("text/plain; charset=utf-8", "expires_at_ms=100000000000")]
     [InlineData(Form + ";charset=UTF-8", "ttl_seconds=5000")]
     public async Task A_ttl_with_an_empty_body_and_a_default_content_type_is_refused(string type, string query)
     {
@@ -80,7 +82,8 @@ public sealed class StoredValueTests(ListeningServer server) : IClassFixture<Lis
     [InlineData(Fetch, "", "")]
     [InlineData(Form, "", "")]
     [InlineData("text/plain; charset=utf-8", """{"value":"ham","context":"AQAA"}""", "")]
-    [InlineData("text/plain; charset=utf-8", "", "?ttl_seconds=5000")]
+    [InlineData("text/plain; charset=utf-8", "", "")]
+    [InlineData("text/plain", "", "?ttl_seconds=5000")]
     [InlineData("application/octet-stream", "", "?ttl_seconds=5000")]
     public async Task An_ordinary_body_or_a_chosen_content_type_is_stored(string type, string body, string query)
     {
@@ -89,6 +92,19 @@ public sealed class StoredValueTests(ListeningServer server) : IClassFixture<Lis
         Assert.Equal(200, (await PutWithExactTypeAsync(path + query, type, body)).Status);
 
         Assert.Equal(body, (await server.GetAsync(path))["value"].GetString());
+    }
+
+    [Theory]
+    [InlineData("X-Other", true, 400)]
+    [InlineData("Via", false, 400)]
+    [InlineData("Via", true, 200)]
+    public async Task An_empty_text_with_a_ttl_and_a_length_is_stored_only_for_the_client_behind_a_proxy(
+        string header, bool isShort, int status)
+    {
+        var path = server.CreateIsolatedRun() + "/data/empty?ttl_seconds=5000";
+        (string, string)[] headers = [("Prefer", isShort ? "return=minimal" : "wait=5"), (header, "1.1 proxy")];
+
+        Assert.Equal(status, (await server.SendAsync(HttpMethod.Put, path, new StringContent(""), headers)).Status);
     }
 
     [Theory]

@@ -47,8 +47,6 @@ public sealed class RiakConditionTests(RiakServer server)
     [InlineData("If-Match", "\"other\"", 412)]
     [InlineData("If-None-Match", "*", 412)]
     [InlineData("If-None-Match", "\"other\"", 204)]
-    [InlineData("If-Unmodified-Since", DistantPast, 412)]
-    [InlineData("If-Unmodified-Since", DistantFuture, 204)]
     public async Task Put_and_delete_honor_their_precondition(string header, string value, int expected)
     {
         var (path, _) = await StoreObjectAsync();
@@ -105,7 +103,7 @@ public sealed class RiakConditionTests(RiakServer server)
     [InlineData("If-Match", "*", 412)]
     [InlineData("If-Match", "\"x\"", 412)]
     [InlineData("If-None-Match", "*", 204)]
-    [InlineData("If-Unmodified-Since", DistantPast, 204)]
+    [InlineData("If-Unmodified-Since", DistantPast, 400)]
     public async Task A_put_to_a_missing_key_honors_its_precondition(string header, string value, int expected) =>
         Assert.Equal(expected, (await server.StoreAsync($"/buckets/{server.CreateBucketName()}/keys/k", "v", (header, value))).Status);
 

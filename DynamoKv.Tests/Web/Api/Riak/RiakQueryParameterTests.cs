@@ -26,6 +26,7 @@ public sealed class RiakQueryParameterTests(RiakServer server)
     [Theory]
     [InlineData("application/x-www-form-urlencoded", 400, "old")]
     [InlineData("text/plain;charset=UTF-8", 400, "old")]
+    [InlineData("text/plain; charset=utf-8", 400, "old")]
     [InlineData("application/octet-stream", 204, "")]
     public async Task An_empty_object_with_a_ttl_needs_a_chosen_content_type(string type, int status, string value)
     {

@@ -53,6 +53,26 @@ public sealed class SimulatedNodeTransportTests(SimulatedNodeTransportTests.List
     }
 
     [Theory]
+    [InlineData("k", 1, "InvalidRequest")]
+    [InlineData("k", 0, "InvalidRequest")]
+    [InlineData("other", 1, "ConditionFailed")]
+    public async Task An_envelope_sent_as_text_is_refused_as_it_is_over_HTTP(string key, int writes, string outcome)
+    {
+        var server = listener.Server;
+        var response = server.Response = CreateFailure("exists");
+        using var http = new DynamoKvClient(CreateOptions(server.Client.BaseAddress!), server.Client);
+        var (overHttp, simulated) = (new ClientTranscript(http), Connect(_ => new ChannelReply.Responded(response)));
+        var clock = writes == 0 ? VectorClock.Empty : VectorClock.Empty.Including(new Dot(new(A, 1), writes));
+        var token = new CausalContext(clock, null).EncodeFor(Key.Of(key));
+        var envelope = BinaryData.FromString($$"""{"value":"v","context":"{{token}}"}""", "text/plain");
+
+        await overHttp.PutAsync(AnyKey, envelope);
+        await simulated.PutAsync(AnyKey, envelope);
+
+        Assert.Equal((outcome, outcome), (overHttp.Outcomes, simulated.Outcomes));
+    }
+
+    [Theory]
     [InlineData(true, "Unreachable Unreachable Unreachable Unreachable Unreachable Unreachable")]
     [InlineData(false, "ConnectionLost Unknown Unknown ConnectionLost ConnectionLost Unknown")]
     public async Task Only_a_refused_connection_makes_a_write_certainly_unapplied(bool isRefused, string outcomes)

@@ -65,6 +65,8 @@ internal static class ApiDescriptions
         - Separate multiple tags with commas. Quotes are optional. Weak tags (`W/"..."`) never satisfy `If-Match`.
         - All three HTTP date formats work, with one-second resolution. A date is ignored if it is invalid or the
         corresponding tag header is present. Simulated time starts in 1970.
+        - A write with `If-Unmodified-Since` returns 400 unless it also has a context, an `If-Match` tag or
+        `If-None-Match: *`.
         - Reads return 300 and 404 regardless of preconditions.
         - A read also returns 412 if `If-Unmodified-Since` fails.
         - A 412 response has no context and no ETag. Read the key to get them.

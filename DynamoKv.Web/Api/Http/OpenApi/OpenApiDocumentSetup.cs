@@ -243,7 +243,8 @@ internal static partial class OpenApiDocumentSetup
         operation.Parameters.Add(isWrite
             ? CreateHeaderParameter("If-Unmodified-Since",
                 "The Last-Modified time from an earlier read. The request fails with 412 if the key has been written "
-                + "since then. Times have a resolution of one second, so an ETag is more precise.")
+                + "since then. Times have a resolution of one second, so the request must also have that read's "
+                + "context, and supersedes only that context. Otherwise, it fails with 400. Prefer If-Match.")
             : CreateHeaderParameter("If-Modified-Since",
                 "The Last-Modified time from an earlier read. The response is 304 if the key has not been written since then."));
     }

@@ -29,7 +29,7 @@ internal static class OpenApiShortResponses
     private static readonly (string Name, string Description)[] PutHeaders =
     [
         .. DeleteHeaders,
-        (ShortResponses.WarningHeader, "In a short response, a warning about a likely mistake in the expiry."),
+        (ShortResponses.WarningHeader, "In a short response, a warning about a likely mistake in the request."),
     ];
 
     public static void Describe(OpenApiOperation operation, string? method)
