@@ -25,6 +25,8 @@ public sealed class SettingsReferenceTests
 
         The settings of ASP.NET Core, such as `Logging` and `Kestrel`, also apply. The `PORT` environment variable, like `--port`, sets the HTTP port.
 
+        `Kestrel:Endpoints` overrides that port, so a node that would advertise a port on which it does not listen requires `--address`.
+
         [Limits](limits.md) lists the limits that have no setting.
         """;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using DynamoKv.Engine.Networking;
+using DynamoKv.Web.Cli;
 
 namespace DynamoKv.Web.Hosting.Configuration;
 
@@ -21,6 +22,25 @@ internal static class NodeAddressRules
             : throw new SettingException(
                 $"The node listens only on {listening}, but --founders lists it at {listed}. Use --listen {listed}, "
                 + $"or --address {listed} if that address is forwarded to this node.");
+    }
+
+    /// <summary>
+    /// Returns an error message if Kestrel's endpoints replace the configured port, and none of them serves the address
+    /// that the node would advertise without --address. Returns null otherwise.
+    /// </summary>
+    public static string? FindUnservedAddress(string advertised, IConfiguration configuration)
+    {
+        var (url, endpoints) = (new Uri(advertised), ServerAddress.GetKestrelEndpoints(configuration));
+        var prefersPort = configuration[WebHostDefaults.PreferHostingUrlsKey]?.ToUpperInvariant() is "TRUE" or "1";
+        return CommandLine.GetPort(configuration) is null || endpoints is [] || prefersPort || endpoints.Any(Serves)
+            ? null
+            : $"The node would advertise {advertised}, but it listens only on {string.Join(" and ", endpoints)}, "
+                + "because Kestrel:Endpoints overrides PORT and --port. Remove the port or the endpoints, or set "
+                + "--address to the URL at which other nodes reach this node.";
+
+        // With port 0, the node publishes no address.
+        bool Serves(string endpoint) => new Uri(endpoint) is var listening && listening.Port == url.Port
+            && (url.Port == 0 || listening.Scheme == url.Scheme) && MayServe(endpoint, url);
     }
 
     /// <summary>Returns true if another node could connect to the address as it is written.</summary>

@@ -31,7 +31,8 @@ internal static partial class NodeSettingsFactory
             Gossip = new GossipOptions { Seeds = [.. founders.Select(founder => founder.Member.Id)] },
         });
         var problem = !settings.IsNode ? null : FindPortConflict(result.NodeEndpoint.Port, configuration)
-            ?? NodeSecurityValidator.Validate(settings.Security, location);
+            ?? NodeSecurityValidator.Validate(settings.Security, location)
+            ?? (settings.Node.Address is null ? NodeAddressRules.FindUnservedAddress(address, configuration) : null);
         return problem is null ? result : throw new SettingException(problem);
     }
 

@@ -37,9 +37,15 @@ public static class ServerAddress
             .. Split(configuration[WebHostDefaults.HttpPortsKey]).Select(port => $"http://*:{port}"),
             .. Split(configuration[WebHostDefaults.HttpsPortsKey]).Select(port => $"https://*:{port}"),
         ];
-        var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"]);
-        return [.. urls.Concat(endpoints.OfType<string>()).Select(ListenAddress.Normalize)];
+        return [.. urls.Select(ListenAddress.Normalize), .. GetKestrelEndpoints(configuration)];
     }
+
+    /// <exception cref="SettingException">An address is invalid.</exception>
+    internal static string[] GetKestrelEndpoints(IConfiguration configuration) =>
+    [
+        .. configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"])
+            .OfType<string>().Select(ListenAddress.Normalize),
+    ];
 
     internal static string GetAdvertisedAddress(IConfiguration configuration)
     {

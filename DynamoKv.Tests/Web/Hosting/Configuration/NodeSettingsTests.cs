@@ -239,6 +239,43 @@ public sealed class NodeSettingsTests
     }
 
     [Theory]
+    [InlineData("8081", "http://127.0.0.1:8082", "")]
+    [InlineData("8081", "http://*:8082", "")]
+    [InlineData("8081", "http://127.0.0.1:0", "")]
+    [InlineData("8081", "https://127.0.0.1:8081", "")]
+    [InlineData("8081", "http://127.0.0.2:8081", "")]
+    [InlineData("0", "http://127.0.0.1:8082", "")]
+    [InlineData("8081", "http://127.0.0.1:8082", "node-1=http://127.0.0.1:8081,node-2=http://127.0.0.1:8083")]
+    public void A_port_that_a_Kestrel_endpoint_overrides_requires_an_address(string port, string url, string founders)
+    {
+        (string, string?)[] settings =
+        [
+            ("PORT", port), ("Kestrel:Endpoints:Http:Url", url), ("DynamoKv:Cluster:Founders", founders),
+            ("DynamoKv:Security:Insecure", "true"),
+        ];
+
+        var error = Assert.Throws<SettingException>(() => ReadSettings(settings));
+
+        Assert.Matches($"advertise http://127.0.0.1:{port}, .*Kestrel:Endpoints.*--address", error.Message);
+        Assert.Equal(
+            "http://127.0.0.1:8082",
+            ReadSettings([.. settings, ("DynamoKv:Node:Address", "http://127.0.0.1:8082")]).Address);
+    }
+
+    [Theory]
+    [InlineData("http://localhost:8081", "false")]
+    [InlineData("http://*:8081", "false")]
+    [InlineData("http://localhost:8082", "true")]
+    public void A_port_on_which_Kestrel_listens_needs_no_address(string url, string prefersHostingUrls)
+    {
+        var node = ReadSettings(
+            ("PORT", "8081"), ("Kestrel:Endpoints:Http:Url", url), ("preferHostingUrls", prefersHostingUrls),
+            ("DynamoKv:Security:Insecure", "true"));
+
+        Assert.Equal("http://127.0.0.1:8081", node.Address);
+    }
+
+    [Theory]
     [InlineData("urls", "https://10.0.0.5:8081", null)]
     [InlineData("urls", "HTTPS://*:8081;http://127.0.0.1:8082", null)]
     [InlineData("DynamoKv:Node:Address", "https://kv.example:443", null)]
