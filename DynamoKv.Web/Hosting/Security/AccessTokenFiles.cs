@@ -23,6 +23,7 @@ internal sealed class AccessTokenFiles
         .ToHashSet(Comparer);
 
     private readonly SecretFiles.Source _secrets;
+    private readonly List<IConfigurationProvider> _otherSources;
     private readonly Dictionary<string, string?> _below;
     private readonly Dictionary<string, string?> _above;
 
@@ -34,6 +35,7 @@ internal sealed class AccessTokenFiles
         var position = providers.IndexOf(secrets);
         var initial = Collect([secrets]);
         (_secrets, _below, _above) = (secrets, Collect(providers[..position]), Collect(providers[(position + 1)..]));
+        _otherSources = providers.FindAll(provider => provider != secrets);
         _covered = initial.Keys.ToHashSet(Comparer);
         InitialFiles = initial.Select(file => (file.Key, file.Value)).ToHashSet();
     }
@@ -91,14 +93,18 @@ internal sealed class AccessTokenFiles
     // A hash in two sources prevents a start, so this file appeared while the server was running.
     private string? DescribeSecondSource(string setting, Dictionary<string, string?> files)
     {
-        const string Elsewhere = "the environment, a settings file or the command line";
         var other = _above.GetValueOrDefault(setting) ?? _below.GetValueOrDefault(setting);
-        return !_covered.Contains(setting) || string.IsNullOrWhiteSpace(other) ? null
-            : files.ContainsKey(setting)
-                ? $"The setting {setting} is in both a file and {Elsewhere}, so the token is refused. Remove it from "
-                    + "one of them, or the server will refuse to start."
-                : $"The file for {setting} was removed, but {Elsewhere} also has this setting. Remove it there too, "
-                    + "or the next restart will activate that token.";
+        if (!_covered.Contains(setting) || string.IsNullOrWhiteSpace(other))
+        {
+            return null;
+        }
+
+        var holders = AccessTokenSources.DescribeHolders(_otherSources, setting);
+        return files.ContainsKey(setting)
+            ? $"The setting {setting} is in both a file and {holders}, so the token is refused. Remove it from "
+                + $"{holders}, or the server will refuse to start."
+            : $"The file for {setting} was removed, but the setting is also in {holders}. Remove it there too, "
+                + "or the next restart will activate that token.";
     }
 
     private static Dictionary<string, string?> Collect(IEnumerable<IConfigurationProvider> providers)

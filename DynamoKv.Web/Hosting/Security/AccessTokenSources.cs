@@ -21,7 +21,8 @@ internal static class AccessTokenSources
                let sources = FindSources(providers, setting)
                where sources.Count > 1
                select $"The setting {setting} is in both {sources[0]} and {sources[1]}, so a revoked token could "
-                   + "become valid again. Remove it from one of them, or give each token its own index.",
+                   + $"become valid again. Remove it from {DescribeStaleSources(providers, setting)}, where it holds "
+                   + "a hash. If you still need that token, give it an unused index.",
         ];
         if (errors.Length > 0)
         {
@@ -29,10 +30,28 @@ internal static class AccessTokenSources
         }
     }
 
+    /// <summary>Names the sources among these providers that hold a hash for the setting.</summary>
+    public static string DescribeHolders(IEnumerable<IConfigurationProvider> providers, string setting) => string.Join(
+        " and ",
+        providers.Where(provider => HasHash(provider, setting)).Select(Describe).OfType<string>().Distinct()
+            .DefaultIfEmpty("the server's other settings"));
+
+    // Only the hash in effect may stay, because removing it would activate one that it has replaced. On the command
+    // line, that hash must go too, because a file may have been meant to revoke or replace it.
+    private static string DescribeStaleSources(List<IConfigurationProvider> providers, string setting)
+    {
+        var effective = providers.Last(provider => provider.TryGet(setting, out _));
+        var kept = effective is CommandLineConfigurationProvider ? null : Describe(effective);
+        return DescribeHolders(providers.Where(provider => Describe(provider) != kept), setting);
+    }
+
+    private static bool HasHash(IConfigurationProvider provider, string setting) =>
+        provider.TryGet(setting, out var hash) && !string.IsNullOrWhiteSpace(hash);
+
     // An empty value counts only if it hides a hash. The host adds the command line more than once.
     private static List<string> FindSources(List<IConfigurationProvider> providers, string setting) =>
     [
-        .. providers.SkipWhile(provider => !provider.TryGet(setting, out var hash) || string.IsNullOrWhiteSpace(hash))
+        .. providers.SkipWhile(provider => !HasHash(provider, setting))
             .Where(provider => provider.TryGet(setting, out _)).Select(Describe).OfType<string>().Distinct(),
     ];
 

@@ -143,7 +143,7 @@ public sealed class AccessTokenReloadTests : IDisposable
         _folder.Write(2, "Sha256", token.Length == 0 ? "" : TokenFolder.Hash(token));
         Reload();
         Assert.Equal(["token 0", "token 1"], _tokens.Current.Select(valid => valid.Name));
-        Assert.Contains("refuse to start", Assert.Single(_reloader!.Problems), StringComparison.Ordinal);
+        Assert.Matches("Remove it from the command line, .*refuse to start", Assert.Single(_reloader!.Problems));
 
         _folder.Remove(2);
         Reload();
