@@ -91,6 +91,7 @@ public static class DynamoKvServer
         var classMode = ClassMode.Apply(builder.Configuration, arguments);
         var isMoved = CommandLine.HasMovedOption(arguments);
         var options = OptionsReader.Read(builder.Configuration, isMoved) with { Class = classMode };
+        TokenUseMarker.RequireTokensIfMarked(options);
         // Without this call, a server started from the build folder in Production mode serves empty CSS and JS files.
         builder.WebHost.UseStaticWebAssets();
         ServerAddress.ConfigureUrls(builder.WebHost, builder.Configuration);
@@ -161,6 +162,7 @@ public static class DynamoKvServer
     {
         using var configuration = CreateBuilder(arguments).Configuration;
         var options = OptionsReader.Read(configuration);
+        TokenUseMarker.RequireTokensIfMarked(options);
         PortAvailability.EnsureAvailable(configuration, options.Node);
         HttpsCertificateValidator.Validate(configuration);
         return (options, LogsJson(configuration), ConsoleLogDefaults.HasCustomLevels(configuration));
@@ -294,6 +296,7 @@ public static class DynamoKvServer
         app.UseReverseProxySupport(app.Services.GetRequiredService<ServerOptions>().Proxy);
         app.UseMiddleware<RawPathMiddleware>();
         app.UseSecurityHeaders(app.Services.GetRequiredService<ServerOptions>().FrameAncestors);
+        app.UseForwardedRequestGuard();
         if (app.Services.GetRequiredService<ServerOptions>().Node is null)
         {
             app.UseMiddleware<TestClusterMiddleware>();

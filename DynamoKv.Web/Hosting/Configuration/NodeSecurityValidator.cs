@@ -8,6 +8,9 @@ namespace DynamoKv.Web.Hosting.Configuration;
 /// </summary>
 internal static class NodeSecurityValidator
 {
+    public const string TokensAdvice = "Set DynamoKv:Security:Tokens (see the 'secrets' command), or use --insecure "
+        + "(DynamoKv__Security__Insecure=true) to run without authentication.";
+
     /// <summary>Returns an error message if the node must not start with these settings, and null otherwise.</summary>
     public static string? Validate(SecuritySection security, NodeLocation location)
     {
@@ -35,13 +38,10 @@ internal static class NodeSecurityValidator
     /// <exception cref="SettingException">Remote clients could use the node without a token.</exception>
     public static void RequireTokensBehindProxy(ServerOptions options)
     {
-        if (options is { Node.Security.IsInsecure: false, Tokens.IsAuthenticationDisabled: true }
-            && DescribeProxySetting(options) is { } setting)
+        if (options.IsLocalOnlyNode && DescribeProxySetting(options) is { } setting)
         {
             throw new SettingException(
-                $"{setting}, so this node serves remote clients and requires access tokens. Set "
-                + "DynamoKv:Security:Tokens (see the 'secrets' command), or use --insecure "
-                + "(DynamoKv__Security__Insecure=true) to run without authentication.");
+                $"{setting}, so this node serves remote clients and requires access tokens. {TokensAdvice}");
         }
     }
 

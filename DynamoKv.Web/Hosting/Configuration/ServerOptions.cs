@@ -63,4 +63,7 @@ internal sealed record ServerOptions(Quorum Quorum, SimulationOptions Simulation
 
     /// <summary>The access tokens. If there are none, authentication is disabled.</summary>
     public AccessTokens Tokens { get; init; } = new([]);
+
+    /// <summary>Whether this is a real node that has neither access tokens nor --insecure.</summary>
+    internal bool IsLocalOnlyNode => Node is { Security.IsInsecure: false } && Tokens.IsAuthenticationDisabled;
 }

@@ -14,7 +14,7 @@ namespace DynamoKv.Web.Hosting.Nodes;
 internal sealed partial class NodeRunner(
     NodeHost host, ITransport transport, TransportMembershipUpdater network, Joiner joiner, JoinDecision decision,
     NodeStartup startup, NodeSettings settings, IHostApplicationLifetime server, TimeProvider time,
-    ILogger<NodeRunner> log, ILoggerFactory logs, PeerFinder finder)
+    ILogger<NodeRunner> log, ILoggerFactory logs, PeerFinder finder, TokenUseMarker tokenUse)
     : IHostedLifecycleService, IDisposable
 {
     /// <summary>Covers slow starts other than an integrity check, such as the migration of a large database.</summary>
@@ -95,6 +95,7 @@ internal sealed partial class NodeRunner(
     private async Task StartNodeAsync()
     {
         await host.StartAsync(transport);
+        tokenUse.Record();
         startup.OnCompleted();
         if (host.Trouble is { } reason)
         {
@@ -111,6 +112,7 @@ internal sealed partial class NodeRunner(
     {
         // If the disk is full, the store opens only after space has been freed.
         LogStoredMembership(await decision.StoredMembers.WaitAsync(_stopping.Token));
+        tokenUse.Record(); // A full disk may have prevented this at startup.
         await decision.JoinNeeded.WaitAsync(_stopping.Token);
         if (!settings.HostOptions.Founders.IsEmpty)
         {

@@ -7,6 +7,7 @@ using DynamoKv.Engine.Storage.Sqlite;
 using DynamoKv.Engine.Storage.Sqlite.Reserve;
 using DynamoKv.Web.Hosting.Chaos;
 using DynamoKv.Web.Hosting.Configuration;
+using DynamoKv.Web.Hosting.Security;
 using DynamoKv.Web.Hosting.Telemetry;
 using DynamoKv.Web.Live;
 using DynamoKv.Web.Live.Members;
@@ -62,6 +63,7 @@ internal static partial class NodeServices
             WorkBounds = settings.WorkBounds,
         });
         AddDiskReserve(services, settings);
+        services.AddSingleton<TokenUseMarker>();
         services.AddHostedService<NodeRunner>();
         services.AddHostedService<IdleMemoryTrimmer>();
         services.Configure<HostOptions>(options => options.ShutdownTimeout = ShutdownTimeout);

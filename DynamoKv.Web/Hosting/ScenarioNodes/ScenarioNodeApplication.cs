@@ -49,6 +49,7 @@ internal static class ScenarioNodeApplication
         builder.Services.AddNode(settings);
         AddScenarioServices(builder.Services, node, file, settings);
         var app = builder.Build();
+        app.UseForwardedRequestGuard();
         app.UseHostHeaderFilter([]);
         app.UseMiddleware<CrossOriginPostGuard>();
         app.UseApiErrors();

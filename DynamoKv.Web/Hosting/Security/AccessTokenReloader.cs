@@ -7,7 +7,7 @@ internal sealed class AccessTokenReloader(AccessTokens tokens, IConfiguration co
 {
     private const string NoTokensWarning =
         "No access token is valid, so this server refuses every token. Add a token before the next restart, because a "
-        + "server that starts on a loopback address without token settings allows every request.";
+        + "server without tokens either refuses to start or allows every request.";
 
     private const string RestartWarning =
         "The secrets folder has an access token, but this server started without tokens and still allows every "

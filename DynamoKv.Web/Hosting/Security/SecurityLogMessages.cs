@@ -18,6 +18,9 @@ internal static partial class SecurityLogMessages
         "Rejected a POST that a browser at {Address} sent for a web page from another origin")]
     public static partial void CrossOriginPost(ILogger log, IPAddress? address);
 
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Rejected a request. {Reason}")]
+    public static partial void ForwardedRequest(ILogger log, string reason);
+
     [LoggerMessage(Level = LogLevel.Warning, Message = "Sign-in from {Address} failed: {Reason}")]
     public static partial void SignInFailed(ILogger log, IPAddress? address, string reason);
 

@@ -100,6 +100,18 @@ public sealed class ScenarioNodeApplicationTests : IAsyncDisposable
         Assert.Empty(admitted);
     }
 
+    [Fact]
+    public async Task A_forwarded_request_is_refused()
+    {
+        await StartAsync(DescribeFounder(A));
+        using var http = new HttpClient { DefaultRequestHeaders = { { "X-Forwarded-For", "192.0.2.7" } } };
+
+        using var response = await http.GetAsync(
+            new Uri(GetAddress(A) + "/api/v1/data/cart"), TestContext.Current.CancellationToken);
+
+        Assert.Equal(403, (int)response.StatusCode);
+    }
+
     private async Task StartFoundersAsync()
     {
         await StartAsync(DescribeFounder(A));
