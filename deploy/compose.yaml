@@ -1,5 +1,5 @@
 # A three-node cluster on one machine.
-# In this folder, run "dynamokv secrets secrets" (or ./make-secrets.sh), and then "docker compose up --build".
+# Create secrets/nodes as in docs/operate/install.md#containers, and then run "docker compose up --build".
 name: dynamokv
 
 x-node: &node
@@ -12,17 +12,15 @@ x-node: &node
   cap_drop: ["ALL"]
   security_opt: ["no-new-privileges:true"]
   stop_grace_period: 15s
-  secrets:
-    - source: cluster-secret
-      target: DynamoKv__Security__ClusterSecret
-    - source: token-sha256
-      target: DynamoKv__Security__Tokens__0__Sha256
-    - source: token-scopes
-      target: DynamoKv__Security__Tokens__0__Scopes
-    - source: node-certificate
-      target: DynamoKv__Security__NodeCertificate
-    - source: node-key
-      target: DynamoKv__Security__NodeKey
+
+# The nodes mount a folder, because a container does not notice that a file mounted on its own has been deleted.
+# The containers' user must be able to read it, so only the outer folder hides the secrets from other local users.
+x-secrets: &secrets
+  type: bind
+  source: ./secrets/nodes
+  target: /run/secrets
+  read_only: true
+  bind: { create_host_path: false }
 
 x-settings: &settings
   DynamoKv__Cluster__Name: dynamokv
@@ -46,33 +44,21 @@ services:
       <<: *settings
       NODE_ID: node-1
     ports: ["127.0.0.1:8081:8080"]
-    volumes: ["node-1:/data"]
+    volumes: ["node-1:/data", *secrets]
   node-2:
     <<: *node
     environment:
       <<: *settings
       NODE_ID: node-2
     ports: ["127.0.0.1:8082:8080"]
-    volumes: ["node-2:/data"]
+    volumes: ["node-2:/data", *secrets]
   node-3:
     <<: *node
     environment:
       <<: *settings
       NODE_ID: node-3
     ports: ["127.0.0.1:8083:8080"]
-    volumes: ["node-3:/data"]
-
-secrets:
-  cluster-secret:
-    file: secrets/DynamoKv__Security__ClusterSecret
-  token-sha256:
-    file: secrets/DynamoKv__Security__Tokens__0__Sha256
-  token-scopes:
-    file: secrets/DynamoKv__Security__Tokens__0__Scopes
-  node-certificate:
-    file: secrets/DynamoKv__Security__NodeCertificate
-  node-key:
-    file: secrets/DynamoKv__Security__NodeKey
+    volumes: ["node-3:/data", *secrets]
 
 volumes:
   node-1:

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs "dynamokv secrets" from this checkout. Requires only the .NET SDK.
-# Usage: deploy/make-secrets.sh [folder]    (default: deploy/secrets, which compose.yaml reads)
+# Usage: deploy/make-secrets.sh [folder]    (default: deploy/secrets)
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

@@ -2,6 +2,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using DynamoKv.Tests.Api;
+using DynamoKv.Tests.Documents;
 using DynamoKv.Tests.Storage;
 using DynamoKv.Web.Cli.Provisioning;
 using DynamoKv.Web.Hosting.Configuration;
@@ -192,22 +193,39 @@ public sealed class ManifestTests(SharedServer server) : IClassFixture<SharedSer
     {
         var compose = Assert.Single(Manifest.ReadAll("deploy/compose.yaml"));
         var service = compose["services", name];
-        var secrets = service["secrets"].Items.ToDictionary(secret => secret["target"].Text, secret => secret["source"].Text);
-        Assert.Empty(secrets.Values.Except(compose["secrets"].Map.Keys));
-
-        // The file names must match the output of the 'secrets' command.
-        Assert.All(secrets, secret => Assert.Equal($"secrets/{secret.Key}", compose["secrets", secret.Value, "file"].Text));
-        var contents = ReadGeneratedSecret();
-        Assert.Equal(contents.Keys.Order(), secrets.Keys.Order());
-        var options = ReadOptions(service["environment"].StringMap, contents);
+        var options = ReadOptions(service["environment"].StringMap, ReadGeneratedSecret());
 
         Assert.Equal((name, $"http://{name}:8080"), (options.Node!.Id.Value, options.Node.Address));
         Assert.Equal(compose["services"].Map.Keys.Order(), options.Node.HostOptions.Founders.Select(founder => founder.Member.Id.Value));
         Assert.False(options.Tokens.IsAuthenticationDisabled);
-        Assert.Equal($"{name}:{options.Node.DataFolder}", Assert.Single(service["volumes"].Items).Text);
+        Assert.Equal($"{name}:{options.Node.DataFolder}", service["volumes"].Items[0].Text);
+        Assert.Equal(compose["x-secrets"].StringMap, service["volumes"].Items[1].StringMap);
         Assert.True(compose["volumes"].Map.ContainsKey(name));
         Assert.EndsWith(":8080", Assert.Single(service["ports"].Items).Text, StringComparison.Ordinal);
         Assert.StartsWith("127.0.0.1:", Assert.Single(service["ports"].Items).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Compose_mounts_the_folder_that_the_manual_creates_inside_a_private_one()
+    {
+        Requires.Unix("file modes");
+        using var checkout = new TemporaryFolder();
+        var compose = Assert.Single(Manifest.ReadAll("deploy/compose.yaml"));
+        var commands = File.ReadLines(Repository.GetPath("docs/operate/install.md"))
+            .SkipWhile(line => !line.StartsWith("dynamokv secrets", StringComparison.Ordinal))
+            .TakeWhile(line => !line.StartsWith("docker", StringComparison.Ordinal)).Select(line => $"({line})");
+
+        using var shell = new ShellProcess("set -e; umask 077; " + string.Join(';', commands), checkout.Path);
+
+        Assert.True(await shell.WaitForExitCodeAsync() == 0, shell.Output);
+        var mounted = new DirectoryInfo(Path.Combine(checkout.Path, "deploy", compose["x-secrets", "source"].Text));
+        Assert.Equal(ReadGeneratedSecret().Keys.Order(), mounted.GetFiles().Select(file => file.Name).Order());
+        Assert.Equal(("700", "755"), (GetMode(mounted.Parent!), GetMode(mounted)));
+        Assert.All(mounted.GetFiles(), file => Assert.Equal("644", GetMode(file)));
+        Assert.Equal(compose["x-settings", "DYNAMOKV_SECRETS"].Text, compose["x-secrets", "target"].Text);
+        Assert.Equal("true", compose["x-secrets", "read_only"].Text);
+
+        static string GetMode(FileSystemInfo entry) => Convert.ToString((int)entry.UnixFileMode, 8);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ internal static class SecretPermissions
 
     public static void RestrictToOwner(string file) => SetMode(file, OwnerReadWrite);
 
-    /// <summary>A container runs as a different user and mounts each file, so only the folder is private.</summary>
+    /// <summary>A container runs as a different user, so only the outer folder is private.</summary>
     public static void AllowContainersToRead(string file) =>
         SetMode(file, OwnerReadWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead);
 
