@@ -71,6 +71,8 @@ internal sealed record NodeHostOptions
 
     internal MoveGuard? MoveGuard { get; init; }
 
+    internal MoveFence? MoveFence { get; init; }
+
     /// <summary>The seeds and founders that the operator specified.</summary>
     internal ContactList Contacts { get; init; } = new([]);
 

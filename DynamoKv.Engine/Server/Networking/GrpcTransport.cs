@@ -60,6 +60,9 @@ internal sealed class GrpcTransport : ITransport, IPeerRequestSender, ISeedReque
             .AddMethod(NodeGrpcService.ConverseMethod, (input, output, call) =>
                 _inbound.ServeAsync(input, output, call.CancellationToken))
             .Build();
+
+        // Peers look for the member at its new address only after their streams to this process have ended.
+        _ = options.Guard?.Moves.LeftBehind.ContinueWith(_ => _peers.Sessions.CancelAll(), TaskScheduler.Default);
     }
 
     /// <summary>The TLS certificates for traffic between nodes, or null if that traffic is unencrypted.</summary>

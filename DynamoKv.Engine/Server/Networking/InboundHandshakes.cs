@@ -33,7 +33,12 @@ internal sealed class InboundHandshakes(
             using var timeout = new LinkedTimeout(context.Options.ConnectWithin, context.Time, cancellation);
             var responder = new HandshakeResponder(context.Identity);
             var peer = await responder.AuthenticateAsync(input, output, timeout.Token).ConfigureAwait(false);
-            context.Identity.Guard?.Admit(peer.Hello.Sender, peer.Credentials, isInbound: true);
+            if (context.Identity.Guard?.Admit(peer.Hello.Sender, peer.Credentials, isInbound: true) is { } rejection)
+            {
+                await responder.SendWelcomeAsync(peer, output, [], timeout.Token).ConfigureAwait(false);
+                throw rejection;
+            }
+
             await CheckIdentityAsync(peer, timeout.Token).ConfigureAwait(false);
             RecordAddresses(peer);
             await responder.SendWelcomeAsync(peer, output, addresses.All, timeout.Token).ConfigureAwait(false);

@@ -120,6 +120,9 @@ internal static partial class NodeServices
             SetAsideFolder = settings.NodeFolder,
             Recovery = recovery,
             ClaimFence = new MemberClaimFence(provider.GetRequiredService<ClusterGuard>(), settings.NodeFolder),
+            MoveFence = settings.HostOptions.MoveGuard is { } start
+                ? new MoveFence(provider.GetRequiredService<ClusterGuard>().Moves, start)
+                : null,
         };
         NodeHost host = null!;
         return host = new NodeHost(settings.Id, settings.NodeOptions, options, provider.GetRequiredService<IStoreFactory>(), time)

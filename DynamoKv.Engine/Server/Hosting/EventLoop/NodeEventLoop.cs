@@ -81,6 +81,7 @@ internal sealed class NodeEventLoop
             }
 
             _context.Options.ClaimFence?.ThrowIfClaimed();
+            _context.Options.MoveFence?.Enforce(incarnation.Store);
             var hadInputs = TryProcessBatch(incarnation);
             MaintainStoreIfDue(incarnation.Store);
             if (!hadInputs)

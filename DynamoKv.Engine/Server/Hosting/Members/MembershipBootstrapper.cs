@@ -24,6 +24,7 @@ internal static class MembershipBootstrapper
         }
 
         options.MoveGuard?.ApplyTo(store, options);
+        options.MoveFence?.Load(store);
         options.Contacts.ApplyTo(store, options.Address);
         PublishedAddress.Record(store, options);
         if (isEmpty)

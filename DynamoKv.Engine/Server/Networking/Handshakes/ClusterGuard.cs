@@ -29,6 +29,8 @@ internal sealed class ClusterGuard(NodeId self)
     /// <summary>The evidence that this node belongs to another cluster. Once set, it remains.</summary>
     public MemberClaim? Claim => _claim;
 
+    public MoveTracker Moves { get; } = new();
+
     /// <summary>Receives the node's state after a commit has changed it.</summary>
     public void Update(DiskRegistry registry)
     {
@@ -56,6 +58,7 @@ internal sealed class ClusterGuard(NodeId self)
             DiskRegistry = Volatile.Read(ref _diskRegistry),
             Settings = Settings,
             ClientAddress = ClientAddress,
+            Moves = Moves.History,
         };
 
     /// <summary>Returns and forgets the latest caller that was rejected because this node has no identity.</summary>
@@ -77,8 +80,12 @@ internal sealed class ClusterGuard(NodeId self)
         }
     }
 
+    /// <returns>
+    /// Null, or the rejection of a caller whose folder predates a move. That caller must first get the Welcome message,
+    /// from which it learns about the move.
+    /// </returns>
     /// <exception cref="RpcException">The nodes must not exchange data.</exception>
-    public void Admit(NodeId peer, HandshakeCredentials credentials, bool isInbound)
+    public RpcException? Admit(NodeId peer, HandshakeCredentials credentials, bool isInbound)
     {
         var theirs = credentials.DiskRegistry ?? DiskRegistry.Empty;
         lock (_gate)
@@ -106,12 +113,42 @@ internal sealed class ClusterGuard(NodeId self)
                     + "cluster, export any data that you need, and restart it with an empty data folder and --seeds.");
             }
 
+            MergeMoves(peer, credentials.Moves, isInbound);
+            if (Moves.FindLaterMove(credentials.Moves) is { } move)
+            {
+                return isInbound ? CreateOutdatedFolderRejection(move) : throw CreateOutdatedFolderRejection(move);
+            }
+
             // Gossip stores the identity later. Adopting it now keeps this node from connecting two clusters.
             _diskRegistry = _diskRegistry with { ClusterId = Math.Max(ClusterId, theirs.ClusterId) };
             if (_peerSettings.Count < AddressBook.MaxEntries || _peerSettings.ContainsKey(peer))
             {
                 _peerSettings[peer] = credentials.Settings;
             }
+
+            return null;
+        }
+    }
+
+    private static RpcException CreateOutdatedFolderRejection(MoveRecord move) => HandshakeResponder.CreateRejection(
+        StatusCode.FailedPrecondition,
+        $"A process of {move.Node} was rejected, because its data folder predates the move to {move.Address}.");
+
+    private void MergeMoves(NodeId peer, MoveHistory? theirs, bool isInbound)
+    {
+        var hasOwnRecordChanged = Moves.Merge(theirs);
+        if (Moves.LaterMove is { } move)
+        {
+            throw HandshakeResponder.CreateRejection(
+                StatusCode.Unavailable, $"{self} has moved to {move.Address}, so its old data folder does not serve.");
+        }
+
+        // A caller has already sent its record, so the peer closes this connection.
+        if (hasOwnRecordChanged && !isInbound)
+        {
+            throw HandshakeResponder.CreateRejection(
+                StatusCode.FailedPrecondition,
+                $"{peer} knew a later copy of this data folder. {self} takes the place of that copy, and reconnects.");
         }
     }
 

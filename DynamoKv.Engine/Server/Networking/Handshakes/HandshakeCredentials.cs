@@ -20,6 +20,9 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
     /// <summary>The sender's client address, or empty if it is unknown.</summary>
     public string ClientAddress { get; init; } = "";
 
+    /// <summary>Null if the sender is still starting, or has wire version 4.</summary>
+    public MoveHistory? Moves { get; init; }
+
     public byte[] Encode()
     {
         var writer = new WireWriter();
@@ -47,6 +50,11 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
         }
 
         writer.WriteString(5, ClientAddress);
+        if (Moves is not null)
+        {
+            writer.WriteBytes(6, Moves.Encode());
+        }
+
         return writer.Written.ToArray();
     }
 
@@ -66,6 +74,7 @@ internal sealed record HandshakeCredentials(ImmutableArray<byte[]> Proofs, Immut
             Settings = reader.ReadRepeated(
                 4, (ref WireReader entry) => new SharedSetting(entry.ReadString(1), entry.ReadString(2))),
             ClientAddress = reader.ReadString(5),
+            Moves = reader.TrySeekField(6) ? MoveHistory.Decode(reader.ReadBytes(6)) : null,
         };
         reader.SkipRemainingFields();
         return credentials;
