@@ -60,7 +60,8 @@ internal sealed class KeysCommand() : DataCommand(
                 : DataExitCodes.Unavailable;
         }
 
-        if (ChangedKeyQuery.DescribeReapedDeletes(period.From, query.ReapedUntil) is { } warning)
+        var warning = ChangedKeyQuery.DescribeReapedDeletes(period.From, query.ReapedUntil);
+        if (warning is not null)
         {
             await context.Errors.WriteLineAsync($"{warning} Such deletes are not listed.");
         }
@@ -70,7 +71,7 @@ internal sealed class KeysCommand() : DataCommand(
             await context.Errors.WriteLineAsync(query.ExpiryWarning);
         }
 
-        return DataExitCodes.Success;
+        return warning is null ? DataExitCodes.Success : DataExitCodes.Incomplete;
     }
 
     private static string FormatJson(KeyChange change) => DataCommandContext.FormatJson(
