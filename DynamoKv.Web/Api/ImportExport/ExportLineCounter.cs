@@ -52,7 +52,8 @@ internal sealed class ExportLineCounter
         var (side, neighbor) = balance > 0 ? ("after", number) : ("before", number + 1);
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"The export {name} is incomplete: lines are missing {side} line {neighbor} of the original export.");
+            $"The export {name} is incomplete: lines are missing {side} line {neighbor} of the original export. "
+            + $"The export was partial, or the file was truncated or edited.");
     }
 
     private void Adjust(long number, int change)

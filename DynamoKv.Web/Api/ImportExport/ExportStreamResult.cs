@@ -6,7 +6,8 @@ namespace DynamoKv.Web.Api.ImportExport;
 
 /// <summary>
 /// Streams an export with one line per live key. The export is a point-in-time snapshot only in a simulation. If too
-/// few members respond, the export fails instead of silently omitting keys.
+/// few members respond, the export fails instead of silently omitting keys. Only an export that is known to
+/// be complete has an end mark.
 /// </summary>
 internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage coverage) : IResult
 {
@@ -17,6 +18,10 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
     public const string CompleteHeader = "X-Dynamo-Complete";
 
     public const string AllowPartialQuery = "partial=true";
+
+    private const string NoKeysMessage =
+        "The export found no keys, but it is incomplete, so the cluster may have some. Export again when all members "
+        + "are healthy.";
 
     private const int PageRows = 2_000;
 
@@ -43,11 +48,7 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
     {
         var cluster = await ServingCluster.QueryIdentityAsync(httpContext, session);
         var response = httpContext.Response;
-        response.ContentType = ImportExportEndpoints.NdjsonContentType;
-        response.Headers.CacheControl = "no-store";
-        response.Headers.ContentDisposition = "attachment; filename=\"dynamokv.ndjson\"";
-        SetCoverageHeaders(response);
-        response.Headers["X-Dynamo-Hints"] = session.Current.Head.Nodes.Values.Sum(node => node.HintCount).ToString(CultureInfo.InvariantCulture);
+        SetHeaders(response);
         var prefix = httpContext.Request.Query.GetText(ApiQueryParameters.Prefix.Name) ?? "";
         var lost = new List<NodeId>();
 
@@ -68,11 +69,18 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
             }
         }
 
+        var toleratesProblem = httpContext.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name)
+            && TryContinueWithout(lost, response);
         var problem = await FindProblemAsync(httpContext, lost);
-        await WritePendingAsync(isLast: problem is null);
-        if (problem is not null)
+        var isComplete = problem is null && coverage.IsComplete;
+        await WritePendingAsync(isLast: isComplete);
+        if (problem is not null && !toleratesProblem)
         {
             await AbortExportAsync(httpContext, lines, problem);
+        }
+        else if (!isComplete && count == 0)
+        {
+            lines.Write(new ExportErrorLine(NoKeysMessage), ApiJson.Default.ExportErrorLine);
         }
 
         await lines.FlushAsync(httpContext.RequestAborted);
@@ -116,6 +124,16 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
         return true;
     }
 
+    private void SetHeaders(HttpResponse response)
+    {
+        response.ContentType = ImportExportEndpoints.NdjsonContentType;
+        response.Headers.CacheControl = "no-store";
+        response.Headers.ContentDisposition = "attachment; filename=\"dynamokv.ndjson\"";
+        SetCoverageHeaders(response);
+        response.Headers["X-Dynamo-Hints"] =
+            session.Current.Head.Nodes.Values.Sum(node => node.HintCount).ToString(CultureInfo.InvariantCulture);
+    }
+
     private void SetCoverageHeaders(HttpResponse response)
     {
         var memberCount = coverage.Members.Length;
@@ -125,10 +143,7 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
 
     private async Task<string?> FindProblemAsync(HttpContext http, List<NodeId> lost)
     {
-        var isPartial = http.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name);
-        var statuses = session.Mode == SessionMode.Live && !isPartial
-            ? await QuerySourcesAsync(lost, http.RequestAborted)
-            : [];
+        var statuses = session.Mode == SessionMode.Live ? await QuerySourcesAsync(lost, http.RequestAborted) : [];
         if (!TryContinueWithout(lost, http.Response))
         {
             return $"{string.Join(", ", coverage.Missing.Union(lost))} stopped responding, so keys could be missing. "

@@ -94,6 +94,7 @@ public sealed class ClusterExportTests
         var partial = await AdminCommandFixture.RunAsync(null, [.. export, "--partial"]);
 
         Assert.Equal(0, partial.Code);
+        Assert.Equal(1, (await AdminCommandFixture.RunAsync(null, "backup", "--check", file)).Code);
         Assert.Matches("^Skipped the key \"films\".* 16 MiB", partial.Errors);
         Assert.Contains("\"films-seen\"", Assert.Single(File.ReadLines(file)), StringComparison.Ordinal);
     }

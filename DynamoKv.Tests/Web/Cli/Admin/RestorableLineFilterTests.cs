@@ -11,18 +11,17 @@ public sealed class RestorableLineFilterTests
 {
     [Theory]
     [InlineData("abc", false)]
-    [InlineData("xab", false)]
-    [InlineData("axbxc", false)]
-    [InlineData("abxx", false)]
-    [InlineData("ax-b", true)]
-    [InlineData("a-x", true)]
+    [InlineData("xab", true)]
+    [InlineData("axbxc", true)]
+    [InlineData("abxx", true)]
+    [InlineData("a-b", true)]
     [InlineData("axb-", true)]
-    public void Skipped_keys_are_named_and_only_lost_lines_leave_a_gap(string pattern, bool hasGap)
+    public void Skipped_keys_are_named_and_leave_a_gap(string pattern, bool hasGap)
     {
         using var warnings = new StringWriter();
         var counter = new ExportLineCounter();
 
-        var kept = RestorableLineFilter.Apply(CreateLines(pattern), warnings)
+        var kept = RestorableLineFilter.Apply(CreateLines(pattern), warnings, mayLackKeys: false)
             .Select(RestorableLineFilter.Parse).ToList();
         kept.ForEach(counter.Add);
 
@@ -32,8 +31,18 @@ public sealed class RestorableLineFilterTests
     }
 
     [Fact]
+    public void The_end_mark_is_removed_if_the_export_may_lack_keys()
+    {
+        var lines = RestorableLineFilter.Apply(CreateLines("ab"), TextWriter.Null, mayLackKeys: true);
+
+        Assert.Equal(
+            [new ExportPosition(1, IsLast: false), new ExportPosition(2, IsLast: false)],
+            lines.Select(line => ExportPosition.Read(RestorableLineFilter.Parse(line).Context)));
+    }
+
+    [Fact]
     public void Skipping_every_key_is_an_error() => Assert.Throws<RequestRejectedException>(
-        () => RestorableLineFilter.Apply(CreateLines("xx"), TextWriter.Null).ToList());
+        () => RestorableLineFilter.Apply(CreateLines("xx"), TextWriter.Null, mayLackKeys: false).ToList());
 
     private static IEnumerable<string> CreateLines(string pattern) =>
         pattern.Index().Where(line => line.Item != '-').Select(line => JsonSerializer.Serialize(new

@@ -33,38 +33,52 @@ internal static class ClusterExport
         var query = new QueryString(isPartial ? PartialQueryString : null);
         var prefix = call.GetOption("prefix");
         query = prefix is null ? query : query.Add(ApiQueryParameters.Prefix.Name, prefix);
+
+        // A server of 0.13.0 ends every partial export with the mark of a complete one, so the command removes it.
+        var hasCorruptRows = isPartial && await CheckForCorruptRowsAsync(call, TextWriter.Null);
         using var response = await call.Client.GetStreamingAsync(ExportPath + query.Value);
+        var mayLackKeys = hasCorruptRows || ReadHeader(response, ExportStreamResult.CompleteHeader) == "false";
+        var counter = new ExportLineCounter();
         var rows = await output.SaveAsync(
-            call, call.Client, response, lines => Verify(lines, prefix, output),
-            isPartial ? lines => RestorableLineFilter.Apply(lines, call.ErrorOutput) : null);
+            call, call.Client, response, lines => Verify(lines, counter, call, output),
+            isPartial ? lines => RestorableLineFilter.Apply(lines, call.ErrorOutput, mayLackKeys) : null);
         await call.WarnAsync(DescribeCoverage(response));
-        if (isPartial)
+
+        // The export itself can discover corrupt rows.
+        if (isPartial && await CheckForCorruptRowsAsync(call, call.ErrorOutput) && !counter.HasGap)
         {
-            await WarnAboutCorruptRowsAsync(call);
+            throw new RequestRejectedException(
+                $"The export in {output.Name} may lack keys, but is not marked as incomplete. Do not use it, and "
+                + "export again.");
         }
 
+        await call.WarnAsync(counter.HasGap
+            ? $"The export may lack keys, so 'restore' and 'backup --check' accept it only with {PartialOption}."
+            : null);
         return rows;
     }
 
     private static string? DescribeCoverage(HttpResponseMessage response)
     {
-        var coverage = ReadHeader(ExportStreamResult.CoverageHeader);
+        var coverage = ReadHeader(response, ExportStreamResult.CoverageHeader);
         if (coverage?.Split(" of ") is not [var responded, var all] || responded == all)
         {
             return null;
         }
 
-        return ReadHeader(ExportStreamResult.CompleteHeader) == "true"
+        return ReadHeader(response, ExportStreamResult.CompleteHeader) == "true"
             ? $"{coverage} members responded, which is enough for a complete export."
             : $"Only {coverage} members responded. Data stored only on the other members is missing from the export.";
-
-        string? ReadHeader(string name) => response.Headers.TryGetValues(name, out var values) ? values.First() : null;
     }
 
-    // The export itself can discover corrupt rows, so they are known only after the response headers were sent.
-    private static async Task WarnAboutCorruptRowsAsync(AdminCommandContext call)
+    private static string? ReadHeader(HttpResponseMessage response, string name) =>
+        response.Headers.TryGetValues(name, out var values) ? values.First() : null;
+
+    // Returns true if a member may have corrupt rows.
+    private static async Task<bool> CheckForCorruptRowsAsync(AdminCommandContext call, TextWriter warnings)
     {
         var membership = await call.Client.GetAsync("/gossip/members");
+        var mayBeCorrupt = false;
 
         // The coverage warning reports the members that are down.
         foreach (var member in membership.GetProperty("cluster_members").EnumerateObject()
@@ -74,29 +88,34 @@ internal static class ClusterExport
             {
                 if (await CorruptRowQuery.DescribeAsync(call.Client, member.Name) is { } damage)
                 {
-                    await call.WarnAsync($"The export may be incomplete. {damage}");
+                    mayBeCorrupt = true;
+                    await warnings.WriteLineAsync($"The export may be incomplete. {damage}");
                 }
             }
             catch (RequestRejectedException error)
             {
-                await call.WarnAsync($"It is not known whether {member.Name} has corrupt rows. {error.Message}");
+                await warnings.WriteLineAsync(
+                    $"It is not known whether {member.Name} has corrupt rows. {error.Message}");
             }
         }
+
+        return mayBeCorrupt;
     }
 
-    private static long Verify(IEnumerable<string> lines, string? prefix, BackupOutput output)
+    private static long Verify(
+        IEnumerable<string> lines, ExportLineCounter counter, AdminCommandContext call, BackupOutput output)
     {
-        var counter = new ExportLineCounter();
         foreach (var line in lines)
         {
             counter.Add(Parse(line, output));
         }
 
-        if (counter.DescribeGap(output.Name) is { } gap)
+        if (!call.HasOption("partial") && counter.DescribeGap(output.Name) is { } gap)
         {
             throw new RequestRejectedException($"{gap} {output.FailureConsequence} Export again.");
         }
 
+        var prefix = call.GetOption("prefix");
         return counter.Count > 0 ? counter.Count : throw new RequestRejectedException(prefix is null
             ? "The export found no keys, so nothing was written. An empty export cannot be restored."
             : $"No key starts with '{prefix}', so nothing was written. "

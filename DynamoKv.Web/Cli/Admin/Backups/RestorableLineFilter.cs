@@ -5,27 +5,23 @@ using DynamoKv.Web.Api.ImportExport;
 namespace DynamoKv.Web.Cli.Admin.Backups;
 
 /// <summary>
-/// Removes the keys that 'restore' would reject from an export. The other lines are renumbered, so that the result does
-/// not look truncated, while lines that are missing for another reason still leave a gap.
+/// Removes the keys that 'restore' would reject from a partial export. Their line numbers stay unused, so the file
+/// shows that it is incomplete.
 /// </summary>
 internal static class RestorableLineFilter
 {
     /// <param name="warnings">Receives one line for each skipped key.</param>
-    public static IEnumerable<string> Apply(IEnumerable<string> lines, TextWriter warnings)
+    /// <param name="mayLackKeys">True to remove the end mark from the last line.</param>
+    public static IEnumerable<string> Apply(IEnumerable<string> lines, TextWriter warnings, bool mayLackKeys)
     {
-        var skipped = 0L;
-        string? pending = null; // Held back, because it becomes the last line if all later lines are skipped.
+        var hasSkipped = false;
+        string? pending = null; // Held back, because it may be the last line.
         foreach (var line in lines)
         {
             if (FindProblem(line) is { } problem && BackupFileReader.ReadField(line, "key") is { } key)
             {
                 warnings.WriteLine($"Skipped the key {key.GetRawText()}, because 'restore' would reject it. {problem}");
-                skipped++;
-                if (pending is not null && ExportPosition.Read(ReadContext(line)) is { IsLast: true } last)
-                {
-                    pending = Move(pending, old => old with { IsLast = old.Number == last.Number - skipped });
-                }
-
+                hasSkipped = true;
                 continue;
             }
 
@@ -34,14 +30,14 @@ internal static class RestorableLineFilter
                 yield return pending;
             }
 
-            pending = skipped == 0 ? line : Move(line, old => old with { Number = old.Number - skipped });
+            pending = line;
         }
 
         if (pending is not null)
         {
-            yield return pending;
+            yield return mayLackKeys ? RemoveEndMark(pending) : pending;
         }
-        else if (skipped > 0)
+        else if (hasSkipped)
         {
             throw new RequestRejectedException(
                 "Every key was skipped, so nothing was written. Merge the keys' siblings, and export again.");
@@ -67,7 +63,7 @@ internal static class RestorableLineFilter
         }
     }
 
-    private static string Move(string line, Func<ExportPosition, ExportPosition> change)
+    private static string RemoveEndMark(string line)
     {
         if (ReadContext(line) is not { } context || ExportPosition.Read(context) is not { } position)
         {
@@ -77,7 +73,8 @@ internal static class RestorableLineFilter
         // The context follows the key and its values, which may contain the same text.
         var encoded = context.Encode();
         var start = line.LastIndexOf(encoded, StringComparison.Ordinal);
-        return line.Remove(start, encoded.Length).Insert(start, change(position).ToContext(context.Clock).Encode());
+        var unmarked = position with { IsLast = false };
+        return line.Remove(start, encoded.Length).Insert(start, unmarked.ToContext(context.Clock).Encode());
     }
 
     private static CausalContext? ReadContext(string line) =>
