@@ -77,7 +77,8 @@ internal static class ImportComparison
         return others.Count == stored.Count && IsCoveredByExport(line, others) ? ImportComparisonResult.Newer : ImportComparisonResult.Unseen;
     }
 
-    // True if the key has only imported versions, and the line supersedes some of them and repeats the others.
+    // True if the key has only imported versions, and the line supersedes some of them and repeats the others. An
+    // expired copy and an import's delete are such versions too.
     private static bool ReplacesEarlierImport(ImportLine line, SiblingSet stored, ImportClock clock)
     {
         var supersedesAny = false;
@@ -88,11 +89,13 @@ internal static class ImportComparison
                 return false;
             }
 
-            if (Supersedes(line, origin, stored.Context, clock))
+            if (Supersedes(line, origin, stored.Context, clock)
+                && (!sibling.IsTombstone || IsLater(line, origin, clock)))
             {
                 supersedesAny = true;
             }
-            else if (!line.Versions.Any(version => version.Dot == origin.Dot && HasSameContent(sibling, version)))
+            else if (!line.Versions.Any(version => version.Dot == origin.Dot
+                && (sibling.IsTombstone || HasSameContent(sibling, version))))
             {
                 return false;
             }
@@ -100,6 +103,10 @@ internal static class ImportComparison
 
         return supersedesAny;
     }
+
+    // A file from before a delete can also have superseded the deleted copy, but its value was deleted as well.
+    private static bool IsLater(ImportLine line, ImportOrigin origin, ImportClock clock) =>
+        line.CurrentAt > origin.CurrentAt || clock.IsFuture(origin.CurrentAt);
 
     private static bool Supersedes(ImportLine line, ImportOrigin origin, VectorClock storedClock, ImportClock clock)
     {

@@ -9,6 +9,9 @@ internal enum SourceDeleteDecision
 
     Keep,
 
+    /// <summary>The key stays, although it is a copy whose delete the source may have reaped.</summary>
+    KeepUnrecorded,
+
     Delete,
 }
 
@@ -20,8 +23,24 @@ internal sealed record SourceDeleteRules(bool MayDelete)
     private static readonly RequestOptions StrictIfUnchanged = new(IsSloppy: false) { OnlyIfUnchanged = true };
 
     /// <summary>Creates a delete that fails if its coordinator has received a write since the selecting read.</summary>
-    public static ClientRequest.Delete CreateDelete(Key key, CausalContext readContext) =>
-        new(default, key, StrictIfUnchanged, readContext);
+    /// <remarks>The tombstone has an origin, so that it does not block a newer version from the source.</remarks>
+    /// <param name="stored">The versions for which <see cref="Decide"/> chose a delete.</param>
+    public static ClientRequest.Delete CreateDelete(ImportLine line, SiblingSet stored, CausalContext readContext)
+    {
+        var copy = stored.Siblings.Where(version => !version.IsTombstone).Select(ImportOrigin.Read)
+            .OfType<ImportOrigin>().MaxBy(origin => origin.CurrentAt);
+        var knownAt = new[] { line.CurrentAt, line.ExportedAt, copy?.CurrentAt }.Max();
+        return new(default, line.Key, StrictIfUnchanged, readContext)
+        {
+            Metadata = knownAt is { } time ? new ImportOrigin(time, time, copy?.Dot).ToMetadata() : "",
+        };
+    }
+
+    /// <summary>
+    /// Returns true if a line stands for a key that the source has no record of. Its export time is that of the
+    /// source's latest reaped delete.
+    /// </summary>
+    public static bool IsUnrecorded(ImportLine line) => line is { Versions: [], Context: null, ExportedAt: not null };
 
     /// <param name="line">A line that has no versions, or only expired ones.</param>
     /// <param name="stored">The result of a read that overlaps every write quorum.</param>
@@ -32,9 +51,18 @@ internal sealed record SourceDeleteRules(bool MayDelete)
             return SourceDeleteDecision.Absent;
         }
 
+        if (IsUnrecorded(line) && stored.Siblings.Any(PredatesReapedDelete))
+        {
+            return SourceDeleteDecision.KeepUnrecorded;
+        }
+
         return MayDelete && stored.Siblings.All(version => version.IsTombstone || IsSupersededCopy(version))
             ? SourceDeleteDecision.Delete
             : SourceDeleteDecision.Keep;
+
+        bool PredatesReapedDelete(Sibling version) => !version.IsTombstone
+            && ImportOrigin.Read(version) is { FollowsSource: true, Dot: not null } origin
+            && origin.CurrentAt <= line.ExportedAt;
 
         // If the key's own history has the original write, the import has brought back one of this cluster's values.
         bool IsSupersededCopy(Sibling version) =>

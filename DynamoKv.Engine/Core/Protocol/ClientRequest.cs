@@ -78,5 +78,9 @@ public closed record ClientRequest(OperationId Operation, Key Key, RequestOption
     {
         /// <inheritdoc/>
         public override OperationKind Kind => OperationKind.Delete;
+
+        /// <summary>The metadata of the tombstone, which is empty unless an import deletes the key.</summary>
+        /// <remarks>A coordinator of wire version 4 ignores it, so its tombstone counts as a client's.</remarks>
+        internal string Metadata { get; init; } = "";
     }
 }

@@ -4,6 +4,10 @@ namespace DynamoKv.Engine.Versioning;
 /// Identifies the exported write that a stored version was imported from. It is the first line of the version's
 /// metadata, which a client's write does not inherit, so a version with an origin is unchanged since its import.
 /// </summary>
+/// <remarks>
+/// A tombstone has an origin if it is an expired copy, or if an import wrote it. In the second case, the dot is that of
+/// the deleted write, and both times are those of the backup that showed the delete.
+/// </remarks>
 /// <param name="WrittenAt">The time of the write, in seconds on the source cluster's clock.</param>
 /// <param name="CurrentAt">The latest time at which the source cluster is known to have had the version.</param>
 /// <param name="Dot">The write's dot in the source cluster, or null if the export has none.</param>
@@ -38,6 +42,9 @@ internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot
     /// <summary>Returns the metadata as the client wrote it.</summary>
     public static string RemoveFrom(string metadata) => metadata[MeasureLine(metadata)..];
 
+    /// <summary>Returns the origin's line of the metadata, or an empty string.</summary>
+    public static string ExtractFrom(string metadata) => metadata[..MeasureLine(metadata)];
+
     /// <summary>Returns true if a live version has the given content, apart from origins and expiry.</summary>
     public static bool HasSameContent(Sibling version, WriteContent content) =>
         !version.IsTombstone && version.ContentType == content.ContentType
@@ -55,11 +62,13 @@ internal sealed record ImportOrigin(double WrittenAt, double CurrentAt, Dot? Dot
     /// <summary>Adds the origin, unless the metadata would then exceed its size limit.</summary>
     public WriteContent AddTo(WriteContent content)
     {
-        var mark = FollowsSource ? FollowsSourceMark : "";
-        var metadata = string.Create(
-            CultureInfo.InvariantCulture, $"{Prefix}{WrittenAt} {CurrentAt}{mark} {Dot}\n{content.Metadata}");
+        var metadata = ToMetadata() + content.Metadata;
         return WriteContent.IsMetadata(metadata) ? content with { Metadata = metadata } : content;
     }
+
+    public string ToMetadata() => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{Prefix}{WrittenAt} {CurrentAt}{(FollowsSource ? FollowsSourceMark : "")} {Dot}\n");
 
     private static int MeasureLine(string metadata) => metadata.StartsWith(Prefix, StringComparison.Ordinal)
         ? metadata.IndexOf('\n', StringComparison.Ordinal) + 1

@@ -108,7 +108,11 @@ public sealed class Sibling : IEquatable<Sibling>
             Metadata = content.Metadata,
         };
 
-    internal Sibling ToTombstone() => new(_dot, Past, ReadOnlyMemory<byte>.Empty, "", WrittenAt, isTombstone: true);
+    // The origin remains, so that an import can tell the expiry of its own copy from a client's delete.
+    internal Sibling ToTombstone() => new(_dot, Past, ReadOnlyMemory<byte>.Empty, "", WrittenAt, isTombstone: true)
+    {
+        Metadata = ImportOrigin.ExtractFrom(Metadata),
+    };
 
     private static int CompareContent(Sibling left, Sibling right)
     {

@@ -27,7 +27,8 @@ public sealed record RequestAction(NodeId Via, ClientRequest Request, string? Cl
     {
         ClientRequest.Put { OnlyIfAbsent: true } put => [.. FormatContentFields(put.Content), "only_if_absent: true"],
         ClientRequest.Put put => [.. FormatContentFields(put.Content), .. FormatContextFields(put.Context)],
-        ClientRequest.Delete delete => FormatContextFields(delete.Context),
+        ClientRequest.Delete delete =>
+            [.. FormatMetadataFields(delete.Metadata), .. FormatContextFields(delete.Context)],
         _ => [],
     };
 
@@ -41,9 +42,9 @@ public sealed record RequestAction(NodeId Via, ClientRequest Request, string? Cl
             yield return $"content_type: {ScenarioValueFormatter.FormatString(content.ContentType)}";
         }
 
-        if (content.Metadata.Length > 0)
+        foreach (var field in FormatMetadataFields(content.Metadata))
         {
-            yield return $"metadata: {ScenarioValueFormatter.FormatString(content.Metadata)}";
+            yield return field;
         }
 
         if (content.TimeToLive is { } ttl)
@@ -51,6 +52,9 @@ public sealed record RequestAction(NodeId Via, ClientRequest Request, string? Cl
             yield return $"ttl: {ScenarioValueFormatter.FormatDuration(ttl)}";
         }
     }
+
+    private static string[] FormatMetadataFields(string metadata) =>
+        metadata.Length == 0 ? [] : [$"metadata: {ScenarioValueFormatter.FormatString(metadata)}"];
 
     private static IEnumerable<string> FormatContextFields(CausalContext? context)
     {

@@ -91,6 +91,9 @@ internal sealed record BackupFooterLine(long Rows, string Digest)
     public int? CorruptRows { get; init; }
 
     public bool? RingChanged { get; init; }
+
+    /// <summary>The time of the cluster's latest reaped delete in Unix seconds, or 0 if there is none.</summary>
+    public long? ReapedUntil { get; init; }
 }
 
 /// <summary>Streams a backup one page at a time to bound memory use. Pages are read on the node's event loop.</summary>
@@ -144,9 +147,9 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
         Key? last = null;
         for (var isDone = false; !isDone;)
         {
-            var (page, corrupt, placement) = await host.LookAsync(
+            var (page, corrupt, placement, reapedUntil) = await host.LookAsync(
                 node => (node.Disk.ScanAudited(this, last, MaxPageRows, MaxPageBytes), node.Disk.CorruptRowCount,
-                    node.Scope.Placement),
+                    node.Scope.Placement, node.Scope.Roles.ReapedUntil),
                 cancellation);
             if (text.IsComplete && CorruptRowText.Describe(host.Id, corrupt) is { } damage)
             {
@@ -156,6 +159,7 @@ internal sealed class BackupStreamResult(INodeHost host, TimeProvider time, IBac
             // A row that was skipped stays missing from the backup even if the node repairs it meanwhile.
             text.CorruptRows = text.IsComplete ? null : Math.Max(text.CorruptRows ?? 0, corrupt);
             text.HasRingChanged |= RingChangeDetector.HasChanged(initialPlacement, placement);
+            text.ReapedUntil = reapedUntil ?? Instant.Zero;
             foreach (var (key, versions) in page ?? [])
             {
                 await WriteLineAsync(response, text.Row(key, versions), cancellation);

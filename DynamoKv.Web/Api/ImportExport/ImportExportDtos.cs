@@ -41,7 +41,9 @@ internal sealed record ExportedValue(string Value, string Encoding, string Conte
 }
 
 /// <summary>The last line of an incomplete export.</summary>
-[Description("This line is sent if a member stops responding during the export. The server then aborts the connection.")]
+[Description(
+    "This line is sent if a member stops responding during the export. The server then aborts the connection. It is "
+    + "also the only line of a partial export that found no keys.")]
 internal sealed record ExportErrorLine(string Error)
 {
     /// <summary>Parses an export error line. Returns null for any other line or a truncated line.</summary>
@@ -59,7 +61,7 @@ internal sealed record ImportProblem(long Line, string? Key, int Status, string 
     "The 'state' field says what has happened to the key in the cluster: 'overwritten', 'deleted' (or expired), "
     + "'missing' if it has no tombstone either, or with overwrite=false, 'outdated' if the import would update it, or "
     + "'sibling' if the import would add a sibling. With source_deletes=apply, 'to_delete' marks a key that the "
-    + "import would delete. "
+    + "import would delete, and 'unrecorded' a copy whose delete the source may have reaped. "
     + "changed_at is the time of its latest version, in seconds on the cluster's clock.")]
 internal sealed record ImportChange(string Key, string State, double? ChangedAt)
 {
@@ -69,6 +71,7 @@ internal sealed record ImportChange(string Key, string State, double? ChangedAt)
     public const string Outdated = "outdated";
     public const string Sibling = "sibling";
     public const string ToDelete = "to_delete";
+    public const string Unrecorded = "unrecorded";
 }
 
 /// <summary>A key that an import with changed_from and list_skipped did not restore.</summary>
@@ -135,11 +138,11 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Shortened { get; init; }
 
-    /// <summary>Does not affect <see cref="Done"/>, because a client may send an export in several requests.</summary>
+    /// <summary>True if lines of an export are missing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     [Description(
-        "True if the request had only some of an export's lines. Unless you send the export in several requests, the "
-        + "file is truncated. The field does not affect 'done', and is omitted if it is false.")]
+        "True if the request had only some of an export's lines, or a partial export. This makes 'done' false, unless "
+        + $"the request has the {ImportPartHeader.Name} header. The field is omitted if it is false.")]
     public bool MissingLines { get; init; }
 
     /// <summary>True unless a real cluster is known to be empty. Present only in a dry run without lines.</summary>
@@ -167,7 +170,14 @@ internal sealed record ImportSummary(bool Done, long Lines, long Imported, long 
 [Description(
     "Both fields count keys that were live in this cluster, but deleted or expired in the source. 'applied' counts "
     + "those that the import deleted, and 'kept' the others.")]
-internal sealed record ImportDeletes(long Applied, long Kept);
+internal sealed record ImportDeletes(long Applied, long Kept)
+{
+    /// <summary>Present only if the import had lines for keys that the source has no record of.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Description(
+        "The number of keys that stay as copies from an import, although the source may have reaped their deletes.")]
+    public long? Unrecorded { get; init; }
+}
 
 /// <summary>Counts of lines that an import with changed_from did not write, by reason.</summary>
 [Description(

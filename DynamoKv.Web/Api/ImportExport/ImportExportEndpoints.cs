@@ -31,7 +31,8 @@ internal static class ImportExportEndpoints
                 + "members respond for a complete key listing, the request fails with 503 unless you specify "
                 + "partial=true. The X-Dynamo-Coverage header reports how many members responded, and "
                 + "X-Dynamo-Complete reports whether they are enough. The X-Dynamo-Hints header reports the number of "
-                + "undelivered hints.", 400, 404, 503, 504)
+                + "undelivered hints. A partial export that may lack keys has no end mark, like a truncated one.",
+                400, 404, 503, 504)
             .WithMetadata(new AlternativeResponseSchemas(typeof(ExportErrorLine)));
         routes.MapApi(
                 "POST", "/import", call => new ImportStreamResult(call), ImportParameters.Overwrite,
@@ -45,7 +46,7 @@ internal static class ImportExportEndpoints
                 + "response has one line per error, then in a dry run one line per key that would change, and then a "
                 + "summary line.", 400, 404, 409, 415, 503)
             .WithMetadata(
-                SkipsSnapshotRefresh.Instance,
+                SkipsSnapshotRefresh.Instance, ImportPartHeader.Instance,
                 new AlternativeResponseSchemas(typeof(ImportProblem), typeof(ImportChange), typeof(ImportSkip)),
                 new RequestBodyMetadata(IsRequired: true, NdjsonContentType, ImportLineSchema.Create))
             .RequireAuthorization(AccessPolicies.Write);

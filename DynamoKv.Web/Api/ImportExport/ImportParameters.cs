@@ -32,7 +32,9 @@ internal static class ImportParameters
         "source_deletes", ApiValueKind.Text,
         "Accepts lines with a context and no siblings, for the keys that the source has deleted. 'count' counts such "
         + "keys, and those with only expired values, if they are live in this cluster. 'apply' also deletes those "
-        + "whose values are unchanged imports that the line supersedes. Use it only for another cluster's data.");
+        + "whose values are unchanged imports that the line supersedes. Use it only for another cluster's data. "
+        + "A line with exported_at, but neither siblings nor a context, stands for a key that the source has no record "
+        + "of, and states the time of the source's latest reaped delete. Such a line deletes nothing.");
 
     public static IImportMode SelectMode(IQueryCollection query, ImportTarget target)
     {

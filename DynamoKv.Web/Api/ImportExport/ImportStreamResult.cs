@@ -28,6 +28,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
     {
         await call.TakeTurnAsync();
         var mode = ImportParameters.SelectMode(call.Query, _target);
+        var isPart = ImportPartHeader.IsSet(httpContext.Request);
         ImportExportEndpoints.RequireNdjsonBody(httpContext.Request);
         var body = new NdjsonLineReader(IdleTimeoutBodyStream.Open(httpContext, call.Time), ImportLine.MaxBytes);
         var window = new ImportWindow(RecordOutcomeAsync);
@@ -64,7 +65,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             await window.WaitForRemainingAsync();
         }
 
-        await WriteResponseAsync(httpContext, mode);
+        await WriteResponseAsync(httpContext, mode, isPart);
     }
 
     private Task StartLineAsync(
@@ -132,7 +133,7 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
         }
     }
 
-    private async Task WriteResponseAsync(HttpContext http, IImportMode mode)
+    private async Task WriteResponseAsync(HttpContext http, IImportMode mode, bool isPart)
     {
         var cluster = _target.IsDryRun ? await ServingCluster.QueryIdentityAsync(http, call.Session) : null;
         var reapedUntil = _target.IsDryRun ? await _target.GetReapedUntilAsync() : null;
@@ -150,13 +151,16 @@ internal sealed class ImportStreamResult(ApiRequestContext call) : IResult
             lines.Write(skip, ApiJson.Default.ImportSkip);
         }
 
-        var summary = new ImportSummary(_failedCount == 0, _lineCount, _importedCount, _expiredCount, _failedCount, _failedCount - _errors.Count, call.UnixTimeNow)
+        var isDone = _failedCount == 0 && (isPart || !_exportLines.HasGap);
+        var summary = new ImportSummary(
+            isDone, _lineCount, _importedCount, _expiredCount, _failedCount, _failedCount - _errors.Count,
+            call.UnixTimeNow)
         {
             DryRun = _target.IsDryRun ? true : null,
             ChangesLeftOut = _target.IsDryRun ? _target.ChangesLeftOut : null,
             Shortened = _shortenedCount,
             MissingLines = _exportLines.HasGap,
-            SourceDeletes = _target.IsDryRun && _lineCount == 0 ? new(0, 0) : null, // Shows that they are supported.
+            SourceDeletes = _target.IsDryRun && _lineCount == 0 ? new(0, 0) : null, // Commands of 0.13.0 check for it.
             Cluster = cluster,
             HasKeys = _target.IsDryRun && _lineCount == 0 && call.Session.Mode == SessionMode.Live
                 ? await _target.HasKeysAsync()

@@ -8,9 +8,13 @@ internal sealed class SourceDeleteImport(ImportTarget target, IImportMode values
 {
     private long _appliedCount;
     private long _keptCount;
+    private long _unrecordedCount;
+    private volatile bool _hasUnrecordedLines;
 
-    public ImportSummary AddCounts(ImportSummary summary) =>
-        values.AddCounts(summary) with { SourceDeletes = new(_appliedCount, _keptCount) };
+    public ImportSummary AddCounts(ImportSummary summary) => values.AddCounts(summary) with
+    {
+        SourceDeletes = new(_appliedCount, _keptCount) { Unrecorded = _hasUnrecordedLines ? _unrecordedCount : null },
+    };
 
     public async Task<ImportOutcome> ImportLineAsync(ImportLine line)
     {
@@ -22,24 +26,39 @@ internal sealed class SourceDeleteImport(ImportTarget target, IImportMode values
 
         var read = await target.ReadAsync(line.Key, isSloppy: rules.MayDelete ? false : null);
         var decision = rules.Decide(line, read.Versions);
-        if (decision == SourceDeleteDecision.Delete && await TryDeleteAsync(line.Key, read))
+        if (decision == SourceDeleteDecision.Delete && await TryDeleteAsync(line, read))
         {
             Interlocked.Increment(ref _appliedCount);
             return ImportOutcome.Skipped;
+        }
+
+        if (SourceDeleteRules.IsUnrecorded(line))
+        {
+            RecordUnrecorded(line.Key, read.Versions, isCopy: decision == SourceDeleteDecision.KeepUnrecorded);
         }
 
         Interlocked.Add(ref _keptCount, decision == SourceDeleteDecision.Absent ? 0 : 1);
         return outcome;
     }
 
-    private async Task<bool> TryDeleteAsync(Key key, ClientResponse.Read read)
+    private void RecordUnrecorded(Key key, SiblingSet stored, bool isCopy)
+    {
+        _hasUnrecordedLines = true;
+        Interlocked.Add(ref _unrecordedCount, isCopy ? 1 : 0);
+        if (isCopy && target.IsDryRun)
+        {
+            target.ListChange(key, stored, ImportChange.Unrecorded);
+        }
+    }
+
+    private async Task<bool> TryDeleteAsync(ImportLine line, ClientResponse.Read read)
     {
         if (!target.IsDryRun)
         {
-            return await target.TryDeleteAsync(SourceDeleteRules.CreateDelete(key, read.Context));
+            return await target.TryDeleteAsync(SourceDeleteRules.CreateDelete(line, read.Versions, read.Context));
         }
 
-        target.ListChange(key, read.Versions, ImportChange.ToDelete);
+        target.ListChange(line.Key, read.Versions, ImportChange.ToDelete);
         return true;
     }
 }

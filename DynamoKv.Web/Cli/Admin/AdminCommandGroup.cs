@@ -44,7 +44,7 @@ internal sealed class AdminCommandGroup : Command
         CreateTextOption("--prefix", "With --export, include only keys that start with this prefix. Default: all keys."),
         CliOptions.CreateFlag("--partial",
             "Accept incomplete data: skip corrupt rows, unavailable members and keys that are too large to export. "
-            + "With --check, accept a backup that is intact but incomplete."));
+            + "With --check, accept a file that is intact but incomplete."));
 
     public static AdminCommand CreateRestoreCommand() => new("restore",
         "Import a backup or an export into a running cluster (--url), or merge a backup into a stopped node (--id, "

@@ -181,7 +181,7 @@ internal sealed class Coordinator
                 Write(operation, new WriteIntent(put.Content, put.Context?.Clock, IsTombstone: false));
                 break;
             case ClientRequest.Delete delete:
-                Write(operation, new WriteIntent(EmptyContent, delete.Context!.Clock, IsTombstone: true));
+                Write(operation, CreateTombstone(delete, delete.Context!.Clock));
                 break;
             default:
                 throw new InvalidOperationException($"Node {_scope.Self} cannot handle the request type {operation.Request.GetType().Name}.");
@@ -202,8 +202,8 @@ internal sealed class Coordinator
             case ClientRequest.Delete when !read.Merged.HasLiveValue:
                 _responseRouter.Complete(read.Operation, new ClientResponse.NothingToDelete(id, self, read.Replicas, read.Context));
                 break;
-            case ClientRequest.Delete:
-                Write(read.Operation, new WriteIntent(EmptyContent, seen, IsTombstone: true));
+            case ClientRequest.Delete delete:
+                Write(read.Operation, CreateTombstone(delete, seen));
                 break;
             default:
                 _responseRouter.Complete(read.Operation, new ClientResponse.Read(id, self, read.Replicas, read.Merged, read.Context, read.Repaired));
@@ -231,6 +231,10 @@ internal sealed class Coordinator
         // The ring may have changed during a preceding read.
         _writeCoordinator.Start(_replicaSelector.IsOutdated(operation) ? _replicaSelector.ReselectReplicas(operation) : operation, write);
     }
+
+    private static WriteIntent CreateTombstone(ClientRequest.Delete delete, VectorClock seen) => new(
+        delete.Metadata.Length == 0 ? EmptyContent : EmptyContent with { Metadata = delete.Metadata }, seen,
+        IsTombstone: true);
 
     // An import writes a key's siblings one at a time with the same context, so its own writes are not a change.
     private static bool IsUnchanged(SiblingSet held, WriteIntent write) => held.IsCoveredBy(write.Context)

@@ -26,7 +26,10 @@ internal static class ClientRequestCodec
         {
             GetField => new ClientRequest.Get(operation, key, options),
             PutField => ReadPut(operation, key, options, ref body),
-            DeleteField => new ClientRequest.Delete(operation, key, options, body.ReadContextOrNull(1)),
+            DeleteField => new ClientRequest.Delete(operation, key, options, body.ReadContextOrNull(1))
+            {
+                Metadata = WriteContent.ValidateMetadata(body.ReadString(2)),
+            },
             _ => throw new UnknownWireValueException("request type"),
         };
         body.SkipRemainingFields();
@@ -43,6 +46,7 @@ internal static class ClientRequestCodec
             case ClientRequest.Delete delete:
                 var mark = writer.BeginMessage(DeleteField);
                 writer.ContextField(1, delete.Context);
+                writer.WriteString(2, delete.Metadata);
                 writer.EndMessage(mark);
                 break;
             default: throw new InvalidOperationException($"{request.GetType().Name} has no field number in wire.proto.");

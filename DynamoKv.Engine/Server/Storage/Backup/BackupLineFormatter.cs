@@ -28,6 +28,7 @@ internal sealed class BackupLineFormatter
     public const string DigestField = "digest";
     public const string CorruptRowsField = "corrupt_rows";
     public const string RingChangedField = "ring_changed";
+    public const string ReapedUntilField = "reaped_until";
 
     public const long MicrosecondsPerSecond = 1_000_000;
 
@@ -95,7 +96,8 @@ internal sealed class BackupLineFormatter
     });
 
     public static string FormatFooter(
-        long rows, string digest, int? corruptRows, bool hasRingChanged) => FormatJsonObject(json =>
+        long rows, string digest, int? corruptRows, bool hasRingChanged,
+        Instant? reapedUntil) => FormatJsonObject(json =>
     {
         json.WriteNumber(RowsField, rows);
         json.WriteString(DigestField, digest);
@@ -107,6 +109,12 @@ internal sealed class BackupLineFormatter
         if (hasRingChanged)
         {
             json.WriteBoolean(RingChangedField, true);
+        }
+
+        if (reapedUntil is { } time)
+        {
+            // Round up, so that no reaped delete is later.
+            json.WriteNumber(ReapedUntilField, (time.Microseconds + MicrosecondsPerSecond - 1) / MicrosecondsPerSecond);
         }
     });
 

@@ -45,6 +45,9 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
     /// <summary>True if the footer reports that the ring or N changed after the header was written.</summary>
     public bool HasRingChanged { get; private set; }
 
+    /// <inheritdoc cref="BackupText.ReapedUntil"/>
+    public Instant? ReapedUntil { get; private set; }
+
     public static IEnumerable<ReadOnlyMemory<byte>> ToUtf8(IEnumerable<string> lines) =>
         lines.Select(line => new ReadOnlyMemory<byte>(Encoding.UTF8.GetBytes(line)));
 
@@ -151,10 +154,7 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
             Grace = TimeSpan.FromSeconds(Math.Min(ReadNumberField(header, BackupLineFormatter.GraceField), MaxUnixSeconds));
         }
 
-        if (header.TryGetProperty(BackupLineFormatter.TimestampField, out _))
-        {
-            CreatedAt = Instant.Zero + TimeSpan.FromSeconds(Math.Min(ReadNumberField(header, BackupLineFormatter.TimestampField), MaxUnixSeconds));
-        }
+        CreatedAt = ReadOptionalTime(header, BackupLineFormatter.TimestampField);
     }
 
     private void ReadPlacement(JsonElement header)
@@ -221,7 +221,12 @@ internal sealed class BackupReader(NodeId? node, string? cluster = null)
         CorruptRows = isCounted ? ReadNumberField(footer, BackupLineFormatter.CorruptRowsField) : 0;
         MissingRows = isCounted ? 0 : Math.Max(0, _expectedRows - rows);
         HasRingChanged = footer.TryGetProperty(BackupLineFormatter.RingChangedField, out _);
+        ReapedUntil = ReadOptionalTime(footer, BackupLineFormatter.ReapedUntilField);
     }
+
+    private Instant? ReadOptionalTime(JsonElement line, string name) => line.TryGetProperty(name, out _)
+        ? Instant.Zero + TimeSpan.FromSeconds(Math.Min(ReadNumberField(line, name), MaxUnixSeconds))
+        : null;
 
     private long ReadNumberField(JsonElement line, string name) =>
         line.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.Number

@@ -26,6 +26,10 @@ internal sealed class BackupText(NodeId node, long incarnation)
     /// <summary>True if a page was read under another ring or N than the header states.</summary>
     internal bool HasRingChanged { get; set; }
 
+    /// <summary>The time of the cluster's latest reaped delete, zero if there is none, or null if unknown.</summary>
+    /// <remarks>It is in the footer, because a delete can be reaped while the rows are read.</remarks>
+    internal Instant? ReapedUntil { get; set; }
+
     /// <summary>Returns the header line.</summary>
     /// <param name="keys">The approximate number of rows that follow.</param>
     /// <param name="madeAt">The time at which the first row is read, or null to omit the timestamp.</param>
@@ -42,5 +46,5 @@ internal sealed class BackupText(NodeId node, long incarnation)
 
     /// <summary>Returns the footer line. A backup without a footer is treated as truncated.</summary>
     public string Footer() =>
-        BackupLineFormatter.FormatFooter(_rowCount, _formatter.CurrentDigest, CorruptRows, HasRingChanged);
+        BackupLineFormatter.FormatFooter(_rowCount, _formatter.CurrentDigest, CorruptRows, HasRingChanged, ReapedUntil);
 }

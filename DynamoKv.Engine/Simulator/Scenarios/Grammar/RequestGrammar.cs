@@ -13,7 +13,11 @@ internal static class RequestGrammar
         DefineRequest("get", "Reads a key.", [], draft => new ClientRequest.Get(default, draft.Key, draft.Options)),
         DefineRequest("put", "Writes a key.", [.. ContentFields, ContextField],
             draft => new ClientRequest.Put(default, draft.Key, draft.Options, BuildContent(draft), DecodeContext(draft), draft.OnlyIfAbsent)),
-        DefineRequest("delete", "Deletes a key.", [ContextField], draft => new ClientRequest.Delete(default, draft.Key, draft.Options, DecodeContext(draft))),
+        DefineRequest("delete", "Deletes a key.", [MetadataField, ContextField],
+            draft => new ClientRequest.Delete(default, draft.Key, draft.Options, DecodeContext(draft))
+            {
+                Metadata = WriteContent.ValidateMetadata(draft.Metadata),
+            }),
     ];
 
     private static MappingField<RequestArguments>[] ContentFields =>
@@ -22,11 +26,15 @@ internal static class RequestGrammar
         RequestFields.Define<string>("value_base64", "Value to write, encoded as Base64. Use this instead of `value`.",
             ScalarCodecs.Text, draft => draft.Base64!, (draft, value) => draft with { Base64 = value }),
         RequestFields.Define("content_type", "Media type of the value.", ScalarCodecs.Text, draft => draft.ContentType, (draft, type) => draft with { ContentType = type }),
-        RequestFields.Define("metadata", "Protocol metadata stored with the value.", ScalarCodecs.Text, draft => draft.Metadata, (draft, metadata) => draft with { Metadata = metadata }),
+        MetadataField,
         RequestFields.DefineOptional("ttl", "Time to live of the value.", ScalarCodecs.Duration, draft => draft.Ttl, (draft, ttl) => draft with { Ttl = ttl }),
         RequestFields.Define("only_if_absent", "Whether to write only if a quorum read finds no existing value for the key.", ScalarCodecs.Boolean, draft => draft.OnlyIfAbsent,
             (draft, only) => draft with { OnlyIfAbsent = only }),
     ];
+
+    private static MappingField<RequestArguments> MetadataField => RequestFields.Define(
+        "metadata", "Protocol metadata stored with the value.", ScalarCodecs.Text, draft => draft.Metadata,
+        (draft, metadata) => draft with { Metadata = metadata });
 
     private static MappingField<RequestArguments> ContextField => RequestFields.Define<string>(
         "context", "Context returned by a read. Omit it for a blind write.", ScalarCodecs.Text, draft => draft.EncodedContext!, (draft, context) => draft with { EncodedContext = context });

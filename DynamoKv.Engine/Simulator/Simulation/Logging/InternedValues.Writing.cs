@@ -62,7 +62,8 @@ internal sealed partial class InternedValues
             ClientRequest.Delete delete => (PayloadKind.Delete, delete.Context, null),
             _ => (PayloadKind.Get, null, null),
         };
-        if (request.Options != RequestOptions.None || context?.Clock.Count > MaxClockEntries || (content is not null && !IsSmallText(content)))
+        if (request.Options != RequestOptions.None || context?.Clock.Count > MaxClockEntries
+            || (content is not null && !IsSmallText(content)) || request is ClientRequest.Delete { Metadata: not "" })
         {
             return AddReference(request);
         }

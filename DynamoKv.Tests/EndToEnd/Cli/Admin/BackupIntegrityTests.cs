@@ -39,6 +39,7 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
         Assert.False(File.Exists(file));
         await _nodes.SucceedAsync(0, "PUT", "data/shelf");
         await AssertExitAsync(0, "1 corrupt row", "backup", "--export", "--partial", "--out", file);
+        await AssertExitAsync(1, "incomplete", "backup", "--check", file);
         await AssertExitAsync(0, "incomplete", "backup", "--partial", "--out", file);
         await AssertExitAsync(1, "incomplete", "backup", "--check", file);
         await AssertExitAsync(0, "incomplete", "backup", "--check", file, "--partial");
@@ -65,7 +66,7 @@ public sealed class BackupIntegrityTests : IAsyncDisposable
 
         await AssertExitAsync(0, "may have keys that the rebuilding node lacks", "backup", "--out", file);
         await AssertExitAsync(0, "the node was rebuilding", "backup", "--out", file);
-        await AssertExitAsync(0, "the node was rebuilding", "backup", "--check", file);
+        await AssertExitAsync(1, "the node was rebuilding", "backup", "--check", file);
         var restored = await AdminCommandFixture.RunAsync(
             null, "restore", "--file", file, "--id", "node-1", "--data", _nodes.Folder("restored"));
         Assert.Contains("the node was rebuilding", restored.Errors, StringComparison.Ordinal);

@@ -105,6 +105,7 @@ internal static class MessageSamples
         new ClientRequest.Delete(Operation, Key1, RequestOptions.None, SampleContext with { FastestReplica = null }),
         new ClientRequest.Delete(Operation, Key1, RequestOptions.None, null),
         new ClientRequest.Delete(Operation, Key1, new RequestOptions(Write: 2) { OnlyIfUnchanged = true }, SampleContext),
+        new ClientRequest.Delete(Operation, Key1, RequestOptions.None, SampleContext) { Metadata = "origin\n" },
     ];
 
     private static IEnumerable<ClientResponse> CreateResponses() =>

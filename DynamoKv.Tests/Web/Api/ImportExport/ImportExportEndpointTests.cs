@@ -64,16 +64,22 @@ public sealed class ImportExportEndpointTests(SharedServer server)
     [InlineData("12", true)]
     [InlineData("13", true)]
     [InlineData("23", true)]
-    public async Task The_summary_reports_missing_lines_but_a_piece_succeeds(string keptLines, bool hasGap)
+    public async Task An_import_with_missing_lines_is_done_only_if_it_is_declared_a_part(string keptLines, bool hasGap)
     {
         var run = server.CreateIsolatedRun();
         await WriteSampleDataAsync(run);
         var lines = (await server.GetAsync(run + "/export?prefix=my/")).Text.Split('\n');
 
-        var import = await ImportAsync(run, string.Join('\n', keptLines.Select(digit => lines[digit - '1'])));
+        var body = string.Join('\n', keptLines.Select(digit => lines[digit - '1']));
+
+        var import = await ImportAsync(run, body);
+        var part = await server.SendAsync(
+            HttpMethod.Post, run + "/import", ServerFixture.CreateTextContent(body, "application/x-ndjson"),
+            ("X-Dynamo-Import-Part", "true"));
 
         var summary = Assert.Single(import.JsonLines);
-        Assert.True(summary.GetProperty("done").GetBoolean());
+        Assert.Equal(!hasGap, summary.GetProperty("done").GetBoolean());
+        Assert.True(Assert.Single(part.JsonLines).GetProperty("done").GetBoolean());
         Assert.Equal(hasGap, summary.TryGetProperty("missing_lines", out var missing) && missing.GetBoolean());
     }
 

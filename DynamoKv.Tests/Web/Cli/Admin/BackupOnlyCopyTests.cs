@@ -34,6 +34,7 @@ public sealed class BackupOnlyCopyTests : IAsyncDisposable
         Assert.Matches("hints .* may be missing .*--partial", check.Text);
         Assert.Equal(0, (await RunAsync("--check", Folder, "--partial")).Code);
         Assert.Equal(0, (await RunAsync("--all", "--out", Folder, "--url", _nodes.Url(3), "--partial")).Code);
+        Assert.Equal(1, (await RunAsync("--check", Folder)).Code);
     }
 
     [Slow]

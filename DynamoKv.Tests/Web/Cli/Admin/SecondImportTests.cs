@@ -38,6 +38,43 @@ public sealed class SecondImportTests(AdminCommandFixture node) : IClassFixture<
     }
 
     [Fact]
+    public async Task A_key_that_an_import_deleted_returns_but_not_one_that_a_client_deleted()
+    {
+        await RestoreAsync(WriteFirstBackup(OtherCluster), Accept);
+        await node.Host.SubmitAsync(
+            new ClientRequest.Delete(default, Key.Of(_prefix + "changed"), RequestOptions.None, null),
+            TestContext.Current.CancellationToken);
+        await RestoreAsync(WriteSecondBackup(OtherCluster), Accept);
+        var rows = Names.Select(_ => TestRows.CreateValue("again", counter: 3)).ToArray();
+
+        await RestoreAsync(WriteBackup(OtherCluster, rows, madeAt: 50), Accept);
+
+        Assert.Equal(["deleted", "expired"], await ListLiveKeysAsync());
+    }
+
+    [Theory]
+    [InlineData(20, 1, 4, "keeps 1 key that the source may have deleted, including .*expired")]
+    [InlineData(20, 3, 0, "^$")]
+    [InlineData(5, 1, 0, "^$")]
+    [InlineData(0, 1, 0, "^$")]
+    [InlineData(null, 1, 0, "older release")]
+    public async Task A_copy_whose_delete_may_have_been_reaped_is_reported(
+        int? reapedUntil, int recordedKeys, int code, string errors)
+    {
+        var rows = Names.Select(_ => TestRows.CreateValue("first")).ToArray();
+        await RestoreAsync(WriteBackup(OtherCluster, rows, madeAt: 10), Accept);
+        await node.Host.PutAsync(_prefix + "deleted", "a client's value");
+        var second = WriteBackup(OtherCluster, rows[..recordedKeys], madeAt: 30, reapedUntil);
+
+        var result = await node.RunAsAdminAsync("restore", "--file", second, "--prefix", _prefix, Accept, "--json");
+
+        Assert.Equal(code, result.Code);
+        Assert.Equal(code == 0, JsonElement.Parse(result.Output).GetProperty("done").GetBoolean());
+        Assert.Matches(errors, result.Errors);
+        Assert.Equal(Names, await ListLiveKeysAsync());
+    }
+
+    [Fact]
     public async Task An_undo_deletes_nothing()
     {
         await RestoreAsync(WriteFirstBackup(OtherCluster), Accept);
@@ -64,12 +101,10 @@ public sealed class SecondImportTests(AdminCommandFixture node) : IClassFixture<
     }
 
     [Theory]
-    [InlineData(OtherCluster, true, Accept, "apply")]
-    [InlineData("00aa", true, Accept, "count")]
-    [InlineData(null, true, "--overwrite", "count")]
-    [InlineData(OtherCluster, false, Accept, "")]
-    public async Task Deletes_are_applied_only_for_another_cluster_and_a_server_that_supports_them(
-        string? cluster, bool isSupported, string option, string expected)
+    [InlineData(OtherCluster, Accept, "apply")]
+    [InlineData("00aa", Accept, "count")]
+    [InlineData(null, "--overwrite", "count")]
+    public async Task Deletes_are_applied_only_for_another_cluster(string? cluster, string option, string expected)
     {
         var sent = (Mode: "nothing", Lines: 0);
         await using var server = await ScriptedServer.StartAsync(async http =>
@@ -77,7 +112,7 @@ public sealed class SecondImportTests(AdminCommandFixture node) : IClassFixture<
             using var body = new StreamReader(http.Request.Body);
             var lines = (await body.ReadToEndAsync(http.RequestAborted)).Count(character => character == '\n');
             sent = (http.Request.Query["source_deletes"].ToString(), lines);
-            var deletes = isSupported ? new { applied = 0, kept = 0 } : null;
+            var deletes = new { applied = 0, kept = 0 };
             await http.Response.WriteAsJsonAsync(
                 new { lines, imported = 0, cluster = "00aa", has_keys = true, source_deletes = deletes },
                 http.RequestAborted);
@@ -86,8 +121,7 @@ public sealed class SecondImportTests(AdminCommandFixture node) : IClassFixture<
         var result = await AdminCommandFixture.RunAsync(
             null, "restore", "--file", WriteSecondBackup(cluster), "--url", server.Urls.First(), option);
 
-        Assert.Equal((0, expected, isSupported ? 3 : 1), (result.Code, sent.Mode, sent.Lines));
-        Assert.Equal(!isSupported, result.Errors.Contains("older release", StringComparison.Ordinal));
+        Assert.Equal((0, expected, 3), (result.Code, sent.Mode, sent.Lines));
     }
 
     private string WriteFirstBackup(string? cluster) =>
@@ -102,13 +136,19 @@ public sealed class SecondImportTests(AdminCommandFixture node) : IClassFixture<
         return WriteBackup(cluster, [tombstone, tombstone, SiblingSet.Of([expired])]);
     }
 
-    private string WriteBackup(string? cluster, SiblingSet[] rows)
+    private string WriteBackup(string? cluster, SiblingSet[] rows, int? madeAt = null, int? reapedUntil = 0)
     {
         var path = Path.Combine(node.Folder.Path, Path.GetRandomFileName());
-        var text = new BackupText(TestRows.NodeA, 1) { Origin = new(cluster, "node-a+tokens=8") };
+        var text = new BackupText(TestRows.NodeA, 1)
+        {
+            Origin = new(cluster, "node-a+tokens=8"),
+            ReapedUntil = At(reapedUntil),
+        };
         var lines = Names.Zip(rows, (name, versions) => text.Row(Key.Of(_prefix + name), versions));
-        File.WriteAllLines(path, [text.Header(rows.Length), .. lines, text.Footer()]);
+        File.WriteAllLines(path, [text.Header(rows.Length, At(madeAt)), .. lines, text.Footer()]);
         return path;
+
+        static Instant? At(int? seconds) => seconds is { } time ? Instant.After(TimeSpan.FromSeconds(time)) : null;
     }
 
     private async Task<string[]> ListLiveKeysAsync()

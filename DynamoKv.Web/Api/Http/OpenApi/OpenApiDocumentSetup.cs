@@ -103,6 +103,11 @@ internal static partial class OpenApiDocumentSetup
             operation.Parameters.Add(CreateHeaderParameter(LargePagesHeader.Name, LargePagesHeader.Description));
         }
 
+        if (metadata.OfType<ImportPartHeader>().Any())
+        {
+            operation.Parameters.Add(CreateHeaderParameter(ImportPartHeader.Name, ImportPartHeader.Description));
+        }
+
         if (metadata.OfType<BackupConfirmationHeader>().Any())
         {
             operation.Parameters.Add(

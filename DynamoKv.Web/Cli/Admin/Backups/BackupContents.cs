@@ -24,6 +24,9 @@ internal readonly record struct BackupContents(long Rows, bool MayLackWrites)
     /// <inheritdoc cref="BackupReader.Cluster"/>
     public string? Cluster { get; init; }
 
+    /// <inheritdoc cref="BackupReader.ReapedUntil"/>
+    public Instant? ReapedUntil { get; init; }
+
     public bool IsSetAside { get; init; }
 
     public static BackupContents From(BackupReader reader, long rows) =>
@@ -34,8 +37,15 @@ internal readonly record struct BackupContents(long Rows, bool MayLackWrites)
             HasRingChanged = reader.HasRingChanged,
             CreatedAt = reader.CreatedAt,
             Cluster = reader.Cluster,
+            ReapedUntil = reader.ReapedUntil,
             IsSetAside = reader.IsSetAside,
         };
+
+    /// <summary>Says why the file may lack keys that its node should have, or returns null.</summary>
+    public string? DescribeIncompleteness() =>
+        MayLackWrites ? "the node was rebuilding or had corrupt rows"
+        : HasRingChanged ? "the members or N changed during the backup"
+        : null;
 
     /// <summary>Says why one member's file lacks keys, or returns null if every member stores every key.</summary>
     public static string? DescribeShare(string? ring, long? replicationFactor) =>

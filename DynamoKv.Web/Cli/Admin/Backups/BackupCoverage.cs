@@ -16,8 +16,8 @@ internal sealed class BackupCoverage(
     IReadOnlyList<string> hintTargets)
 {
     /// <summary>True if every copy of an acknowledged write may be absent from the files.</summary>
-    /// <remarks>The files do not record hints, so a later check relies on the manifest's record of a failure.</remarks>
-    public bool MayLackWrites => manifest.Failed || LacksQuorum || SpansRings;
+    /// <remarks>The files do not record hints, so a later check relies on the manifest.</remarks>
+    public bool MayLackWrites => IsMarkedIncomplete || LacksQuorum || SpansRings;
 
     /// <summary>True if the files and the manifest disagree about the ring or N.</summary>
     /// <remarks>An incomplete file counts as absent, so its ring does not matter.</remarks>
@@ -33,6 +33,8 @@ internal sealed class BackupCoverage(
                 || complete.Exists(file => file.HasRingChanged || (file.ReplicationFactor ?? manifest.N) != manifest.N);
         }
     }
+
+    private bool IsMarkedIncomplete => manifest.Failed || manifest.Partial;
 
     // Any W members can form a sloppy quorum, so their positions on the ring do not matter.
     private bool LacksQuorum => manifest.Missing.Union(incomplete).Union(hintTargets).Count() >= WriteQuorum;
@@ -64,7 +66,7 @@ internal sealed class BackupCoverage(
             : $"The backup may have only part of the data of {string.Join(", ", incomplete)}. ";
         var hints = LacksQuorum && hintTargets.Count > 0
             ? $"The backup does not include the undelivered hints for {string.Join(", ", hintTargets)}. "
-            : manifest.Failed && !LacksQuorum ? "The backup does not include hints that were undelivered. " : "";
+            : IsMarkedIncomplete && !LacksQuorum ? "The backup does not include hints that were undelivered. " : "";
         var consequence = MayLackWrites
             ? $"Because the write quorum is {WriteQuorum}, some acknowledged writes may be missing from the backup."
             : $"The other members' files contain every write that was acknowledged by {WriteQuorum} of its replicas.";

@@ -24,6 +24,12 @@ internal sealed class BackupImportSource(
 
     public Instant? TakenAt => files.Min(file => file.CreatedAt);
 
+    /// <summary>The time of the latest reaped delete, zero if there is none, or null if no file states it.</summary>
+    public Instant? ReapedUntil => files.Max(file => file.ReapedUntil);
+
+    /// <summary>Receives every selected key that has a value or a tombstone.</summary>
+    public Action<Key>? KeyObserver { get; set; }
+
     public IReadOnlyList<Key> RefusedKeys => _refusedKeys;
 
     public long RepeatedKeyCount => 0;
@@ -71,6 +77,8 @@ internal sealed class BackupImportSource(
                 continue;
             }
 
+            KeyObserver?.Invoke(key);
+
             // The first value is always sent, so that the server checks the request and returns a summary.
             if ((hasReadValue || isDelete) && Unchanged?.TrySkip(key, versions) == true)
             {
@@ -115,9 +123,7 @@ internal sealed class BackupImportSource(
         { Ring: null } => "it does not state whether its cluster had other members",
         _ when BackupOrigin.ListMembers(file.Ring).Count() is > 1 and var count =>
             $"it is the backup of one of {count} members",
-        { MayLackWrites: true } => "the node was rebuilding or had corrupt rows",
-        { HasRingChanged: true } => "the members or N changed during the backup",
-        _ => null,
+        _ => file.DescribeIncompleteness(),
     };
 
     private static string? FindExceededLimit(SiblingSet versions, int lineBytes) =>

@@ -38,6 +38,10 @@ internal sealed record BackupManifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Failed { get; init; }
 
+    /// <summary>True if writes may be missing, but the command accepted that because of --partial.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Partial { get; init; }
+
     /// <summary>Returns true if the folder has a manifest, unless that manifest records a failure.</summary>
     public static bool IsFinishedBackup(string folder)
     {

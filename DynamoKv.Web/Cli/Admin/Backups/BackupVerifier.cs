@@ -49,6 +49,13 @@ internal static class BackupVerifier
     private static async Task<int> CheckMemberFileAsync(AdminCommandContext call, BackupInput input)
     {
         var file = Verify(call, input);
+        if (file.DescribeIncompleteness() is { } reason)
+        {
+            var problem = $"{input.Name} is intact but may be incomplete, because {reason}.";
+            await call.WarnAsync(call.HasOption("partial") ? problem : throw new RequestRejectedException(
+                $"{problem} Make a new backup, or add --partial to accept this one."));
+        }
+
         await call.WarnAsync(BackupContents.DescribeShare(file.Ring, file.ReplicationFactor) is { } share
             ? $"{share} To save every key, use 'backup --all'."
             : null);
@@ -113,8 +120,8 @@ internal static class BackupVerifier
         var lines = await ExportImportSource.ValidateFileAsync(input, errorSuffix: "");
         if (lines.DescribeGap(input.Name) is { } gap)
         {
-            throw new RequestRejectedException(
-                $"{gap} Export again, or use 'restore --partial' to import the remaining lines.");
+            await call.WarnAsync(call.HasOption("partial") ? gap : throw new RequestRejectedException(
+                $"{gap} Export again, or use 'restore --partial' to import the remaining lines."));
         }
 
         if (lines.HasUnnumberedLines)

@@ -33,7 +33,9 @@ internal static class ClusterBackup
             quorum.GetProperty("read_quorum").GetInt32(), quorum.GetProperty("write_quorum").GetInt32(),
             parts, missing);
         var coverage = new BackupCoverage(manifest, files, incomplete, hintTargets);
-        manifest = manifest with { Failed = coverage.MayLackWrites && !call.HasOption("partial") };
+        manifest = call.HasOption("partial")
+            ? manifest with { Partial = coverage.MayLackWrites }
+            : manifest with { Failed = coverage.MayLackWrites };
         manifest.Write(folder);
         if (manifest.Failed)
         {

@@ -39,6 +39,9 @@ internal static class ClusterImport
 
         var deletes = await SourceDeletePolicy.SelectAsync(call, source, server, isUndo: undo is not null);
         (source as BackupImportSource)?.IncludesDeletes = deletes is not null;
+        var reaped = deletes == ImportParameters.ApplyDeletes && source is BackupImportSource later
+            ? await ReapedDeleteCheck.StartAsync(call, later)
+            : null;
 
         // An export may be a small selection of keys, or have edited values with their old times.
         var unchanged = undo is not null && source is BackupImportSource backup ? backup.Unchanged = new() : null;
@@ -58,16 +61,27 @@ internal static class ClusterImport
             return failure is ServerUnreachableException ? ExitCodes.ServerUnreachable : ExitCodes.Failure;
         }
 
-        summary = unchanged?.AddSkipped(summary) ?? summary;
+        return await FinishAsync(call, source, report, unchanged?.AddSkipped(summary) ?? summary, reaped);
+    }
+
+    private static async Task<int> FinishAsync(
+        AdminCommandContext call, IImportSource source, ImportReport report, ImportSummary summary,
+        ReapedDeleteCheck? reaped)
+    {
         var refused = source.RefusedKeys.Count;
-        var isIncomplete = summary.Withheld > 0 || summary.Unselected?.Missing > 0;
+        var keptCopies = reaped is null ? null : await reaped.RunAsync();
+        var isIncomplete = summary.Withheld > 0 || summary.Unselected?.Missing > 0 || keptCopies is not null;
         await report.PrintSummaryAsync(summary with
         {
             Done = summary.Done && refused == 0 && !isIncomplete,
             Lines = summary.Lines + refused,
             Failed = summary.Failed + refused,
             MissingLines = source is ExportImportSource { HasMissingLines: true },
+            SourceDeletes = reaped is { Count: > 0 } && summary.SourceDeletes is { } deletes
+                ? deletes with { Unrecorded = reaped.Count }
+                : summary.SourceDeletes,
         });
+        await call.WarnAsync(keptCopies);
         return summary.Failed + refused > 0 ? ExitCodes.Failure
             : isIncomplete ? ExitCodes.Incomplete
             : ExitCodes.Success;

@@ -22,6 +22,7 @@ internal static class ImportRequest
 
         using var body = new ReadOnlyMemoryContent(bytes.WrittenMemory);
         body.Headers.ContentType = new MediaTypeHeaderValue(ImportExportEndpoints.NdjsonContentType);
+        body.Headers.Add(ImportPartHeader.Name, "true"); // The command has already checked the whole file.
         var response = (await client.UploadAsync("/api/v1/import" + query.Value, body)).TrimEnd('\n').Split('\n');
         return BackupFileReader.ReadField(response[^1], "imported") is not null
             ? (JsonSerializer.Deserialize(response[^1], ApiJson.Default.ImportSummary)!, response[..^1])

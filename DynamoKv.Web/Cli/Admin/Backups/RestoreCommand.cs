@@ -10,7 +10,8 @@ namespace DynamoKv.Web.Cli.Admin.Backups;
 internal static class RestoreCommand
 {
     public const string ExitCodeNote =
-        "\n  4   The import is incomplete, because it skipped missing keys that may have been deleted.";
+        "\n  4   The import is incomplete, because it skipped missing keys that may have been deleted, or kept keys"
+        + "\n      whose deletes the source has reaped.";
 
     private static readonly string[] ImportOptions =
         ["overwrite", "prefix", "dry-run", "changed-from", "changed-until", "partial"];

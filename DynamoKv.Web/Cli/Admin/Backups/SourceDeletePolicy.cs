@@ -22,15 +22,6 @@ internal static class SourceDeletePolicy
         await call.WarnAsync(!isBackup && server.HasKeys == true
             ? "An export has no deletes, so any key that its cluster has deleted stays in this one."
             : null);
-        if (server.SourceDeletes is null)
-        {
-            await call.WarnAsync(mayDelete
-                ? $"{call.Client.Url} runs an older release, so any key that is deleted in the backup stays. To apply "
-                    + "the deletes, upgrade the cluster before the first import."
-                : null);
-            return null;
-        }
-
         return mayDelete ? ImportParameters.ApplyDeletes : ImportParameters.CountDeletes;
     }
 }
