@@ -22,7 +22,10 @@ internal static class RandomManualActions
         CreateRequestAction(new ClientRequest.Put(PlaceholderOperationId, Key, RequestOptions.None, WriteContent.Text(""), null, true), "ann"),
         CreateRequestAction(new ClientRequest.Get(PlaceholderOperationId, Key, new RequestOptions(Read: 1, IsSloppy: true))),
         CreateRequestAction(new ClientRequest.Delete(PlaceholderOperationId, Key, RequestOptions.None, null)),
-        CreateRequestAction(new ClientRequest.Delete(PlaceholderOperationId, Key, RequestOptions.None, SampleContext)),
+        CreateRequestAction(new ClientRequest.Delete(PlaceholderOperationId, Key, RequestOptions.None, SampleContext)
+        {
+            Metadata = new ImportOrigin(1.5, 2, null).ToMetadata(),
+        }),
         new CrashAction(NodeB, CrashLoss.Disk), new RestartAction(NodeB), new CrashAction(NodeC, CrashLoss.Unsynced),
         new RestartAction(NodeC), new CrashAction(NodeA, CrashLoss.Memory), new RestartAction(NodeA),
         new PauseAction(NodeC), new ResumeAction(NodeC),
