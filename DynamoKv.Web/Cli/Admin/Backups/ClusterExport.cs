@@ -74,11 +74,11 @@ internal static class ClusterExport
     private static string? ReadHeader(HttpResponseMessage response, string name) =>
         response.Headers.TryGetValues(name, out var values) ? values.First() : null;
 
-    // Returns true if a member may have corrupt rows.
+    // Returns true if a member reports corrupt rows.
     private static async Task<bool> CheckForCorruptRowsAsync(AdminCommandContext call, TextWriter warnings)
     {
         var membership = await call.Client.GetAsync("/gossip/members");
-        var mayBeCorrupt = false;
+        var hasCorruptRows = false;
 
         // The coverage warning reports the members that are down.
         foreach (var member in membership.GetProperty("cluster_members").EnumerateObject()
@@ -86,9 +86,9 @@ internal static class ClusterExport
         {
             try
             {
-                if (await CorruptRowQuery.DescribeAsync(call.Client, member.Name) is { } damage)
+                if (await CorruptRowQuery.QueryAsync(call.Client, member.Name) is (var isDamaged, { } damage))
                 {
-                    mayBeCorrupt = true;
+                    hasCorruptRows |= isDamaged;
                     await warnings.WriteLineAsync($"The export may be incomplete. {damage}");
                 }
             }
@@ -99,7 +99,7 @@ internal static class ClusterExport
             }
         }
 
-        return mayBeCorrupt;
+        return hasCorruptRows;
     }
 
     private static long Verify(
