@@ -17,6 +17,12 @@ internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, boo
     /// </summary>
     public Func<NodeId, int?> GetWireVersion { get; init; } = static _ => WireVersion.Current;
 
+    /// <summary>
+    /// Returns the age of the oldest message that this node has sent to a peer and that may still arrive, or zero if
+    /// there is none. Null in a simulation whose links have no queues.
+    /// </summary>
+    public Func<NodeId, TimeSpan>? GetLinkDelay { get; init; }
+
     /// <summary>The client address that a real node publishes, or empty for none. Null in the simulator.</summary>
     public string? AdvertisedAddress { get; init; }
 

@@ -77,6 +77,12 @@ public sealed record NodeOptions
     /// <summary>The options for range transfers (Dynamo paper, section 4.9). Transfers require gossip.</summary>
     public TransferOptions Transfers { get; init; } = new();
 
+    /// <summary>
+    /// The maximum bytes per second that a node receives through hints, anti-entropy and transfers together, or null
+    /// for no limit. It applies only with <see cref="ProtocolFeatures.PipelinedRecovery"/>.
+    /// </summary>
+    internal long? RecoveryBytesPerSecond { get; init; }
+
     /// <summary>The tombstone reaping options, or null to keep tombstones forever.</summary>
     public ReapingOptions? Reaping { get; init; }
 

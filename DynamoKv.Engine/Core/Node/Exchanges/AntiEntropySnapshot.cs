@@ -29,6 +29,10 @@ public sealed record AntiEntropySnapshot(
     [JsonInclude]
     internal ImmutableArray<NodeId>? CatchingUpWith { get; init; }
 
+    /// <summary>The progress of a rebuild or a catch-up. Null if there is neither, or if the node runs 0.13.0.</summary>
+    [JsonInclude]
+    internal RecoveryProgress? Recovery { get; init; }
+
     /// <summary>The progress of the Merkle tree build, from 0 to 1.</summary>
     public double Progress => IsReady ? 1 : RowsToRead == 0 ? 0 : Math.Min(1, (double)RowsRead / RowsToRead);
 }
