@@ -9,7 +9,8 @@ internal static class WorldNarration
     public static Narration.CaptionDraft? DescribeEvent(WorldEvent worldEvent, ClusterSnapshot before) => worldEvent switch
     {
         WorldEvent.MessageDropped dropped => DescribeDroppedMessage(dropped, before.InFlight.GetValueOrDefault(dropped.Number)?.Message),
-        WorldEvent.MessageDelayed delayed => CreateFaultCaption(FillTemplate(DelayedManually, delayed.Sender, delayed.Receiver)),
+        WorldEvent.MessageDelayed { IsByBandwidth: false } delayed =>
+            CreateFaultCaption(FillTemplate(DelayedManually, delayed.Sender, delayed.Receiver)),
         WorldEvent.NodeCrashed { IsRollback: true } crashed =>
             CreateFaultCaption(FillTemplate(RolledBack, crashed.Node)),
         WorldEvent.NodeCrashed crashed => CreateFaultCaption(FillTemplate(GetCrashTemplate(crashed.Loss), crashed.Node) + BackgroundWorkNarration.FormatLostRows(before, crashed)),

@@ -16,8 +16,12 @@ public closed partial record WorldEvent : TraceEvent
     /// <summary>The network duplicated a message. The copy has its own message number.</summary>
     public sealed record MessageDuplicated(long Number, long CopyNumber, Instant ArrivesAt) : WorldEvent;
 
-    /// <summary>An in-flight message was deliberately delayed past its scheduled arrival time.</summary>
-    public sealed record MessageDelayed(long Number, NodeId Sender, NodeId Receiver, Instant ArrivesAt) : WorldEvent;
+    /// <summary>An in-flight message has a new arrival time, because it was delayed or waited for bandwidth.</summary>
+    public sealed record MessageDelayed(long Number, NodeId Sender, NodeId Receiver, Instant ArrivesAt) : WorldEvent
+    {
+        /// <summary>True if the message has left its link's queue, and the time replaces an estimate.</summary>
+        internal bool IsByBandwidth { get; init; }
+    }
 
     public sealed record NodeCrashed(NodeId Node, CrashLoss Loss, string Cause) : WorldEvent
     {

@@ -27,10 +27,10 @@ internal sealed record TransportOptions(NodeId Self, string Cluster)
     public Action<TransportNotice>? Noticed { get; init; }
 
     /// <summary>The maximum number of messages queued per peer. Excess messages are dropped.</summary>
-    public int MaxQueuedMessages { get; init; } = 32_768;
+    public int MaxQueuedMessages { get; init; } = SendQueueLimits.MaxMessages;
 
     /// <summary>The approximate maximum size of each peer's queue. A single message may exceed the limit.</summary>
-    public long MaxQueuedBytes { get; init; } = 64L * 1024 * 1024;
+    public long MaxQueuedBytes { get; init; } = SendQueueLimits.MaxBytes;
 
     /// <summary>The size at which a frame is considered full.</summary>
     public int BatchBytes { get; init; } = 64 * 1024;

@@ -47,18 +47,33 @@ public sealed record LinkAction(string Fault, NodeId? Sender, NodeId? Receiver, 
     /// <inheritdoc/>
     public override BadLink Link => new(Sender, Receiver);
 
+    /// <summary>
+    /// The limit in bytes per second, or null for none. With one endpoint, that node's links share it. Without
+    /// endpoints, it applies to each node in each direction.
+    /// </summary>
+    internal long? Bandwidth { get; init; }
+
     internal LinkEffect LinkEffect => new(Delay.Median, Delay is not ConstantLatency, Loss, Duplicate);
 
     /// <inheritdoc/>
     protected override string Words =>
-        $"link: {{ {EndpointFields}delay: {Delay}, loss: {FormatNumber(Loss)}, duplicate: {FormatNumber(Duplicate)} }}";
+        $"link: {{ {EndpointFields}delay: {Delay}, loss: {FormatNumber(Loss)}, duplicate: {FormatNumber(Duplicate)}"
+        + $"{FormatBandwidthField(Bandwidth)} }}";
 
     private string EndpointFields =>
         (Sender is { } sender ? $"from: {FormatString(sender.Value)}, " : "")
         + (Receiver is { } receiver ? $"to: {FormatString(receiver.Value)}, " : "");
 
+    internal static string FormatBandwidthField(long? bandwidth) =>
+        bandwidth is { } rate ? $", bandwidth: {ByteRateText.Format(rate)}" : "";
+
     private IEnumerable<string> DescribeEffects()
     {
+        if (Bandwidth is { } rate)
+        {
+            yield return $"bandwidth of {ByteRateText.Format(rate)}";
+        }
+
         if (Delay is not ConstantLatency constant)
         {
             yield return $"extra delay {Delay}";

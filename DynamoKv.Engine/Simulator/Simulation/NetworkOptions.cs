@@ -14,6 +14,9 @@ public sealed record NetworkOptions
 
     public ImmutableArray<LinkLatency> Links { get; init; } = [];
 
+    /// <summary>The bytes per second that each node can send, and also receive, or null for no limit.</summary>
+    internal long? Bandwidth { get; init; }
+
     /// <summary>The probability (0 to 1) that a message is lost.</summary>
     public double Loss { get; init; }
 

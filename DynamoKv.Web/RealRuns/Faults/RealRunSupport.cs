@@ -23,6 +23,9 @@ internal static class RealRunSupport
 
     private const string FailedCommit = "A real node cannot fail a single commit. Use a crash or a full disk instead.";
 
+    private const string Bandwidth = "A real run cannot limit the bandwidth of its nodes. Remove 'bandwidth', or "
+        + "simulate the scenario.";
+
     /// <summary>Returns a message for each part that prevents a real run. It starts with the place.</summary>
     public static ImmutableArray<string> FindProblems(ScenarioFile file) =>
     [
@@ -51,6 +54,11 @@ internal static class RealRunSupport
         {
             yield return "cluster.service: The capacity of a real node depends on the machine and cannot be set. "
                 + "Remove this section.";
+        }
+
+        if (file.Network.Options.Bandwidth is not null)
+        {
+            yield return $"network.bandwidth: {Bandwidth}";
         }
 
         if (file.Cluster.Node.Gossip is null)
@@ -114,6 +122,8 @@ internal static class RealRunSupport
         PlannedAction.FailCommit or PlannedAction.Do { Action: FailCommitAction } => FailedCommit,
         PlannedAction.Pause or PlannedAction.Do { Action: PauseAction } when OperatingSystem.IsWindows() =>
             "Pausing a process requires SIGSTOP, which Windows does not have. Use a partition instead.",
+        PlannedAction.Link { Bandwidth: not null } or PlannedAction.Do { Action: LinkAction { Bandwidth: not null } } =>
+            Bandwidth,
         PlannedAction.Link link => FindDelayProblem(link.Delay),
         PlannedAction.SlowDisk slow => FindDelayProblem(slow.Delay),
         PlannedAction.Clock clock => FindClockProblem(clock.Offset, clock.DriftPpm),

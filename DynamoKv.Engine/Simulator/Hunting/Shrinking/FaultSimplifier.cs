@@ -67,6 +67,7 @@ internal static class FaultSimplifier
         [
             link with { Duplicate = 0 },
             link with { Loss = 0 },
+            link with { Bandwidth = null },
             link with { Delay = Latency.Constant(TimeSpan.Zero) },
             link with { Loss = Math.Ceiling(link.Loss) },
             link with { Duplicate = Math.Ceiling(link.Duplicate) },

@@ -50,6 +50,11 @@ internal static class ClusterGrammar
             (node, detector) => node with { Gossip = node.Gossip is { } gossip ? gossip with { PhiThreshold = detector.PhiThreshold, DownAfter = detector.DownAfter } : null }),
         NodeOptionField("transfers", "Transfer of key ranges when nodes join or leave (Dynamo paper, section 4.9).",
             NodeFeatureGrammar.Transfers, node => node.Transfers, (node, transfers) => node with { Transfers = transfers }),
+        NodeOptionField("recovery_rate",
+            "Limit on the data that each node receives through hinted handoff, anti-entropy and transfers together. "
+                + "Requires the production profile. If omitted, there is no limit.",
+            new NullableCodec<long>(ScalarCodecs.ByteRate), node => node.RecoveryBytesPerSecond,
+            (node, rate) => node with { RecoveryBytesPerSecond = rate }),
         NodeOptionField("reaping", "Permanent removal of tombstones.",
             new FeatureToggleCodec<ReapingOptions>(NodeFeatureGrammar.Reaping), node => node.Reaping, (node, reaping) => node with { Reaping = reaping }),
         NodeOptionField("buffered_writes", "Buffers writes in memory, with only one replica writing to disk immediately (Dynamo paper, section 6.1).",

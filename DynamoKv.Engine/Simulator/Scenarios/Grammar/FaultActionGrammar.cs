@@ -29,10 +29,13 @@ internal static class FaultActionGrammar
         DefineAction("cut", "Drops messages in one direction, between nodes or between clients and nodes.",
             CreateLinkCodec("faults.cut", "Drops messages in one direction, between nodes or between clients and nodes.", isRequired: true),
             draft => new PlannedAction.Cut(draft.From!, draft.To!)),
-        DefineAction("link", "Delays, drops or duplicates messages between nodes. If `from` or `to` is omitted, it matches every node.",
-            CreateLinkCodec("faults.link", "Delays, drops or duplicates messages between nodes. If `from` or `to` is omitted, it matches every node.",
+        DefineAction("link", "Delays, drops or duplicates messages between nodes, or limits their bandwidth. If `from` or `to` is omitted, it matches every node.",
+            CreateLinkCodec("faults.link", "Delays, drops or duplicates messages between nodes, or limits their bandwidth. If `from` or `to` is omitted, it matches every node.",
                 isRequired: false, FaultDetailFields.LinkFields),
-            draft => new PlannedAction.Link(draft.From, draft.To, draft.Delay, draft.LossRate, draft.DuplicationRate)),
+            draft => new PlannedAction.Link(draft.From, draft.To, draft.Delay, draft.LossRate, draft.DuplicationRate)
+            {
+                Bandwidth = draft.Bandwidth,
+            }),
         DefineAction("crash", "Crashes nodes. They restart when the fault ends.",
             CreateCodec(
                 "faults.crash", "Crashes nodes. They restart when the fault ends.", NodeSelectorField(),

@@ -15,6 +15,8 @@ internal closed record FaultParameters
 
     public double DuplicationRate { get; init; }
 
+    public long? Bandwidth { get; init; }
+
     public CrashLoss DataLoss { get; init; } = CrashLoss.Unsynced;
 
     public TimeSpan ClockOffset { get; init; }
@@ -56,6 +58,10 @@ internal sealed class FaultParameterGrammar<TDraft>(MappingFieldFactory<TDraft> 
         fields.Define("delay", "Extra latency added to each message.", LatencyGrammar.Latency, draft => draft.Delay, (draft, delay) => draft with { Delay = delay }),
         fields.Define("loss", "Percentage of messages lost.", ScalarCodecs.Fraction, draft => draft.LossRate, (draft, loss) => draft with { LossRate = loss }),
         fields.Define("duplicate", "Percentage of messages delivered twice.", ScalarCodecs.Fraction, draft => draft.DuplicationRate, (draft, share) => draft with { DuplicationRate = share }),
+        fields.DefineOptional("bandwidth",
+            "Limit on the data rate. With only `from` or only `to`, the links of each named node share it. With both, "
+                + "each link has its own. With neither, it applies to each node in each direction.",
+            ScalarCodecs.ByteRate, draft => draft.Bandwidth, (draft, rate) => draft with { Bandwidth = rate }),
     ];
 
     public MappingField<TDraft> DataLossField => fields.Define(

@@ -58,9 +58,9 @@ internal static class ManualActionGrammar
             (id, x) => x.Cuts.IsEmpty ? new PartitionAction(id, x.Groups) : new CutsAction(id, x.Name, x.Cuts)),
         DefineFault("cut", "Drops messages in one direction.", [NodeField("from", x => x.Sender, (x, node) => x with { Sender = node }, isRequired: true), ReceiversField(NameCodecs.NodeList)],
             (id, x) => new CutAction(id, x.Sender!.Value, x.Receivers)),
-        DefineFault("link", "Delays, drops or duplicates messages between nodes. If `from` or `to` is omitted, it matches every node.",
+        DefineFault("link", "Delays, drops or duplicates messages between nodes, or limits their bandwidth. If `from` or `to` is omitted, it matches every node.",
             [NodeField("from", x => x.Sender, (x, node) => x with { Sender = node }), NodeField("to", x => x.Receiver, (x, node) => x with { Receiver = node }), .. FaultDetailFields.LinkFields],
-            (id, x) => new LinkAction(id, x.Sender, x.Receiver, x.Delay, x.LossRate, x.DuplicationRate)),
+            (id, x) => new LinkAction(id, x.Sender, x.Receiver, x.Delay, x.LossRate, x.DuplicationRate) { Bandwidth = x.Bandwidth }),
         DefineFault("client_cut", "Drops messages between clients and nodes.",
             [
                 ArgumentFields.Define("clients", "Clients whose messages are dropped. Defaults to all clients.",

@@ -15,6 +15,9 @@ internal sealed class ScalarCodec<T>(
     /// <summary>True for identifiers, which must be quoted if they contain characters that are easy to miss.</summary>
     public bool IsName { get; init; }
 
+    /// <summary>A sentence that lists the accepted forms, if the hint cannot.</summary>
+    public string? Advice { get; init; }
+
     public override string ExpectedInput => hint;
 
     public override string TypeName => typeName;
@@ -37,6 +40,12 @@ internal sealed class ScalarCodec<T>(
         if (read(scalar.Value) is (true, var value))
         {
             return value;
+        }
+
+        if (scalar.Value.Length > 0 && Advice is not null)
+        {
+            scope.ReportError(node, $"'{scalar.Value}' is not a valid {typeName}. {Advice}");
+            return default!;
         }
 
         if (scalar.Value.Length == 0 || NearestWord.Find(scalar.Value, Keywords) is not { } suggestion)
@@ -88,6 +97,15 @@ internal static class ScalarCodecs
     public static ScenarioValueCodec<double> Rate { get; } = new ScalarCodec<double>(
         "rate", "a rate (such as 200/s)", ParseRate, rate => $"{FormatNumber(rate)}/s",
         () => CreateAnyOfSchema(CreateTypeSchema("number"), CreatePatternSchema(@"^[0-9]+(\.[0-9]+)?/s$")));
+
+    /// <summary>A data rate in bytes per second.</summary>
+    public static ScenarioValueCodec<long> ByteRate { get; } = new ScalarCodec<long>(
+        "data rate", "a data rate (such as 16Mbit/s or 2MB/s)",
+        text => (ByteRateText.TryParse(text, out var rate), rate), ByteRateText.Format,
+        () => CreatePatternSchema(@"^[0-9]*\.?[0-9]+ ?([kKmMgG]bit|[kKMG]?B|[KMG]iB)/s$"))
+    {
+        Advice = ByteRateText.Advice,
+    };
 
     public static ScenarioValueCodec<double> Number { get; } = new ScalarCodec<double>("number", "a number", ParseNumber, FormatNumber, () => CreateTypeSchema("number"));
 

@@ -20,4 +20,7 @@ internal enum EventClass : byte
     ClientDelivery,
 
     Commit,
+
+    /// <summary>The next slice of a link's backlog, in a run with bandwidth.</summary>
+    Departure,
 }

@@ -64,8 +64,12 @@ public closed record PlannedAction
     /// <summary>Degrades the links from each sender to each receiver. A null selector matches every node.</summary>
     public sealed record Link(NodeSelector? From, NodeSelector? To, Latency Delay, double Loss = 0, double Duplicate = 0) : PlannedAction
     {
+        /// <inheritdoc cref="LinkAction.Bandwidth"/>
+        internal long? Bandwidth { get; init; }
+
         internal override string ScenarioFields =>
-            $"link: {{ {FormatEndpoint("from", From)}{FormatEndpoint("to", To)}delay: {Delay}, loss: {FormatNumber(Loss)}, duplicate: {FormatNumber(Duplicate)} }}";
+            $"link: {{ {FormatEndpoint("from", From)}{FormatEndpoint("to", To)}delay: {Delay}, loss: {FormatNumber(Loss)}, duplicate: {FormatNumber(Duplicate)}"
+            + $"{LinkAction.FormatBandwidthField(Bandwidth)} }}";
 
         internal override ImmutableArray<NodeSelector> Selectors => [.. new[] { From, To }.OfType<NodeSelector>()];
 

@@ -31,6 +31,7 @@ internal sealed class SimulationWorld : IDisposable
             Traffic = options.CountsTraffic ? new TrafficCounts() : null,
         };
         Network = new SimulatedNetwork(scenario.Network, Nodes, Queue, Log, RootRandom);
+        Links = BandwidthTable.IsNeeded(scenario) ? new LinkScheduler(this) : null;
         Faults = new ActiveFaultRegistry(this);
         Processes = [.. scenario.Members.Select((member, position) => new SimulatedNode(this, position, member.Id))];
         Clients = new ClientRouter(this);
@@ -66,6 +67,9 @@ internal sealed class SimulationWorld : IDisposable
     public NodeTable Nodes { get; }
 
     public SimulatedNetwork Network { get; }
+
+    /// <summary>The queues of the links, or null in a run without bandwidth.</summary>
+    public LinkScheduler? Links { get; set; }
 
     public ActiveFaultRegistry Faults { get; }
 
@@ -183,9 +187,22 @@ internal sealed class SimulationWorld : IDisposable
     }
 
     private static bool IsNodeEvent(ScheduledEvent pending) =>
-        pending.Class is EventClass.Timer or EventClass.Delivery or EventClass.Commit;
+        pending.Class is EventClass.Timer or EventClass.Delivery or EventClass.Commit or EventClass.Departure;
 
     private static void Restart(SimulatedNode process) => process.Start(process.Log(0, new WorldEvent.NodeRestarted(process.Id)));
+
+    /// <summary>Sends a message between nodes, through the link's queue if the run has bandwidth.</summary>
+    public void Send(int sender, int receiver, Message message, long cause)
+    {
+        if (Links is null || sender == receiver)
+        {
+            Network.Send(sender, receiver, message, Now, cause);
+        }
+        else
+        {
+            Links.Send(sender, receiver, message, cause);
+        }
+    }
 
     /// <summary>Delivers a message, unless the link is cut or the receiver is down or overloaded.</summary>
     public void Deliver(in ScheduledEvent arriving)

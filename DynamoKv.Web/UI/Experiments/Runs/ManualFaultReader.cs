@@ -59,7 +59,12 @@ internal sealed class ManualFaultReader
             [new PlannedAction.Cut(Named(cut.Nodes), new Clients(cut.Clients))],
         ClientCutAction cut => [new PlannedAction.Cut(new Clients(cut.Clients), Named(cut.Nodes))],
         LinkAction link =>
-            [new PlannedAction.Link(Select(link.Sender), Select(link.Receiver), link.Delay, link.Loss, link.Duplicate)],
+            [
+                new PlannedAction.Link(Select(link.Sender), Select(link.Receiver), link.Delay, link.Loss, link.Duplicate)
+                {
+                    Bandwidth = link.Bandwidth,
+                },
+            ],
         SlowNodeAction slow => [new PlannedAction.SlowNode(Named(slow.Node), slow.By) { Times = slow.Times }],
         SlowDiskAction slow => [new PlannedAction.SlowDisk(Named(slow.Node), slow.Delay)],
         FullDiskAction full => [new PlannedAction.FullDisk(Named(full.Node))],

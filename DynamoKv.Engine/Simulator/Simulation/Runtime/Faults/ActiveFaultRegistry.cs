@@ -58,8 +58,7 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
             case CutsAction cuts:
                 return Apply(BlockedLinksRule.FromMatrix(BuildCutMatrix(cuts)));
             case LinkAction link:
-                return Apply(new DegradedLinkRule(
-                    world.Nodes.GetIndexOrWildcard(link.Sender), world.Nodes.GetIndexOrWildcard(link.Receiver), link.Delay, link.Loss, link.Duplicate));
+                return ApplyLink(link);
             case SlowDiskAction slow:
                 GetDiskFaults(slow.Node).AddDelay(slow.Delay);
                 return () => GetDiskFaults(slow.Node).RemoveDelay(slow.Delay);
@@ -81,6 +80,20 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
             default:
                 throw new InvalidOperationException($"The simulator does not support the fault type {action.GetType().Name}.");
         }
+    }
+
+    private Action ApplyLink(LinkAction link)
+    {
+        var (sender, receiver) = (world.Nodes.GetIndexOrWildcard(link.Sender), world.Nodes.GetIndexOrWildcard(link.Receiver));
+        var rule = new DegradedLinkRule(sender, receiver, link.Delay, link.Loss, link.Duplicate);
+        if (link.Bandwidth is null)
+        {
+            return Apply(rule);
+        }
+
+        // Only the first rule that matches applies, so a rule without an effect would hide other faults.
+        var lift = (world.Links ??= new LinkScheduler(world)).Bandwidths.Limit(link);
+        return link is { Delay.IsZero: true, Loss: 0, Duplicate: 0 } ? lift : lift + Apply(rule);
     }
 
     private Action Apply(INetworkRule rule)

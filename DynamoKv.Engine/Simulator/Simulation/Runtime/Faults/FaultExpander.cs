@@ -121,7 +121,8 @@ internal sealed class FaultExpander(
                 var part = isSingleLink ? name : $"{name}/{sender?.Value ?? "any"}-{receiver?.Value ?? "any"}";
                 if (sender is null || sender != receiver)
                 {
-                    yield return CreatePart(new LinkAction(part, sender, receiver, link.Delay, link.Loss, link.Duplicate), duration);
+                    var action = new LinkAction(part, sender, receiver, link.Delay, link.Loss, link.Duplicate);
+                    yield return CreatePart(action with { Bandwidth = link.Bandwidth }, duration);
                 }
             }
         }

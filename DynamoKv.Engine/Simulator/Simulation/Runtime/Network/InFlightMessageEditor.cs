@@ -9,7 +9,8 @@ internal sealed class InFlightMessageEditor(SimulationWorld world)
     public string? Validate(MessageAction action) => action switch
     {
         DelayMessageAction { By: var by } when by <= TimeSpan.Zero => "The message delay must be greater than zero.",
-        _ when !world.Queue.TryFind(EventClass.Delivery, action.Message, out _) =>
+        _ when !world.Queue.TryFind(EventClass.Delivery, action.Message, out _)
+            && world.Links?.IsQueued(action.Message) != true =>
             $"Message #{ScenarioValueFormatter.FormatNumber(action.Message)} is not in flight. "
                 + "It was already delivered, was dropped, or was never sent.",
         _ => null,
@@ -18,6 +19,7 @@ internal sealed class InFlightMessageEditor(SimulationWorld world)
     /// <summary>Applies an action that has already been validated.</summary>
     public void Apply(MessageAction action)
     {
+        world.Links?.Release(action.Message);
         if (action is DuplicateMessageAction)
         {
             Duplicate(action.Message);

@@ -18,6 +18,7 @@ internal sealed class SimulatedNetwork
     private readonly List<INetworkRule> _rules = [];
     private readonly Dictionary<(int Sender, int Receiver), LinkLatency> _links = [];
     private long _lastMessageNumber;
+    private TimeSpan? _medianLatency;
 
     public SimulatedNetwork(NetworkOptions options, NodeTable nodes, EventQueue queue, EventLog log, DeterministicRandom root)
     {
@@ -54,8 +55,9 @@ internal sealed class SimulatedNetwork
         EvaluateRules(sender, receiver, random) is { Action: not DeliveryAction.Drop } decision ? decision.Delay : null;
 
     /// <summary>Logs a message and schedules its delivery, or logs its loss.</summary>
+    /// <param name="wait">The time until the message departs.</param>
     /// <exception cref="InvalidOperationException">The sender and the receiver are the same node.</exception>
-    public void Send(int sender, int receiver, Message message, Instant now, long cause)
+    public void Send(int sender, int receiver, Message message, Instant now, long cause, TimeSpan wait = default)
     {
         if (sender == receiver)
         {
@@ -64,7 +66,7 @@ internal sealed class SimulatedNetwork
 
         var number = ++_lastMessageNumber;
         var link = GetLinkModel(sender, receiver);
-        var (original, copy) = link.DrawArrivals(message, now, EvaluateRules(sender, receiver, link.FaultRandom));
+        var (original, copy) = link.DrawArrivals(message, now + wait, EvaluateRules(sender, receiver, link.FaultRandom));
         if (original is not { } arrival)
         {
             LogLoss(number, sender, receiver, message, now, cause);
@@ -78,6 +80,45 @@ internal sealed class SimulatedNetwork
             SendCopy(sender, receiver, message, number, now, due, entry);
         }
     }
+
+    /// <summary>Logs a message that must wait for bandwidth, with an estimated arrival.</summary>
+    public QueuedMessage Announce(LinkQueue link, Message message, long bytes, Instant now, long cause)
+    {
+        var number = ++_lastMessageNumber;
+        var expectedAt = link.EstimateDeparture(bytes, now) + (_medianLatency ??= _options.Latency.Median);
+        var entry = LogSent(number, link.Sender, link.Receiver, message, now, cause, expectedAt);
+        return new QueuedMessage(number, message, bytes, now, entry, expectedAt);
+    }
+
+    /// <summary>Schedules the delivery of an announced message and corrects its arrival, or logs its loss.</summary>
+    public void Depart(LinkQueue link, in QueuedMessage queued, Instant now, Instant departure)
+    {
+        var (sender, receiver) = (link.Sender, link.Receiver);
+        var model = GetLinkModel(sender, receiver);
+        var fault = EvaluateRules(sender, receiver, model.FaultRandom);
+        var (original, copy) = model.DrawArrivals(queued.Message, departure, fault);
+        if (_log.IsTracing && original != queued.ExpectedAt)
+        {
+            var (from, to) = (_nodes[sender], _nodes[receiver]);
+            _log.Add(now, null, queued.Entry, original is { } corrected
+                ? new WorldEvent.MessageDelayed(queued.Number, from, to, corrected) { IsByBandwidth = true }
+                : new WorldEvent.MessageDropped(queued.Number, from, to, DropReason.Loss));
+        }
+
+        if (original is { } arrival)
+        {
+            ScheduleDelivery(sender, receiver, queued.Message, queued.Number, queued.Entry, arrival);
+        }
+
+        if (copy is { } due)
+        {
+            SendCopy(sender, receiver, queued.Message, queued.Number, now, due, queued.Entry);
+        }
+    }
+
+    /// <summary>Logs the loss of a message for which the link's queue has no room.</summary>
+    public void Discard(int sender, int receiver, Message message, Instant now, long cause) =>
+        LogLoss(++_lastMessageNumber, sender, receiver, message, now, cause);
 
     /// <summary>Duplicates an in-flight message. The copy arrives immediately after the original.</summary>
     public void DuplicateInFlightMessage(in ScheduledEvent message, Instant now)

@@ -77,6 +77,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         var environment = new NodeEnvironment(Profile, IsPeerDisconnected)
         {
             GetWireVersion = peer => GetWireVersion(peer),
+            GetLinkDelay = world.Links is { } links ? peer => links.GetDelay(position, peer) : null,
             GetWorkTimes = MeasuresWork ? ServiceQueue.MeasureWorkTimes : null,
             QueuedRows = BackgroundRows is null ? null : BackgroundRows.Observe(world),
             IsWronglyPresumedLost = world.Scenario.WrongPresumptions.IsEmpty ? null : IsWronglyPresumedLost,
@@ -104,6 +105,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
         var crash = Log(cause, new WorldEvent.NodeCrashed(id, loss, reason) { IsRollback = isRollback });
         sentRequests.ForEach(outgoing => Send(outgoing, crash));
+        world.Links?.OnCrashed(position);
     }
 
     public DiskSnapshot TakeSnapshot() => new(Disk.ReadRows(), Disk.ReadHints(), DiskFaults.Metadata);
@@ -227,7 +229,7 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
                 world.ReplicaRequests?.OnSent(position, receiver, message);
             }
 
-            world.Network.Send(position, receiver, ConvertToSimulatedTime(message), world.Now, cause);
+            world.Send(position, receiver, ConvertToSimulatedTime(message), cause);
         }
     }
 

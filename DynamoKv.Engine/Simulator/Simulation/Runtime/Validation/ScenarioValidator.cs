@@ -30,6 +30,7 @@ internal static class ScenarioValidator
     private static ScenarioError? ValidateSettings(Scenario scenario) =>
         ScenarioError.FromMessage(ScenarioError.WholeFile, ValidateMembers(scenario) ?? AddPrefix("node.quorum", scenario.Node.Quorum.Validate()))
         ?? ScenarioError.FromMessage("network", ValidateNetwork(scenario.Network))
+        ?? ScenarioError.FromMessage("cluster.recovery_rate", ValidateRecoveryRate(scenario))
         ?? ScenarioError.FromMessage(ScenarioError.WholeFile, ValidateCapacity(scenario))
         ?? ScenarioError.FromMessage("background", scenario.Workload is { } workload ? ValidateWorkload(workload) : null)
         ?? ScenarioError.FromMessage("workload.script", ValidateClientKind(scenario))
@@ -41,6 +42,12 @@ internal static class ScenarioValidator
         scenario.Disk.MaxBatch < 1 ? $"disk.max_batch must be at least 1, but it is {scenario.Disk.MaxBatch}."
         : scenario.Service is { MaxWaiting: < 1 } ? "service.queue must be at least 1."
         : null;
+
+    private static string? ValidateRecoveryRate(Scenario scenario) =>
+        scenario.Node.RecoveryBytesPerSecond is not null && !scenario.Profile.Has(ProtocolFeatures.PipelinedRecovery)
+            ? "'recovery_rate' limits the pipelined recovery of the production profile, which this cluster does not "
+                + "use. Set 'profile: production' and leave that feature on, or remove 'recovery_rate'."
+            : null;
 
     private static string? ValidateClientKind(Scenario scenario) =>
         scenario is { Workload: not null, Clients: not null } ? "clients: A scenario can have a background workload or named clients, but not both." : null;

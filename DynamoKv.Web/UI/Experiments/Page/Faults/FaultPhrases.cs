@@ -61,8 +61,9 @@ internal static class FaultPhrases
             string.Join(" | ", partition.Groups.Select(group => string.Join(' ', NodeWords.ListNames(group)))),
         PlannedAction.ShapedPartition => FaultLaneText.AddPartition,
         PlannedAction.Link link =>
-            link is { Loss: > 0, Delay.IsZero: true } ? TextTemplate.Format(FaultLaneText.LinkLoss, link.Loss)
-            : link.Loss == 0 && !link.Delay.IsZero ? FaultLaneText.AddSlowLinks : FaultLaneText.BadLinks,
+            link is { Loss: > 0, Delay.IsZero: true, Bandwidth: null } ? TextTemplate.Format(FaultLaneText.LinkLoss, link.Loss)
+            : link.Loss == 0 && (!link.Delay.IsZero || link.Bandwidth is not null) ? FaultLaneText.AddSlowLinks
+            : FaultLaneText.BadLinks,
         _ => fault.Id,
     };
 

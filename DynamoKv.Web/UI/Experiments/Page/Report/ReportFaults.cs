@@ -75,6 +75,7 @@ internal static class ReportFaults
         var delay = link.Delay is ConstantLatency constant ? FaultPhrases.FormatDuration(constant.Value) : "random";
         string?[] effects =
         [
+            link.Bandwidth is { } rate ? $"a bandwidth of {ByteRateText.Format(rate)}" : null,
             link.Delay.IsZero ? null : $"{delay} delay",
             link.Loss > 0 ? TextTemplate.Format(FaultLaneText.LinkLoss, link.Loss) : null,
             link.Duplicate > 0 ? TextTemplate.Format("{0:0.###%} duplicates", link.Duplicate) : null,
