@@ -47,7 +47,8 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
                         + "--operators true (restore snapshots and start nodes with other founders), "
                         + "--outages true (outlast the hint lifetime and fill the hint stores), "
                         + "--procedures true (remove, replace, rejoin and restore a member, and change N), "
-                        + "--presumptions true (presume healthy peers lost during a membership change).\n"
+                        + "--presumptions true (presume healthy peers lost during a membership change), "
+                        + "--slow true (recover over slow links).\n"
                         + "--profile selects the protocol features: mixed (default), production or plain.");
             }
         }
@@ -77,6 +78,7 @@ internal sealed class SwarmCommand(SwarmKind kind, SwarmProfile profile, bool sh
         "--outages" => SelectKindIfEnabled(value, SwarmKind.Outages),
         "--procedures" => SelectKindIfEnabled(value, SwarmKind.Procedures),
         "--presumptions" => SelectKindIfEnabled(value, SwarmKind.Presumptions),
+        "--slow" => SelectKindIfEnabled(value, SwarmKind.SlowLinks),
         "--paced" => SelectKindIfEnabled(value, SwarmKind.PacedScans),
         _ => null,
     };

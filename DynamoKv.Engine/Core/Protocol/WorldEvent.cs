@@ -20,6 +20,8 @@ public closed partial record WorldEvent : TraceEvent
     public sealed record MessageDelayed(long Number, NodeId Sender, NodeId Receiver, Instant ArrivesAt) : WorldEvent
     {
         /// <summary>True if the message has left its link's queue, and the time replaces an estimate.</summary>
+        [JsonInclude]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         internal bool IsByBandwidth { get; init; }
     }
 

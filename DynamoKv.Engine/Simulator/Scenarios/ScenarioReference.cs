@@ -79,6 +79,7 @@ internal static class ScenarioReference
         | window | A start and an end time, such as `[12s, 27s]`. |
         | percentage | A percentage (`5%`) or a fraction from 0 to 1 (`0.05`). |
         | rate | Operations per second, such as `200/s`. |
+        | data rate | Bits (`kbit/s`, `Mbit/s`, `Gbit/s`) or bytes (`kB/s`, `MB/s`, `GB/s`, `KiB/s`, `MiB/s`, `GiB/s`) per second, such as `16Mbit/s`. |
         | name | Up to 80 lowercase letters, digits and hyphens. |
         | key | A string of 1 to 1,024 bytes. |
         | node | A node name of 1 to 63 letters, digits and hyphens. |

@@ -45,7 +45,7 @@ internal sealed record EventKind(string Name, string Summary, Type Event)
         Create<WorldEvent.MessageSent>("message.sent", "a message was sent"),
         Create<WorldEvent.MessageDelivered>("message.delivered", "a message was delivered"),
         Create<WorldEvent.MessageDropped>("message.dropped", "a message was dropped"),
-        Create<WorldEvent.MessageDelayed>("message.delayed", "a message was delayed"),
+        Create<WorldEvent.MessageDelayed>("message.delayed", "a message was delayed by hand, or has waited for bandwidth"),
         Create<WorldEvent.FaultInjected>("fault.injected", "a fault was injected"),
         Create<WorldEvent.FaultHealed>("fault.healed", "a fault was healed"),
     ];

@@ -18,7 +18,8 @@ internal static class ProfileGenerator
             SwarmProfile.Mixed when isDrawn => DrawFeatures(scenario.Seed),
             _ => ProtocolProfile.Production.Features,
         };
-        scenario = features.HasFlag(ProtocolFeatures.PipelinedRecovery) ? DrawCopyLimits(scenario) : scenario;
+        var drawsLimits = features.HasFlag(ProtocolFeatures.PipelinedRecovery) && !plan.KeepsCopyLimits;
+        scenario = drawsLimits ? DrawCopyLimits(scenario) : scenario;
         var rebuilds = features.HasFlag(ProtocolFeatures.ReplicaRebuild) && scenario.Node.AntiEntropy is not null;
         return plan with
         {

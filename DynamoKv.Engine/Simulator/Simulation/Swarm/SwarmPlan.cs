@@ -14,6 +14,12 @@ internal sealed record SwarmPlan(Scenario Scenario, Expectations Expectations)
     /// <summary>What an operator does during the run, in order. The last procedure can end after the faults.</summary>
     public ImmutableArray<Procedure> Procedures { get; init; } = [];
 
+    /// <summary>True if the values are large enough for the limits of real nodes, so that none are drawn.</summary>
+    public bool KeepsCopyLimits { get; init; }
+
+    /// <summary>The allowance of the <see cref="ResendCheck"/>, or null if the run's faults justify resends.</summary>
+    public long? ResendAllowance { get; init; }
+
     public bool IsReadRepairEnabled => Scenario.Node.ReadRepair != ReadRepairMode.Off;
 
     /// <summary>True if read repair or anti-entropy is enabled, so the replicas must converge.</summary>

@@ -20,6 +20,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         new(plan.Scenario, new MemoryStoreFactory { ValidatesCallerAssumptions = true }, new RunOptions { MaxLogEntries = 300_000 });
     private readonly RunChecker _checker = new(plan.Expectations);
     private readonly Coverage _coverage = new();
+    private readonly ResendCheck? _resends = plan.ResendAllowance is { } bytes ? new ResendCheck(bytes) : null;
     private int _processedEventCount;
     private int _processedDecisionCount;
     private Instant _calm = plan.Calm;
@@ -36,6 +37,11 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
         if (_checker.Verdict.Holds)
         {
             CheckFinalState();
+        }
+
+        if (_resends?.FindViolation() is { } resent)
+        {
+            _checker.Verdict.Add(resent);
         }
 
         return new SwarmOutcome(
@@ -92,6 +98,7 @@ internal sealed class SwarmRun(SwarmPlan plan) : IDisposable
             var entry = _run.Log[_processedEventCount];
             _checker.ProcessEvent(entry);
             CatchUp.ProcessEvent(entry);
+            _resends?.ProcessEvent(entry);
             _coverage.Take(entry);
             if (entry is { What: WorldEvent.NodeCrashed { IsRollback: false }, Node: { } node } && !_run.IsUp(node))
             {

@@ -44,6 +44,7 @@ public sealed class RealRunSupportTests
     [InlineData("at: 1s, slow: { node: A, by: 1ms }", "processing time")]
     [InlineData("at: 1s, disk: { node: A, bitflip: { keys: 1 } }", "corrupted")]
     [InlineData("at: 1s, disk: { node: A, fail_commit: true }", "single commit")]
+    [InlineData("at: 1s, link: { bandwidth: 2MB/s }", "Remove 'bandwidth'")]
     [InlineData("at: 1s, link: { delay: 61s }", "at most 60s")]
     [InlineData("at: 1s, clock: { node: A, drift_ppm: 100001 }", "100,000 ppm")]
     [InlineData("at: 1s, clock: { node: A, offset: -366d }", "365d")]
@@ -84,6 +85,7 @@ public sealed class RealRunSupportTests
 
     [Theory]
     [InlineData("drop_message: { message: 3 }", "message number")]
+    [InlineData("id: f, link: { bandwidth: 2MB/s }", "Remove 'bandwidth'")]
     [InlineData("start: { node: D }", "Use 'join'")]
     [InlineData("command: { node: A, reap: now }", "admin commands")]
     [InlineData("id: f, slow: { node: A, by: 1ms }", "processing time")]
@@ -97,6 +99,11 @@ public sealed class RealRunSupportTests
         Assert.StartsWith("by_hand, action 2 (at 2s): ", problem, StringComparison.Ordinal);
         Assert.Contains(reason, problem, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void Refuses_a_bandwidth_of_the_network() => Assert.StartsWith(
+        "network.bandwidth: ", Assert.Single(RealRunSupport.FindProblems(Read("network: { bandwidth: 1Gbit/s }"))),
+        StringComparison.Ordinal);
 
     [Fact]
     public void Reports_every_problem()

@@ -79,6 +79,9 @@ public sealed class MotionFrameBuilder
             return null;
         }
 
+        // The renderer has only an estimated arrival for a message that waited for bandwidth.
+        needsFullFrame |= viewer.PassedEvents.Any(
+            entry => entry.What is WorldEvent.MessageDelayed { IsByBandwidth: true });
         _viewer = viewer;
         _lastJumpCount = viewer.JumpCount;
         _lastNodeCount = nodes;

@@ -1,0 +1,53 @@
+using DynamoKv.Engine.Simulation.Swarm;
+
+namespace DynamoKv.Tests.Simulation.Recovery;
+
+/// <summary>Tests that each kind of recovery fills a slow link without flooding it.</summary>
+public sealed class SlowLinkRecoveryTests(ITestOutputHelper output)
+{
+    private static readonly string[] Kinds = Enum.GetNames<RecoveryKind>();
+
+    public static MatrixTheoryData<string, int, int> Links => new(Kinds, [10, 50], [1_000, 8_000, 100_000]);
+
+    public static TheoryData<string> AllKinds => [.. Kinds];
+
+    [Theory]
+    [MemberData(nameof(Links))]
+    public void Recovery_fills_the_link_and_leaves_room_for_requests(string kind, int megabits, int valueBytes)
+    {
+        // The link carries the data in eight seconds, unless that would take too many rows for a quick test.
+        var keyCount = Math.Min(megabits * 1_000_000 / valueBytes, 10_000);
+
+        AssertTargets(Measure(kind, megabits, valueBytes, keyCount, seconds: 40));
+    }
+
+    [Theory]
+    [InlineData(nameof(RecoveryKind.Rebuild), 16, 8_000, 3_000, 40)]
+    [InlineData(nameof(RecoveryKind.Hints), 10, 8_000, 3_000, 50)]
+    [InlineData(nameof(RecoveryKind.Join), 10, 100_000, 300, 50)]
+    [InlineData(nameof(RecoveryKind.CatchUp), 10, 100_000, 200, 45)]
+    public void A_longer_recovery_meets_the_same_targets(string kind, int megabits, int bytes, int keys, int seconds) =>
+        AssertTargets(Measure(kind, megabits, bytes, keys, seconds));
+
+    [Theory]
+    [MemberData(nameof(AllKinds))]
+    public void Recovery_finishes_on_a_very_slow_link(string kind) =>
+        Assert.True(Measure(kind, megabits: 2, valueBytes: 8_000, keyCount: 600, seconds: 90).IsFinished);
+
+    [Theory]
+    [MemberData(nameof(AllKinds))]
+    public void Recovery_finishes_if_one_value_takes_longer_than_every_timeout(string kind) =>
+        Assert.True(Measure(kind, megabits: 2, valueBytes: 1_000_000, keyCount: 12, seconds: 300).IsFinished);
+
+    private static void AssertTargets(SlowLinkRecovery.Result result) => Assert.True(
+        result is { IsFinished: true, BytesPerByte: <= 1.3, RateShare: >= 0.7, FailedShare: < 0.01, Suspicions: 0 },
+        result.ToString());
+
+    private SlowLinkRecovery.Result Measure(string kind, int megabits, int valueBytes, int keyCount, int seconds)
+    {
+        var result = SlowLinkRecovery.Measure(
+            Enum.Parse<RecoveryKind>(kind), megabits, valueBytes, keyCount, TimeSpan.FromSeconds(seconds));
+        output.WriteLine($"{kind} at {megabits} Mbit/s, {keyCount} values of {valueBytes} bytes: {result}");
+        return result;
+    }
+}
