@@ -62,7 +62,8 @@ internal static class MessageSize
     };
 
     private static long OfBody(Message.OfMembership message) =>
-        (4 * FixedBytes) + OfHorizon(message.Horizon) + Sum(message.View.Members, static member => OfMember(member.Record))
+        (4 * FixedBytes) + OfHorizon(message.Horizon)
+        + Sum(message.View.Members, static member => OfMember(member.Record))
         + (message.DiskRegistry is { } registry ? (1 + registry.Disks.Length) * (ClockEntryBytes + FixedBytes) : 0)
         + ((message.GivenUp?.Members.Length ?? 0) * ClockEntryBytes);
 
@@ -107,9 +108,11 @@ internal static class MessageSize
         MemberBytes + record.Id.Value.Length + record.Address.Length + OfText(record.Rack ?? "")
         + (record.Stays.Length * StayBytes);
 
-    private static long OfRows(ImmutableArray<KeyVersions> rows) => Sum(rows, static row => OfRow(row.Key, row.Versions));
+    private static long OfRows(ImmutableArray<KeyVersions> rows) =>
+        Sum(rows, static row => OfRow(row.Key, row.Versions));
 
-    private static long OfRows(ImmutableArray<TransferRow> rows) => Sum(rows, static row => OfRow(row.Key, row.Versions));
+    private static long OfRows(ImmutableArray<TransferRow> rows) =>
+        Sum(rows, static row => OfRow(row.Key, row.Versions));
 
     private static long OfRow(Key key, SiblingSet versions) => (2 * NumberBytes) + OfKey(key) + versions.EncodedSize;
 

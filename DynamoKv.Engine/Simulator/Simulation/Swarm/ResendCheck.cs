@@ -31,7 +31,7 @@ internal sealed class ResendCheck(long allowance)
         "ResendsAreBounded",
         string.Create(
             CultureInfo.InvariantCulture,
-            $"Recovery delivered {_neededBytes:N0} bytes of rows, and {_repeatedBytes:N0} bytes of the same rows again."),
+            $"Recovery delivered {_neededBytes:N0} bytes of rows, and {_repeatedBytes:N0} bytes of them again."),
         [_lastRepeat]);
 
     private static KeyVersions[] GetRows(Message message) => message switch

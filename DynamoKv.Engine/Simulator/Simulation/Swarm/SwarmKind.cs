@@ -23,9 +23,9 @@ namespace DynamoKv.Engine.Simulation.Swarm;
 /// <item><c>--presumptions true</c> commits a plan of joins and leaves, and makes nodes wrongly presume healthy peers
 /// lost while the keys move. In some runs, the leaving members are also down or partitioned for a while. No operator
 /// gives up a copy that counted toward W, so no write may be lost.</item>
-/// <item><c>--slow true</c> runs a rebuild, a return, a join or a leave with large values over slow links, always in the
-/// production profile. Some runs kill either side, or reap a delete while the value is still queued. The others must
-/// deliver few rows twice.</item>
+/// <item><c>--slow true</c> runs a rebuild, a return, a join or a leave with large values over slow links, always in
+/// the production profile. Some runs kill either side, or reap a delete while the value is still queued. The others
+/// must deliver few rows twice.</item>
 /// </list>
 /// </remarks>
 /// <param name="CommandLineOptions">The "swarm" command options that select the variant. Empty for the default.</param>

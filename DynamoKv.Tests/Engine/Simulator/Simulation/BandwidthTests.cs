@@ -148,7 +148,7 @@ public sealed class BandwidthTests
     }
 
     [Theory]
-    [InlineData("recovery_rate: 2MB/s", "", "Set 'profile: production'")]
+    [InlineData("profile: plain, recovery_rate: 2MB/s", "", "Set 'profile: production'")]
     [InlineData("profile: production, recovery_rate: 100", "", "such as 16Mbit/s or 2MB/s")]
     [InlineData("hints: off", "network: { bandwidth: 16Mb/s }", "'16Mb/s' is not a valid data rate")]
     public void An_invalid_rate_is_refused_with_advice(string cluster, string rest, string advice) => Assert.Contains(

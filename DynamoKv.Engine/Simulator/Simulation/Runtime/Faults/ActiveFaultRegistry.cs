@@ -84,7 +84,8 @@ internal sealed class ActiveFaultRegistry(SimulationWorld world)
 
     private Action ApplyLink(LinkAction link)
     {
-        var (sender, receiver) = (world.Nodes.GetIndexOrWildcard(link.Sender), world.Nodes.GetIndexOrWildcard(link.Receiver));
+        var sender = world.Nodes.GetIndexOrWildcard(link.Sender);
+        var receiver = world.Nodes.GetIndexOrWildcard(link.Receiver);
         var rule = new DegradedLinkRule(sender, receiver, link.Delay, link.Loss, link.Duplicate);
         if (link.Bandwidth is null)
         {

@@ -43,10 +43,12 @@ internal sealed class BandwidthTable(NodeTable nodes, long? nodeRate)
     }
 
     private static bool HasBandwidth(PlannedAction action) =>
-        action is PlannedAction.Link { Bandwidth: not null } || (action is PlannedAction.Do plain && HasBandwidth(plain.Action));
+        action is PlannedAction.Link { Bandwidth: not null }
+        || (action is PlannedAction.Do plain && HasBandwidth(plain.Action));
 
     private static bool HasBandwidth(ScenarioAction action) =>
-        action is LinkAction { Bandwidth: not null } || (action is PlanFaultAction plan && HasBandwidth(plan.Fault.What));
+        action is LinkAction { Bandwidth: not null }
+        || (action is PlanFaultAction plan && HasBandwidth(plan.Fault.What));
 
     private Port GetPort(int node)
     {

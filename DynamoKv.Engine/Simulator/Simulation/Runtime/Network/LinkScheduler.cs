@@ -74,7 +74,8 @@ internal sealed class LinkScheduler(SimulationWorld world) : IScheduledTask
         var (link, now) = (Bandwidths.GetLink(due.Sender, due.Node), world.Now);
         link.IsScheduled = false;
         var isCut = world.Network.IsCut(link.Sender, link.Receiver);
-        if (link.Count > 0 && (isCut || world.Processes[link.Sender].IsPaused || world.Processes[link.Receiver].IsPaused))
+        var isPaused = world.Processes[link.Sender].IsPaused || world.Processes[link.Receiver].IsPaused;
+        if (link.Count > 0 && (isCut || isPaused))
         {
             Stall(link, isCut ? DropReason.Partition : DropReason.Loss);
             return;

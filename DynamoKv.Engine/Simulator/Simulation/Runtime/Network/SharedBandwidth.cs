@@ -8,7 +8,7 @@ internal sealed class SharedBandwidth
     /// <summary>The rate, which is infinite if nothing limits it.</summary>
     public double BytesPerSecond { get; set; } = double.PositiveInfinity;
 
-    /// <summary>Reserves time for bytes after all earlier reservations, and returns when the last byte leaves.</summary>
+    /// <summary>Reserves time for bytes after earlier reservations, and returns when the last byte leaves.</summary>
     public Instant Reserve(long bytes, Instant now)
     {
         if (double.IsPositiveInfinity(BytesPerSecond))

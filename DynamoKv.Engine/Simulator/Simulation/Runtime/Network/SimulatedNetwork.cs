@@ -66,7 +66,8 @@ internal sealed class SimulatedNetwork
 
         var number = ++_lastMessageNumber;
         var link = GetLinkModel(sender, receiver);
-        var (original, copy) = link.DrawArrivals(message, now + wait, EvaluateRules(sender, receiver, link.FaultRandom));
+        var fault = EvaluateRules(sender, receiver, link.FaultRandom);
+        var (original, copy) = link.DrawArrivals(message, now + wait, fault);
         if (original is not { } arrival)
         {
             LogLoss(number, sender, receiver, message, now, cause);

@@ -4,7 +4,7 @@ using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation.Recovery;
 
-/// <summary>Measures one recovery of a cluster with real nodes' settings, while small requests go to every node.</summary>
+/// <summary>Measures one recovery with real nodes' settings, while small requests go to every node.</summary>
 /// <remarks>The cluster is loaded at full speed. Every node then has the given rate in each direction.</remarks>
 internal sealed class SlowLinkRecovery
 {
@@ -182,8 +182,8 @@ internal sealed class SlowLinkRecovery
     }
 
     /// <summary>The figures of one recovery.</summary>
-    /// <param name="BytesPerByte">All bytes that the receiving nodes got, per byte of the values that they lacked.</param>
-    /// <param name="RateShare">The rate of stored values since the first row was sent, as a share of the link's.</param>
+    /// <param name="BytesPerByte">All bytes that the receivers got, per byte of the values that they lacked.</param>
+    /// <param name="RateShare">The rate of stored values since the first row was sent, over the link's rate.</param>
     /// <param name="FailedShare">The largest share of small requests that failed through one node.</param>
     /// <param name="Suspicions">How often a failure detector marked a running node as suspect or down.</param>
     public sealed record Result(
