@@ -6,12 +6,13 @@ namespace DynamoKv.Tests.Simulation.Swarm;
 [Slow]
 public sealed class SlowLinkSwarmTests
 {
-    private const int SeedCount = 30;
+    private const int FirstSeed = 31;
+    private const int SeedCount = 35;
 
     [Fact]
     public void Recovery_over_slow_links_resends_little_and_revives_no_deleted_key()
     {
-        var outcomes = Enumerable.Range(1, SeedCount)
+        var outcomes = Enumerable.Range(FirstSeed, SeedCount)
             .Select(seed => SwarmKind.SlowLinks.RunSeed((ulong)seed, SwarmProfile.Production))
             .Select(outcome => (outcome.FailureReport, outcome.Verdict.AcknowledgedWrites)).ToList();
 
