@@ -5,7 +5,8 @@ internal sealed class DelayedMessageScheduler(TransportContext context)
 {
     private long _pendingCount;
 
-    public void Schedule(NodeId peer, TimeSpan delay, Action deliver)
+    /// <summary>Returns false if the message was dropped.</summary>
+    public bool Schedule(NodeId peer, TimeSpan delay, Action deliver)
     {
         if (delay == TimeSpan.Zero)
         {
@@ -19,7 +20,10 @@ internal sealed class DelayedMessageScheduler(TransportContext context)
         {
             Interlocked.Decrement(ref _pendingCount);
             context.Monitor.GetCounters(peer).RecordFaultDrop();
+            return false;
         }
+
+        return true;
     }
 
     private async Task DeliverAsync(TimeSpan delay, Action deliver)

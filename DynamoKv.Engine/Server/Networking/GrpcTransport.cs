@@ -104,6 +104,9 @@ internal sealed class GrpcTransport : ITransport, IPeerRequestSender, ISeedReque
     public int? GetWireVersion(NodeId peer) => _links.Find(peer)?.CommonWireVersion;
 
     /// <inheritdoc/>
+    public TimeSpan GetLinkDelay(NodeId peer) => _links.GetDelay(peer);
+
+    /// <inheritdoc/>
     public bool IsAway(NodeId peer) => _links.Find(peer) is { IsAway: true };
 
     /// <inheritdoc/>
@@ -177,14 +180,21 @@ internal sealed class GrpcTransport : ITransport, IPeerRequestSender, ISeedReque
                 link is { State: LinkState.Connected, IsAway: false } && !_peers.Sessions.IsConnected(peer), link.Address)
             : new(peer, null, false, null);
         var isTried = link?.Counters is { Connections: > 0 } or { LastError: not null };
-        return status with { IsTried = isTried, Rejection = link?.Rejection };
+        return status with { IsTried = isTried, Rejection = link?.Rejection, Delay = GetConnectedDelay(peer) };
     }
+
+    // Messages also wait for a connection attempt, but such a link is broken rather than slow.
+    private TimeSpan GetConnectedDelay(NodeId peer) =>
+        _links.Find(peer) is { State: LinkState.Connected } ? GetLinkDelay(peer) : TimeSpan.Zero;
 
     private PeerMetrics GetPeerMetrics(NodeId peer, PeerCounters counters)
     {
         var link = _links.Find(peer);
         return new PeerMetrics(
             peer, _peers.Addresses.Find(peer), link?.State ?? LinkState.Idle, link?.QueuedMessageCount ?? 0, counters.Sent.Snapshot,
-            counters.Received.Snapshot, counters.Dropped, counters.Connections, counters.LastError);
+            counters.Received.Snapshot, counters.Dropped, counters.Connections, counters.LastError)
+        {
+            Delay = GetConnectedDelay(peer),
+        };
     }
 }

@@ -17,6 +17,12 @@ internal interface ITransport
     /// <inheritdoc cref="NodeEnvironment.GetWireVersion"/>
     int? GetWireVersion(NodeId peer) => null;
 
+    /// <summary>
+    /// Returns the age of the oldest message that may still reach a peer, or zero if there is none. For a peer that
+    /// runs 0.13.0, a message no longer counts once it is written to the connection.
+    /// </summary>
+    TimeSpan GetLinkDelay(NodeId peer) => TimeSpan.Zero;
+
     /// <summary>Returns true if the peer announced a shutdown or disconnected, and has not reconnected.</summary>
     bool IsAway(NodeId peer) => false;
 

@@ -46,15 +46,27 @@ internal sealed class InboundConnections(
         CancellationToken cancellation)
     {
         using var session = sessions.StartSession(peer.Sender, peer.Process, cancellation);
+        using var writing = new SemaphoreSlim(1);
+        var write = SerializeWrites(output, writing, cancellation);
+        var acknowledger = new BatchAcknowledger(context.Time, context.Options.PingAfter / 4);
         var intake = new IncomingStreamHandler(
             peer.Sender, receiver, context.Monitor.GetCounters(peer.Sender), context.Faults,
-            context.Options.MaxMessageBytes, delays.Schedule, () => context.Tasks.Track(Task.Run(session.Cancel)));
-        var goAway = SendGoAwayOnStopAsync(output, session.Cancellation);
+            context.Options.MaxMessageBytes, Schedule, () => context.Tasks.Track(Task.Run(session.Cancel)));
+        var version = Math.Min(peer.Versions.Newest, context.Options.Versions.Newest);
+        var replies = Task.WhenAll(
+            SendGoAwayOnStopAsync(write, session.Cancellation),
+            version >= BatchAcknowledger.FirstWireVersion
+                ? acknowledger.RunAsync(count => write(CreateAcknowledgement(count)), session.Cancellation)
+                : Task.CompletedTask);
         try
         {
             while (await input.MoveNext(session.Cancellation).ConfigureAwait(false))
             {
                 intake.Receive(input.Current);
+                if (!intake.IsReassembling)
+                {
+                    acknowledger.Record();
+                }
             }
         }
         catch (Exception error) when ((error as WireException ?? intake.DecodeError) is { } malformed)
@@ -68,13 +80,41 @@ internal sealed class InboundConnections(
         {
             context.Monitor.CountUnknownKindsAndFields(intake.UnknownMessages, intake.UnknownFields);
             session.Cancel();
-            await goAway.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await replies.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        void Schedule(NodeId sender, TimeSpan delay, Action deliver)
+        {
+            acknowledger.Postpone(delay);
+            delays.Schedule(sender, delay, deliver);
         }
     }
 
-    private async Task SendGoAwayOnStopAsync(IServerStreamWriter<WireFrame> output, CancellationToken cancellation)
+    // The end of the session does not cancel a write, which would abort the call and lose its status.
+    private static Func<WireFrame, Task> SerializeWrites(
+        IServerStreamWriter<WireFrame> output, SemaphoreSlim writing, CancellationToken cancellation) => async frame =>
+    {
+        await writing.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            await output.WriteAsync(frame, cancellation).ConfigureAwait(false);
+        }
+        finally
+        {
+            writing.Release();
+        }
+    };
+
+    private static WireFrame CreateAcknowledgement(long count)
+    {
+        var writer = new WireWriter();
+        writer.WriteInt64(FrameField.DeliveredBatches, count);
+        return WireFrame.Create(writer.Written);
+    }
+
+    private async Task SendGoAwayOnStopAsync(Func<WireFrame, Task> write, CancellationToken cancellation)
     {
         await _stopping.Task.WaitAsync(cancellation).ConfigureAwait(false);
-        await output.WriteAsync(WireFrame.Create(FrameField.GoAway, []), cancellation).ConfigureAwait(false);
+        await write(WireFrame.Create(FrameField.GoAway, [])).ConfigureAwait(false);
     }
 }

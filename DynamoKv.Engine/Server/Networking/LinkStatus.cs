@@ -8,6 +8,9 @@ internal sealed record LinkStatus(NodeId Peer, string? SendError, bool IsReceive
 {
     public bool IsBroken => IsReceiveBlocked || SendError is not null;
 
+    /// <summary>The age of the oldest undelivered message, or zero if there is none or no connection.</summary>
+    public TimeSpan Delay { get; init; }
+
     /// <summary>True once a connection attempt has succeeded or failed.</summary>
     public bool IsTried { get; init; }
 

@@ -16,11 +16,15 @@ internal sealed class OutboundLinks(
         context.Options, context.Time, dialer, peers.ResolveAsync, notice => context.Monitor.ReportOutbound(notice),
         jitter);
 
+    private HeldMessages? _held; // Created by the first injected fault.
     private volatile bool _isClosed;
 
     public bool IsClosed => _isClosed;
 
     public PeerLink? Find(NodeId peer) => _links.TryGetValue(peer, out var link) ? link : null;
+
+    /// <inheritdoc cref="ITransport.GetLinkDelay"/>
+    public TimeSpan GetDelay(NodeId peer) => Volatile.Read(ref _held)?.GetDelay(peer) ?? GetDelayOfLink(peer);
 
     public void Send(NodeId receiver, Message message)
     {
@@ -72,6 +76,8 @@ internal sealed class OutboundLinks(
         return Task.WhenAll(_links.Values.Select(link => link.DisposeAsync().AsTask()));
     }
 
+    private TimeSpan GetDelayOfLink(NodeId peer) => Find(peer)?.Delay ?? TimeSpan.Zero;
+
     // This is a separate method so that Send does not allocate the closure.
     private void SendWithFaults(NodeId receiver, Message message)
     {
@@ -81,9 +87,15 @@ internal sealed class OutboundLinks(
             context.Monitor.GetCounters(receiver).RecordFaultDrop();
         }
 
+        var held = LazyInitializer.EnsureInitialized(ref _held, () => new HeldMessages(context.Time, GetDelayOfLink));
         for (var copy = 0; copy < verdict.Copies; copy++)
         {
-            delays.Schedule(receiver, verdict.Delay, () => SendNow(receiver, message));
+            var release = held.Hold(receiver);
+            Action send = () => SendNow(receiver, message);
+            if (!delays.Schedule(receiver, verdict.Delay, send + release))
+            {
+                release();
+            }
         }
     }
 

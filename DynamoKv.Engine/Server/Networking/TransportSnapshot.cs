@@ -32,7 +32,11 @@ internal enum LinkState
 /// <summary>Traffic statistics for one peer, and its last connection error (null while it is reachable).</summary>
 /// <param name="Connections">The number of successful connections, including reconnects.</param>
 internal sealed record PeerMetrics(
-    NodeId Peer, string? Address, LinkState State, int Queued, Traffic Sent, Traffic Received, DroppedMessages Dropped, long Connections, string? Trouble);
+    NodeId Peer, string? Address, LinkState State, int Queued, Traffic Sent, Traffic Received, DroppedMessages Dropped, long Connections, string? Trouble)
+{
+    /// <inheritdoc cref="LinkStatus.Delay"/>
+    public TimeSpan Delay { get; init; }
+}
 
 /// <summary>Traffic counters for one direction.</summary>
 /// <param name="Batches">The number of frames.</param>

@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Runtime.Network;
 
@@ -18,7 +19,7 @@ internal sealed class ScenarioLinks(NodeId self, NetworkOptions options, ulong s
     private readonly DeterministicRandom _root = new(seed);
     private readonly Dictionary<NodeId, LinkModel> _links = [];
     private readonly List<(NodeId? Receiver, DegradedLinkRule Rule)> _faults = [];
-    private readonly PriorityQueue<(NodeId, Message), (long Due, long Order)> _held = new();
+    private readonly PriorityQueue<(NodeId, Message, Action?), (long Due, long Order)> _held = new();
     private long _lastOrder;
 
     public Instant? NextDueAt
@@ -51,7 +52,8 @@ internal sealed class ScenarioLinks(NodeId self, NetworkOptions options, ulong s
     }
 
     /// <summary>Loses a message, or holds it and any duplicate. Returns false if too many messages are held.</summary>
-    public bool TryAdd(NodeId receiver, Message message, Instant now)
+    /// <param name="ages">Counts each copy until the action that <see cref="TakeDue"/> returns is called.</param>
+    public bool TryAdd(NodeId receiver, Message message, Instant now, HeldMessages? ages = null)
     {
         lock (_gate)
         {
@@ -66,7 +68,7 @@ internal sealed class ScenarioLinks(NodeId self, NetworkOptions options, ulong s
             {
                 if (arrival is { } due)
                 {
-                    _held.Enqueue((receiver, message), (due.Microseconds, ++_lastOrder));
+                    _held.Enqueue((receiver, message, ages?.Hold(receiver)), (due.Microseconds, ++_lastOrder));
                 }
             }
 
@@ -75,7 +77,7 @@ internal sealed class ScenarioLinks(NodeId self, NetworkOptions options, ulong s
     }
 
     /// <summary>Removes and returns the earliest message that is due, or returns null if there is none.</summary>
-    public (NodeId Receiver, Message Message)? TakeDue(Instant now)
+    public (NodeId Receiver, Message Message, Action? Release)? TakeDue(Instant now)
     {
         lock (_gate)
         {

@@ -13,6 +13,7 @@ internal sealed partial class ScenarioTransport : ITransport, IDisposable
 
     private readonly ITransport _inner;
     private readonly ScenarioLinks _links;
+    private readonly HeldMessages _ages;
     private readonly NodeTraceWriter _trace;
     private readonly ILogger _log;
     private readonly long _startTimestamp = TimeProvider.System.GetTimestamp();
@@ -23,6 +24,7 @@ internal sealed partial class ScenarioTransport : ITransport, IDisposable
     public ScenarioTransport(ITransport inner, ScenarioLinks links, NodeTraceWriter trace, ILogger log)
     {
         (_inner, _links, _trace, _log) = (inner, links, trace, log);
+        _ages = new HeldMessages(TimeProvider.System, inner.GetLinkDelay);
         _thread = new Thread(Run) { IsBackground = true, Name = "Scenario network" };
         _thread.Start();
     }
@@ -38,7 +40,7 @@ internal sealed partial class ScenarioTransport : ITransport, IDisposable
     public void Post(NodeId receiver, Message message)
     {
         _trace.RecordMessage(receiver, message, isSent: true);
-        if (!_links.TryAdd(receiver, message, Now) && !_hasOverflowed)
+        if (!_links.TryAdd(receiver, message, Now, _ages) && !_hasOverflowed)
         {
             _hasOverflowed = true;
             Overflowed(_log, ScenarioLinks.MaxHeldMessages);
@@ -48,6 +50,8 @@ internal sealed partial class ScenarioTransport : ITransport, IDisposable
     public void Flush() => _changed.Set();
 
     public int? GetWireVersion(NodeId peer) => _inner.GetWireVersion(peer);
+
+    public TimeSpan GetLinkDelay(NodeId peer) => _ages.GetDelay(peer);
 
     public bool IsAway(NodeId peer) => _inner.IsAway(peer);
 
@@ -84,9 +88,10 @@ internal sealed partial class ScenarioTransport : ITransport, IDisposable
     private void SendDueMessages()
     {
         var hasPosted = false;
-        for (var now = Now; _links.TakeDue(now) is var (receiver, message); hasPosted = true)
+        for (var now = Now; _links.TakeDue(now) is var (receiver, message, release); hasPosted = true)
         {
             _inner.Post(receiver, message);
+            release?.Invoke();
         }
 
         if (hasPosted)

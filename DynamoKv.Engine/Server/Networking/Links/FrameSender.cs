@@ -4,7 +4,8 @@ using DynamoKv.Engine.Networking.Wire;
 namespace DynamoKv.Engine.Networking.Links;
 
 /// <summary>Sends each frame with one write, and splits messages that exceed the frame size into parts.</summary>
-internal sealed class FrameSender(PeerCounters counters)
+/// <param name="onWritten">Called after each frame, or after its last part.</param>
+internal sealed class FrameSender(PeerCounters counters, Action onWritten)
 {
     private const int MaxPartBytes = NodeGrpcService.MaxFrameBytes - 64; // Leaves space for the part header.
 
@@ -17,11 +18,14 @@ internal sealed class FrameSender(PeerCounters counters)
             if (bytes.Length > NodeGrpcService.MaxFrameBytes)
             {
                 await SendPartsAsync(stream, bytes, cancellation).ConfigureAwait(false);
-                continue;
+            }
+            else
+            {
+                await stream.SendAsync(WireFrame.Create(bytes), cancellation).ConfigureAwait(false);
+                counters.Sent.RecordFrame(frame.MessageCount, bytes.Length);
             }
 
-            await stream.SendAsync(WireFrame.Create(bytes), cancellation).ConfigureAwait(false);
-            counters.Sent.RecordFrame(frame.MessageCount, bytes.Length);
+            onWritten();
         }
     }
 

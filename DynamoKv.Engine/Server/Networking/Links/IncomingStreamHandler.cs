@@ -35,6 +35,9 @@ internal sealed class IncomingStreamHandler
     /// <summary>The error that the node found while decoding a frame, or null if there was none.</summary>
     public WireException? DecodeError => _decodeError;
 
+    /// <inheritdoc cref="MessageFrameReader.IsReassembling"/>
+    public bool IsReassembling => _reader.IsReassembling;
+
     /// <summary>Accepts a frame and disposes it after it has been decoded.</summary>
     /// <exception cref="WireException">The frame is malformed.</exception>
     public void Receive(WireFrame frame)

@@ -10,6 +10,9 @@ internal sealed class MessageFrameReader(int maxMessageBytes, Action<Message> on
 
     public WireSkipCounters SkipCounters { get; } = new();
 
+    /// <summary>True between the first and the last part of a message.</summary>
+    public bool IsReassembling => _reassemblyBuffer is not null;
+
     /// <summary>Decodes a frame and returns the number of complete, recognized messages.</summary>
     /// <exception cref="WireException">The frame is malformed. Earlier messages were already delivered.</exception>
     public int Read(ReadOnlySpan<byte> frame)

@@ -13,13 +13,15 @@ internal static class PeerChannelFactory
         options.Certificates is null ? address : HttpsScheme + address[address.IndexOf(':', StringComparison.Ordinal)..];
 
     /// <summary>Creates a channel that connects on first use, with the certificate that is current now.</summary>
-    public static GrpcChannel CreateChannel(string address, TransportOptions options, Action? onCertificate = null)
+    /// <param name="socket">The socket of the channel's only connection, or null to use a default socket.</param>
+    public static GrpcChannel CreateChannel(
+        string address, TransportOptions options, MessageSocket? socket, Action? onCertificate = null)
     {
         var effectiveAddress = GetEffectiveAddress(address, options);
         var isSecure = effectiveAddress.StartsWith(HttpsScheme, StringComparison.Ordinal);
         return GrpcChannel.ForAddress(effectiveAddress, new GrpcChannelOptions
         {
-            HttpHandler = CreateHttpHandler(options, onCertificate),
+            HttpHandler = CreateHttpHandler(options, socket, onCertificate),
             DisposeHttpClient = true,
             Credentials = isSecure ? ChannelCredentials.SecureSsl : ChannelCredentials.Insecure,
             MaxReceiveMessageSize = NodeGrpcService.MaxFrameBytes,
@@ -29,8 +31,10 @@ internal static class PeerChannelFactory
         });
     }
 
-    private static SocketsHttpHandler CreateHttpHandler(TransportOptions options, Action? onCertificate) => new()
+    private static SocketsHttpHandler CreateHttpHandler(
+        TransportOptions options, MessageSocket? socket, Action? onCertificate) => new()
     {
+        ConnectCallback = socket is null ? null : (to, token) => socket.ConnectAsync(to.DnsEndPoint, token),
         AllowAutoRedirect = false,
         UseProxy = false,
         UseCookies = false,

@@ -28,7 +28,8 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
         // Disposing the timeout source stops its timer.
         var lifetime = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
         var hasSeenCertificate = false;
-        var channel = PeerChannelFactory.CreateChannel(normalized, options, () => hasSeenCertificate = true);
+        var socket = purpose == ConnectionPurpose.Messages ? new MessageSocket() : null;
+        var channel = PeerChannelFactory.CreateChannel(normalized, options, socket, () => hasSeenCertificate = true);
         try
         {
             var call = channel.CreateCallInvoker().AsyncDuplexStreamingCall(
@@ -40,11 +41,12 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
                 RecordAddresses(stream, normalized);
             }
 
-            return new OutgoingPeerConnection(channel, stream, lifetime);
+            return new OutgoingPeerConnection(channel, socket, stream, lifetime);
         }
         catch (Exception error)
         {
             channel.Dispose();
+            socket?.Dispose();
             lifetime.Dispose();
             if (error is RpcException { StatusCode: StatusCode.AlreadyExists } duplicate)
             {
@@ -111,7 +113,8 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
 
 /// <summary>Owns an authenticated peer stream, its gRPC channel and its cancellation source.</summary>
 internal sealed class OutgoingPeerConnection(
-    GrpcChannel channel, AuthenticatedPeerStream stream, CancellationTokenSource lifetime) : IDisposable
+    GrpcChannel channel, MessageSocket? socket, AuthenticatedPeerStream stream, CancellationTokenSource lifetime)
+    : IDisposable
 {
     public AuthenticatedPeerStream Stream => stream;
 
@@ -119,6 +122,7 @@ internal sealed class OutgoingPeerConnection(
     {
         stream.Dispose();
         channel.Dispose();
+        socket?.Dispose(); // The channel may close its connection only later.
         lifetime.Dispose();
     }
 }

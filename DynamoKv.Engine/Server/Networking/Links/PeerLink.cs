@@ -12,6 +12,7 @@ internal sealed class PeerLink : IAsyncDisposable
 {
     private readonly NodeId _peer;
     private readonly PeerLinkDependencies _dependencies;
+    private readonly LinkBacklog _backlog;
     private readonly SendQueue _queue;
     private readonly FrameSender _sender;
     private readonly ReconnectBackoff _backoff;
@@ -20,7 +21,7 @@ internal sealed class PeerLink : IAsyncDisposable
     private List<OutgoingFrame> _framesInFlight = [];
     private int _attemptCount;
     private long _latestPeerStartTime, _dialedPeerStartTime; // Process start times, used to detect that the peer has restarted.
-    private long _changedAt;
+    private long _changedAt, _writtenCount;
     private volatile string? _address, _rejection;
     private volatile TaskCompletionSource _retrySignal = new();
     private volatile LinkState _state;
@@ -31,8 +32,10 @@ internal sealed class PeerLink : IAsyncDisposable
     {
         (_peer, _dependencies, Counters) = (peer, dependencies, counters);
         var options = dependencies.Options;
-        _queue = new SendQueue(options.MaxQueuedMessages, options.MaxQueuedBytes, options.BatchBytes, options.MaxMessageBytes);
-        _sender = new FrameSender(counters);
+        _backlog = new LinkBacklog(dependencies.Time);
+        _queue = new SendQueue(
+            options.MaxQueuedMessages, options.MaxQueuedBytes, options.BatchBytes, options.MaxMessageBytes, _backlog);
+        _sender = new FrameSender(counters, OnBatchWritten);
         _backoff = new ReconnectBackoff(options.FirstRest, options.LongestRest, dependencies.JitterSource.Stream(peer.Value));
         _connectionLoop = Task.Run(RunAsync);
     }
@@ -57,6 +60,9 @@ internal sealed class PeerLink : IAsyncDisposable
     public TimeSpan TimeSinceChange => _dependencies.Time.GetElapsedTime(Interlocked.Read(ref _changedAt));
 
     public int QueuedMessageCount => _queue.Count;
+
+    /// <inheritdoc cref="ITransport.GetLinkDelay"/>
+    public TimeSpan Delay => _backlog.Delay;
 
     private bool HasPeerRestarted => Interlocked.Read(ref _latestPeerStartTime) != _dialedPeerStartTime;
 
@@ -156,7 +162,7 @@ internal sealed class PeerLink : IAsyncDisposable
         Interlocked.Exchange(ref _changedAt, connectedAt);
         _wireVersion = Math.Min(call.Stream.ServerChallenge.Versions.Newest, _dependencies.Options.Versions.Newest);
         (_state, _attemptCount, _isPeerAway, Counters.LastError) = (LinkState.Connected, 0, false, null);
-        _rejection = null;
+        (_rejection, _writtenCount) = (null, 0);
         Counters.RecordConnection();
         _dependencies.OnNotice(new TransportNotice(TransportNoticeKind.Connected, _peer, $"Connected to {_peer} at {PeerChannelFactory.GetEffectiveAddress(address, _dependencies.Options)}."));
         try
@@ -235,8 +241,19 @@ internal sealed class PeerLink : IAsyncDisposable
             using (frame)
             {
                 // Newer versions may send other fields.
-                _isPeerAway |= new WireReader(frame.Bytes, new WireSkipCounters()).TrySeekField(FrameField.GoAway);
+                var reader = new WireReader(frame.Bytes, new WireSkipCounters());
+                _isPeerAway |= reader.TrySeekField(FrameField.GoAway);
+                _backlog.Acknowledge(reader.ReadInt64(FrameField.DeliveredBatches));
             }
+        }
+    }
+
+    // An older peer acknowledges nothing, so a finished write is the best evidence of delivery.
+    private void OnBatchWritten()
+    {
+        if (_wireVersion < BatchAcknowledger.FirstWireVersion)
+        {
+            _backlog.Acknowledge(++_writtenCount);
         }
     }
 

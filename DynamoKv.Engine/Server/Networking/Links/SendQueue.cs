@@ -10,7 +10,9 @@ namespace DynamoKv.Engine.Networking.Links;
 /// </summary>
 /// <param name="maxMessages">The limit on queued messages, excluding messages being written.</param>
 /// <param name="maxBytes">The limit on queued bytes. A single message may exceed the limit.</param>
-internal sealed class SendQueue(int maxMessages, long maxBytes, int targetFrameBytes, int maxMessageBytes)
+/// <param name="backlog">Records each frame as a batch, until the consumer reports its delivery.</param>
+internal sealed class SendQueue(
+    int maxMessages, long maxBytes, int targetFrameBytes, int maxMessageBytes, LinkBacklog backlog)
 {
     private const int MaxSpareFrames = 4;
 
@@ -104,13 +106,14 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int targetFrameB
         }
     }
 
-    /// <summary>Discards all queued messages and returns their count.</summary>
+    /// <summary>Discards all queued messages and returns their count. No connection may be open.</summary>
     public int Clear()
     {
         lock (_gate)
         {
             var count = _count;
             _queuedFrames.Clear();
+            backlog.Clear();
             (_count, _bytes, _currentFrame) = (0, 0, null);
             return count;
         }
@@ -154,7 +157,11 @@ internal sealed class SendQueue(int maxMessages, long maxBytes, int targetFrameB
 
     private void RecordEnqueued(OutgoingFrame frame, int length)
     {
-        frame.MessageCount++;
+        if (frame.MessageCount++ == 0)
+        {
+            backlog.Add();
+        }
+
         _count++;
         _bytes += length;
         if (frame.Writer.Length >= targetFrameBytes)

@@ -12,4 +12,5 @@ internal static class FrameField
     public const int Question = 7;
     public const int Answer = 8;
     public const int GoAway = 9;
+    public const int DeliveredBatches = 10;
 }

@@ -10,7 +10,7 @@ public sealed class PeerLinkComponentTests
     private static readonly NodeId B = new("b");
 
     private static SendQueue CreateQueue(int maxMessages = 1_000, long maxBytes = long.MaxValue, int maxMessageBytes = 1_000_000) =>
-        new(maxMessages, maxBytes, targetFrameBytes: 1_000, maxMessageBytes);
+        new(maxMessages, maxBytes, targetFrameBytes: 1_000, maxMessageBytes, new LinkBacklog(TimeProvider.System));
 
     [Fact]
     public void Send_queue_enforces_its_message_limit()

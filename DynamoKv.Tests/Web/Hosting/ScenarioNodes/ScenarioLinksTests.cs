@@ -16,7 +16,7 @@ public sealed class ScenarioLinksTests
         links.TryAdd(B, Ping, new Instant(100));
 
         Assert.Null(links.TakeDue(new Instant(1_599)));
-        Assert.Equal((B, Ping), links.TakeDue(new Instant(1_600)));
+        Assert.Equal((B, Ping, null), links.TakeDue(new Instant(1_600)));
         Assert.Null(links.NextDueAt);
     }
 

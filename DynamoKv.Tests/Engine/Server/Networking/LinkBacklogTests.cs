@@ -1,0 +1,104 @@
+using System.Threading.Channels;
+using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Links;
+
+namespace DynamoKv.Tests.Networking;
+
+/// <summary>Tests the bookkeeping behind a link's delay, without a network.</summary>
+public sealed class LinkBacklogTests
+{
+    private static readonly NodeId B = new("b");
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    private readonly ManualTimeProvider _time = new();
+    private readonly LinkBacklog _backlog;
+
+    public LinkBacklogTests() => _backlog = new LinkBacklog(_time);
+
+    [Theory]
+    [InlineData(0, 3)]
+    [InlineData(2, 1)]
+    [InlineData(3, 0)]
+    [InlineData(long.MaxValue, 0)]
+    public void Delay_is_the_age_of_the_oldest_unacknowledged_batch(long delivered, int seconds)
+    {
+        for (var batch = 0; batch < 3; batch++)
+        {
+            _backlog.Add();
+            _time.Advance(Second);
+        }
+
+        _backlog.Acknowledge(delivered);
+        _backlog.Acknowledge(delivered);
+
+        Assert.Equal(seconds * Second, _backlog.Delay);
+    }
+
+    [Fact]
+    public void Each_connection_counts_from_zero()
+    {
+        _backlog.Add();
+        _backlog.Add();
+        _backlog.Acknowledge(1);
+        _backlog.Clear();
+        _backlog.Add();
+        _time.Advance(Second);
+
+        _backlog.Acknowledge(1);
+
+        Assert.Equal(TimeSpan.Zero, _backlog.Delay);
+    }
+
+    [Fact]
+    public void Message_counts_after_it_leaves_the_queue_unless_it_was_rejected()
+    {
+        var queue = new SendQueue(10, 1_000, 1_000, maxMessageBytes: 8, _backlog);
+        var taken = new List<OutgoingFrame>();
+        var large = new Message.ReplicaPutAcknowledged(new OperationId(new NodeId("a-long-name"), 1));
+        Assert.Equal(EnqueueResult.MessageTooLarge, queue.TryEnqueue(large));
+        _time.Advance(Second);
+        Assert.Equal(EnqueueResult.Queued, queue.TryEnqueue(new Message.Ping()));
+        _time.Advance(Second);
+
+        queue.TryDequeueAll(ref taken);
+        queue.Recycle(taken);
+
+        Assert.Equal(Second, _backlog.Delay);
+    }
+
+    [Fact]
+    public void Held_message_keeps_its_age_until_its_link_delivers_it()
+    {
+        var held = new HeldMessages(_time, _ => _backlog.Delay);
+        var release = held.Hold(B);
+        _time.Advance(Second);
+        Assert.Equal(Second, held.GetDelay(B));
+
+        _backlog.Add();
+        _time.Advance(Second);
+        release();
+        Assert.Equal(2 * Second, held.GetDelay(B));
+
+        _time.Advance(Second);
+        _backlog.Add();
+        _backlog.Acknowledge(1);
+        _time.Advance(Second);
+        Assert.Equal(Second, held.GetDelay(B));
+    }
+
+    [Fact]
+    public async Task Receiver_acknowledges_many_batches_at_once_and_repeats_the_count()
+    {
+        var acknowledger = new BatchAcknowledger(TimeProvider.System, repeatAfter: TimeSpan.FromMilliseconds(1));
+        var sent = Channel.CreateUnbounded<long>();
+        using var stop = new CancellationTokenSource(Eventually.Timeout);
+        acknowledger.Record();
+        acknowledger.Record();
+
+        var running = acknowledger.RunAsync(count => sent.Writer.WriteAsync(count, stop.Token).AsTask(), stop.Token);
+
+        Assert.Equal((2, 2), (await sent.Reader.ReadAsync(stop.Token), await sent.Reader.ReadAsync(stop.Token)));
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+}
