@@ -55,7 +55,7 @@ internal sealed record TransportOptions(NodeId Self, string Cluster)
 
     public TimeSpan LongestRest { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>The idle time before a keepalive ping is sent, which is also the timeout for the ping.</summary>
+    /// <summary>The timeout for a keepalive ping, and the idle time before one. A message stream waits half.</summary>
     public TimeSpan PingAfter { get; init; } = TimeSpan.FromSeconds(4);
 
     /// <summary>How long the transport may spend sending queued messages during shutdown.</summary>

@@ -39,7 +39,9 @@ internal static class PeerChannelFactory
         UseProxy = false,
         UseCookies = false,
         ConnectTimeout = options.ConnectWithin,
-        KeepAlivePingDelay = options.PingAfter,
+
+        // A live peer keeps acknowledging a message stream, so a shorter silence justifies a ping.
+        KeepAlivePingDelay = socket is null ? options.PingAfter : options.PingAfter / 2,
         KeepAlivePingTimeout = options.PingAfter,
         KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
         PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
