@@ -18,6 +18,14 @@ groups:
         annotations:
           summary: "Replica traffic {{ $labels.direction }} {{ $labels.peer }} is failing on {{ $labels.instance }}"
           description: Run 'dynamokv health' against the node. It names the node-to-node port to check in your firewall.
+      - alert: DynamoKvLinkSlow
+        expr: dynamokv_transport_link_delay_seconds > 1 # The default request timeout.
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The link from {{ $labels.instance }} to {{ $labels.peer }} is {{ $value | humanizeDuration }} behind"
+          description: Requests that need this link time out. Write less or add bandwidth, and stop no member other than the slow one.
       - alert: DynamoKvSettingsDiffer
         expr: dynamokv_peer_settings_conflicts > 0
         for: 30m

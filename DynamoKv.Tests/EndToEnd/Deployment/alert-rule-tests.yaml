@@ -37,6 +37,17 @@ tests:
         exp_samples:
           - { labels: '{instance="sender"}', value: 1 }
           - { labels: '{instance="receiver"}', value: 1 }
+  - name: Only a link that stays behind raises DynamoKvLinkSlow
+    interval: 1m
+    input_series:
+      - { series: 'dynamokv_transport_link_delay_seconds{instance="a", peer="slow"}', values: 12+0x5 }
+      - { series: 'dynamokv_transport_link_delay_seconds{instance="a", peer="burst"}', values: 0 12 0 12 12 0 }
+      - { series: 'dynamokv_transport_link_delay_seconds{instance="a", peer="busy"}', values: 0.3+0x5 }
+    promql_expr_test:
+      - expr: count by (peer) (ALERTS{alertname="DynamoKvLinkSlow", alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{peer="slow"}', value: 1 }
   - name: The disk alert ignores a 10 GiB volume that is half full, unless it fills quickly
     interval: 1m
     input_series:

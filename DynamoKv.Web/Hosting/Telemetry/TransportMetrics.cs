@@ -47,9 +47,14 @@ internal sealed class TransportMetrics
                 "Messages queued for sending to each peer.");
         _meter.CreateObservableGauge("dynamokv.transport.link.state", () => MeasureEachPeer(MeasureLinkState), "{link}",
             "State of the connection to each peer. The value is 1 for the current state and 0 for all other states.");
+        _meter.CreateObservableGauge("dynamokv.transport.link.delay", MeasureDelays, MetricConventions.SecondsUnit,
+            "Age of the oldest message that each connected peer has not yet received.");
         _meter.CreateObservableGauge("dynamokv.transport.faults", () => _transport.Snapshot().Faults.Length, "{fault}",
             "Active faults injected into the node-to-node transport.");
     }
+
+    private IEnumerable<Measurement<double>> MeasureDelays() => _transport.Snapshot().Peers.Select(peer =>
+        new Measurement<double>(peer.Delay.TotalSeconds, new KeyValuePair<string, object?>("peer", peer.Peer.Value)));
 
     private IEnumerable<Measurement<long>> MeasureRejections()
     {
