@@ -150,6 +150,9 @@ internal sealed class LiveSession : IClusterSession, IDisposable
     public DiskUsage? GetDiskUsage(NodeId node) =>
         ReadUnderLock(() => _members.Find(node) is { } member ? member.Disk : _joins.GetDiskUsage(node));
 
+    IReadOnlyList<SlowLink> IClusterMembers.GetSlowLinks(NodeId node) =>
+        _members.Read(node, member => member.SlowLinks) ?? [];
+
     public string? GetJoinWarning(NodeId node) => _joins.GetWarning(node);
 
     public FullDiskOutage GetFullDiskOutage(NodeId node) => _members.Read(node, member => member.Outage);

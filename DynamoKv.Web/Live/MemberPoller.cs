@@ -54,9 +54,15 @@ internal sealed class MemberPoller(
     public async Task<NodeSnapshot?> QueryStatusAsync(NodeId node)
     {
         var client = members.Read(node, member => member.Client);
+        var start = time.GetTimestamp();
         var report = client is null ? null : (await RequestReportAsync(client.GetReportAsync)).Report;
         lock (gate)
         {
+            if (report is not null)
+            {
+                members.Find(node)?.RecordSlowLinks(report, start);
+            }
+
             return _blockedPeers.Contains(node) ? null : report?.ToSnapshot(_ringCache);
         }
     }
@@ -155,6 +161,7 @@ internal sealed class MemberPoller(
             }
             else
             {
+                member.RecordSlowLinks(response, start);
                 RecordResponse(member, response, sentAt, time.GetElapsedTime(start));
             }
 

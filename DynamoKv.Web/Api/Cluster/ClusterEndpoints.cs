@@ -54,7 +54,7 @@ internal static class ClusterEndpoints
         var stopping = call.Query.GetText(Stop.Name)?.Split(',').Select(call.ResolveNode).ToImmutableSortedSet();
         var statuses = await GetMemberStatusesAsync(call);
         var (session, tick, viewer) = (call.Session, call.Session.Current, call.GetReportingNode());
-        var blockers = StopSafety.FindBlockers(statuses, session.Now, stopping);
+        var blockers = StopSafety.FindBlockers(statuses, session.Now, stopping, SlowLink.List(session, statuses));
         var forecast = StopForecast.Create(session, tick.Head, statuses);
         var unwritable = forecast.FindUnwritableMembers();
         return JsonBodyResult.Create(new StatusAnswer(

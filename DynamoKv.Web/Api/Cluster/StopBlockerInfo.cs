@@ -6,7 +6,7 @@ namespace DynamoKv.Web.Api.Cluster;
 
 /// <summary>A condition of one member that makes it unsafe to stop another.</summary>
 [Description(
-    "The reason is not_responding, not_operational, disconnected, auditing, rebuilding, catching_up or "
+    "The reason is not_responding, not_operational, disconnected, slow_link, auditing, rebuilding, catching_up or "
     + "transferring.")]
 internal sealed record StopBlockerInfo(string Node, string Reason, IReadOnlyList<string> WaitingFor, string Message)
 {

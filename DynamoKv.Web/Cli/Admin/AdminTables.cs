@@ -236,8 +236,12 @@ internal static class AdminTables
         json.GetProperty(name) is { ValueKind: JsonValueKind.Number } number ? number.GetInt64() : null);
 
     // A member reports "transferring" for the whole change, even after its own transfers have finished.
-    private static string DescribeStopReason(string reason) =>
-        reason == "transferring" ? "in a membership change" : reason.Replace('_', ' ');
+    private static string DescribeStopReason(string reason) => reason switch
+    {
+        "transferring" => "in a membership change",
+        "slow_link" => "on a slow link",
+        _ => reason.Replace('_', ' '),
+    };
 
     /// <summary>Returns a property as text. Control characters are escaped, because the text is untrusted.</summary>
     private static string GetText(JsonElement json, string name) =>

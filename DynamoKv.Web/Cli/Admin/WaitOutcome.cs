@@ -12,6 +12,9 @@ internal sealed record WaitOutcome(int ExitCode, string Message, JsonElement Sta
     /// <summary>True if waiting cannot change the outcome.</summary>
     public bool IsFinal { get; private init; }
 
+    /// <summary>The message without the delays of slow links, which change at every poll.</summary>
+    public string Cause { get; private init; } = Message;
+
     public static WaitOutcome FromStatus(JsonElement status)
     {
         var reasons = status.GetProperty("stop_blockers").EnumerateArray()
@@ -35,6 +38,10 @@ internal sealed record WaitOutcome(int ExitCode, string Message, JsonElement Sta
         return new(exitCode, message, status)
         {
             Advice = [.. findings.Except(reasons).OfType<string>()],
+            Cause = status.GetProperty("stop_blockers").EnumerateArray()
+                .Where(blocker => blocker.TryGetProperty("reason", out var reason) && reason.ValueEquals("slow_link"))
+                .Aggregate(message, (text, blocker) => text.Replace(
+                    $"{blocker.GetProperty("message")}", $"{blocker.GetProperty("node")}", StringComparison.Ordinal)),
             IsFinal = verdict == "never",
         };
     }

@@ -12,10 +12,10 @@ internal sealed class WaitReporter
     /// <param name="elapsed">The time since the command started.</param>
     public string? Report(WaitOutcome outcome, TimeSpan elapsed)
     {
-        if (_reported is var (previous, at) && outcome.Message == previous.Message)
+        if (_reported is var (previous, at) && outcome.Cause == previous.Cause)
         {
-            var hasNewAdvice = !outcome.Advice.SequenceEqual(previous.Advice);
-            if (!hasNewAdvice || elapsed - at < MinAdviceInterval)
+            var hasNewDetails = outcome.Describe() != previous.Describe();
+            if (!hasNewDetails || elapsed - at < MinAdviceInterval)
             {
                 return null;
             }

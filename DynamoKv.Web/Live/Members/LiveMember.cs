@@ -6,6 +6,8 @@ namespace DynamoKv.Web.Live.Members;
 /// <summary>The live session's view of one cluster member. Guarded by the session's lock.</summary>
 internal sealed class LiveMember(IMemberClient client)
 {
+    private long _slowLinksRequestedAt = long.MinValue;
+
     public IMemberClient Client => client;
 
     public NodeId Node => client.Node;
@@ -24,6 +26,9 @@ internal sealed class LiveMember(IMemberClient client)
 
     /// <summary>The member's disk space, or null if it is not currently reported.</summary>
     public DiskUsage? Disk { get; set; }
+
+    /// <inheritdoc cref="IClusterMembers.GetSlowLinks"/>
+    public IReadOnlyList<SlowLink> SlowLinks { get; private set; } = [];
 
     /// <summary>True if the member's disk was full when it last responded. A failed poll does not reset it.</summary>
     public bool WasDiskFull { get; set; }
@@ -73,4 +78,13 @@ internal sealed class LiveMember(IMemberClient client)
 
     /// <summary>True if the member responded to the previous poll, so status queries wait briefly for it.</summary>
     public bool ShouldAwaitResponse => Snapshot is not null || LastStatusEvent is null;
+
+    /// <summary>Keeps a report's slow links, unless the response to a later request has arrived first.</summary>
+    public void RecordSlowLinks(MemberReport report, long requestedAt)
+    {
+        if (requestedAt >= _slowLinksRequestedAt)
+        {
+            (SlowLinks, _slowLinksRequestedAt) = (report.SlowLinks ?? [], requestedAt);
+        }
+    }
 }

@@ -52,6 +52,12 @@ internal sealed class LocalMemberClient(
             Secrets = secrets?.GetStatus(),
             BlockedPeers = [.. peers?.Links.Where(link => link.IsReceiveBlocked).Select(link => link.Peer) ?? []],
             BrokenLinks = [.. peers?.Links.Where(link => link.IsBroken).Select(link => link.Peer) ?? []],
+            SlowLinks =
+            [
+                .. from link in peers?.Links ?? []
+                   where link.Delay > host.Options.RequestTimeout
+                   select new SlowLink(Node, link.Peer, link.Delay),
+            ],
             Faults = [.. faults?.ActiveFaults ?? []],
         };
     }

@@ -63,6 +63,9 @@ internal sealed record MemberReport(
     /// <inheritdoc cref="NodeSnapshot.BrokenLinks"/>
     public IReadOnlyList<NodeId>? BrokenLinks { get; init; }
 
+    /// <summary>The member's slow outgoing links, or null if its release does not measure them.</summary>
+    public IReadOnlyList<SlowLink>? SlowLinks { get; init; }
+
     /// <summary>Creates a report from a snapshot, omitting the placement because it can be rebuilt.</summary>
     public static MemberReport FromSnapshot(NodeSnapshot snapshot, Instant now, string? error) => new(
         snapshot with { Placement = null }, snapshot.Placement?.Current.Options,

@@ -134,6 +134,8 @@ internal abstract class RestrictedRun(IClusterSession run) : IClusterSession
 
     public DiskUsage? GetDiskUsage(NodeId node) => run.GetDiskUsage(node);
 
+    IReadOnlyList<SlowLink> IClusterMembers.GetSlowLinks(NodeId node) => run.GetSlowLinks(node);
+
     public string? GetJoinWarning(NodeId node) => run.GetJoinWarning(node);
 
     public FullDiskOutage GetFullDiskOutage(NodeId node) => run.GetFullDiskOutage(node);

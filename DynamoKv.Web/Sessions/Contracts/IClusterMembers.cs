@@ -45,6 +45,9 @@ public interface IClusterMembers : IClusterState
     /// <summary>Returns the disk space of a member or a planned member, or null if it is not reported.</summary>
     DiskUsage? GetDiskUsage(NodeId node) => null;
 
+    /// <summary>Returns a real node's slow outgoing links, from the latest status that was polled or queried.</summary>
+    internal IReadOnlyList<SlowLink> GetSlowLinks(NodeId node) => [];
+
     /// <summary>Returns a warning if a planned member did not respond when this server last contacted it.</summary>
     string? GetJoinWarning(NodeId node) => null;
 

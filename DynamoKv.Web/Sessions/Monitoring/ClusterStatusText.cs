@@ -38,6 +38,7 @@ internal static class ClusterStatusText
             .. OrphanedRowWarnings.Describe(statuses),
             .. ChangeWarnings.DescribeWait(session, own),
             QuorumShortfall.Describe(session, cluster, viewer),
+            SlowLink.Describe(SlowLink.List(session, cluster)),
             .. node.Problems.Select(problem => $"{viewer} {problem}."),
             .. node.Warnings.Except(merged),
             ClockWarnings.Describe(own),

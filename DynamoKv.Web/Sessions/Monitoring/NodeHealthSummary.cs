@@ -14,13 +14,16 @@ public static class NodeHealthSummary
     /// <param name="reported">The node's self-reported status, or null if the node is not responding.</param>
     public static string Describe(
         IClusterMembers session, ClusterSnapshot cluster, NodeId node, NodeSnapshot? reported, Instant now) =>
-        Assess(session, cluster, node, reported, now).ToParagraph();
+        Assess(session, cluster, node, reported, now).ToParagraph()
+        + (SlowLink.Describe(SlowLink.List(session, cluster).Where(link => link.Connects(node))) is { } slow
+            ? $" {slow}"
+            : "");
 
     /// <param name="reported">The node's self-reported status, or null if the node is not responding.</param>
     /// <param name="unresponsivePeers">The peers that did not respond to the node's latest poll.</param>
     public static string Describe(
         NodeView node, NodeSnapshot? reported, Instant now, params IEnumerable<NodeId> unresponsivePeers) =>
-        Assess(node, reported, now, unresponsivePeers, []).ToParagraph();
+        Assess(node, reported, now, unresponsivePeers, [], []).ToParagraph();
 
     /// <summary>Returns the parts of a node's description, for a caller that arranges them itself.</summary>
     internal static NodeFindings Assess(
@@ -29,15 +32,17 @@ public static class NodeHealthSummary
         var unresponsive = cluster.Nodes.Values.Where(other => other.Id != node && other.Condition != NodeCondition.Up);
         var shared = GetDuplicateWarnings(session, cluster).Concat(SecretWarnings.Describe(session, cluster));
         var merged = reported is null ? null : reported with { Warnings = [.. reported.Warnings.Union(shared)] };
+        NodeId[] slowPeers = [.. SlowLink.GetPeers(SlowLink.List(session, cluster), node)];
         return Assess(
             cluster.Nodes[node], merged, now, session.Self != node ? [] : unresponsive.Select(other => other.Id),
-            PeerViews.FindSuspicions(cluster, node).Suspecting);
+            PeerViews.FindSuspicions(cluster, node).Suspecting.Except(slowPeers), slowPeers);
     }
 
-    private static NodeFindings Assess(NodeView node, NodeSnapshot? reported, Instant now,
-        IEnumerable<NodeId> unresponsivePeers, IEnumerable<NodeId> suspectedBy) => node.Condition switch
+    private static NodeFindings Assess(
+        NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers,
+        IEnumerable<NodeId> suspectedBy, NodeId[] slowPeers) => node.Condition switch
         {
-            NodeCondition.Up => AssessRunningNode(node, reported, now, unresponsivePeers, [.. suspectedBy]),
+            NodeCondition.Up => AssessRunningNode(node, reported, now, unresponsivePeers, [.. suspectedBy], slowPeers),
             NodeCondition.Paused => new($"{node.Id} is paused and is not processing messages", [], []),
             NodeCondition.Silent =>
                 new($"{node.Id} is not responding", ["may be down, paused or cut off by a network partition"], []),
@@ -88,10 +93,11 @@ public static class NodeHealthSummary
 
     // Also reports peers that suspect this node, which the node itself cannot detect.
     private static NodeFindings AssessRunningNode(
-        NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, NodeId[] suspectedBy)
+        NodeView node, NodeSnapshot? reported, Instant now, IEnumerable<NodeId> unresponsivePeers, NodeId[] suspectedBy,
+        NodeId[] slowPeers)
     {
         var problems = new List<string>();
-        AddUnreachablePeers(problems, node, reported, unresponsivePeers);
+        AddUnreachablePeers(problems, node, reported, unresponsivePeers, slowPeers);
         if (suspectedBy.Length > 0)
         {
             problems.Add($"is suspected by {JoinNames(suspectedBy)} of being down");
@@ -117,13 +123,14 @@ public static class NodeHealthSummary
         }
 
         string[] distinctWarnings = [.. warnings];
-        var condition = problems.Count + distinctWarnings.Length == 0 ? "healthy" : "up";
+        var condition = problems.Count + distinctWarnings.Length + slowPeers.Length == 0 ? "healthy" : "up";
         return new($"{node.Id} is {condition} ({state})", problems, distinctWarnings);
     }
 
     /// <summary>Reports each group of unreachable peers as a problem, ignoring members that have left.</summary>
     private static void AddUnreachablePeers(
-        List<string> problems, NodeView node, NodeSnapshot? reported, IEnumerable<NodeId> unresponsivePeers)
+        List<string> problems, NodeView node, NodeSnapshot? reported, IEnumerable<NodeId> unresponsivePeers,
+        NodeId[] slowPeers)
     {
         var members = reported?.Membership.Members ?? [];
         var former = members.Where(member => member.Record.Phase == MemberPhase.Removed).Select(member => member.Record.Id).ToList();
@@ -131,7 +138,7 @@ public static class NodeHealthSummary
             .Select(member => member.Record.Id).Except(former).ToList();
         var unreachable = reported is null ? node.Suspects : node.Suspects.Union(UnresponsivePeers.Find(reported));
         var silent = unreachable.Except(former).Except(neverContacted).ToList();
-        Add("cannot reach {0}", silent);
+        Add("cannot reach {0}", [.. silent.Except(slowPeers)]);
         Add("has had no contact with {0} yet", neverContacted);
         Add("is waiting for a response from {0}", [.. unresponsivePeers.Except(silent).Except(neverContacted).Except(former)]);
 

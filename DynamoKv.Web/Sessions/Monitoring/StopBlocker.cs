@@ -7,6 +7,7 @@ internal enum StopBlockerKind
     NotResponding,
     NotOperational,
     Disconnected,
+    SlowLink,
     Auditing,
     Rebuilding,
     CatchingUp,

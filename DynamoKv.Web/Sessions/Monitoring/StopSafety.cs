@@ -16,8 +16,10 @@ internal static class StopSafety
     /// <remarks>A stop is safe only if there is none, and the <see cref="StopForecast"/> allows it.</remarks>
     /// <param name="nodes">Each known node's own status, or null if the node is not responding.</param>
     /// <param name="stopping">The members that will be stopped, if they are known. They block nothing.</param>
+    /// <param name="slowLinks">The slow links that the responding members report.</param>
     public static IReadOnlyList<StopBlocker> FindBlockers(
-        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, ImmutableSortedSet<NodeId>? stopping = null)
+        IReadOnlyDictionary<NodeId, NodeSnapshot?> nodes, Instant now, ImmutableSortedSet<NodeId>? stopping = null,
+        IReadOnlyList<SlowLink>? slowLinks = null)
     {
         var newest = FindNewestPlacement(nodes);
         var members = newest?.Current.Members.Concat(newest.Next?.Members ?? []).Select(member => member.Id);
@@ -25,16 +27,19 @@ internal static class StopSafety
         var responding = ids.Where(id => nodes.GetValueOrDefault(id) is not null).ToHashSet();
         stopping ??= [];
         var (staying, stopped) = (responding.Except(stopping).ToHashSet(), stopping.Except(responding));
+        var slow = (slowLinks ?? []).Where(link => responding.Contains(link.Sender)).GroupBy(link => link.Sender)
+            .Where(sent => !stopping.Contains(sent.Key) || !IsSlowItself(sent, staying))
+            .SelectMany(sent => sent).ToList();
         return [.. ids.Except(stopping).SelectMany(id => List(id).OfType<StopBlocker>().Where(Blocks).Take(1))];
 
         StopBlocker?[] List(NodeId id) => nodes.GetValueOrDefault(id) is { } member
             ?
             [
                 FindError(member), StopBlocker.FromAudit(member), FindRebuild(member), StopBlocker.FromCatchUp(member),
-                FindTransfer(member, newest?.Epoch), FindBrokenLinks(member, staying),
+                FindTransfer(member, newest?.Epoch), FindSlowLinks(id, slow), FindBrokenLinks(member, staying, slow),
                 FindPendingHints(id, nodes.Values, now),
             ]
-            : [new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.")];
+            : [FindSlowLinks(id, slow), new(id, StopBlockerKind.NotResponding, [], $"{id} is not responding.")];
 
         // A member that needs data from a running node must get it first, but a stopped node can supply nothing more.
         bool Blocks(StopBlocker blocker) =>
@@ -67,9 +72,23 @@ internal static class StopSafety
             : null;
     }
 
-    private static StopBlocker? FindBrokenLinks(NodeSnapshot member, HashSet<NodeId> responding)
+    // A node whose links to all the others are slow is the slow one. They form quorums without it, so it may stop.
+    private static bool IsSlowItself(IEnumerable<SlowLink> sent, HashSet<NodeId> staying) =>
+        staying.Count > 1 && staying.IsSubsetOf(sent.Select(link => link.Receiver));
+
+    // After a stop, quorums may need the receiver, and its requests would time out behind the backlog.
+    private static StopBlocker? FindSlowLinks(NodeId receiver, List<SlowLink> slow)
     {
-        ImmutableArray<NodeId> peers = [.. GetAvoidedPeers(member).Where(responding.Contains).Order()];
+        var links = slow.FindAll(link => link.Receiver == receiver);
+        return SlowLink.Describe(links) is { } message
+            ? new(receiver, StopBlockerKind.SlowLink, [.. links.Select(link => link.Sender).Order()], message)
+            : null;
+    }
+
+    private static StopBlocker? FindBrokenLinks(NodeSnapshot member, HashSet<NodeId> responding, List<SlowLink> slow)
+    {
+        var avoided = GetAvoidedPeers(member).Except(SlowLink.GetPeers(slow, member.Self));
+        ImmutableArray<NodeId> peers = [.. avoided.Where(responding.Contains).Order()];
         return peers.IsEmpty ? null : new(member.Self, StopBlockerKind.Disconnected, peers,
             $"{member.Self} cannot reach {string.Join(", ", peers)}.");
     }

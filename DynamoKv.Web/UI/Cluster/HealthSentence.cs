@@ -32,6 +32,7 @@ internal static class HealthSentence
             .. shortages,
             .. isSettled ? secrets.Concat(nodeWarnings) : [],
             DescribeNodes(nodes, memberCount, isCut: cuts.Length > 0),
+            SlowLink.Describe(SlowLink.List(session, cluster)),
             DescribeNetwork(cuts, isSplit: keys.Sides.Length > 1),
             HasUnexplainedFault(cluster, nodes, keys) && cuts is [] ? DashboardText.FaultActive : null,
             .. DescribeLimits(keys, mayHaveOtherSides),

@@ -37,6 +37,41 @@ public sealed class StopSafetyTests : IDisposable
     public void Broken_link_blocks() => AssertBlocks(Status with { Suspects = [A] }, StopBlockerKind.Disconnected, A);
 
     [Theory]
+    [InlineData("AC", "", "C")]
+    [InlineData("AC", "A", "C")]
+    [InlineData("AC", "B", "C")]
+    [InlineData("AC BC", "C", "")]
+    [InlineData("AC BC CA CB", "C", "")]
+    [InlineData("CA CB", "A", "B")]
+    public void Slow_link_blocks_every_stop_but_that_of_the_slow_member(string links, string stop, string blocked)
+    {
+        var statuses = new[] { A, B, C }.ToDictionary(node => node, node => _run.Inspect(node));
+        SlowLink[] slow =
+            [.. links.Split(' ').Select(ends => new SlowLink(new(ends[..1]), new(ends[1..]), TimeSpan.FromSeconds(5)))];
+
+        var blockers = StopSafety.FindBlockers(statuses, _run.Now, stop == "" ? [] : [new NodeId(stop)], slow);
+
+        Assert.Equal(blocked, string.Concat(blockers.Select(blocker => blocker.Node.Value)));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Slow_link_is_named_instead_of_the_suspicions_and_timeouts_that_it_causes(bool isResponding)
+    {
+        Dictionary<NodeId, NodeSnapshot?> statuses = new()
+        {
+            [A] = _run.Inspect(A)! with { Suspects = [C] },
+            [B] = _run.Inspect(B),
+            [C] = isResponding ? Status with { Suspects = [A] } : null,
+        };
+
+        var blockers = StopSafety.FindBlockers(statuses, _run.Now, slowLinks: [new(A, C, TimeSpan.FromSeconds(12))]);
+
+        Assert.Equal("The link from A to C is slow (12 s behind).", Assert.Single(blockers).Message);
+    }
+
+    [Theory]
     [InlineData(4900, false)]
     [InlineData(1000, true)]
     public void Only_hints_that_have_waited_block_on_behalf_of_their_target(int storedAt, bool blocks)

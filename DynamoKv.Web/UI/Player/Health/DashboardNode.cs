@@ -40,7 +40,8 @@ internal sealed record DashboardNode(NodeView View, MemberHealth Health, StopBlo
     public static DashboardNode[] List(IReadOnlyCluster session, ClusterSnapshot cluster)
     {
         var statuses = StopSafety.GetStatuses(session, cluster);
-        var blockers = StopSafety.FindBlockers(statuses, session.Now).ToDictionary(one => one.Node);
+        var blockers = StopSafety.FindBlockers(statuses, session.Now, slowLinks: SlowLink.List(session, statuses))
+            .ToDictionary(one => one.Node);
         var silent = statuses.Where(node => node.Value is null).Select(node => node.Key).ToHashSet();
         var placement = session.PlacementAt(cluster.EventNumber);
         var shares = RingDisplayData.GetOrCreate(placement.Current).GetStoredShares(placement.Quorum.N);
