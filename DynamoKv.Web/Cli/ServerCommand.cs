@@ -79,6 +79,9 @@ internal abstract class ServerCommand : CliCommand
             "Time between two anti-entropy exchanges. Default: 10s."),
         new("--transfer-rate", SectionPrefix + "Replication:TransferKeysPerSecond",
             "Maximum keys per second that a node copies to new replicas in a membership change. Default: no limit."),
+        new("--recovery-rate", SectionPrefix + "Replication:RecoveryRate",
+            "Maximum rate at which a node receives hints, repairs, rebuilds and transfers together, such as 2MB/s or "
+            + "16Mbit/s. --transfer-rate limits only the senders of a membership change. Default: off."),
         new("--tombstone-grace", SectionPrefix + "Replication:TombstoneGrace",
             "How long a tombstone is kept before it can be reaped. Default: 1h."),
         new("--tombstone-retention", SectionPrefix + "Replication:TombstoneRetention",

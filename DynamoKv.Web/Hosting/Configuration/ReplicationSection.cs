@@ -31,6 +31,12 @@ internal sealed record ReplicationSection
     /// </summary>
     [Range(1, 100_000_000)] public int? TransferKeysPerSecond { get; init; }
 
+    /// <summary>
+    /// Maximum rate at which this node receives hints, repairs, rebuilds and transfers together, such as 2MB/s or
+    /// 16Mbit/s. Members may differ. If the senders also have a transfer rate, both limits apply. Default: off.
+    /// </summary>
+    public string? RecoveryRate { get; init; }
+
     /// <summary>How long a tombstone is kept before it can be reaped. All members must agree.</summary>
     public TimeSpan? TombstoneGrace { get; init; }
 
@@ -47,6 +53,7 @@ internal sealed record ReplicationSection
         HintLifetime = node.Handoff?.MaxAge,
         AntiEntropyInterval = node.AntiEntropy?.Every,
         TransferKeysPerSecond = node.Transfers.KeysPerSecond,
+        RecoveryRate = node.RecoveryBytesPerSecond is { } rate ? ByteRateText.Format(rate) : null,
         TombstoneGrace = node.Reaping?.Grace,
     };
 
@@ -58,6 +65,7 @@ internal sealed record ReplicationSection
             : null,
         AntiEntropy = node.AntiEntropy is { } sync ? sync with { Every = AntiEntropyInterval ?? sync.Every } : null,
         Transfers = node.Transfers with { KeysPerSecond = TransferKeysPerSecond },
+        RecoveryBytesPerSecond = ParseRecoveryRate(),
         Reaping = node.Reaping is { } reaping ? ApplyTo(reaping) : null,
     };
 
@@ -69,6 +77,13 @@ internal sealed record ReplicationSection
         new("--hint-lifetime", Format(HintLifetime)),
         new("--tombstone-grace", Format(TombstoneGrace)),
     ];
+
+    private long? ParseRecoveryRate() =>
+        RecoveryRate is null || RecoveryRate.Equals("off", StringComparison.OrdinalIgnoreCase) ? null
+        : ByteRateText.TryParse(RecoveryRate, out var rate) ? rate
+        : throw new SettingException(
+            $"Invalid value '{RecoveryRate}' for --recovery-rate ({ServerOptions.SectionName}:Replication:"
+            + $"{nameof(RecoveryRate)}). {ByteRateText.Advice} Use 'off' for no limit.");
 
     private ReapingOptions ApplyTo(ReapingOptions reaping)
     {

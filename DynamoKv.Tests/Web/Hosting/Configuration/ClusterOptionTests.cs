@@ -45,6 +45,23 @@ public sealed class ClusterOptionTests
     }
 
     [Theory]
+    [InlineData("--recovery-rate=2MB/s", 2_000_000L)]
+    [InlineData("--DynamoKv:Replication:RecoveryRate=16Mbit/s", 2_000_000L)]
+    [InlineData("--recovery-rate=off", null)]
+    [InlineData("--transfer-rate=70", null)]
+    public void The_recovery_rate_reaches_the_protocol_and_need_not_match_other_members(string option, long? expected)
+    {
+        var node = Read(option).NodeOptions;
+        var section = ReplicationSection.From(node);
+
+        Assert.Equal(expected, node.RecoveryBytesPerSecond);
+        Assert.Equal(expected, section.ApplyTo(ReplicationSection.Defaults).RecoveryBytesPerSecond);
+        Assert.Equal(
+            ReplicationSection.From(ReplicationSection.Defaults).GetSharedSettings().ToArray(),
+            section.GetSharedSettings().ToArray());
+    }
+
+    [Theory]
     [InlineData("--strict-quorum=true", false)]
     [InlineData("--strict-quorum=false", true)]
     public void The_strict_flag_accepts_a_value(string option, bool isSloppy) =>
@@ -55,6 +72,9 @@ public sealed class ClusterOptionTests
     [InlineData("--DynamoKv:Node:Moved=true", "Unknown setting")]
     [InlineData("--memory=512", "a size from 256MiB")]
     [InlineData("--memory=100MiB", "a size from 256MiB")]
+    [InlineData("--recovery-rate=500", "such as 16Mbit/s or 2MB/s")]
+    [InlineData("--recovery-rate=16Mbps", "for --recovery-rate")]
+    [InlineData("--recovery-rate=0MB/s", "Use 'off' for no limit")]
     [InlineData("--hint-lifetime=5", "a duration from")]
     [InlineData("--anti-entropy-interval=0s", "a duration from")]
     [InlineData("--tombstone-grace=-1h", "a duration from")]
