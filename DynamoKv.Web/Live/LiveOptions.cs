@@ -60,6 +60,12 @@ public sealed record LiveOptions
     /// <summary>How long a member has to respond before it is considered unresponsive.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>
+    /// How long a listing or an export waits for a response that it needs from a running member. It is shorter than
+    /// the client's timeout for an attempt, so that the client can receive the error.
+    /// </summary>
+    public TimeSpan ScanTimeout { get; init; } = TimeSpan.FromSeconds(8);
+
     public TimeSpan CommandTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
     /// <summary>The upper bounds on the client work that this member starts.</summary>

@@ -81,7 +81,7 @@ internal sealed class LiveSession : IClusterSession, IDisposable
 
     public HashRing Ring => PlacementAt(long.MaxValue).Current;
 
-    public IClusterRowReader Rows => new LiveClusterRows(_members);
+    public IClusterRowReader Rows => new LiveClusterRows(_members, _poller, _options, _time);
 
     public long KeyCount => ReadUnderLock(() => _members.EstimateKeyCount(Options.Quorum.N));
 

@@ -56,6 +56,12 @@ internal sealed class MemberPoller(
         var client = members.Read(node, member => member.Client);
         var start = time.GetTimestamp();
         var report = client is null ? null : (await RequestReportAsync(client.GetReportAsync)).Report;
+        return ToStatus(node, report);
+    }
+
+    /// <summary>Returns the status in a member's report, or null if the member's replica traffic is blocked.</summary>
+    public NodeSnapshot? ToStatus(NodeId node, MemberReport? report)
+    {
         lock (gate)
         {
             if (report is not null)

@@ -86,7 +86,8 @@ public sealed class InterruptedScanTests : IAsyncDisposable
     }
 
     private async Task<ExportStreamResult> StartExportAsync() =>
-        new(_cluster[N1], new ScanCoverage(_cluster[N1], (await WaitForMembersAsync()).Head));
+        new(_cluster[N1], await ClusterScan.StartAsync(
+            _cluster[N1], (await WaitForMembersAsync()).Head, TestContext.Current.CancellationToken));
 
     private Task<SessionTick> WaitForMembersAsync() => _cluster.WaitUntilAsync(N1, tick =>
         tick.Head.Nodes.Keys.Count(node => _cluster[N1].GetNodeStatus(node) is { IsRebuilding: false }) == 3);

@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Api.ImportExport;
 /// few members respond, the export fails instead of silently omitting keys. Only an export that is known to
 /// be complete has an end mark.
 /// </summary>
-internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage coverage) : IResult
+internal sealed class ExportStreamResult(IReadOnlyCluster session, ClusterScan scan) : IResult
 {
     /// <summary>The header that reports how many members responded, such as "2 of 3".</summary>
     public const string CoverageHeader = "X-Dynamo-Coverage";
@@ -25,12 +25,15 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
 
     private const int PageRows = 2_000;
 
-    public static IResult Create(ApiRequestContext call)
+    private ScanCoverage Coverage => scan.Coverage;
+
+    public static async Task<IResult> CreateAsync(ApiRequestContext call)
     {
-        var coverage = new ScanCoverage(call.Session, call.LatestSnapshot);
+        var scan = await ClusterScan.StartAsync(call.Session, call.LatestSnapshot, call.CancellationToken);
+        var coverage = scan.Coverage;
         if (coverage.IsComplete || call.Query.GetFlag(ApiQueryParameters.AllowPartial.Name))
         {
-            return coverage.Sources.Count > 0 ? new ExportStreamResult(call.Session, coverage) : throw new ApiException(
+            return coverage.Sources.Count > 0 ? new ExportStreamResult(call.Session, scan) : throw new ApiException(
                 StatusCodes.Status503ServiceUnavailable,
                 "Nothing can be exported, because every member is down or checking its data after a disk rollback. "
                 + "Start the stopped members, and try again.");
@@ -39,9 +42,10 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
         var missing = coverage.Missing;
         throw new ApiException(
             StatusCodes.Status503ServiceUnavailable,
-            $"{string.Join(", ", missing)} {(missing.Length == 1 ? "is" : "are")} not responding or checking data "
-            + "after a disk rollback, and the other members may lack keys. Retry when all members are healthy, or use "
-            + $"?{AllowPartialQuery} to export the available data.");
+            DescribeTimeout(scan, missing)
+            ?? ($"{string.Join(", ", missing)} {(missing.Length == 1 ? "is" : "are")} not responding or checking data "
+                + "after a disk rollback, and the other members may lack keys. Retry when all members are healthy, or "
+                + $"use ?{AllowPartialQuery} to export the available data."));
     }
 
     public async Task ExecuteAsync(HttpContext httpContext)
@@ -54,8 +58,8 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
 
         // A hint may be the only copy of a write that the responding members have.
         var query = new RowQuery(null, prefix, PageRows) { IsKeyListing = true };
-        var merge = new RowMerge(coverage.Sources, session.Options.VersionRules, query, ListingBudget.Unlimited);
-        var rows = RowScanner.ScanMergedAsync(session.Rows, merge, lost.Add, httpContext.RequestAborted);
+        var merge = new RowMerge(Coverage.Sources, session.Options.VersionRules, query, ListingBudget.Unlimited);
+        var rows = RowScanner.ScanMergedAsync(scan.ReadRowsAsync, merge, lost.Add, httpContext.RequestAborted);
         var now = session.Now;
         using var lines = new NdjsonWriter(response.BodyWriter);
         var count = 0L;
@@ -72,7 +76,7 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
         var toleratesProblem = httpContext.Request.Query.GetFlag(ApiQueryParameters.AllowPartial.Name)
             && TryContinueWithout(lost, response);
         var problem = await FindProblemAsync(httpContext, lost);
-        var isComplete = problem is null && coverage.IsComplete;
+        var isComplete = problem is null && Coverage.IsComplete;
         await WritePendingAsync(isLast: isComplete);
         if (problem is not null && !toleratesProblem)
         {
@@ -101,6 +105,9 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
         }
     }
 
+    private static string? DescribeTimeout(ClusterScan scan, ImmutableArray<NodeId> missing) =>
+        scan.TimedOut is [_, ..] slow ? IncompleteScanText.Describe("The export", missing, slow) : null;
+
     // Clears the list of lost nodes if the remaining nodes are enough for a complete export.
     private bool TryContinueWithout(List<NodeId> lost, HttpResponse response)
     {
@@ -109,8 +116,8 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
             return true;
         }
 
-        lost.ForEach(coverage.Remove);
-        if (!coverage.IsComplete)
+        lost.ForEach(Coverage.Remove);
+        if (!Coverage.IsComplete)
         {
             return false;
         }
@@ -136,9 +143,9 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
 
     private void SetCoverageHeaders(HttpResponse response)
     {
-        var memberCount = coverage.Members.Length;
-        response.Headers[CoverageHeader] = $"{memberCount - coverage.Missing.Length} of {memberCount}";
-        response.Headers[CompleteHeader] = coverage.IsComplete ? "true" : "false";
+        var memberCount = Coverage.Members.Length;
+        response.Headers[CoverageHeader] = $"{memberCount - Coverage.Missing.Length} of {memberCount}";
+        response.Headers[CompleteHeader] = Coverage.IsComplete ? "true" : "false";
     }
 
     private async Task<string?> FindProblemAsync(HttpContext http, List<NodeId> lost)
@@ -146,8 +153,10 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
         var statuses = session.Mode == SessionMode.Live ? await QuerySourcesAsync(lost, http.RequestAborted) : [];
         if (!TryContinueWithout(lost, http.Response))
         {
-            return $"{string.Join(", ", coverage.Missing.Union(lost))} stopped responding, so keys could be missing. "
-                + $"Run the export again, and use ?{AllowPartialQuery} if a member is still down.";
+            ImmutableArray<NodeId> missing = [.. Coverage.Missing.Union(lost)];
+            return DescribeTimeout(scan, missing)
+                ?? ($"{string.Join(", ", missing)} stopped responding, so keys could be missing. "
+                    + $"Run the export again, and use ?{AllowPartialQuery} if a member is still down.");
         }
 
         return statuses.Exists(HasRingChanged)
@@ -158,14 +167,14 @@ internal sealed class ExportStreamResult(IReadOnlyCluster session, ScanCoverage 
     }
 
     // After such a change, a node may have dropped rows that moved during the export.
-    private bool HasRingChanged(NodeSnapshot status) => status.Placement?.Epoch > coverage.Placement.Epoch
-        && RingChangeDetector.HasChanged(coverage.Placement, status.Placement);
+    private bool HasRingChanged(NodeSnapshot status) => status.Placement?.Epoch > Coverage.Placement.Epoch
+        && RingChangeDetector.HasChanged(Coverage.Placement, status.Placement);
 
     // Only a status from after the scan shows that a node skipped no rows, so a node without one counts as lost.
     private async Task<List<NodeSnapshot>> QuerySourcesAsync(List<NodeId> lost, CancellationToken cancellation)
     {
-        var sources = coverage.Sources.Except(lost).ToList();
-        var statuses = await Task.WhenAll(sources.Select(node => session.QueryNodeStatusAsync(node, cancellation)));
+        var sources = Coverage.Sources.Except(lost).ToList();
+        var statuses = await Task.WhenAll(sources.Select(node => scan.QueryStatusAsync(node, cancellation)));
         lost.AddRange(sources.Where((_, index) => statuses[index] is null));
         return [.. statuses.OfType<NodeSnapshot>()];
     }

@@ -37,4 +37,9 @@ internal sealed record KeyChange(string Key, string Change, double? ChangedAt)
 }
 
 /// <summary>The number of nodes that responded, a number that suffices, and the nodes that did not.</summary>
-internal sealed record CoverageInfo(int Answered, int Needed, IReadOnlyList<string> Missing);
+internal sealed record CoverageInfo(int Answered, int Needed, IReadOnlyList<string> Missing)
+{
+    /// <summary>The missing members that are running, but did not respond in time. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? TimedOut { get; init; }
+}

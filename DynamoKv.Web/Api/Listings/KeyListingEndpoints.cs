@@ -40,7 +40,10 @@ internal static class KeyListingEndpoints
             : null;
         var coverage = new CoverageInfo(
             page.RespondingNodeCount, page.IsComplete ? page.RespondingNodeCount : page.TotalNodeCount,
-            [.. page.UnresponsiveNodes.Select(node => node.Value)]);
+            [.. page.UnresponsiveNodes.Select(node => node.Value)])
+        {
+            TimedOut = page.TimedOutNodes.IsEmpty ? null : ApiDtoMapper.ToNodeNames(page.TimedOutNodes),
+        };
         if (!page.IsComplete && !allowsPartial)
         {
             return RefuseIncompletePage(coverage, call.Time);
@@ -61,9 +64,8 @@ internal static class KeyListingEndpoints
     // There is no Retry-After, because clients would avoid this node, which is not at fault.
     private static JsonBodyResult RefuseIncompletePage(CoverageInfo coverage, TimeProvider time)
     {
-        var error = "The list would be incomplete, because these members did not supply their keys: "
-            + $"{string.Join(", ", coverage.Missing)}. Run 'admin status', and try again when they are up. An HTTP "
-            + "request can accept missing keys with partial=true.";
+        var error = IncompleteScanText.Describe("The list", coverage.Missing, coverage.TimedOut ?? [])
+            + " An HTTP request can accept missing keys with partial=true.";
         var problem = ProblemResults.CreateDetails(StatusCodes.Status503ServiceUnavailable, error, time);
         return ProblemResults.Create(problem with { Coverage = coverage });
     }

@@ -81,8 +81,7 @@ internal static class RiakListing
             {
                 throw new RiakApiException(
                     StatusCodes.Status503ServiceUnavailable,
-                    $"The list would be incomplete without {string.Join(", ", page.UnresponsiveNodes)}. "
-                    + "Retry when more nodes are up.\n");
+                    IncompleteScanText.Describe("The list", page.UnresponsiveNodes, page.TimedOutNodes) + "\n");
             }
 
             foreach (var row in page.Rows)

@@ -1,6 +1,7 @@
 using DynamoKv.Engine.DataApi;
 using DynamoKv.Web.Api;
 using DynamoKv.Web.Api.Listings;
+using DynamoKv.Web.Sessions.Queries;
 
 namespace DynamoKv.Web.Cli.Admin;
 
@@ -33,9 +34,8 @@ internal sealed class ChangedKeyQuery(AdminClient client, ChangePeriod period, s
             var page = await ReadPageAsync(cursor);
             if (page.Coverage.Answered < page.Coverage.Needed)
             {
-                throw new RequestRejectedException(
-                    "The list of changes would be incomplete, because these members did not supply their keys: "
-                    + $"{string.Join(", ", page.Coverage.Missing)}. Run 'admin status', and try again when they are up.");
+                throw new RequestRejectedException(IncompleteScanText.Describe(
+                    "The list of changes", page.Coverage.Missing, page.Coverage.TimedOut ?? []));
             }
 
             ReapedUntil = page.ReapedUntil is { } time ? ApiDtoMapper.FromSeconds(time) : null;

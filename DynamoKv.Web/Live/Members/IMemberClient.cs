@@ -13,11 +13,16 @@ internal interface IMemberClient
 {
     NodeId Node { get; }
 
+    /// <summary>The time within which the member usually supplies rows.</summary>
+    TimeSpan RowTimeout { get; }
+
+    /// <summary>Requests the member's status. The caller sets the timeout, because a scan may wait longer.</summary>
     Task<MemberReport> GetReportAsync(CancellationToken cancellation);
 
     /// <summary>Queries the member's process without involving its node.</summary>
     Task<HostReport> GetHostReportAsync(CancellationToken cancellation);
 
+    /// <summary>Reads a page of rows. The caller sets the timeout, because a scan may wait longer.</summary>
     Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation);
 
     Task<NodeKeyState> GetKeyStateAsync(Key key, CancellationToken cancellation);

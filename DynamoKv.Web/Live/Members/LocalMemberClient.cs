@@ -23,6 +23,8 @@ internal sealed class LocalMemberClient(
 
     public NodeId Node => host.Id;
 
+    public TimeSpan RowTimeout => Timeout.InfiniteTimeSpan;
+
     public LocalNodeClient Data { get; } = new(host, limiter, watch);
 
     public bool AllowsFaults => faults is not null;

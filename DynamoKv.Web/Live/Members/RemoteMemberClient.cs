@@ -25,7 +25,7 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerRequestSender questio
     public NodeId Node => node;
 
     // One row can hold a hundred large siblings, which take seconds to send.
-    private TimeSpan RowTimeout => _mayHaveLargeRows ? options.CommandTimeout : options.RequestTimeout;
+    public TimeSpan RowTimeout => _mayHaveLargeRows ? options.CommandTimeout : options.RequestTimeout;
 
     public static string FormatQueueFull(NodeId node) =>
         $"The request was rejected because too many requests are waiting to be forwarded to {node} "
@@ -34,7 +34,7 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerRequestSender questio
     public async Task<MemberReport> GetReportAsync(CancellationToken cancellation)
     {
         var report = await SendRequestAsync<EmptyPeerRequest, MemberReport>(
-            PeerRpcMethods.Report, new EmptyPeerRequest(), options.RequestTimeout, cancellation);
+            PeerRpcMethods.Report, new EmptyPeerRequest(), options.CommandTimeout, cancellation);
         _mayHaveLargeRows = report is { Said.Store.Bytes: > 8 << 20 };
         return report;
     }
@@ -44,7 +44,7 @@ internal sealed class RemoteMemberClient(NodeId node, IPeerRequestSender questio
             PeerRpcMethods.Host, new EmptyPeerRequest(), options.RequestTimeout, cancellation);
 
     public Task<RowPage> ReadRowsAsync(RowQuery query, CancellationToken cancellation) =>
-        SendRequestAsync<RowQuery, RowPage>(PeerRpcMethods.Rows, query, RowTimeout, cancellation);
+        SendRequestAsync<RowQuery, RowPage>(PeerRpcMethods.Rows, query, options.CommandTimeout, cancellation);
 
     public Task<NodeKeyState> GetKeyStateAsync(Key key, CancellationToken cancellation) =>
         SendRequestAsync<PeerKeyRequest, NodeKeyState>(PeerRpcMethods.KeyState, new PeerKeyRequest(key), RowTimeout, cancellation);

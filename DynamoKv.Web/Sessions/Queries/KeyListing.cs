@@ -18,6 +18,9 @@ internal sealed record KeyListPage(
 {
     /// <summary>True if the responding nodes include a member of every write quorum.</summary>
     public bool IsComplete { get; init; }
+
+    /// <summary>Those of the unresponsive members that are running, but did not respond in time.</summary>
+    public ImmutableArray<NodeId> TimedOutNodes { get; init; } = [];
 }
 
 /// <summary>Lists the live or the changed keys of a cluster, one page at a time.</summary>
@@ -50,9 +53,11 @@ internal static class KeyListing
     private static async Task<KeyListPage> ReadPageAsync(
         IReadOnlyCluster session, ClusterSnapshot head, KeyPageQuery query, CancellationToken cancellation)
     {
-        var coverage = new ScanCoverage(session, head);
+        var scan = await ClusterScan.StartAsync(session, head, cancellation);
+        var coverage = scan.Coverage;
         var page = new KeyPageBuilder(coverage.Sources, session.Options.VersionRules, query);
-        await foreach (var row in RowScanner.ScanMergedAsync(session.Rows, page.Merge, coverage.Remove, cancellation))
+        var rows = RowScanner.ScanMergedAsync(scan.ReadRowsAsync, page.Merge, coverage.Remove, cancellation);
+        await foreach (var row in rows)
         {
             if (!page.TryAdd(row))
             {
@@ -64,6 +69,7 @@ internal static class KeyListing
         return new([.. page.Rows], page.NextAfter, memberCount - missing.Length, missing, memberCount)
         {
             IsComplete = coverage.IsComplete,
+            TimedOutNodes = scan.TimedOut,
         };
     }
 }

@@ -1,13 +1,18 @@
+// Fetches and prefetches the pages of a scan.
+
 using DynamoKv.Engine.Listings;
 
 namespace DynamoKv.Web.Sessions.Queries;
+
+/// <summary>Reads a page of a node's rows. Returns null if the node does not respond.</summary>
+internal delegate ValueTask<RowPage?> RowPageSource(NodeId node, RowQuery query, CancellationToken cancellation);
 
 /// <summary>Sends the queries of row cursors to their nodes.</summary>
 /// <remarks>
 /// Once a reader of whole rows needs a second page, the page after it is prefetched, so that reading overlaps with
 /// processing. A filtered reader stops when its own page is full, so it is served only on demand.
 /// </remarks>
-internal sealed class RowFetcher(IClusterRowReader reader, CancellationToken cancellation) : IAsyncDisposable
+internal sealed class RowFetcher(RowPageSource read, CancellationToken cancellation) : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
     private readonly Dictionary<RowCursor, Task<RowPage?>> _prefetched = [];
@@ -37,5 +42,5 @@ internal sealed class RowFetcher(IClusterRowReader reader, CancellationToken can
     }
 
     private Task<RowPage?> SendAsync(RowCursor cursor) =>
-        reader.ReadRowsAsync(cursor.Node, cursor.NextQuery, _stop.Token).AsTask();
+        read(cursor.Node, cursor.NextQuery, _stop.Token).AsTask();
 }

@@ -13,7 +13,7 @@ internal static class RowScanner
     public static async IAsyncEnumerable<NodeRow> ScanNodeAsync(
         IClusterRowReader rows, NodeId node, RowQuery query, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await using var fetcher = new RowFetcher(rows, cancellation);
+        await using var fetcher = new RowFetcher(rows.ReadRowsAsync, cancellation);
         var cursor = new RowCursor(node, query);
         while (!cursor.IsFinished)
         {
@@ -33,10 +33,10 @@ internal static class RowScanner
     /// <summary>Streams the rows of a merge, which continues without the nodes that stop responding.</summary>
     /// <param name="onUnresponsive">Receives such a node before any row that lacks its versions.</param>
     public static async IAsyncEnumerable<NodeRow> ScanMergedAsync(
-        IClusterRowReader rows, RowMerge merge, Action<NodeId>? onUnresponsive,
+        RowPageSource read, RowMerge merge, Action<NodeId>? onUnresponsive,
         [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await using var fetcher = new RowFetcher(rows, cancellation);
+        await using var fetcher = new RowFetcher(read, cancellation);
         foreach (var step in merge.Run())
         {
             await fetcher.FetchAsync(step.Waiting);

@@ -14,9 +14,9 @@ public sealed class RiakListingTests(RiakServer server) : IClassFixture<RiakServ
         Assert.Equal(keys, (await server.GetAsync("/buckets/carts/keys?keys=true"))["keys"].GetStrings());
 
         Crash("B");
-        (await server.GetAsync("/buckets/carts/keys?keys=true")).AssertPlainText(503, "without A, B");
-        (await server.GetAsync("/riak/carts?keys=stream&props=false")).AssertPlainText(503, "without A, B");
-        (await server.GetAsync("/buckets?buckets=stream")).AssertPlainText(503, "without A, B");
+        (await server.GetAsync("/buckets/carts/keys?keys=true")).AssertPlainText(503, "their keys: A, B");
+        (await server.GetAsync("/riak/carts?keys=stream&props=false")).AssertPlainText(503, "their keys: A, B");
+        (await server.GetAsync("/buckets?buckets=stream")).AssertPlainText(503, "their keys: A, B");
     }
 
     private void Crash(string node) =>
