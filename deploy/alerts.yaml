@@ -107,6 +107,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} was started from an old copy of its disk, or is rejoining with its old data"
           description: Start any stopped members, so that the node can check its data. Its log names the file with any values that it set aside.
+      - alert: DynamoKvRecoveryStalled
+        expr: max by (instance) (dynamokv_recovery_stalled_seconds) > 600
+        labels:
+          severity: warning
+        annotations:
+          summary: "The rebuild or catch-up of {{ $labels.instance }} has made no progress for {{ $value | humanizeDuration }}"
+          description: The node may be missing keys, so do not stop another member. Run 'dynamokv admin status'. Start the members that the node waits for, resume anti-entropy, or free the node's disk.
       - alert: DynamoKvBackupOld
         expr: max by (instance) (dynamokv_backup_age_seconds) > 2 * 86400 or max by (instance) (dynamokv_node_working unless dynamokv_backup_age_seconds) == 1
         for: 1h

@@ -169,6 +169,21 @@ tests:
         exp_samples:
           - { labels: '{instance="never-scraped"}', value: 1 }
           - { labels: '{instance="renamed"}', value: 1 }
+  - name: Only a recovery without progress for ten minutes raises DynamoKvRecoveryStalled
+    interval: 1m
+    input_series:
+      - { series: 'dynamokv_recovery_stalled_seconds{instance="stuck"}', values: 0+60x15 }
+      - { series: 'dynamokv_recovery_stalled_seconds{instance="slow"}', values: 20+0x15 }
+      - { series: 'dynamokv_recovery_stalled_seconds{instance="resumed"}', values: 0+60x12 1 1 1 }
+      - { series: 'dynamokv_recovery_stalled_seconds{instance="finished"}', values: 0+60x12 stale }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="DynamoKvRecoveryStalled", alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (instance) (ALERTS{alertname="DynamoKvRecoveryStalled", alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{instance="stuck"}', value: 1 }
   - name: A lasting problem with secrets raises DynamoKvSecretsNotReloaded
     interval: 1m
     input_series:

@@ -104,6 +104,10 @@ internal sealed record StatusAnswer(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public UndoInfo? Undo { get; init; }
+
+    /// <summary>The progress of the members' rebuilds and catch-ups. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RecoveryInfo>? Recoveries { get; init; }
 }
 
 /// <summary>How far back the deletes of a real cluster can be undone.</summary>

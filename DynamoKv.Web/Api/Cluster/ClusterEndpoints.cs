@@ -69,6 +69,7 @@ internal static class ClusterEndpoints
             KeptRows = session.Mode == SessionMode.Live
                 ? session.GetNodeStatus(viewer)?.Transfers.Orphans?.RejectedCount
                 : null,
+            Recoveries = RecoveryInfo.List(statuses.Values),
             Undo = session.Mode == SessionMode.Live ? GetUndoInfo(session) : null,
             StopWarning = stopping is null ? forecast.FindWarning()?.Message : null,
             StopCheck = stopping is null ? null : StopCheckInfo.From(forecast.Check(stopping, blockers)),

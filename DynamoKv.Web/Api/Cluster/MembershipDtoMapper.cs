@@ -78,9 +78,16 @@ internal static class MembershipDtoMapper
     private static List<string> GetMemberNames(NodeSnapshot? viewer, MemberPhase phase) =>
         [.. viewer?.Membership.Members.Where(member => member.Record.Phase == phase).Select(member => member.Record.Id.Value) ?? []];
 
-    private static TransferInfo BuildRebuildInfo(NodeSnapshot snapshot, NodeId source) => new(
-        source.Value, snapshot.Self.Value, "all shared ranges", "replica rebuild", snapshot.Store.Keys, KeysTotal: null, BytesPerSecond: 0,
-        snapshot.AntiEntropy!.ExchangingWith == source ? "running" : "waiting", Error: null);
+    // The counts cover the whole rebuild, and the rate belongs to the source that the node is exchanging keys with.
+    private static TransferInfo BuildRebuildInfo(NodeSnapshot snapshot, NodeId source)
+    {
+        var (progress, isRunning) = (snapshot.AntiEntropy!.Recovery, snapshot.AntiEntropy.ExchangingWith == source);
+        var copied = progress?.CopiedKeys ?? snapshot.Store.Keys;
+        return new(
+            source.Value, snapshot.Self.Value, "all shared ranges", "replica rebuild", copied,
+            copied + progress?.RemainingKeys, isRunning ? (long)(progress?.BytesPerSecond ?? 0) : 0,
+            isRunning ? "running" : "waiting", Error: null);
+    }
 
     private static TransferInfo ToTransferInfo(TransferView transfer) => new(
         transfer.Source.Value, transfer.Target.Value, transfer.Ranges == 1 ? "1 range" : $"{transfer.Ranges} ranges",

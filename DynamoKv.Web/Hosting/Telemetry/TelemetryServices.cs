@@ -41,6 +41,7 @@ internal static partial class TelemetryServices
             services.AddSingleton(new LastBackupTracker(options.Node.NodeFolder));
             services.AddSingleton<IBackupObserver>(provider => provider.GetRequiredService<LastBackupTracker>());
             services.AddSingleton<OperatorMetrics>();
+            services.AddSingleton<RecoveryMetrics>();
             services.AddSingleton<ClusterHealthLogger>();
             services.AddSingleton<UnreachedMemberLogger>();
             services.AddSingleton<PeerHealthMonitor>();
@@ -167,6 +168,7 @@ internal static partial class TelemetryServices
                 provider.GetRequiredService<NodeMetrics>();
                 provider.GetRequiredService<TransportMetrics>();
                 provider.GetRequiredService<OperatorMetrics>();
+                provider.GetRequiredService<RecoveryMetrics>();
             }
 
             return Task.CompletedTask;

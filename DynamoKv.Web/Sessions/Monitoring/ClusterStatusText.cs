@@ -21,6 +21,7 @@ internal static class ClusterStatusText
             .. NodeHealthSummary.GetDuplicateWarnings(session, cluster),
             .. NodeHealthSummary.GetRebuildWarnings(session, cluster),
             .. StopBlocker.DescribeRecoveries(statuses),
+            .. RecoveryReport.List(statuses).Select(recovery => recovery.Describe()),
             quorum.GetShortageWarning(members.Length),
         ];
 
@@ -28,7 +29,7 @@ internal static class ClusterStatusText
         string?[] merged = own is null
             ? []
             : [OverdueHintText.Describe(own), NodeHealthSummary.FormatRecoveryWarning(own),
-                FullDiskText.FormatOwnWarning(own)];
+                FullDiskText.FormatOwnWarning(own), RecoveryReport.From(own)?.Describe()];
         string?[] lines =
         [
             $"{node.State}; {alive} of {members.Length} members are responding.",

@@ -117,6 +117,11 @@ public static class NodeHealthSummary
         var state = uptime + FormatCount(GetLiveKeyCount(node, reported), "key");
         string[] recovery = reported is not null && FormatRecoveryWarning(reported) is { } warning ? [warning] : [];
         var warnings = recovery.Union(reported?.Warnings ?? []).Union(reported?.ResourceWarnings ?? []);
+        if (RecoveryReport.From(reported) is { } progress)
+        {
+            warnings = warnings.Append(progress.Describe());
+        }
+
         if (reported is not null && OverdueHintText.Describe(reported) is { } overdue)
         {
             warnings = warnings.Union([overdue]);

@@ -6,6 +6,8 @@ namespace DynamoKv.Web.UI.Cluster;
 /// <summary>What the dashboard shows about one simulated or real cluster, as of the latest update.</summary>
 internal sealed class DashboardModel(IReadOnlyCluster session)
 {
+    private const int MaxRecoveries = 3;
+
     private readonly SimulatedTraffic _simulatedTraffic = new(session);
 
     public IReadOnlyCluster Session => session;
@@ -21,6 +23,14 @@ internal sealed class DashboardModel(IReadOnlyCluster session)
     /// <summary>The outages of members. A node that has left the cluster may stay off for good.</summary>
     public IEnumerable<ClusterJournal.Outage> Outages => Journal.Outages.Where(
         outage => !Nodes.Any(node => node.View.Id == outage.Node && !node.Health.IsMember));
+
+    /// <summary>The progress of the least advanced recoveries. Each node's details show its own.</summary>
+    public IReadOnlyList<string> Recoveries =>
+    [
+        .. RecoveryReport.List(Nodes.Select(node => node.Status)).Where(report => report.IsRebuild || report.IsNotable)
+            .OrderBy(report => report.Share).Take(MaxRecoveries).OrderBy(report => report.Node)
+            .Select(report => report.Describe()),
+    ];
 
     public void Update(SessionTick tick)
     {
