@@ -48,11 +48,10 @@ internal sealed class LiveClusterRows(
     {
         using var giveUp = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var start = time.GetTimestamp();
-        var response = members.QueryAsync(node, client => query(client, giveUp.Token), cancellation);
+        var response = SendAsync();
         await WaitAsync(response, usualTimeout);
         var isSlow = !response.IsCompleted || time.GetElapsedTime(start) >= options.RequestTimeout;
-        while (!response.IsCompleted && time.GetElapsedTime(start) < options.ScanTimeout && isNeeded()
-            && await IsStillRunningAsync(node))
+        while (!response.IsCompleted && await ShouldWaitAsync())
         {
             await WaitAsync(response, RecheckInterval);
         }
@@ -60,6 +59,24 @@ internal sealed class LiveClusterRows(
         await giveUp.CancelAsync();
         var value = await response;
         return new(value, HasTimedOut: value is null && isSlow && await IsStillRunningAsync(node));
+
+        async Task<bool> ShouldWaitAsync() =>
+            time.GetElapsedTime(start) < options.ScanTimeout && isNeeded() && await IsStillRunningAsync(node);
+
+        // The transport has a shorter timeout for connecting, so an attempt that failed slowly is repeated.
+        async Task<T?> SendAsync()
+        {
+            while (true)
+            {
+                var sentAt = time.GetTimestamp();
+                var result = await members.QueryAsync(node, client => query(client, giveUp.Token), cancellation);
+                if (result is not null || giveUp.IsCancellationRequested
+                    || time.GetElapsedTime(sentAt) < options.RequestTimeout || !await ShouldWaitAsync())
+                {
+                    return result;
+                }
+            }
+        }
     }
 
     private ConfiguredTaskAwaitable WaitAsync(Task response, TimeSpan timeout) =>

@@ -103,7 +103,8 @@ public sealed class LiveSessionTests : IAsyncDisposable
         async Task<string[]> ScanKeysAsync(RowQuery query)
         {
             var merge = new RowMerge([N1, N2, N3], rules, query, ListingBudget.Unlimited);
-            return await RowScanner.ScanMergedAsync(_cluster[N1].Rows.ReadRowsAsync, merge, null, CancellationToken.None)
+            return await RowScanner.ScanMergedAsync(
+                    _cluster[N1].Rows.ReadRowsAsync, merge, null, CancellationToken.None)
                 .Select(row => row.Key.Text).ToArrayAsync(CancellationToken.None);
         }
 

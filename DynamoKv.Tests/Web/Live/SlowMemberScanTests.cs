@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Listings;
+using DynamoKv.Engine.Networking;
 using DynamoKv.Engine.Projections;
 using DynamoKv.Web.Api.ImportExport;
 using DynamoKv.Web.Live;
@@ -39,6 +40,22 @@ public sealed class SlowMemberScanTests
 
         Assert.True(page.IsComplete);
         Assert.Equal([N3], page.UnresponsiveNodes.ToArray());
+    }
+
+    [Fact]
+    public async Task A_listing_asks_again_after_a_connection_timed_out()
+    {
+        await using var cluster = new LiveClusterHarness(Patient);
+        var head = await WaitForMembersAsync(cluster);
+        cluster.Network.Isolate(N3);
+        cluster.Network.DelayRpcs(N2, async () =>
+        {
+            await OutlastUsualTimeoutAsync();
+            cluster.Network.DelayRpcs(N2, () => Task.CompletedTask);
+            throw new PeerSilentException(N2, "The handshake timed out.");
+        });
+
+        Assert.True((await ListAsync(cluster, head)).IsComplete);
     }
 
     [Fact]
@@ -106,12 +123,14 @@ public sealed class SlowMemberScanTests
     private static void Freeze(LiveClusterHarness cluster, NodeId node) =>
         cluster.Network.DelayRpcs(node, () => new TaskCompletionSource().Task);
 
-    // The member responds only after the usual timeout has passed twice.
-    private static void Slow(LiveClusterHarness cluster, NodeId node) => cluster.Network.DelayRpcs(node, async () =>
+    private static void Slow(LiveClusterHarness cluster, NodeId node) =>
+        cluster.Network.DelayRpcs(node, OutlastUsualTimeoutAsync);
+
+    private static async Task OutlastUsualTimeoutAsync()
     {
         using var latency = new PeriodicTimer(Patient.RequestTimeout * 2);
-        await latency.WaitForNextTickAsync();
-    });
+        await latency.WaitForNextTickAsync(CancellationToken.None);
+    }
 
     private static Task<KeyListPage> ListAsync(LiveClusterHarness cluster, ClusterSnapshot head) =>
         WithTimeout(KeyListing.ListAsync(cluster[N1], head, "", null, null, 10, ListingBudget.Unlimited, Token));

@@ -26,7 +26,8 @@ internal static class ImportExportEndpoints
     public static void Map(IEndpointRouteBuilder routes)
     {
         routes.MapApi(
-                "GET", "/export", ExportStreamResult.CreateAsync, ApiQueryParameters.Prefix, ApiQueryParameters.AllowPartial)
+                "GET", "/export", ExportStreamResult.CreateAsync, ApiQueryParameters.Prefix,
+                ApiQueryParameters.AllowPartial)
             .DescribeNdjson<ExportedKey>(ApiTag.Backup, "exportData", "Export all live data",
                 "Streams one JSON object per key, in key order, merged from the members' rows and hints. If too few "
                 + "members respond for a complete key listing, the request fails with 503 unless you specify "

@@ -68,7 +68,12 @@ public sealed class RecoveryReportTests
         using var run = SimulationTestHelpers.StartRun(ManualExchangeScenario);
         run.RunFor(100);
         var status = run.Inspect(C)!;
-        var state = status.AntiEntropy! with { Recovery = progress, FilledFrom = isRebuild ? [A] : [], ExchangingWith = A };
+        var state = status.AntiEntropy! with
+        {
+            Recovery = progress,
+            FilledFrom = isRebuild ? [A] : [],
+            ExchangingWith = A,
+        };
         var report = MemberReport.FromSnapshot(status with { AntiEntropy = state }, Instant.Zero, error: null);
         return LiveJson.Deserialize<MemberReport>(LiveJson.Serialize(report)).ToSnapshot(new RingCache());
     }
