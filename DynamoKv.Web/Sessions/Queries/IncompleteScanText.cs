@@ -13,7 +13,7 @@ internal static class IncompleteScanText
         if (absentNames.Length == 0)
         {
             return $"{start} timed out, although gossip does not report them as down: {slowNames}. They may be "
-                + "overloaded or behind a slow link. Try again, and reduce the load if the error persists.";
+                + "overloaded, frozen or behind a slow link. Try again, and reduce the load if the error persists.";
         }
 
         return $"{start} did not supply their keys: {absentNames}. Run 'admin status', and try again when they are up."
