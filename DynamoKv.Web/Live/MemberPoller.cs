@@ -56,6 +56,14 @@ internal sealed class MemberPoller(
         var client = members.Read(node, member => member.Client);
         var start = time.GetTimestamp();
         var report = client is null ? null : (await RequestReportAsync(client.GetReportAsync)).Report;
+        if (report is not null)
+        {
+            lock (gate)
+            {
+                members.Find(node)?.RecordSlowLinks(report, start);
+            }
+        }
+
         return ToStatus(node, report);
     }
 
@@ -64,11 +72,6 @@ internal sealed class MemberPoller(
     {
         lock (gate)
         {
-            if (report is not null)
-            {
-                members.Find(node)?.RecordSlowLinks(report, start);
-            }
-
             return _blockedPeers.Contains(node) ? null : report?.ToSnapshot(_ringCache);
         }
     }

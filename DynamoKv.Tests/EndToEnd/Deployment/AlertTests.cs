@@ -34,7 +34,7 @@ public sealed partial class AlertTests
         var rules = await File.ReadAllTextAsync(Repository.GetPath("deploy/alerts.yaml"), TestContext.Current.CancellationToken);
         string[] referenced = [.. MetricNameRegex().Matches(rules + string.Concat(ReadQueries()))
             .Select(match => match.Value.Replace("_bucket", "", StringComparison.Ordinal)).Distinct()];
-        Assert.Equal(16, Regex.Count(rules, "- alert: "));
+        Assert.Equal(17, Regex.Count(rules, "- alert: "));
         lock (known)
         {
             Assert.Empty(referenced.Except(known));
