@@ -70,8 +70,14 @@ internal sealed class VersionFactory(
         var isStored = previousAttempt.QuorumCounter.Succeeded.Contains(scope.Self);
         return replicas.IsOwner(scope.Self)
             ? (isStored && operation.Replicas.IsOwner(scope.Self)) || local.Merge(operation.Id, operation.Key, versions, StoreReason.Replicated)
-            : isStored || replicas.IntendedOf(scope.Self) is not { } intended || hints.TryAccept(operation.Id, intended, operation.Key, versions);
+            : replicas.IntendedOf(scope.Self) is not { } intended
+                || (isStored && !IsHintForAnotherReplica(operation.Replicas, intended))
+                || hints.TryAccept(operation.Id, intended, operation.Key, versions);
     }
+
+    // Such a hint ends on the disk of a replica whose own acknowledgement may count too.
+    private bool IsHintForAnotherReplica(AskedReplicas previous, NodeId intended) =>
+        hints.Policy.CountsEachReplicaOnce && !previous.IsOwner(scope.Self) && previous.IntendedOf(scope.Self) != intended;
 
     private CreatedVersion? ReadAndCreateVersion(ClientRequest request, CoordinatedOperation operation, WriteIntent write)
     {

@@ -97,6 +97,24 @@ public sealed class StaleRingTests : IDisposable
     }
 
     [Fact]
+    public void Coordinator_that_stands_in_for_another_replica_on_the_new_ring_stores_a_hint_for_it()
+    {
+        var options = new NodeOptions { Coordinator = CoordinatorChoice.EntryNode, Handoff = new() };
+        using var cluster = new TestCluster(nodes: 4, options, ProtocolFeatures.SafeHints);
+        var (fallback, newer) = (_newReplica, new Placement(cluster.Ring, Next: null, Epoch: 1));
+        cluster.SetPlacement(_coordinator, newer);
+        cluster.SetPlacement(_leavingReplica, newer);
+        cluster.Suspect(fallback, _remainingReplica);
+        cluster.Put(fallback, Cart, "milk");
+        cluster.Deliver().Step(fallback, NodeInput.MessageReceived(_remainingReplica, new Message.Pong()));
+        cluster.Suspect(fallback, _leavingReplica);
+
+        cluster.SetPlacement(fallback, newer);
+
+        Assert.NotNull(cluster.GetStore(fallback).ReadHint(_leavingReplica, Key.Of(Cart)));
+    }
+
+    [Fact]
     public void Read_discards_a_response_sent_before_the_new_replica_received_its_data()
     {
         var milk = TestRows.CreateValue("milk");
