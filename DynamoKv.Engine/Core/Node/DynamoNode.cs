@@ -95,6 +95,7 @@ internal sealed class DynamoNode : INodeRoles
                 break;
             case Message message:
                 _peerProber.RecordMessageFrom(input.Sender);
+                _scope.RecoveryPolicy.RecordReceived(message);
                 Handle(message, input.Sender);
                 break;
             case NodeTimer timer:
@@ -193,6 +194,9 @@ internal sealed class DynamoNode : INodeRoles
             case NodeTimer.OfReaping reaping: _tombstoneReaping.Handle(reaping); break;
             case NodeTimer.AbsenceWaitEnded ended: _coordinator.Reads.Handle(ended); break;
             case NodeTimer.AuditDue due: _rollbackAudit.Handle(due); break;
+
+            // A real node slows down the senders of recovery by delaying its responses.
+            case NodeTimer.RecoveryResponsesDue: _scope.RecoveryResponder.SendWaiting(); break;
             default: throw _scope.CreateUnsupportedInputException(timer);
         }
     }
@@ -376,7 +380,12 @@ internal sealed class DynamoNode : INodeRoles
 
     void INodeRoles.OnPeerRecovered(NodeId peer) => _handoff.OnPeerRecovered(peer);
 
+    void INodeRoles.OnPeerRestarted(NodeId peer) => _handoff.OnPeerRestarted(peer);
+
     void INodeRoles.OnHintStored(Hint hint) => _handoff.OnHintStored(hint);
+
+    void INodeRoles.OnHintReceived(Message.HintDelivery delivery, NodeId holder) =>
+        _antiEntropy.OnHintReceived(delivery, holder);
 
     void INodeRoles.OnRolledBack()
     {

@@ -33,7 +33,13 @@ internal interface INodeRoles
     /// <summary>Reports that a peer that was suspected or down is reachable again.</summary>
     void OnPeerRecovered(NodeId peer);
 
+    /// <summary>Reports that a peer has restarted, even if it was never suspected.</summary>
+    void OnPeerRestarted(NodeId peer);
+
     void OnHintStored(Hint hint);
+
+    /// <summary>Reports that this node has merged a hint that was delivered to it.</summary>
+    void OnHintReceived(Message.HintDelivery delivery, NodeId holder);
 
     /// <summary>Reports that the disk is an old copy.</summary>
     /// <exception cref="StoreFullException">The disk is full.</exception>

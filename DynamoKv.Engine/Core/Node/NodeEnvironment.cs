@@ -19,9 +19,9 @@ internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, boo
 
     /// <summary>
     /// Returns the age of the oldest message that this node has sent to a peer and that may still arrive, or zero if
-    /// there is none. Null in a simulation whose links have no queues.
+    /// there is none. Returns null in a simulation whose links have no queues.
     /// </summary>
-    public Func<NodeId, TimeSpan>? GetLinkDelay { get; init; }
+    public Func<NodeId, TimeSpan?> GetLinkDelay { get; init; } = static _ => null;
 
     /// <summary>The client address that a real node publishes, or empty for none. Null in the simulator.</summary>
     public string? AdvertisedAddress { get; init; }
@@ -31,9 +31,6 @@ internal sealed record NodeEnvironment(ProtocolProfile Profile, Func<NodeId, boo
 
     /// <summary>Reports how long the node has worked. If it is null, recovery never waits for clients.</summary>
     public Func<WorkTimes>? GetWorkTimes { get; init; }
-
-    /// <summary>Null on real nodes, and in simulations in which background rows take no service time.</summary>
-    public IQueuedRows? QueuedRows { get; init; }
 
     /// <summary>Reports the healthy peers that a random run makes this node presume lost. Null on real nodes.</summary>
     public Func<NodeId, bool>? IsWronglyPresumedLost { get; init; }

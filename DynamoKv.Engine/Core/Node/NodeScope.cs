@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.FailureDetection;
+using DynamoKv.Engine.Node.Gossiping;
 using DynamoKv.Engine.Node.Rollback;
 using DynamoKv.Engine.Node.WallClocks;
 
@@ -36,7 +37,15 @@ internal sealed class NodeScope(
     public BackgroundAdmissionController? Admission =>
         field ??= Options.Admission is { } admission ? new BackgroundAdmissionController(this, admission) : null;
 
-    public RecoveryPacer Pacer => field ??= new RecoveryPacer(this);
+    public IRecoveryPolicy RecoveryPolicy => field ??= Environment.Profile.Has(ProtocolFeatures.PipelinedRecovery)
+        ? new PipelinedRecoveryPolicy(this)
+        : new PlainRecoveryPolicy();
+
+    public RecoveryResponder RecoveryResponder => field ??= new RecoveryResponder(this);
+
+    public DeterministicRandom RecoveryRandom => field ??= Random.Stream("recovery");
+
+    public RoundTripTimeTracker RoundTrips { get; } = new();
 
     public bool RebuildsReplicas { get; } = environment.Profile.Has(ProtocolFeatures.ReplicaRebuild);
 
@@ -88,7 +97,11 @@ internal sealed class NodeScope(
     /// <summary>True if replica requests carry the digest of the coordinator's row (docs/adr/0036).</summary>
     public bool SendsDigests { get; } = environment.Profile.Has(ProtocolFeatures.RowDigests);
 
-    public IQueuedRows? QueuedRows => Environment.QueuedRows;
+    /// <summary>Returns false if a peer has an older wire version, or is not connected.</summary>
+    public bool Supports(NodeId peer, int wireVersion) => Environment.GetWireVersion(peer) >= wireVersion;
+
+    /// <summary>Returns the age of the oldest message to a peer that may still arrive, or zero.</summary>
+    public TimeSpan GetLinkDelay(NodeId peer) => Environment.GetLinkDelay(peer) ?? TimeSpan.Zero;
 
     public bool IsPeerDisconnecting(NodeId peer) =>
         Environment.Profile.Has(ProtocolFeatures.DisconnectDetection) && Environment.IsPeerDisconnecting(peer);
@@ -115,7 +128,7 @@ internal sealed class NodeScope(
     {
         (Now, WallTime, Outbox) = (now, wallTime ?? now, outbox);
         Clocks.Advance(Now, WallTime);
-        Pacer.Observe();
+        RecoveryPolicy.Observe();
     }
 
     public RingPosition GetRingPosition(Key key) => RingCatalog.Positions.GetPosition(key);

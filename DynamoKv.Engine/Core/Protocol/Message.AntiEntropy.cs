@@ -9,7 +9,11 @@ public closed partial record Message
     public closed record OfAntiEntropy(ExchangeId Exchange, int Step) : Message;
 
     /// <summary>A request that can be repeated or abandoned, because the responder is stateless.</summary>
-    public closed record OfExchange(ExchangeId Exchange, int Step, ExchangeTerms Terms) : OfAntiEntropy(Exchange, Step);
+    public closed record OfExchange(ExchangeId Exchange, int Step, ExchangeTerms Terms) : OfAntiEntropy(Exchange, Step)
+    {
+        /// <summary>The size at which a response with keys or rows is full, or 0 if the responder decides.</summary>
+        internal long ByteLimit { get; init; }
+    }
 
     /// <summary>Requests a comparison of the given Merkle tree hashes with the receiver's hashes.</summary>
     public sealed record CompareHashes(ExchangeId Exchange, int Step, ExchangeTerms Terms, ImmutableArray<MerkleHashAt> Nodes)
@@ -42,6 +46,9 @@ public closed partial record Message
     {
         /// <summary>The number of offered rows that the responder rejected because its disk is full.</summary>
         public int Rejected { get; init; }
+
+        /// <summary>The number of wanted keys that the response covers, or 0 if the request stated no limit.</summary>
+        internal int Served { get; init; }
     }
 
     public sealed record ExchangeRefused(ExchangeId Exchange, int Step, ExchangeRefusal Reason) : OfAntiEntropy(Exchange, Step);

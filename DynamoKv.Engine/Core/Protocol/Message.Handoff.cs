@@ -6,7 +6,11 @@ public closed partial record Message
 {
     public closed record OfHandoff(Key Key) : Message;
 
-    public sealed record HintDelivery(Key Key, SiblingSet Versions) : OfHandoff(Key);
+    public sealed record HintDelivery(Key Key, SiblingSet Versions) : OfHandoff(Key)
+    {
+        /// <summary>The number of hints for the same target that wait for the sender's window, or 0.</summary>
+        internal long Backlog { get; init; }
+    }
 
     /// <summary>Acknowledges that the target has durably stored a hint's versions.</summary>
     /// <param name="Digest">

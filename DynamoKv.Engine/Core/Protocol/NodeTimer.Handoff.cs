@@ -11,11 +11,8 @@ internal closed partial record NodeTimer
     /// <summary>Resumes hint delivery to one target, for example after a delay imposed by admission control.</summary>
     public sealed record HintsMayFlow(NodeId Target) : OfHandoff;
 
-    /// <summary>Sends hints again if a target that has recovered has not responded to any.</summary>
-    internal sealed record HintsUnanswered(NodeId Target, Instant SentAt, TimeSpan Waited) : OfHandoff;
-
-    /// <summary>Ends the rest for which a target has held back its responses to hints.</summary>
-    internal sealed record HintResponsesDue : OfHandoff;
+    /// <summary>Sends hints again if their target has stopped responding. Only the latest timer applies.</summary>
+    internal sealed record HintsUnanswered(NodeId Target, Instant DueAt) : OfHandoff;
 
     internal sealed record DropExpiredHints(NodeId Target) : OfHandoff;
 

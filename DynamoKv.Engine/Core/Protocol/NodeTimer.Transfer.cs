@@ -11,7 +11,10 @@ internal closed partial record NodeTimer
     /// <summary>Triggers the next queued transfer batch to be sent.</summary>
     public sealed record ServeTransfers : OfTransfer;
 
-    /// <summary>Sends the requests that a target has postponed for its clients.</summary>
+    /// <summary>Resumes the transfers to one target after a rest.</summary>
+    internal sealed record BatchesMayFlow(NodeId Target) : OfTransfer;
+
+    /// <summary>Sends the requests that a target has postponed for its clients or its rate limit.</summary>
     public sealed record TransfersRested : OfTransfer;
 
     /// <summary>Continues orphaned row cleanup. Only the timer with the latest number takes effect.</summary>

@@ -26,6 +26,9 @@ internal closed partial record NodeTimer
     /// <summary>Ends a read's wait for a replica that may withhold the key after a disk rollback.</summary>
     internal sealed record AbsenceWaitEnded(OperationId Operation) : NodeTimer;
 
+    /// <summary>Ends the wait for which a node has held back its responses to hints and orphaned rows.</summary>
+    internal sealed record RecoveryResponsesDue : NodeTimer;
+
     public sealed record ProbeSuspects : NodeTimer;
 
     /// <summary>Continues the audit after a rollback, unless a timer with a higher number exists.</summary>

@@ -6,6 +6,9 @@ internal static class WireVersion
     /// <summary>The version of the oldest release that this one works beside.</summary>
     public const int Oldest = 4;
 
+    /// <summary>The first version that states byte limits and backlogs, and holds its votes to reap.</summary>
+    public const int FlowControl = 5;
+
     public const int Current = 5;
 
     /// <summary>Returns the oldest supported version that can read a message.</summary>

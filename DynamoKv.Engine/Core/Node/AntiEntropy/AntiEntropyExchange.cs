@@ -31,26 +31,27 @@ internal sealed class AntiEntropyExchange
     private readonly ExchangeStatistics _statistics = new();
     private readonly MerkleDescent _descent;
     private readonly VersionSwap _swap;
-    private readonly ExchangeWindow _window;
+    private readonly RecoveryWindow _window;
+    private readonly PendingExchangeRequests _requests;
 
     // The leaves that did not fit in a response, and the key after which the first of them resumes.
     private readonly Queue<(ImmutableArray<MerkleAddress> Leaves, Key? After)> _unfinishedListings = new();
     private int _requestNumber;
     private int _nextLeafIndex;
-    private bool _isResting;
+    private int _listedLeafCount;
     private bool _hasTracedDifferingBuckets;
 
     /// <param name="view">The trees of all ranges that the two nodes share, joined under one root.</param>
     public AntiEntropyExchange(
         NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options,
-        MerkleView view, ExchangeParameters parameters, FutureReplicaFilter filter, ExchangeId id)
+        MerkleView view, ExchangeParameters parameters, FutureReplicaFilter filter, ExchangeId id, RecoveryWindow window)
     {
         (_scope, _localReplica, _options, _view, _filter) = (scope, local, options, view, filter);
-        (Id, Parameters) = (id, parameters);
+        (Id, Parameters, _window) = (id, parameters, window);
         _terms = new ExchangeTerms(scope.RingEpoch, view.Shape, IsByHand: parameters.CommandNumber is not null);
         _descent = new MerkleDescent(view) { SkipsRange = filter.Skips };
-        _swap = new VersionSwap(scope, local, responder, parameters, filter, _statistics);
-        _window = new ExchangeWindow(scope, options, parameters.Peer, _swap, _statistics);
+        _swap = new VersionSwap(scope, local, responder, parameters, filter, _statistics, window);
+        _requests = new PendingExchangeRequests(scope, options, parameters.Peer, window, _swap, _statistics);
     }
 
     public ExchangeId Id { get; }
@@ -66,26 +67,39 @@ internal sealed class AntiEntropyExchange
     public bool PullsAllPeerData =>
         Parameters.ShouldPull(KeyDifference.Missing) && _swap.RejectedPulls == 0 && !_descent.HasSkippedDifferences;
 
-    private bool HasFoundAllLeaves => _descent.IsOver && !_window.AwaitsHashes;
+    /// <inheritdoc cref="VersionSwap.PulledBytes"/>
+    public long PulledBytes => _swap.PulledBytes;
 
-    private int MaxKeys => _options.ExplicitBatchKeys ?? _scope.Pacer.Limits.Keys;
+    /// <inheritdoc cref="VersionSwap.CompletedPulls"/>
+    public long CompletedPulls => _swap.CompletedPulls;
+
+    /// <summary>The keys to pull in all, extrapolated from the leaves listed so far. Null before the first.</summary>
+    public long? EstimatedPulls => _listedLeafCount == 0
+        ? null
+        : (long)((double)(Counts.Missing + Counts.Mismatched) * _descent.Leaves.Count / _listedLeafCount);
+
+    private bool HasFoundAllLeaves => _descent.IsOver && !_requests.AwaitsHashes;
+
+    private int MaxKeys => _options.ExplicitBatchKeys ?? _scope.RecoveryPolicy.Limits.Keys;
 
     public void Start()
     {
         _scope.Outbox.Trace(new TraceEvent.ExchangeStarted(
             Id, Parameters.Peer, _view.RangeCount, _view.KeyCount, _terms.IsByHand, Parameters.IsDryRun));
+        _window.Clear();
         SendRequests();
     }
 
     private void SendRequests()
     {
-        while (_window.HasCapacity && CreateRequest(_requestNumber + 1) is { } request)
+        _requests.ResendLost();
+        while (_requests.HasCapacity && CreateRequest(_requestNumber + 1) is { } request)
         {
             _requestNumber++;
-            _window.Send(request);
+            _requests.Send(request);
         }
 
-        IsComplete = _window.IsEmpty;
+        IsComplete = _requests.IsEmpty;
     }
 
     // Step 3 goes before step 2, so that few differing keys are in memory. Returns null if nothing can be requested.
@@ -105,10 +119,13 @@ internal sealed class AntiEntropyExchange
         return new Message.SwapVersions(Id, step, _terms, offered, wanted);
     }
 
+    /// <inheritdoc cref="PendingExchangeRequests.IsTooLate"/>
+    public bool IsTooLate(Message.OfAntiEntropy response) => _requests.IsTooLate(response.Step);
+
     /// <summary>Handles a response from the peer. Late and duplicate responses are ignored.</summary>
     public void Handle(Message.OfAntiEntropy response)
     {
-        switch (_window.FindRequest(response.Step), response)
+        switch (_requests.FindRequest(response.Step), response)
         {
             case (Message.CompareHashes, Message.HashesCompared compared):
                 Descend(compared);
@@ -120,10 +137,11 @@ internal sealed class AntiEntropyExchange
                 _swap.Merge(swapped, request);
                 break;
             default:
+                _window.RecordLateResponse();
                 return;
         }
 
-        _window.RecordResponse(response);
+        _requests.RecordResponse(response);
         Advance();
     }
 
@@ -155,6 +173,7 @@ internal sealed class AntiEntropyExchange
     {
         var localDigests = new List<KeyDigest>();
         var complete = Math.Min(listed.CompleteLeaves, request.Leaves.Length);
+        _listedLeafCount += complete;
         for (var index = 0; index < complete; index++)
         {
             localDigests.AddRange(_view.KeysOf(request.Leaves[index], index == 0 ? request.After : null));
@@ -219,40 +238,24 @@ internal sealed class AntiEntropyExchange
                 new TraceEvent.BucketsDiffer(Id, Parameters.Peer, _descent.Leaves.Count, _descent.HashesCompared));
         }
 
-        if (_isResting)
-        {
-            return;
-        }
-
-        var rest = GetRest();
-        _isResting = rest > TimeSpan.Zero;
-        if (_isResting)
-        {
-            _scope.Outbox.Schedule(rest, new NodeTimer.ExchangeRested(Id, _requestNumber));
-        }
-        else
+        var pause = _scope.RecoveryPolicy.GetExchangePause(_requestNumber, _options);
+        if (!_window.TryRest(new NodeTimer.ExchangeRested(Id, _requestNumber), pause))
         {
             SendRequests();
         }
     }
 
-    // The plain protocol rests at a fixed interval. A real node rests only as long as its clients need.
-    private TimeSpan GetRest() =>
-        _scope.Pacer.IsEnabled ? _scope.Pacer.GetRest(RecoveryPacer.MaxRest)
-        : _requestNumber % _options.BatchesPerStep == 0 ? _options.StepEvery
-        : TimeSpan.Zero;
-
     public void Handle(NodeTimer.ExchangeRested timer)
     {
-        if (_isResting && timer.Step == _requestNumber)
+        if (_window.IsResting && timer.Step == _requestNumber)
         {
-            _isResting = false;
+            _window.EndRest();
             SendRequests();
         }
     }
 
     /// <summary>Resends a request that has no response. Returns false if its retries are exhausted.</summary>
-    public bool Handle(NodeTimer.ExchangeTimeout timer) => _window.Handle(timer);
+    public bool Handle(NodeTimer.ExchangeTimeout timer) => _requests.Handle(timer);
 
     public Comparison BuildResult()
     {

@@ -1,14 +1,18 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.AntiEntropy;
 
 /// <summary>Responds to a peer's anti-entropy requests.</summary>
 /// <remarks>
-/// No state is kept between requests, so requests can be repeated and a failed peer leaves nothing to clean up.
+/// No response depends on an earlier one, so requests can be repeated and a failed peer leaves nothing to clean up.
 /// </remarks>
 internal sealed class AntiEntropyResponder(
     NodeScope scope, LocalReplica local, MerkleForestManager trees, AntiEntropyOptions options)
 {
+    // The latest request for rows that each peer has been sent a response to. Never enumerated.
+    private readonly Dictionary<NodeId, (ExchangeId Exchange, int Step)> _latestSwapsByPeer = [];
+
     /// <summary>The number of rows from peers that were rejected because the disk was full.</summary>
     public long RejectedRowCount { get; private set; }
 
@@ -16,21 +20,22 @@ internal sealed class AntiEntropyResponder(
     /// <param name="routineRefusal">The reason to refuse an exchange that was not started manually, if any.</param>
     public void Handle(Message.OfExchange request, NodeId sender, ExchangeRefusal? routineRefusal)
     {
-        if (request.Exchange.Source != sender || TryRefuse(request, routineRefusal))
+        if (request.Exchange.Source != sender || TryRefuse(request, routineRefusal) || IsResponseQueued(request))
         {
             return;
         }
 
         // Offered rows never wait, because reaping relies on no row being in transit for long.
         var (merged, rejectedBefore) = (0, RejectedRowCount);
-        if (request is Message.SwapVersions swap)
+        var rest = scope.RecoveryPolicy.GetRest(options.AnswerWithin);
+        if (request is Message.SwapVersions { Offered.IsEmpty: false } swap)
         {
             merged = swap.Offered.Count(row => MergeFromPeer(row.Key, row.Versions));
+            rest = RecoveryResponder.GetDelay(scope.RecoveryPolicy, options.AnswerWithin);
             request = swap with { Offered = [] };
         }
 
         var due = new NodeTimer.ExchangeResponseDue(request, merged, (int)(RejectedRowCount - rejectedBefore));
-        var rest = scope.Pacer.GetRest(options.AnswerWithin / 4);
         if (rest > TimeSpan.Zero)
         {
             scope.Outbox.Schedule(rest, due);
@@ -49,6 +54,12 @@ internal sealed class AntiEntropyResponder(
             Respond(due);
         }
     }
+
+    // A second response would only queue behind the first. If the first is lost after all, the peer asks again.
+    private bool IsResponseQueued(Message.OfExchange request) => scope.RecoveryPolicy.AdaptsToLinks
+        && _latestSwapsByPeer.TryGetValue(request.Exchange.Source, out var latest)
+        && latest.Exchange == request.Exchange && request.Step <= latest.Step
+        && scope.GetLinkDelay(request.Exchange.Source) >= options.AnswerWithin / 2;
 
     private bool TryRefuse(Message.OfExchange request, ExchangeRefusal? routineRefusal)
     {
@@ -77,29 +88,30 @@ internal sealed class AntiEntropyResponder(
             Message.CompareHashes compare => new Message.HashesCompared(
                 compare.Exchange, compare.Step, MerkleDescent.Answer(view, compare.Nodes)),
             Message.ListKeys list => ListLeafKeys(list, view),
-            Message.SwapVersions swap =>
-                new Message.VersionsSwapped(swap.Exchange, swap.Step, ReadRows(swap.Wanted), due.Merged)
-                {
-                    Rejected = due.Rejected,
-                },
+            Message.SwapVersions swap => ReadRows(swap) with { Merged = due.Merged, Rejected = due.Rejected },
         };
         scope.Outbox.Send(peer, response);
     }
 
-    // A listing reads no rows and keys are short, so it has the full size even under load, and needs no byte limit.
+    // A listing reads no rows, so it has the full size even under load.
     private Message.KeysListed ListLeafKeys(Message.ListKeys request, MerkleView view)
     {
-        var maxKeys = options.ExplicitBatchKeys ?? scope.Pacer.IdleLimits.Keys;
+        var maxKeys = options.ExplicitBatchKeys ?? scope.RecoveryPolicy.IdleLimits.Keys;
+        var remainingBytes = request.ByteLimit > 0 ? request.ByteLimit : long.MaxValue;
         var keys = ImmutableArray.CreateBuilder<KeyDigest>();
         for (var index = 0; index < request.Leaves.Length; index++)
         {
-            var remaining = maxKeys - keys.Count;
-            var leafKeys = view.KeysOf(request.Leaves[index], index == 0 ? request.After : null);
-            keys.AddRange(leafKeys.Take(remaining));
-            if (leafKeys.Count > remaining)
+            Key? reached = null;
+            foreach (var entry in view.KeysOf(request.Leaves[index], index == 0 ? request.After : null))
             {
-                Key? reached = remaining == 0 ? null : keys[^1].Key;
-                return new Message.KeysListed(request.Exchange, request.Step, keys.ToImmutable(), index, reached);
+                if (keys.Count == maxKeys || remainingBytes <= 0)
+                {
+                    return new Message.KeysListed(request.Exchange, request.Step, keys.ToImmutable(), index, reached);
+                }
+
+                keys.Add(entry);
+                reached = entry.Key;
+                remainingBytes -= ExchangeMessageSize.GetByteCount(entry);
             }
         }
 
@@ -107,21 +119,33 @@ internal sealed class AntiEntropyResponder(
             request.Exchange, request.Step, keys.ToImmutable(), request.Leaves.Length, Reached: null);
     }
 
-    // The initiator recognizes a full response by this page size, and requests the remaining keys again.
-    private ImmutableArray<KeyVersions> ReadRows(ImmutableArray<Key> wanted)
+    // The initiator requests the remaining keys again. If it states no limit, it expects exactly the page size.
+    private Message.VersionsSwapped ReadRows(Message.SwapVersions request)
     {
-        var rows = ImmutableArray.CreateBuilder<KeyVersions>(wanted.Length);
-        var remaining = scope.ScanThrottle.PageBytes;
-        foreach (var key in wanted)
+        var rows = ImmutableArray.CreateBuilder<KeyVersions>();
+        var hasLimit = request.ByteLimit > 0;
+        var remaining = Math.Min(hasLimit ? request.ByteLimit : long.MaxValue, scope.ScanThrottle.PageBytes);
+        var served = 0;
+        for (; served < request.Wanted.Length && remaining > 0; served++)
         {
-            if (remaining > 0 && local.Read(key) is { IsEmpty: false } stored)
+            var key = request.Wanted[served];
+            if (local.Read(key) is { IsEmpty: false } stored)
             {
                 rows.Add(new KeyVersions(key, stored));
                 remaining -= RowWeight.FromVersions(key, stored).Bytes;
             }
         }
 
-        return rows.DrainToImmutable();
+        var latest = _latestSwapsByPeer.GetValueOrDefault(request.Exchange.Source);
+        if (latest.Exchange != request.Exchange || latest.Step < request.Step)
+        {
+            _latestSwapsByPeer[request.Exchange.Source] = (request.Exchange, request.Step);
+        }
+
+        return new Message.VersionsSwapped(request.Exchange, request.Step, rows.DrainToImmutable(), Merged: 0)
+        {
+            Served = hasLimit ? served : 0,
+        };
     }
 
     /// <summary>Merges a peer's versions if this node replicates the key. Returns true if the row changed.</summary>

@@ -27,6 +27,9 @@ internal sealed class AntiEntropyRole
     private readonly ReplicaRebuild _diskRebuild;
     private readonly StartupCatchUp _catchUp;
     private readonly ExchangeHistory _history = new();
+    private readonly IncomingHintBacklog _hintBacklog;
+    private readonly Dictionary<NodeId, RecoveryWindow> _windowsByPeer = []; // Never enumerated.
+    private RecoveryProgressTracker? _progress; // Null until the node has started.
     private AntiEntropyExchange? _currentExchange;
     private long _exchangeCount;
     private bool _hasStarted;
@@ -39,13 +42,15 @@ internal sealed class AntiEntropyRole
         _schedule = new ExchangeSchedule(scope, trees, rebuild, _options.Every);
         _responder = new AntiEntropyResponder(scope, local, trees, _options);
         _catchUp = new StartupCatchUp(scope, trees, isNewDisk: local.Store.Incarnation == 0);
+        _hintBacklog = new IncomingHintBacklog(scope);
     }
 
     private bool IsEnabled => _scope.Options.AntiEntropy is not null;
 
     private bool HasUsableTrees => _trees.IsReady && _scope.Recovery.CanShareRanges;
 
-    private bool CanStartExchange => HasUsableTrees && !_isPaused && _currentExchange is null;
+    private bool CanStartExchange =>
+        HasUsableTrees && !_isPaused && _currentExchange is null && !_hintBacklog.IsArriving;
 
     /// <summary>Starts building the Merkle trees from the stored rows, and schedules the first exchange.</summary>
     public void OnStarted()
@@ -56,6 +61,7 @@ internal sealed class AntiEntropyRole
         }
 
         _hasStarted = true;
+        _progress = new RecoveryProgressTracker(_scope, _trees);
         _trees.OnStarted();
         _diskRebuild.OnStarted();
         _schedule.Start();
@@ -71,7 +77,10 @@ internal sealed class AntiEntropyRole
             case NodeTimer.ExchangeTimeout timeout: RetryOrAbandon(timeout); break;
             case NodeTimer.ExchangeRested rested: ResumeExchange(rested); break;
             case NodeTimer.ExchangeResponseDue due: _responder.Handle(due); break;
-            case NodeTimer.BuildTrees build: _trees.Handle(build); break;
+            case NodeTimer.BuildTrees build:
+                _trees.Handle(build);
+                _progress?.RecordProgress();
+                break;
             case NodeTimer.ScrubRows scrub: _trees.Handle(scrub); break; // A periodic scan for corrupt rows.
             case NodeTimer.CatchUpDue:
                 _catchUp.OnCheckDue();
@@ -112,10 +121,17 @@ internal sealed class AntiEntropyRole
         var id = new ExchangeId(_scope.Self, _localReplica.DotGenerator.Incarnation, _exchangeCount);
         var sharedTrees = _trees.GetView(parameters.Peer)!;
         var filter = FutureReplicaFilter.Create(_scope, _diskRebuild, parameters);
-        _currentExchange =
-            new AntiEntropyExchange(_scope, _localReplica, _responder, _options, sharedTrees, parameters, filter, id);
+        _currentExchange = new AntiEntropyExchange(
+            _scope, _localReplica, _responder, _options, sharedTrees, parameters, filter, id, GetWindow(parameters.Peer));
         _currentExchange.Start();
     }
+
+    // Under a rate limit, a larger window would only make the exchange uneven.
+    private RecoveryWindow GetWindow(NodeId peer) => _windowsByPeer.GetValueOrDefault(peer)
+        ?? (_windowsByPeer[peer] = new RecoveryWindow(_scope, peer, _options.AnswerWithin)
+        {
+            MaxBytes = _scope.RecoveryPolicy.MaxBytesPerSecond / 4 ?? long.MaxValue,
+        });
 
     /// <summary>Handles a request from a peer's exchange, or a response to this node's exchange.</summary>
     public void Handle(Message.OfAntiEntropy message, NodeId sender)
@@ -135,23 +151,42 @@ internal sealed class AntiEntropyRole
         }
     }
 
-    // While a recovering node pulls a backlog from one peer, the other peers would push the same rows to it.
+    // While a node receives a backlog as hints or from one peer, the other peers would push the same rows to it.
     private ExchangeRefusal? GetRoutineRefusal()
     {
-        var isPullingBacklog = _scope.Pacer.IsEnabled && _currentExchange?.Counts.Pulled >= _scope.Pacer.IdleLimits.Keys
-            && (_catchUp.IsUnfinished || _diskRebuild.IsUrgent);
-        return _isPaused ? ExchangeRefusal.Paused : isPullingBacklog ? ExchangeRefusal.Building : null;
+        var isPullingBacklog =
+            _scope.RecoveryPolicy.AdaptsToLinks && _currentExchange?.PulledBytes >= RecoveryWindow.MinBytes;
+        return _isPaused ? ExchangeRefusal.Paused
+            : isPullingBacklog || _hintBacklog.IsArriving ? ExchangeRefusal.Building
+            : null;
+    }
+
+    /// <summary>Lets a backlog of hints go first, because they hold rows that an exchange would copy too.</summary>
+    public void OnHintReceived(Message.HintDelivery delivery, NodeId holder)
+    {
+        _hintBacklog.Record(holder, delivery.Backlog);
+        _progress?.RecordCopied(keys: 1, RowWeight.FromVersions(delivery.Key, delivery.Versions).Bytes);
+        if (delivery.Backlog > 0 && _currentExchange?.Parameters.CommandNumber is null)
+        {
+            AbandonExchange(ExchangeRefusal.Interrupted);
+        }
     }
 
     private void HandleResponse(AntiEntropyExchange exchange, Message.OfAntiEntropy response)
     {
-        if (response is Message.ExchangeRefused refused)
+        if (response is Message.ExchangeRefused || exchange.IsTooLate(response))
         {
-            AbandonExchange(refused.Reason);
+            AbandonExchange((response as Message.ExchangeRefused)?.Reason ?? ExchangeRefusal.Silent);
             return;
         }
 
+        var (before, bytesBefore) = (exchange.Counts, exchange.PulledBytes);
         exchange.Handle(response);
+        if (exchange.Counts.Pulled > before.Pulled || exchange.Counts.Pushed > before.Pushed)
+        {
+            _progress?.RecordCopied(exchange.Counts.Pulled - before.Pulled, exchange.PulledBytes - bytesBefore);
+        }
+
         FinishIfComplete(exchange);
     }
 
@@ -167,6 +202,11 @@ internal sealed class AntiEntropyRole
         _history.Add(result, _scope.WallTime);
         if (exchange.PullsAllPeerData)
         {
+            if (GetRemainingPeers().Contains(result.Target))
+            {
+                _progress?.RecordProgress();
+            }
+
             _diskRebuild.MarkSynchronized(result.Target);
             _catchUp.MarkSynchronized(result.Target);
         }
@@ -265,7 +305,8 @@ internal sealed class AntiEntropyRole
     // After an exchange has advanced a rebuild, a real node turns to the next peer without waiting for a timer.
     private void ContinueRebuild()
     {
-        if (_scope.Pacer.IsEnabled && CanStartExchange && _diskRebuild.RemainingSources.Any(_scope.IsReachable))
+        if (_scope.RecoveryPolicy.ContinuesAtOnce && CanStartExchange
+            && _diskRebuild.RemainingSources.Any(_scope.IsReachable))
         {
             ExchangeWithNextPeer();
         }
@@ -288,6 +329,7 @@ internal sealed class AntiEntropyRole
 
         AbandonExchange(ExchangeRefusal.Interrupted);
         _diskRebuild.Restart();
+        _progress = new RecoveryProgressTracker(_scope, _trees);
         _catchUp.RestartIfUnfinished();
         _schedule.AddRebuildTimer();
     }
@@ -378,8 +420,15 @@ internal sealed class AntiEntropyRole
         {
             FilledFrom = [.. _diskRebuild.AwaitedPeers],
             CatchingUpWith = _catchUp.RemainingPeers,
+            Recovery = GetRemainingPeers() is [_, ..] remaining
+                ? _progress?.Describe(remaining, _currentExchange, _hintBacklog.Count)
+                : null,
         };
     }
+
+    // The peers with which a rebuild or a catch-up has yet to complete an exchange.
+    private ImmutableArray<NodeId> GetRemainingPeers() =>
+        [.. _diskRebuild.RemainingSources.Union(_catchUp.RemainingPeers ?? [])];
 
     /// <summary>Returns the tree that covers a position, or null if there is none or it is not built yet.</summary>
     public MerkleNode? GetTreeSnapshot(RingPosition position, int levels)

@@ -11,11 +11,13 @@ internal static class ExchangeMessageSize
         Message.CompareHashes compare => compare.Nodes.Length * (AddressBytes + HashBytes),
         Message.HashesCompared compared => compared.Differing.Length * (AddressBytes + (2 * HashBytes)),
         Message.ListKeys list => (list.Leaves.Length * AddressBytes) + (list.After is { } after ? GetByteCount(after) : 0),
-        Message.KeysListed listed => listed.Keys.Sum(entry => GetByteCount(entry.Key) + HashBytes),
+        Message.KeysListed listed => listed.Keys.Sum(GetByteCount),
         Message.SwapVersions swap => swap.Offered.Sum(GetByteCount) + swap.Wanted.Sum(GetByteCount),
         Message.VersionsSwapped swapped => swapped.Rows.Sum(GetByteCount),
         _ => 0,
     };
+
+    public static long GetByteCount(KeyDigest entry) => GetByteCount(entry.Key) + HashBytes;
 
     private static long GetByteCount(Key key) => Encoding.UTF8.GetByteCount(key.Text);
 

@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.AntiEntropy;
@@ -36,6 +35,15 @@ internal sealed class MerkleForestManager(NodeScope scope, LocalReplica local, A
         }
 
         return view;
+    }
+
+    /// <summary>Returns a peer's share, by size, of the ranges that none of the covered peers replicates.</summary>
+    public double GetShareOfUncovered(NodeId peer, IEnumerable<NodeId> coveredPeers)
+    {
+        var (ranges, indexesByPeer) = _sharedRanges;
+        var uncovered = Enumerable.Range(0, ranges.Length).Except(coveredPeers.SelectMany(one => indexesByPeer[one])).ToList();
+        var shared = uncovered.Intersect(indexesByPeer.GetValueOrDefault(peer, [])).Sum(index => ranges[index].Length);
+        return shared == 0 ? 0 : (double)shared / uncovered.Sum(index => ranges[index].Length);
     }
 
     public void OnStarted()
@@ -108,12 +116,7 @@ internal sealed class MerkleForestManager(NodeScope scope, LocalReplica local, A
         }
 
         _buildCursor = page.ResumeAfter;
-
-        // A restarted node cannot catch up without its trees. Later builds leave the time to the change's transfers.
-        var isUrgent = scope.Pacer.IsEnabled && !_hasFinishedBuild;
-        var pause = isUrgent ? scope.Pacer.GetRest(options.BuildEvery)
-            : scope.Pacer.IsTransferring ? RecoveryPacer.MaxRest
-            : options.BuildEvery;
+        var pause = scope.RecoveryPolicy.GetBuildPause(isFirstBuild: !_hasFinishedBuild, options);
         scope.Outbox.Schedule(pause, new NodeTimer.BuildTrees(_buildNumber));
     }
 

@@ -32,6 +32,12 @@ internal sealed class StartupCatchUp(NodeScope scope, MerkleForestManager trees,
         var isLeftToRebuild = isNewDisk && scope.RebuildsReplicas;
         _isUnfinished = IsEnabled && !isLeftToRebuild;
         RestartIfUnfinished();
+
+        // The peers learn of the restart at once, so that their hints arrive before an exchange copies the same rows.
+        foreach (var peer in _remainingPeers)
+        {
+            scope.Roles.RequestMembership(peer);
+        }
     }
 
     /// <summary>Forgets the completed exchanges, because the node's ranges or its stored rows have changed.</summary>

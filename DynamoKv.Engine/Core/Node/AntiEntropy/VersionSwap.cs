@@ -10,20 +10,30 @@ namespace DynamoKv.Engine.Node.AntiEntropy;
 /// </remarks>
 internal sealed class VersionSwap(
     NodeScope scope, LocalReplica local, AntiEntropyResponder responder, ExchangeParameters parameters,
-    FutureReplicaFilter filter, ExchangeStatistics statistics)
+    FutureReplicaFilter filter, ExchangeStatistics statistics, RecoveryWindow window)
 {
     private readonly Queue<DifferingKey> _keys = new();
     private readonly Queue<Key> _keysThatDidNotFit = new();
     private readonly HashSet<Key> _pushesAfterPull = []; // Never enumerated.
 
-    // The expected size of a pulled row. Until the first response, it keeps a request to a small batch.
-    private long _rowBytes = scope.Pacer.IsEnabled ? scope.Pacer.IdleLimits.Bytes / CopyLimits.SmallBatchKeys : 0;
+    // The average size of the rows in the latest response. The plain protocol does not measure it.
+    private long? _rowBytes = scope.RecoveryPolicy.AdaptsToLinks ? null : 0;
+
+    /// <summary>The number of requested keys to which the peer has responded.</summary>
+    public long CompletedPulls { get; private set; }
+
+    /// <summary>The size of the rows that the peer has sent.</summary>
+    public long PulledBytes { get; private set; }
 
     public long RejectedPulls { get; private set; }
 
     public long RejectedPushes { get; private set; }
 
     public bool HasKeys => _keys.Count > 0 || _keysThatDidNotFit.Count > 0;
+
+    // Until the size is known, a peer that accepts no byte limit is asked for a single key.
+    private long ExpectedRowBytes =>
+        _rowBytes ?? (scope.Supports(parameters.Peer, WireVersion.FlowControl) ? 0 : window.MessageBytes);
 
     public void Add(DifferingKey differing)
     {
@@ -38,11 +48,11 @@ internal sealed class VersionSwap(
     {
         var offered = ImmutableArray.CreateBuilder<KeyVersions>();
         var wanted = ImmutableArray.CreateBuilder<Key>();
-        var remainingBytes = Math.Min(scope.ScanThrottle.PageBytes, scope.Pacer.Limits.Bytes);
+        var remainingBytes = window.MessageBytes;
         while (wanted.Count < maxKeys && remainingBytes > 0 && _keysThatDidNotFit.TryDequeue(out var again))
         {
             wanted.Add(again);
-            remainingBytes -= _rowBytes;
+            remainingBytes -= ExpectedRowBytes;
         }
 
         var batchSize = wanted.Count > 0 ? 0 : Math.Min(maxKeys, _keys.Count);
@@ -53,7 +63,7 @@ internal sealed class VersionSwap(
             if (isPulled)
             {
                 wanted.Add(key);
-                remainingBytes -= _rowBytes;
+                remainingBytes -= ExpectedRowBytes;
             }
 
             if (!parameters.ShouldPush(difference))
@@ -61,7 +71,7 @@ internal sealed class VersionSwap(
                 continue;
             }
 
-            if (isPulled && scope.Pacer.IsEnabled)
+            if (isPulled && scope.RecoveryPolicy.PullsBeforePushing)
             {
                 _pushesAfterPull.Add(key);
             }
@@ -76,15 +86,36 @@ internal sealed class VersionSwap(
     }
 
     /// <summary>Returns the expected size of the rows in a request and its response.</summary>
-    public long EstimateBytes(Message.SwapVersions request) =>
-        CountBytes(request.Offered) + (request.Wanted.Length * _rowBytes);
+    public long EstimateBytes(Message.SwapVersions request)
+    {
+        var limit = request.ByteLimit > 0 ? request.ByteLimit : long.MaxValue;
+        var pulled = request.Wanted.IsEmpty ? 0
+            : _rowBytes is { } rowBytes ? Math.Min(request.Wanted.Length * rowBytes, Math.Max(limit, rowBytes))
+            : window.Bytes; // Rows of unknown size travel alone.
+        return CountBytes(request.Offered) + pulled;
+    }
 
-    /// <summary>Returns the current versions of the rows that are still stored.</summary>
-    public ImmutableArray<KeyVersions> ReadAgain(ImmutableArray<KeyVersions> rows) =>
-    [
-        .. rows.Select(row => new KeyVersions(row.Key, local.Read(row.Key) ?? SiblingSet.Empty))
-            .Where(row => !row.Versions.IsEmpty),
-    ];
+    /// <summary>Prepares a request for a retry, with only as many rows as now fit in a message.</summary>
+    /// <remarks>The rows are read again, because an old copy could bring back a value whose tombstone was reaped.</remarks>
+    public Message.SwapVersions Renew(Message.SwapVersions request)
+    {
+        var offered = ImmutableArray.CreateBuilder<KeyVersions>();
+        var remainingBytes = window.MessageBytes;
+        foreach (var (key, _) in request.Offered)
+        {
+            if (remainingBytes <= 0)
+            {
+                _keys.Enqueue(new DifferingKey(key, KeyDifference.Extra));
+            }
+            else if (local.Read(key) is { IsEmpty: false } held)
+            {
+                offered.Add(new KeyVersions(key, held));
+                remainingBytes -= RowWeight.FromVersions(key, held).Bytes;
+            }
+        }
+
+        return request with { Offered = offered.DrainToImmutable() };
+    }
 
     // The initiator merges in the same way as the peer, so it reuses the method of its own responder.
     public void Merge(Message.VersionsSwapped swapped, Message.SwapVersions request)
@@ -99,7 +130,7 @@ internal sealed class VersionSwap(
             }
         }
 
-        QueueRemainingWork(swapped.Rows, request.Wanted);
+        QueueRemainingWork(swapped, request.Wanted);
         RejectedPulls += responder.RejectedRowCount - rejectedBefore;
         RejectedPushes += swapped.Rejected;
         var counts = statistics.Counts;
@@ -109,11 +140,15 @@ internal sealed class VersionSwap(
     private static long CountBytes(ImmutableArray<KeyVersions> rows) =>
         rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
 
-    // Only its size shows that a response is full, so every release must use the same page size here.
-    private void QueueRemainingWork(ImmutableArray<KeyVersions> rows, ImmutableArray<Key> wanted)
+    // If the request stated no limit, the peer cuts its response at the page size, and only the size shows that.
+    private void QueueRemainingWork(Message.VersionsSwapped swapped, ImmutableArray<Key> wanted)
     {
-        var bytes = CountBytes(rows);
-        var served = bytes >= scope.ScanThrottle.PageBytes ? wanted.IndexOf(rows[^1].Key) + 1 : wanted.Length;
+        var (rows, bytes) = (swapped.Rows, CountBytes(swapped.Rows));
+        var served = swapped.Served > 0 ? swapped.Served
+            : bytes >= scope.ScanThrottle.PageBytes ? wanted.IndexOf(rows[^1].Key) + 1
+            : wanted.Length;
+        CompletedPulls += served;
+        PulledBytes += bytes;
         for (var index = 0; index < wanted.Length; index++)
         {
             if (index >= served)
@@ -126,7 +161,7 @@ internal sealed class VersionSwap(
             }
         }
 
-        if (scope.Pacer.IsEnabled && !rows.IsEmpty)
+        if (scope.RecoveryPolicy.AdaptsToLinks && !rows.IsEmpty)
         {
             _rowBytes = bytes / rows.Length;
         }

@@ -1,6 +1,6 @@
 namespace DynamoKv.Engine.Node.Background;
 
-/// <summary>Limits the messages of one anti-entropy exchange or one transfer (docs/adr/0076).</summary>
+/// <summary>The upper limits of a <see cref="RecoveryWindow"/> and its messages (docs/adr/0076).</summary>
 /// <param name="Keys">The keys per message, unless the node's options state a number.</param>
 /// <param name="Bytes">The size of the keys and values at which a message is full.</param>
 /// <param name="Window">The maximum number of messages in flight.</param>
@@ -27,8 +27,4 @@ internal readonly record struct CopyLimits(int Keys, long Bytes, int Window, lon
         Math.Min(Bytes, SmallBatchBytes),
         Math.Max(1, (int)Math.Round(Window * (1 - (load / SingleMessageLoad)))),
         Math.Min(WindowBytes, 2 * SmallBatchBytes));
-
-    /// <summary>Returns true if another message may be sent. The first one may have any size.</summary>
-    public bool HasCapacity(int messagesInFlight, long bytesInFlight) =>
-        messagesInFlight == 0 || (messagesInFlight < Window && bytesInFlight < WindowBytes);
 }

@@ -32,7 +32,6 @@ internal sealed class MembershipRole
     private readonly GossipOptions _options;
     private readonly GossipPeerSelector _peerSelector;
     private readonly Dictionary<NodeId, Instant> _lastOnDemandGossipAt = [];
-    private readonly RoundTripTimeTracker _roundTripTracker = new();
     private readonly MembershipPlanner _planner;
     private long _heartbeatCounter;
     private bool _hasUnsavedView;
@@ -73,7 +72,7 @@ internal sealed class MembershipRole
 
     private void SendGossip(NodeId peer)
     {
-        _roundTripTracker.RecordRequest(peer, _scope.Now);
+        _scope.RoundTrips.RecordRequest(peer, _scope.Now);
         _scope.Outbox.Send(peer, WithStoredFacts(new Message.Gossip(View)));
     }
 
@@ -92,7 +91,7 @@ internal sealed class MembershipRole
         }
         else
         {
-            _roundTripTracker.RecordResponse(sender, _scope.Now);
+            _scope.RoundTrips.RecordResponse(sender, _scope.Now);
         }
 
         AnnounceRollbackOnce();
@@ -147,6 +146,10 @@ internal sealed class MembershipRole
             if (pulse.IsNewerThan(known) && record.Id != _scope.Self)
             {
                 FailureDetector.RecordHeartbeat(record.Id);
+                if (known.Life != 0 && pulse.Life != known.Life)
+                {
+                    _scope.Roles.OnPeerRestarted(record.Id);
+                }
             }
         }
     }
@@ -414,7 +417,7 @@ internal sealed class MembershipRole
         var lastHeartbeat = FailureDetector.GetLastHeartbeatTime(record.Id);
         return new(record, status, FailureDetector.GetPhi(record.Id), lastHeartbeat, pulse.Life, pulse.Heartbeat)
         {
-            AnswerTime = _roundTripTracker.GetLatest(record.Id),
+            AnswerTime = _scope.RoundTrips.GetLatest(record.Id),
         };
     }
 }

@@ -3,11 +3,16 @@ namespace DynamoKv.Engine.Node.Gossiping;
 /// <summary>Measures the round-trip time to each peer from existing gossip traffic. Not thread-safe.</summary>
 internal sealed class RoundTripTimeTracker
 {
+    private const int SamplesPerPeer = 4;
+
     private readonly Dictionary<NodeId, Instant?> _requestSentAt = [];
-    private readonly Dictionary<NodeId, TimeSpan> _roundTripTimes = [];
+    private readonly Dictionary<NodeId, List<TimeSpan>> _roundTripTimes = [];
 
     /// <summary>Returns the latest round-trip time to a peer, or null if none was measured.</summary>
-    public TimeSpan? GetLatest(NodeId peer) => _roundTripTimes.TryGetValue(peer, out var roundTrip) ? roundTrip : null;
+    public TimeSpan? GetLatest(NodeId peer) => _roundTripTimes.GetValueOrDefault(peer)?[^1];
+
+    /// <summary>Returns the shortest of the last few round trips, which waited least in the link's queue.</summary>
+    public TimeSpan? GetShortest(NodeId peer) => _roundTripTimes.GetValueOrDefault(peer)?.Min();
 
     /// <summary>
     /// Records when a request was sent. Overlapping requests are not timed, because their responses are
@@ -19,7 +24,13 @@ internal sealed class RoundTripTimeTracker
     {
         if (_requestSentAt.Remove(peer, out var pendingSentAt) && pendingSentAt is { } sentAt)
         {
-            _roundTripTimes[peer] = now - sentAt;
+            var samples = _roundTripTimes.GetValueOrDefault(peer) ?? (_roundTripTimes[peer] = new(SamplesPerPeer));
+            if (samples.Count == SamplesPerPeer)
+            {
+                samples.RemoveAt(0);
+            }
+
+            samples.Add(now - sentAt);
         }
     }
 }

@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Handoff;
@@ -34,7 +33,8 @@ internal sealed class HintRedirector(NodeScope scope, LocalReplica local, HintMa
         if (redirected > 0 && mayHaveMore)
         {
             // Yield so that queued inputs run first.
-            scope.Outbox.Schedule(scope.Pacer.GetRest(RecoveryPacer.MaxRest), new NodeTimer.HintsMayFlow(formerMember));
+            var rest = scope.RecoveryPolicy.GetRest(scope.Options.RequestTimeout);
+            scope.Outbox.Schedule(rest, new NodeTimer.HintsMayFlow(formerMember));
         }
     }
 

@@ -16,6 +16,8 @@ internal sealed class HintRetirementPass(
     // The replicas that confirmed nothing in a page. They are skipped, so that one backlog is not sent to them in vain.
     private readonly HashSet<NodeId> _unhelpfulReplicas = []; // Never enumerated.
     private readonly SortedSet<NodeId> _askedReplicas = [];
+    private readonly SortedDictionary<NodeId, RecoveryWindow> _windowsByReplica = [];
+    private readonly Dictionary<(NodeId Replica, Key Key), SentCopy> _sentOffers = []; // Never enumerated.
     private HintPosition? _cursor;
 
     /// <summary>The number of expired hints that this pass has had to keep.</summary>
@@ -27,6 +29,11 @@ internal sealed class HintRetirementPass(
     /// <returns>The time until the next call, unless every replica responds sooner.</returns>
     public TimeSpan Advance()
     {
+        if (IsAwaitingResponses && _windowsByReplica.Values.Max(window => window.GetTimeLeft()) is { Ticks: > 0 } left)
+        {
+            return left;
+        }
+
         EndPage();
         var positions = local.Store.HintPositionsAfter(target, _cursor, scope.Options.Handoff!.Window);
         var isFull = needsSpace(target);
@@ -38,13 +45,14 @@ internal sealed class HintRetirementPass(
         }
 
         var remainingBytes = scope.ScanThrottle.PageBytes;
-        foreach (var position in due.TakeWhile(_ => remainingBytes > 0))
+        foreach (var position in due.TakeWhile(_ => remainingBytes > 0 && HasCapacity))
         {
             _cursor = position;
             remainingBytes -= Offer(position);
         }
 
-        return IsAwaitingResponses ? scope.Options.RequestTimeout : scope.Pacer.GetRest(RecoveryPacer.MaxRest);
+        var timeout = scope.Options.RequestTimeout;
+        return IsAwaitingResponses ? timeout : scope.RecoveryPolicy.GetRest(timeout);
     }
 
     /// <summary>Records a replica's response. Returns true if it was the last one that the page awaited.</summary>
@@ -54,6 +62,11 @@ internal sealed class HintRetirementPass(
         var isAwaited = _page.TryGetValue(key, out var offer)
             && (storedDigest is null || storedDigest == offer.Digest)
             && offer.Awaited.Remove(replica);
+        if (isAwaited && _sentOffers.Remove((replica, key), out var sent))
+        {
+            _windowsByReplica[replica].RecordResponse(sent);
+        }
+
         if (isAwaited && storedDigest is not null)
         {
             offer!.Confirmed.Add(replica);
@@ -63,6 +76,8 @@ internal sealed class HintRetirementPass(
     }
 
     private bool IsAwaitingResponses => _page.Values.Any(offer => offer.Awaited.Count > 0);
+
+    private bool HasCapacity => _windowsByReplica.Values.All(window => window.HasCapacity(int.MaxValue));
 
     // Returns the size of the hint if it was read.
     private long Offer(HintPosition position)
@@ -89,6 +104,7 @@ internal sealed class HintRetirementPass(
             {
                 offer.Awaited.Add(replica);
                 _askedReplicas.Add(replica);
+                _sentOffers[(replica, hint.Key)] = GetWindow(replica).RecordSent(hint.DiskBytes);
                 scope.Outbox.Send(replica, new Message.HintDelivery(hint.Key, hint.Versions));
             }
             else if (local.Merge(null, hint.Key, hint.Versions, StoreReason.HandedOff))
@@ -99,6 +115,9 @@ internal sealed class HintRetirementPass(
 
         return hint.Bytes;
     }
+
+    private RecoveryWindow GetWindow(NodeId replica) => _windowsByReplica.GetValueOrDefault(replica)
+        ?? (_windowsByReplica[replica] = new RecoveryWindow(scope, replica, scope.Options.RequestTimeout));
 
     // The target is left out, because it receives its hints through ordinary delivery.
     private List<NodeId> FindAvailableReplicas(Key key)
@@ -122,6 +141,11 @@ internal sealed class HintRetirementPass(
         _unhelpfulReplicas.UnionWith(_askedReplicas);
         _askedReplicas.Clear();
         _page.Clear();
+        _sentOffers.Clear();
+        foreach (var window in _windowsByReplica.Values.Where(window => window.MessagesInFlight > 0))
+        {
+            window.RecordTimeout();
+        }
     }
 
     private void DropIfConfirmed(Key key, HintOffer offer)

@@ -26,8 +26,7 @@ namespace DynamoKv.Engine.Node.Handoff;
 /// </remarks>
 internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, HintManager hints)
 {
-    private readonly InFlightHints _inFlight = new(scope, hints.Policy);
-    private readonly HintResponder _responder = new(scope);
+    private readonly Dictionary<NodeId, InFlightHints> _inFlightByTarget = []; // Never enumerated.
     private readonly HintRedirector _redirector = new(scope, local, hints);
     private readonly ResurrectionGuard _resurrectionGuard = new(scope, local);
     // The targets whose disks have refused a hint in this interval. Refilling their windows would resend that hint.
@@ -44,7 +43,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
 
     public void OnHintStored(Hint hint)
     {
-        _inFlight.FindWindow(hint.Target)?.OnHintStored(hint);
+        FindInFlight(hint.Target)?.OnHintStored(hint);
         ScheduleDelivery();
     }
 
@@ -70,7 +69,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         foreach (var summary in local.Store.HintTargets)
         {
             hints.Policy.DropOldHints(summary.Target);
-            _inFlight.ForgetLost(summary.Target, allowsTransit: true); // Unacknowledged hints can be sent again.
+            FindInFlight(summary.Target)?.OnIntervalEnded();
             Deliver(summary.Target);
         }
 
@@ -78,13 +77,19 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     }
 
     /// <summary>Called when a peer that was suspected or down sends a message or a heartbeat.</summary>
-    public void OnPeerRecovered(NodeId peer) => Redeliver(peer, hints.Policy.FirstResponseTimeout);
-
-    private void Redeliver(NodeId target, TimeSpan? timeout)
+    public void OnPeerRecovered(NodeId peer)
     {
-        _inFlight.ForgetLost(target); // Assume that the hints in flight to the target were lost.
-        Deliver(target);
-        _inFlight.AwaitResponse(target, timeout);
+        FindInFlight(peer)?.OnTargetRecovered();
+        Deliver(peer);
+    }
+
+    /// <summary>A restarted real node catches up at once, and would pull the rows of its hints too.</summary>
+    public void OnPeerRestarted(NodeId peer)
+    {
+        if (scope.RecoveryPolicy.ContinuesAtOnce)
+        {
+            Deliver(peer);
+        }
     }
 
     private void Deliver(NodeId target, bool evenIfDown = false)
@@ -109,10 +114,11 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     // The window limits the unacknowledged hints, so that a backlog does not flood a target that has just recovered.
     private void SendHints(NodeId target)
     {
-        var window = _inFlight.GetOrAddWindow(target);
-        foreach (var key in GetDeliverableKeys(target, window, hints.Policy.Window))
+        var inFlight = FindInFlight(target) ?? (_inFlightByTarget[target] = new(scope, hints.Policy, target));
+        var batch = new List<Hint>();
+        foreach (var key in GetDeliverableKeys(target, inFlight, hints.Policy.Window))
         {
-            var hint = TakeUnsentHint(target, key, window);
+            var hint = inFlight.IsFull || inFlight.Contains(key) ? null : hints.ReadOrDropDamaged(target, key);
             if (hint is null)
             {
                 continue;
@@ -121,15 +127,21 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             var isAdmitted = scope.TryAdmitBackgroundWork(BackgroundWorkKind.Handoff);
             if (!isAdmitted)
             {
-                ScheduleAdmissionRetry(target, window);
+                ScheduleAdmissionRetry(target, inFlight);
                 break;
             }
 
-            window.Add(hint);
-            scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions));
+            inFlight.Add(hint);
+            batch.Add(hint);
         }
 
-        window.EndRefill();
+        var backlog = CountBacklog(target, inFlight);
+        foreach (var hint in batch)
+        {
+            scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions) { Backlog = backlog });
+        }
+
+        inFlight.EndRefill();
     }
 
     // Step 3, on the target. Merging is idempotent, so a hint that arrives twice or late does no harm.
@@ -137,7 +149,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     {
         if (!hints.Policy.AcceptsDeliveries)
         {
-            _responder.Respond(sender, new Message.HintRefused(delivery.Key));
+            scope.RecoveryResponder.Respond(sender, new Message.HintRefused(delivery.Key));
             return;
         }
 
@@ -146,16 +158,20 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         var isStored = isFromMember
             ? local.Merge(operation: null, delivery.Key, delivery.Versions, StoreReason.HandedOff)
             : _resurrectionGuard.TryAccept(delivery.Key, delivery.Versions, StoreReason.HandedOff);
-        _responder.Respond(sender, isStored
+        scope.RecoveryResponder.Respond(sender, isStored
             ? new Message.HintAcknowledged(delivery.Key, delivery.Versions.Digest)
             : new Message.HintRefused(delivery.Key));
+        if (isStored)
+        {
+            scope.Roles.OnHintReceived(delivery, sender);
+        }
     }
 
     // Step 4, on the fallback node. If a later write has changed the hint's digest, the hint is kept and sent again.
     private void HandleAcknowledgement(Message.HintAcknowledged message, NodeId target)
     {
-        _inFlight.FindWindow(target)?.Remove(message.Key);
-        _inFlight.RecordResponse(target);
+        var inFlight = FindInFlight(target);
+        inFlight?.RecordAcknowledgement(message.Key);
         hints.Retirement.RecordResponse(target, message.Key, message.Digest);
         if (local.Store.ReadHint(target, message.Key) is { } hint && hint.Versions.Digest == message.Digest)
         {
@@ -164,7 +180,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             scope.Outbox.Trace(new TraceEvent.HintDelivered(target, message.Key));
         }
 
-        if (!_fullTargets.Contains(target) && _inFlight.TryBeginRefill(target))
+        if (!_fullTargets.Contains(target) && inFlight?.TryBeginRefill() != false)
         {
             Deliver(target);
         }
@@ -189,14 +205,11 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
                 DeliverToAllTargets();
                 break;
             case NodeTimer.HintsMayFlow resume: // A delivery that was postponed continues.
-                _inFlight.ResumeWindow(resume.Target);
+                FindInFlight(resume.Target)?.Resume();
                 Deliver(resume.Target);
                 break;
             case NodeTimer.HintsUnanswered unanswered:
                 ResendIfUnanswered(unanswered);
-                break;
-            case NodeTimer.HintResponsesDue:
-                _responder.SendWaiting();
                 break;
             case NodeTimer.DropExpiredHints expiry:
                 hints.Policy.DropOldHints(expiry.Target);
@@ -224,7 +237,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
             {
                 hintCount += summary.Count;
                 _fullTargets.Remove(summary.Target);
-                _inFlight.ForgetLost(summary.Target);
+                FindInFlight(summary.Target)?.Clear();
                 Deliver(summary.Target, evenIfDown: true);
             }
         }
@@ -241,7 +254,7 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
     {
         var targets = local.Store.HintTargets.Select(summary => new HintTargetView(
             summary.Target, summary.Count, summary.Bytes, summary.Oldest, scope.IsReachable(summary.Target),
-            _inFlight.FindWindow(summary.Target)?.Count ?? 0)
+            FindInFlight(summary.Target)?.Count ?? 0)
         {
             Overdue = hints.Retirement.CountOverdue(summary),
             DiskBytes = summary.DiskBytes,
@@ -262,47 +275,35 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
         // Otherwise, the hint keeps its place, because the next acknowledgement would send a whole batch again.
         if (isFull || !hints.Policy.DeliversInBatches)
         {
-            _inFlight.ForgetLost(sender);
+            FindInFlight(sender)?.Clear();
         }
 
-        _inFlight.RecordResponse(sender);
+        FindInFlight(sender)?.RecordRefusal(message.Key);
         hints.Retirement.RecordResponse(sender, message.Key, storedDigest: null);
     }
 
-    // The timeout doubles, so that a target that is merely slow gets few copies.
     private void ResendIfUnanswered(NodeTimer.HintsUnanswered timer)
     {
-        if (_inFlight.IsStillUnanswered(timer))
+        if (FindInFlight(timer.Target)?.Handle(timer) == true)
         {
-            Redeliver(timer.Target, 2 * timer.Waited);
+            Deliver(timer.Target);
         }
     }
 
-    // Returns null if the window is full, or if the hint is damaged or already on its way.
-    private Hint? TakeUnsentHint(NodeId target, Key key, HandoffWindow window)
-    {
-        if (window.IsFull || window.IsInFlight(key))
-        {
-            return null;
-        }
+    private InFlightHints? FindInFlight(NodeId target) => _inFlightByTarget.GetValueOrDefault(target);
 
-        var hint = hints.ReadOrDropDamaged(target, key);
-        if (hint is not null && _inFlight.IsQueued(target, key, hint.Versions.Digest))
-        {
-            // The hint may have been sent before this node restarted. Only the simulator can see the target's queue.
-            window.Add(hint);
-            return null;
-        }
-
-        return hint;
-    }
+    // The target's anti-entropy waits for these hints.
+    private long CountBacklog(NodeId target, InFlightHints inFlight) =>
+        inFlight.IsFull && scope.RecoveryPolicy.AdaptsToLinks && scope.Supports(target, WireVersion.FlowControl)
+            ? Math.Max(0, hints.GetTotals(target).Count - inFlight.Count)
+            : 0;
 
     // Without this retry, hints denied by admission control would wait for a full delivery interval.
-    private void ScheduleAdmissionRetry(NodeId target, HandoffWindow window)
+    private void ScheduleAdmissionRetry(NodeId target, InFlightHints inFlight)
     {
-        if (!window.IsRetryScheduled && scope.Options.Admission is { } admission)
+        if (!inFlight.IsRetryScheduled && scope.Options.Admission is { } admission)
         {
-            window.IsRetryScheduled = true;
+            inFlight.IsRetryScheduled = true;
             scope.Outbox.Schedule(admission.RetryAfter, new NodeTimer.HintsMayFlow(target));
         }
     }
@@ -319,11 +320,11 @@ internal sealed class HintedHandoffRole(NodeScope scope, LocalReplica local, Hin
 
     // After a disk rollback, a node withholds the keys that it has not audited yet (docs/adr/0068).
     // Skipping the withheld hints can be expensive, so a node that waits for its audit refills only an empty window.
-    private IReadOnlyList<Key> GetDeliverableKeys(NodeId target, HandoffWindow window, int count) =>
+    private IReadOnlyList<Key> GetDeliverableKeys(NodeId target, InFlightHints inFlight, int count) =>
         scope.Recovery.Phase switch
         {
             RecoveryPhase.Normal => local.Store.HintKeysFor(target, count),
-            RecoveryPhase.Waiting when window.Count == 0 => ReadPastWithheldKeys(target, count),
+            RecoveryPhase.Waiting when inFlight.Count == 0 => ReadPastWithheldKeys(target, count),
             _ => [],
         };
 

@@ -21,16 +21,10 @@ internal interface IHintPolicy
     /// <summary>The maximum number of hints in flight to one target.</summary>
     int Window { get; }
 
-    /// <summary>The size of the hints in flight to one target at which no further one is sent.</summary>
-    long WindowBytes { get; }
-
     /// <summary>True if the window is refilled once half of it is acknowledged, instead of after every hint.</summary>
     bool DeliversInBatches { get; }
 
-    /// <summary>How long the first hints for a recovered target wait for a response, or null for an interval.</summary>
-    TimeSpan? FirstResponseTimeout { get; }
-
-    /// <summary>Returns the size with which a hint counts against <see cref="WindowBytes"/>.</summary>
+    /// <summary>Returns the size with which a hint counts against the bytes in flight.</summary>
     long GetSize(Hint hint);
 
     /// <summary>Returns the reason to refuse a hint from a write or a read repair, or null to store it.</summary>

@@ -2,101 +2,151 @@ using DynamoKv.Engine.Node.Background;
 
 namespace DynamoKv.Engine.Node.Handoff;
 
-/// <summary>Tracks the unacknowledged hints for each target, and decides when they count as lost.</summary>
-/// <remarks>A lost hint leaves its target's window but stays on the disk, so it is sent again.</remarks>
-internal sealed class InFlightHints(NodeScope scope, IHintPolicy policy)
+/// <summary>Tracks the unacknowledged hints for one target, and decides when they count as lost.</summary>
+/// <remarks>A lost hint stays on the disk, so it is sent again.</remarks>
+internal sealed class InFlightHints(NodeScope scope, IHintPolicy policy, NodeId target)
 {
-    private static readonly TimeSpan MaxTransitTime = TimeSpan.FromSeconds(1);
+    private readonly RecoveryWindow _window = new(scope, target, scope.Options.RequestTimeout);
+    private readonly Dictionary<Key, SentHint> _sentHints = [];
+    private int _refillAtCount = int.MaxValue;
+    private NodeTimer.HintsUnanswered? _timer;
 
-    private readonly SortedDictionary<NodeId, HandoffWindow> _windowsByTarget = [];
+    public int Count => _sentHints.Count;
 
-    // The latest timer of each target that has recovered, but has not responded to a hint yet. Never enumerated.
-    private readonly Dictionary<NodeId, NodeTimer.HintsUnanswered> _silentTargets = [];
+    public bool IsFull => Count >= policy.Window || _window.BytesInFlight >= scope.ScanThrottle.PageBytes
+        || !_window.HasCapacity(policy.Window);
 
-    public HandoffWindow? FindWindow(NodeId target) => _windowsByTarget.GetValueOrDefault(target);
+    /// <summary>True if a retry is scheduled because hint delivery was throttled (Dynamo paper, section 6.5).</summary>
+    public bool IsRetryScheduled { get; set; }
 
-    public HandoffWindow GetOrAddWindow(NodeId target)
+    /// <summary>Returns true if the latest hint for a key is already in flight.</summary>
+    public bool Contains(Key key) => _sentHints.TryGetValue(key, out var sent) && !sent.IsOutdated;
+
+    public void Add(Hint hint)
     {
-        if (!_windowsByTarget.TryGetValue(target, out var window))
-        {
-            window = new HandoffWindow(policy);
-            _windowsByTarget.Add(target, window);
-        }
-
-        return window;
+        // The acknowledgement of an outdated copy releases the new one too, so the two share one place.
+        var earlier = _sentHints.TryGetValue(hint.Key, out var sent) ? sent.Copy : null;
+        var copy = earlier ?? _window.RecordSent(policy.GetSize(hint));
+        _sentHints[hint.Key] = new SentHint(hint.Versions.Digest, copy, IsOutdated: false);
     }
 
-    // If the host does not report the target's queue, every unacknowledged hint counts as lost.
-    public void ForgetLost(NodeId target, bool allowsTransit = false)
+    /// <summary>Called after hints were added. A refill reads a window of keys, so it should send many.</summary>
+    public void EndRefill()
     {
-        if (scope.QueuedRows is null)
+        var inFlight = _window.MessagesInFlight;
+        _refillAtCount = policy.DeliversInBatches ? inFlight / 2 : int.MaxValue;
+        if (scope.RecoveryPolicy.AdaptsToLinks && _timer is null && inFlight > 0)
         {
-            _windowsByTarget.Remove(target);
-            return;
-        }
-
-        if (!_windowsByTarget.TryGetValue(target, out var window))
-        {
-            return;
-        }
-
-        // A hint that is missing from the queue may be in transit, or its acknowledgement may be. The node checks again
-        // at the next interval, or sooner if the interval is long.
-        var interval = scope.Options.Handoff!.DeliverEvery;
-        var transitTime = interval < MaxTransitTime ? interval : MaxTransitTime;
-        var grace = allowsTransit ? transitTime : TimeSpan.Zero;
-        var isWaiting = window.RemoveLost((key, digest) => IsQueued(target, key, digest), scope.Now, grace);
-        var needsEarlyCheck = isWaiting && grace < interval;
-        if (needsEarlyCheck && !window.IsRetryScheduled)
-        {
-            scope.Outbox.Schedule(grace, new NodeTimer.HintsMayFlow(target));
+            ScheduleTimeout(_window.Timeout);
         }
     }
-
-    /// <summary>Sets a timer for the hints that were just sent, unless the next interval comes as soon.</summary>
-    public void AwaitResponse(NodeId target, TimeSpan? timeout)
-    {
-        if (timeout is { } wait && wait < scope.Options.Handoff?.DeliverEvery && FindWindow(target) is { Count: > 0 })
-        {
-            _silentTargets[target] = new NodeTimer.HintsUnanswered(target, scope.Now, wait);
-            scope.Outbox.Schedule(wait, _silentTargets[target]);
-        }
-    }
-
-    public void RecordResponse(NodeId target) => _silentTargets.Remove(target);
-
-    public bool IsStillUnanswered(NodeTimer.HintsUnanswered timer) =>
-        _silentTargets.GetValueOrDefault(timer.Target) == timer;
 
     /// <summary>Returns false if a refill must wait for more acknowledgements, or for the end of a rest.</summary>
-    public bool TryBeginRefill(NodeId target)
+    public bool TryBeginRefill() =>
+        _window.MessagesInFlight <= _refillAtCount && !_window.TryRest(new NodeTimer.HintsMayFlow(target));
+
+    public void Resume()
     {
-        if (FindWindow(target) is not { } window)
-        {
-            return true;
-        }
-
-        var rest = scope.Pacer.GetRest(RecoveryPacer.MaxRest);
-        if (window is { NeedsRefill: true, IsResting: false } && rest > TimeSpan.Zero)
-        {
-            window.IsResting = true;
-            scope.Outbox.Schedule(rest, new NodeTimer.HintsMayFlow(target));
-        }
-
-        return window is { NeedsRefill: true, IsResting: false };
+        IsRetryScheduled = false;
+        _window.EndRest();
     }
 
-    public void ResumeWindow(NodeId target)
+    /// <summary>Marks the copy in flight as outdated if the stored hint has changed.</summary>
+    public void OnHintStored(Hint hint)
     {
-        var window = FindWindow(target);
-        window?.IsRetryScheduled = false;
-        window?.IsResting = false;
-        if (scope.QueuedRows is not null)
+        if (_sentHints.TryGetValue(hint.Key, out var sent))
         {
-            window?.RemoveLost((key, digest) => IsQueued(target, key, digest), scope.Now, MaxTransitTime);
+            _sentHints[hint.Key] = sent with { IsOutdated = sent.Digest != hint.Versions.Digest };
         }
     }
 
-    public bool IsQueued(NodeId target, Key key, ulong digest) =>
-        scope.QueuedRows?.HasHint(scope.Self, target, key, digest) == true;
+    public void RecordAcknowledgement(Key key)
+    {
+        if (_sentHints.Remove(key, out var sent) && sent.Copy is { } copy)
+        {
+            _window.RecordResponse(copy);
+        }
+        else
+        {
+            _window.RecordLateResponse();
+        }
+    }
+
+    /// <summary>Keeps a refused hint from being sent again before the next interval.</summary>
+    public void RecordRefusal(Key key)
+    {
+        if (_sentHints.TryGetValue(key, out var sent) && sent.Copy is { } copy)
+        {
+            _window.RecordResponse(copy);
+            _sentHints[key] = sent with { Copy = null };
+        }
+    }
+
+    /// <summary>Called at each delivery interval, which is the only timeout of the plain protocol.</summary>
+    public void OnIntervalEnded()
+    {
+        if (!scope.RecoveryPolicy.AdaptsToLinks || _window.MessagesInFlight == 0)
+        {
+            Clear();
+        }
+
+        foreach (var (key, sent) in _sentHints)
+        {
+            if (sent.Copy is null)
+            {
+                _sentHints.Remove(key);
+            }
+        }
+    }
+
+    /// <summary>Assumes that the hints were lost while the target was unreachable, unless they are arriving.</summary>
+    public void OnTargetRecovered()
+    {
+        if (!_window.IsDelivering)
+        {
+            Clear();
+        }
+    }
+
+    /// <summary>Returns true if the hints in flight have timed out, so that the caller must deliver again.</summary>
+    public bool Handle(NodeTimer.HintsUnanswered timer)
+    {
+        if (timer != _timer)
+        {
+            return false;
+        }
+
+        _timer = null;
+        if (_window.GetTimeLeft() is var left && left > TimeSpan.Zero)
+        {
+            ScheduleTimeout(left);
+            return false;
+        }
+
+        if (_window.MessagesInFlight == 0)
+        {
+            return false;
+        }
+
+        _window.RecordTimeout();
+        _sentHints.Clear();
+        return true;
+    }
+
+    /// <summary>Counts every hint in flight as lost.</summary>
+    public void Clear()
+    {
+        _window.Clear();
+        _sentHints.Clear();
+        (_refillAtCount, IsRetryScheduled, _timer) = (int.MaxValue, false, null);
+    }
+
+    private void ScheduleTimeout(TimeSpan delay)
+    {
+        _timer = new NodeTimer.HintsUnanswered(target, scope.Now + delay);
+        scope.Outbox.Schedule(delay, _timer);
+    }
+
+    /// <param name="Copy">Null if the target has refused the hint.</param>
+    private readonly record struct SentHint(ulong Digest, SentCopy? Copy, bool IsOutdated);
 }

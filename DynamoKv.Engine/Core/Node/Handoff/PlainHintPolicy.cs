@@ -16,11 +16,7 @@ internal sealed class PlainHintPolicy(NodeScope scope, IReplicaStore store, Hint
 
     public int Window => hints.Options.Window;
 
-    public long WindowBytes => scope.ScanThrottle.PageBytes;
-
     public bool DeliversInBatches => false;
-
-    public TimeSpan? FirstResponseTimeout => null;
 
     public long GetSize(Hint hint) => hint.Bytes;
 

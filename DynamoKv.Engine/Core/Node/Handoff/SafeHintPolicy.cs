@@ -25,16 +25,11 @@ internal sealed class SafeHintPolicy(NodeScope scope, HintManager hints) : IHint
 
     // While the node has clients, it has no more rows in flight than for any other recovery.
     public int Window => hints.Options.ExplicitWindow
-        ?? (scope.Pacer is { IsEnabled: true, Limits: var limits }
+        ?? (scope.RecoveryPolicy is { AdaptsToLinks: true, Limits: var limits }
             ? Math.Min(DefaultWindow, limits.Keys * limits.Window)
             : DefaultWindow);
 
-    public long WindowBytes => Math.Min(scope.ScanThrottle.PageBytes, scope.Pacer.Limits.WindowBytes);
-
     public bool DeliversInBatches => true;
-
-    // Gossip can report a recovery before the connection is open again, and messages are dropped until then.
-    public TimeSpan? FirstResponseTimeout => scope.Options.RequestTimeout / 2;
 
     /// <summary>Returns false for a leaving member, because the change waits until that member has no hints.</summary>
     public static bool StoresNewHints(Placement? placement, NodeId node) => placement?.IsLeaving(node) != true;

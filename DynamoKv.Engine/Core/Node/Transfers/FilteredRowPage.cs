@@ -15,16 +15,17 @@ internal sealed record FilteredRowPage(
     /// <summary>Scans the rows after a key until enough rows match or the scan limits are reached.</summary>
     /// <param name="limits">The approximate limits on the rows and bytes examined.</param>
     /// <param name="auditOwner">The owner of an audited scan, or null if a skipped row would do no harm.</param>
+    /// <param name="maxBytes">The size of the matching keys and values at which the page is full.</param>
     public static FilteredRowPage Read(
         LocalReplica local, Key? after, Func<Key, bool> filter, int maxKeys, ScanLimits limits,
-        object? auditOwner = null)
+        object? auditOwner = null, long maxBytes = long.MaxValue)
     {
         var found = new List<TransferRow>();
         var rowsPerScan = Math.Min(limits.Rows, Math.Max(maxKeys, MinRowsPerScan));
-        var scanned = default(ScanLimits);
+        var (scanned, foundBytes) = (default(ScanLimits), 0L);
         while (scanned.Rows < limits.Rows && scanned.Bytes < limits.Bytes)
         {
-            var size = new ScanLimits(rowsPerScan, limits.Bytes - scanned.Bytes);
+            var size = new ScanLimits(rowsPerScan, Math.Min(maxBytes, limits.Bytes - scanned.Bytes));
             var scan = auditOwner is null ? local.Scan(after, size) : local.ScanAudited(auditOwner, after, size);
             if (scan is not { } page)
             {
@@ -41,7 +42,8 @@ internal sealed record FilteredRowPage(
                 }
 
                 found.Add(new TransferRow(key, versions));
-                if (found.Count == maxKeys)
+                foundBytes += RowWeight.FromVersions(key, versions).Bytes;
+                if (found.Count == maxKeys || foundBytes >= maxBytes)
                 {
                     return new FilteredRowPage(found, after, IsLast: false, scanned);
                 }

@@ -24,6 +24,8 @@ internal sealed class IncomingTransferStream(
     /// <summary>The time at which this node sent its last request or started waiting for an offer.</summary>
     public Instant WaitingSince { get; private set; }
 
+    public Instant? LastBatchAt { get; set; }
+
     public int ConsecutiveTimeouts { get; private set; }
 
     public bool IsSenderPaused { get; private set; }

@@ -11,6 +11,7 @@ namespace DynamoKv.Engine.Node.Transfers;
 internal sealed class OrphanedRowCleanup(
     NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
 {
+    private readonly OrphanedRowSender _sender = new(scope, local);
     private bool _wasMember;
     private OrphanedRowPage? _page;
     private Key? _cursor;
@@ -23,6 +24,9 @@ internal sealed class OrphanedRowCleanup(
     public long RemainingCount { get; private set; }
 
     private TransferOptions Options => scope.Options.Transfers;
+
+    // Even a rest of zero yields to queued inputs.
+    private TimeSpan Rest => scope.RecoveryPolicy.GetRest(Options.RetryAfter);
 
     // Restored rows that fit the founders' ring may be orphaned in the ring that a peer has yet to report.
     private bool AwaitsActualRing => scope.HasRestoredRows && !scope.Roles.HasConfirmedRing;
@@ -57,12 +61,7 @@ internal sealed class OrphanedRowCleanup(
         }
 
         _page.Acknowledge(sender, @checked.Held);
-        var rows = _page.GetRows(@checked.Wanted);
-        if (rows.Length > 0)
-        {
-            scope.Outbox.Send(sender, new Message.StrayRows(@checked.Epoch, rows));
-        }
-
+        _sender.Send(sender, @checked.Epoch, _page.GetRows(@checked.Wanted));
         RemoveConfirmedRows(_page);
     }
 
@@ -74,6 +73,7 @@ internal sealed class OrphanedRowCleanup(
         }
 
         _page.Acknowledge(sender, merged.Keys);
+        _sender.RecordResponse(sender);
         RemoveConfirmedRows(_page);
     }
 
@@ -88,7 +88,7 @@ internal sealed class OrphanedRowCleanup(
 
     private void Continue()
     {
-        if (_page is not null && _page.IsQueuedAtReplica(scope))
+        if (_page is { IsEmpty: false } && _sender.IsSending)
         {
             Schedule(Options.RetryAfter);
             return;
@@ -129,8 +129,7 @@ internal sealed class OrphanedRowCleanup(
         if (page.Rows.Count == 0)
         {
             _unthrottledRows -= page.Scanned.Rows;
-            // A zero delay yields to queued inputs.
-            Schedule(isRoutine ? scope.ScanThrottle.GetPauseAfter(page.Scanned.Bytes) : TimeSpan.Zero);
+            Schedule(isRoutine ? scope.ScanThrottle.GetPauseAfter(page.Scanned.Bytes) : Rest);
             return;
         }
 
@@ -170,7 +169,7 @@ internal sealed class OrphanedRowCleanup(
 
         if (page.IsEmpty)
         {
-            Schedule(TimeSpan.Zero);
+            Schedule(Rest);
         }
     }
 
@@ -205,6 +204,7 @@ internal sealed class OrphanedRowCleanup(
     {
         _latestTimerNumber++; // Invalidate the timers of the previous pass.
         _page = null;
+        _sender.Clear();
         _cursor = null;
         _isAtEnd = false;
         _orphansFoundInPass = 0;

@@ -13,6 +13,7 @@ namespace DynamoKv.Engine.Node.Transfers;
 internal sealed class OrphanedRowHandoff(
     NodeScope scope, LocalReplica local, TransferStateStore stateStore, TransferThrottle throttle)
 {
+    private readonly OrphanedRowSender _sender = new(scope, local);
     private Pass? _pass; // Null unless this node is leaving.
     private long _rejectedCount;
     private long _latestTimerNumber;
@@ -42,6 +43,7 @@ internal sealed class OrphanedRowHandoff(
             stateStore.TrySaveKeptRowCount(_rejectedCount);
         }
 
+        _sender.Clear();
         _pass = MayAbandonRows ? new Pass(scope.Placement!, local.LateOrphanCount) : null;
         if (_pass is not null)
         {
@@ -83,7 +85,7 @@ internal sealed class OrphanedRowHandoff(
         if (rows.Length > 0)
         {
             throttle.RecordSentKeys(rows.Length);
-            scope.Outbox.Send(sender, new Message.StrayRows(@checked.Epoch, rows));
+            _sender.Send(sender, @checked.Epoch, rows);
         }
 
         PassAnsweredRows(page);
@@ -95,6 +97,7 @@ internal sealed class OrphanedRowHandoff(
         {
             page.Acknowledge(sender, merged.Keys);
             page.Reject(sender, merged.Rejected);
+            _sender.RecordResponse(sender);
             PassAnsweredRows(page);
         }
     }
@@ -132,14 +135,14 @@ internal sealed class OrphanedRowHandoff(
         (pass.Cursor, pass.IsAtEnd) = (found.ResumeAfter, found.IsLast);
         pass.MayHaveSkippedRows |= local.Store.CorruptRowCount > 0;
         pass.Page = new OrphanedRowPage(found.Rows, key => scope.GetReplicaGroup(key).Next);
-        Schedule(TimeSpan.Zero); // A zero delay yields to queued inputs.
+        Schedule(scope.RecoveryPolicy.GetRest(Options.RetryAfter)); // Even a rest of zero yields to queued inputs.
     }
 
     private bool IsOrphaned(Key key) => !scope.Roles.TransferPlan!.Sends(key);
 
     private void SendDigestChecks(OrphanedRowPage page)
     {
-        var wait = throttle.IsPaused || page.IsQueuedAtReplica(scope) ? Options.RetryAfter : throttle.GetSendDelay();
+        var wait = throttle.IsPaused || _sender.IsSending ? Options.RetryAfter : throttle.GetSendDelay();
         if (wait > TimeSpan.Zero)
         {
             Schedule(wait);

@@ -41,12 +41,6 @@ internal sealed class OrphanedRowPage
     public int CountRejectedByAll() =>
         _orphans.Values.Count(orphan => orphan is { UnconfirmedReplicas.Count: 0, IsHeldByReplica: false });
 
-    /// <summary>Returns true if rows that this node sent earlier still wait in a simulated replica's queue.</summary>
-    public bool IsQueuedAtReplica(NodeScope scope) =>
-        scope.QueuedRows is { } queued
-        && GetUnconfirmedKeysByReplica().Any(replica => scope.IsReachable(replica.Primary)
-            && queued.HasBatch(scope.Self, replica.Primary, sent => sent is Message.StrayRows));
-
     /// <summary>Reads rows again, so that a page that has waited brings back no replaced or removed version.</summary>
     /// <remarks>Confirmations of the earlier versions remain, so the caller must keep the rows on disk.</remarks>
     public void Refresh(ImmutableArray<Key> keys, Func<Key, SiblingSet?> read)

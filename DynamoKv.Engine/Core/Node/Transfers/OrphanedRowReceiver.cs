@@ -35,7 +35,7 @@ internal sealed class OrphanedRowReceiver(NodeScope scope, LocalReplica local)
                 ? local.Merge(null, row.Key, row.Versions, StoreReason.Transferred)
                 : _resurrectionGuard.TryAccept(row.Key, row.Versions, StoreReason.Transferred))
             .Select(row => new OrphanedKey(row.Key, row.Versions.Digest));
-        scope.Outbox.Send(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged])
+        scope.RecoveryResponder.Respond(sender, new Message.StrayRowsMerged(rows.Epoch, [.. merged])
         {
             Rejected = isTrusted || !IsChanging ? [] : FindRejected(rows.Rows),
         });

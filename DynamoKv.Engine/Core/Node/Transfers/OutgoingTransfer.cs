@@ -2,7 +2,7 @@ namespace DynamoKv.Engine.Node.Transfers;
 
 /// <summary>Tracks a range transfer to one target. This state does not need to survive a crash.</summary>
 /// <param name="isPlannedSource">True if this node is the planned source, or false if it replaces the source.</param>
-internal sealed class OutgoingTransfer(RangeMove move, bool isPlannedSource)
+internal sealed class OutgoingTransfer(RangeMove move, bool isPlannedSource, SentBatches batches)
 {
     private readonly RateMeter _meter = new();
     private long _sentKeyCount;
@@ -22,19 +22,27 @@ internal sealed class OutgoingTransfer(RangeMove move, bool isPlannedSource)
 
     private bool HasReceivedRequest { get; set; }
 
-    public TransferWindow Window { get; } = new();
+    public SentBatches Batches { get; } = batches;
 
-    /// <summary>The target's latest request while the transfer is queued for a batch, and otherwise null.</summary>
-    public Message.TransferRequest? PendingRequest { get; private set; }
-
-    public void SetPendingRequest(Message.TransferRequest? request)
+    /// <summary>The target's latest request, or null if the source must wait for another one.</summary>
+    public Message.TransferRequest? Request
     {
-        PendingRequest = request;
-        HasReceivedRequest |= request is not null;
+        get;
+        set
+        {
+            field = value;
+            HasReceivedRequest |= value is not null;
+        }
     }
+
+    /// <summary>True while the transfer waits for its turn to send a batch.</summary>
+    public bool IsQueued { get; set; }
+
+    public Instant LastBatchAt { get; private set; }
 
     public void RecordBatch(Instant now, int keys, long bytes)
     {
+        LastBatchAt = now;
         _sentKeyCount += keys;
         _meter.Record(now, keys, bytes);
     }

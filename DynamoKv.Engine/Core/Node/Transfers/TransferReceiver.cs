@@ -1,3 +1,4 @@
+using DynamoKv.Engine.Node.Background;
 using DynamoKv.Engine.Node.Replicas;
 
 namespace DynamoKv.Engine.Node.Transfers;
@@ -17,6 +18,9 @@ internal sealed class TransferReceiver(
     private bool _isResting;
 
     private TransferOptions Options => scope.Options.Transfers;
+
+    // How long a source may take for its next batch before the other replicas supply its ranges.
+    private TimeSpan Patience => Options.RetryAfter * (Options.PatienceRetries + 1);
 
     /// <summary>True if all incoming transfers are complete or no membership change is in progress.</summary>
     public bool IsDone => _incoming.All(incoming => incoming.IsDone);
@@ -189,7 +193,8 @@ internal sealed class TransferReceiver(
     // unless speed matters: this node has ignored the offers of the sources that knew the plan first.
     private void StartStream(IncomingTransfer incoming, IncomingTransferStream stream)
     {
-        var isUrgent = scope.Pacer.IsEnabled && Options.KeysPerSecond is null && stream == incoming.SourceStream;
+        var isUrgent =
+            scope.RecoveryPolicy.ContinuesAtOnce && Options.KeysPerSecond is null && stream == incoming.SourceStream;
         if (stream.HasSentRequest || isUrgent)
         {
             RequestNextBatch(incoming, stream);
@@ -218,6 +223,12 @@ internal sealed class TransferReceiver(
     // acknowledged a write was unreachable" in guarantees.md.
     private bool AppearsLost(IncomingTransferStream stream)
     {
+        // On a slow link, the source's heartbeats wait behind its batches.
+        if (scope.RecoveryPolicy.AdaptsToLinks && scope.Now - stream.LastBatchAt < Patience)
+        {
+            return false;
+        }
+
         var hasExhaustedRetries = stream.ConsecutiveTimeouts > Options.PatienceRetries;
         return scope.IsPresumedLost(stream.Sender) || (hasExhaustedRetries && IsUnavailable(stream.Sender));
     }
@@ -228,19 +239,16 @@ internal sealed class TransferReceiver(
 
     private bool HasTimedOut(IncomingTransferStream stream) => scope.Now - stream.WaitingSince >= Options.RetryAfter;
 
+    // A request acknowledges the stored batches, so a retry must not end the wait for the clients or the rate limit.
     private bool CanRequest(IncomingTransfer incoming, IncomingTransferStream stream) =>
-        !throttle.IsPaused && !incoming.IsSuspended(stream, scope.Now) && !IsNextBatchQueued(incoming, stream);
-
-    private bool IsNextBatchQueued(IncomingTransfer incoming, IncomingTransferStream stream) =>
-        scope.QueuedRows?.HasBatch(stream.Sender, scope.Self, message => message is Message.TransferBatch batch
-            && FindTransfer(batch.Epoch, batch.Move) == incoming && batch.After == stream.Progress.Cursor) == true;
+        !throttle.IsPaused && !incoming.IsSuspended(stream, scope.Now) && !(_isResting && stream.IsRequestPostponed);
 
     private IncomingTransfer? FindTransfer(long epoch, ulong move) =>
         epoch == _plan?.Epoch ? _incoming.FirstOrDefault(incoming => incoming.Move.Digest == move) : null;
 
     private void RequestAfterRest(IncomingTransfer incoming, IncomingTransferStream stream)
     {
-        var rest = throttle.GetRest();
+        var rest = RecoveryResponder.GetDelay(scope.RecoveryPolicy, Options.RetryAfter / 2);
         if (rest == TimeSpan.Zero)
         {
             RequestNextBatch(incoming, stream);
@@ -273,7 +281,7 @@ internal sealed class TransferReceiver(
         }
 
         stream.RecordRequest(scope.Now);
-        var maxKeys = Options.ExplicitBatchKeys ?? scope.Pacer.Limits.Keys;
+        var maxKeys = Options.ExplicitBatchKeys ?? scope.RecoveryPolicy.Limits.Keys;
         scope.Outbox.Send(stream.Sender, new Message.TransferRequest(
             _plan!.Epoch, incoming.Move.Digest, stream.ReplacedSource, stream.Progress.Cursor, maxKeys));
     }
@@ -292,7 +300,7 @@ internal sealed class TransferReceiver(
     private void StoreIfEarly(IncomingTransferStream stream, Message.TransferBatch batch)
     {
         var isEarly = !stream.Progress.IsDone && stream.EarlyBatches.Accepts(batch, stream.Progress.Cursor);
-        if (scope.Pacer.IsEnabled && isEarly && TryMergeRows(batch))
+        if (scope.RecoveryPolicy.IdleLimits.Window > 1 && isEarly && TryMergeRows(batch))
         {
             stream.EarlyBatches.Add(batch);
             RecordBatchProgress(stream, batch);
@@ -305,6 +313,7 @@ internal sealed class TransferReceiver(
     private void RecordBatchProgress(IncomingTransferStream stream, Message.TransferBatch batch)
     {
         var bytes = batch.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
+        stream.LastBatchAt = scope.Now;
         stream.Meter.Record(scope.Now, batch.Rows.Length, bytes);
         var done = stream.Progress.KeyCount;
         var total = stream.Progress.IsDone ? done : Math.Max(done, batch.KeysTotal);
@@ -333,7 +342,7 @@ internal sealed class TransferReceiver(
     {
         if (scope.Environment.Profile.Has(ProtocolFeatures.SinglePathTransfers))
         {
-            incoming.SuspendReplacements(until: scope.Now + (Options.RetryAfter * (Options.PatienceRetries + 1)));
+            incoming.SuspendReplacements(until: scope.Now + Patience);
         }
     }
 

@@ -7,7 +7,7 @@ namespace DynamoKv.Engine.Node.Transfers;
 /// <remarks>
 /// The target requests one batch at a time and checkpoints its progress. The source needs no durable state, and either
 /// node may crash between steps. Only existing data is transferred, because new writes reach the target directly.
-/// On a real node, the source also sends the next few batches ahead (<see cref="TransferWindow"/>).
+/// On a real node, the source also sends the next few batches ahead (<see cref="SentBatches"/>).
 /// </remarks>
 internal sealed class TransferRole
 {
@@ -94,6 +94,7 @@ internal sealed class TransferRole
         {
             case NodeTimer.RetryTransfers: Retry(); break;
             case NodeTimer.ServeTransfers due: _sender.Handle(due); break;
+            case NodeTimer.BatchesMayFlow rested: _sender.Handle(rested); break;
             case NodeTimer.TransfersRested: _receiver.SendPostponedRequests(); break;
             case NodeTimer.HandStraysOver due: _orphanCleanup.Handle(due); break;
             case NodeTimer.HandOffOrphans due: _orphanHandoff.Handle(due); break;

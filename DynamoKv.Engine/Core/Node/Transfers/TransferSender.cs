@@ -9,7 +9,8 @@ internal sealed class TransferSender(
     NodeScope scope, LocalReplica local, TransferThrottle throttle, ReplicaRebuild rebuild)
 {
     private readonly List<OutgoingTransfer> _outgoing = [];
-    // A transfer is queued at most once, and only while it has a pending request.
+    private readonly Dictionary<NodeId, RecoveryWindow> _windowsByTarget = []; // Never enumerated.
+    // A transfer is queued at most once, and only while it has a request.
     private readonly Queue<OutgoingTransfer> _queue = [];
     private TransferPlan? _plan;
     private bool _isServeScheduled;
@@ -25,6 +26,7 @@ internal sealed class TransferSender(
         _plan = plan;
         _outgoing.Clear();
         _queue.Clear();
+        _windowsByTarget.Clear();
         if (plan is null)
         {
             return;
@@ -48,19 +50,11 @@ internal sealed class TransferSender(
         }
 
         outgoing.LastContactAt = scope.Now;
-        var transitTime = throttle.Limits.Window > 1 ? Options.RetryAfter / 2 : TimeSpan.Zero;
-        if (!outgoing.Window.TryAccept(request.After, scope.Now, transitTime) || !HasCapacity(outgoing))
+        if (outgoing.Batches.TryAccept(request.After))
         {
-            return;
+            outgoing.Request = request;
+            ServeTransfersTo(sender);
         }
-
-        if (outgoing.PendingRequest is null)
-        {
-            _queue.Enqueue(outgoing);
-        }
-
-        outgoing.SetPendingRequest(request);
-        ServeNextRequest();
     }
 
     public void Handle(Message.TransferFinished finished, NodeId sender)
@@ -70,8 +64,18 @@ internal sealed class TransferSender(
             if (finished.Epoch == _plan?.Epoch && IsMove(outgoing.Move, sender, finished.Move))
             {
                 outgoing.IsDone = true;
+                outgoing.Batches.AcknowledgeAll();
+                outgoing.Request = outgoing.IsQueued ? outgoing.Request : null;
             }
         }
+
+        ServeTransfersTo(sender);
+    }
+
+    public void Handle(NodeTimer.BatchesMayFlow rested)
+    {
+        _windowsByTarget.GetValueOrDefault(rested.Target)?.EndRest();
+        ServeTransfersTo(rested.Target);
     }
 
     public void Handle(NodeTimer.ServeTransfers due)
@@ -101,13 +105,25 @@ internal sealed class TransferSender(
     private OutgoingTransfer AddTransfer(RangeMove move, OutgoingTransfer? known)
     {
         var isPlannedSource = move.Source == scope.Self;
-        var outgoing = new OutgoingTransfer(move, isPlannedSource)
+        var batches = new SentBatches(GetWindow(move.Target), isLastAcknowledged: isPlannedSource);
+        var outgoing = new OutgoingTransfer(move, isPlannedSource, batches)
         {
             KeysTotal = _plan!.EstimateKeyCount(move, local.Statistics.Keys),
             WasOffered = known?.WasOffered ?? false,
         };
         _outgoing.Add(outgoing);
         return outgoing;
+    }
+
+    // All transfers to one target use the same link. Only in the plain protocol does each have its own batch in flight.
+    private RecoveryWindow GetWindow(NodeId target)
+    {
+        if (!scope.RecoveryPolicy.AdaptsToLinks || !_windowsByTarget.ContainsKey(target))
+        {
+            _windowsByTarget[target] = new RecoveryWindow(scope, target, Options.RetryAfter / 2);
+        }
+
+        return _windowsByTarget[target];
     }
 
     private void SendOffer(OutgoingTransfer outgoing)
@@ -151,10 +167,30 @@ internal sealed class TransferSender(
         return null;
     }
 
+    // The transfers that share a window take turns.
+    private void ServeTransfersTo(NodeId target)
+    {
+        foreach (var outgoing in _outgoing.Where(one => one.Move.Target == target).OrderBy(one => one.LastBatchAt))
+        {
+            EnqueueIfReady(outgoing);
+        }
+
+        ServeNextRequest();
+    }
+
+    private void EnqueueIfReady(OutgoingTransfer outgoing)
+    {
+        if (outgoing is { Request: not null, IsQueued: false } && HasCapacity(outgoing))
+        {
+            outgoing.IsQueued = true;
+            _queue.Enqueue(outgoing);
+        }
+    }
+
     // Sends only one batch at a time, so that the node can handle other inputs in between.
     private void ServeNextRequest()
     {
-        if (_isServeScheduled || _queue.Count == 0)
+        if (_isServeScheduled || !TrySkipToReadyTransfer())
         {
             return;
         }
@@ -166,22 +202,28 @@ internal sealed class TransferSender(
         }
 
         var outgoing = _queue.Dequeue();
-        if (TrySendBatch(outgoing, outgoing.PendingRequest!) && HasCapacity(outgoing))
-        {
-            _queue.Enqueue(outgoing);
-        }
-        else
-        {
-            outgoing.SetPendingRequest(null);
-        }
-
+        outgoing.IsQueued = false;
+        outgoing.Request = TrySendBatch(outgoing, outgoing.Request!) ? outgoing.Request : null;
+        EnqueueIfReady(outgoing);
         if (_queue.Count > 0)
         {
             Schedule(TimeSpan.Zero);
         }
     }
 
-    private bool HasCapacity(OutgoingTransfer outgoing) => outgoing.Window.HasCapacity(throttle.Limits);
+    // A skipped transfer is queued again by its target's next request, or at the end of its window's rest.
+    private bool TrySkipToReadyTransfer()
+    {
+        while (_queue.TryPeek(out var next)
+            && (!HasCapacity(next) || next.Batches.Window.TryRest(new NodeTimer.BatchesMayFlow(next.Move.Target))))
+        {
+            _queue.Dequeue().IsQueued = false;
+        }
+
+        return _queue.Count > 0;
+    }
+
+    private bool HasCapacity(OutgoingTransfer outgoing) => outgoing.Batches.HasCapacity(throttle.MaxBatchesInFlight);
 
     private void Schedule(TimeSpan wait)
     {
@@ -198,11 +240,11 @@ internal sealed class TransferSender(
             return false;
         }
 
-        var (limits, after) = (throttle.Limits, outgoing.Window.Cursor);
+        var after = outgoing.Batches.Cursor;
+        var scanBytes = Math.Min(scope.ScanThrottle.PageBytes, scope.RecoveryPolicy.Limits.Bytes);
         var page = FilteredRowPage.Read(
-            local, after, key => _plan!.CanSend(outgoing.Move, key), Math.Clamp(request.Limit, 1, limits.Keys),
-            new ScanLimits(Options.ScanRows, Math.Min(scope.ScanThrottle.PageBytes, limits.Bytes)),
-            auditOwner: outgoing);
+            local, after, key => _plan!.CanSend(outgoing.Move, key), Math.Clamp(request.Limit, 1, throttle.MaxBatchKeys),
+            new ScanLimits(Options.ScanRows, scanBytes), auditOwner: outgoing, outgoing.Batches.Window.MessageBytes);
         if (local.Store.CorruptRowCount > 0)
         {
             SendPaused(outgoing, request, hasCorruptRows: true); // The page may have skipped a row.
@@ -212,7 +254,7 @@ internal sealed class TransferSender(
         throttle.RecordSentKeys(page.Rows.Count);
         var bytes = page.Rows.Sum(row => RowWeight.FromVersions(row.Key, row.Versions).Bytes);
         outgoing.RecordBatch(scope.Now, page.Rows.Count, bytes);
-        outgoing.Window.RecordBatch(page, bytes, scope.Now);
+        outgoing.Batches.RecordBatch(page, bytes);
         outgoing.LastContactAt = scope.Now;
         scope.Outbox.Send(outgoing.Move.Target, new Message.TransferBatch(
             request.Epoch, request.Move, request.InsteadOf, after, [.. page.Rows], page.ResumeAfter, page.IsLast,

@@ -2,14 +2,13 @@ using DynamoKv.Engine.Node.Background;
 
 namespace DynamoKv.Engine.Node.Transfers;
 
-/// <summary>Applies the rate limit, the clients' load and the pause setting to outgoing transfers.</summary>
+/// <summary>Applies the rate limit, admission control and the pause setting to outgoing transfers.</summary>
 internal sealed class TransferThrottle(NodeScope scope, TransferStateStore stateStore)
 {
     // Under a rate limit, larger or more batches would only make the transfer uneven.
     private const int BatchesPerSecond = 10, KeysPerSecondPerBatchInFlight = 1_000;
 
     private Instant _nextSendAt;
-    private bool _hasRested;
     private bool? _isPaused; // Null until the setting is loaded from disk.
 
     private TransferOptions Options => scope.Options.Transfers;
@@ -19,17 +18,15 @@ internal sealed class TransferThrottle(NodeScope scope, TransferStateStore state
     /// <summary>The maximum number of keys per batch, which never exceeds the keys-per-second limit.</summary>
     public int MaxBatchKeys => Math.Max(1, Math.Min(Options.ExplicitBatchKeys ?? DefaultBatchKeys, Rate));
 
-    /// <summary>The limits for the next batch of a range transfer.</summary>
-    public CopyLimits Limits => scope.Pacer.Limits with
-    {
-        Keys = MaxBatchKeys,
-        Window = Math.Clamp(Rate / KeysPerSecondPerBatchInFlight, 1, scope.Pacer.Limits.Window),
-    };
+    /// <summary>The maximum number of batches in flight in one window.</summary>
+    public int MaxBatchesInFlight => Math.Clamp(Rate / KeysPerSecondPerBatchInFlight, 1, Limits.Window);
+
+    private CopyLimits Limits => scope.RecoveryPolicy.Limits;
 
     private int Rate => Options.KeysPerSecond ?? int.MaxValue;
 
     private int DefaultBatchKeys =>
-        Math.Min(scope.Pacer.Limits.Keys, Math.Max(CopyLimits.SmallBatchKeys, Rate / BatchesPerSecond));
+        Math.Min(Limits.Keys, Math.Max(CopyLimits.SmallBatchKeys, Rate / BatchesPerSecond));
 
     /// <summary>Pauses or resumes transfers durably. Returns false, and changes nothing, if the disk is full.</summary>
     public bool TrySetPaused(bool isPaused)
@@ -40,22 +37,10 @@ internal sealed class TransferThrottle(NodeScope scope, TransferStateStore state
     }
 
     /// <summary>Returns the delay before the next batch may be sent, or zero to send it now.</summary>
-    public TimeSpan GetSendDelay()
-    {
-        if (_nextSendAt > scope.Now)
-        {
-            return _nextSendAt - scope.Now;
-        }
-
-        var rest = _hasRested ? TimeSpan.Zero : GetRest();
-        _hasRested = rest > TimeSpan.Zero;
-        return _hasRested ? rest
-            : scope.TryAdmitBackgroundWork(BackgroundWorkKind.Transfer) ? TimeSpan.Zero
-            : Options.BusyWait;
-    }
-
-    /// <summary>Returns the time that the clients need. A rest at each end must not cause a retry.</summary>
-    public TimeSpan GetRest() => scope.Pacer.GetRest(Options.RetryAfter / 4);
+    public TimeSpan GetSendDelay() =>
+        _nextSendAt > scope.Now ? _nextSendAt - scope.Now
+        : scope.TryAdmitBackgroundWork(BackgroundWorkKind.Transfer) ? TimeSpan.Zero
+        : Options.BusyWait;
 
     public void RecordSentKeys(int keys)
     {
@@ -66,7 +51,7 @@ internal sealed class TransferThrottle(NodeScope scope, TransferStateStore state
         }
         else
         {
-            scope.Pacer.RecordUnlimitedTransfer();
+            scope.RecoveryPolicy.RecordUnlimitedTransfer();
         }
     }
 }

@@ -51,7 +51,7 @@ internal sealed class HostedIncarnation : IDisposable
             var environment = new NodeEnvironment(options.Profile, transport.IsAway)
             {
                 GetWireVersion = transport.GetWireVersion,
-                GetLinkDelay = transport.GetLinkDelay,
+                GetLinkDelay = peer => transport.GetLinkDelay(peer),
                 GetWorkTimes = meter.Read,
                 AdvertisedAddress = PublishedAddress.Choose(store, options.Address),
                 DeletedKeysMayReturn = options.DeletedKeysMayReturn,

@@ -30,15 +30,22 @@ internal static class AntiEntropyMessageCodec
             EnvelopeField.CompareHashes => new Message.CompareHashes(id, step, ReadTerms(reader.ReadMessage(3)), reader.ReadRepeated(4, ReadHash)),
             EnvelopeField.HashesCompared => new Message.HashesCompared(id, step, reader.ReadRepeated(3, ReadDifference)),
             EnvelopeField.ListKeys => new Message.ListKeys(
-                id, step, ReadTerms(reader.ReadMessage(3)), reader.ReadRepeated(4, ReadAddress), reader.ReadKeyOrNull(5)),
+                id, step, ReadTerms(reader.ReadMessage(3)), reader.ReadRepeated(4, ReadAddress), reader.ReadKeyOrNull(5))
+            {
+                ByteLimit = reader.ReadInt64(6),
+            },
             EnvelopeField.KeysListed => new Message.KeysListed(
                 id, step, reader.ReadKeyDigests(3, (key, digest) => new KeyDigest(key, digest)), reader.ReadInt32(4), reader.ReadKeyOrNull(5)),
             EnvelopeField.SwapVersions => new Message.SwapVersions(
-                id, step, ReadTerms(reader.ReadMessage(3)), reader.ReadRows(4, (key, versions) => new KeyVersions(key, versions)), reader.KeyListField(5)),
+                id, step, ReadTerms(reader.ReadMessage(3)), reader.ReadRows(4, (key, versions) => new KeyVersions(key, versions)), reader.KeyListField(5))
+            {
+                ByteLimit = reader.ReadInt64(6),
+            },
             EnvelopeField.VersionsSwapped => new Message.VersionsSwapped(
                 id, step, reader.ReadRows(3, (key, versions) => new KeyVersions(key, versions)), reader.ReadInt32(4))
             {
                 Rejected = reader.ReadInt32(5),
+                Served = reader.ReadInt32(6),
             },
             _ => new Message.ExchangeRefused(id, step, reader.ReadEnum<ExchangeRefusal>(3)),
         };
@@ -80,6 +87,7 @@ internal static class AntiEntropyMessageCodec
                 }
 
                 writer.WriteKey(5, list.After);
+                writer.WriteInt64(6, list.ByteLimit);
                 break;
             case Message.KeysListed listed:
                 foreach (var (key, digest) in listed.Keys)
@@ -93,11 +101,13 @@ internal static class AntiEntropyMessageCodec
             case Message.SwapVersions swap:
                 WriteRows(writer, 4, swap.Offered);
                 writer.KeyListField(5, swap.Wanted);
+                writer.WriteInt64(6, swap.ByteLimit);
                 break;
             case Message.VersionsSwapped swapped:
                 WriteRows(writer, 3, swapped.Rows);
                 writer.WriteInt64(4, swapped.Merged);
                 writer.WriteInt64(5, swapped.Rejected);
+                writer.WriteInt64(6, swapped.Served);
                 break;
             case Message.ExchangeRefused refused: writer.WriteInt64(3, (int)refused.Reason); break;
         }

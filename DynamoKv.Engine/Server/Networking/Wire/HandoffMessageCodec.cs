@@ -10,6 +10,7 @@ internal static class HandoffMessageCodec
         if (message is Message.HintDelivery delivery)
         {
             writer.WriteSiblingSet(2, delivery.Versions);
+            writer.WriteInt64(3, delivery.Backlog);
         }
         else if (message is Message.HintAcknowledged acknowledged)
         {
@@ -21,7 +22,10 @@ internal static class HandoffMessageCodec
 
     public static Message? Read(int kind, ref WireReader reader) => kind switch
     {
-        EnvelopeField.HintDelivery => new Message.HintDelivery(reader.ReadKey(1), reader.ReadSiblingSet(2)),
+        EnvelopeField.HintDelivery => new Message.HintDelivery(reader.ReadKey(1), reader.ReadSiblingSet(2))
+        {
+            Backlog = reader.ReadInt64(3),
+        },
         EnvelopeField.HintAcknowledged => new Message.HintAcknowledged(reader.ReadKey(1), reader.ReadFixed64(2)),
         EnvelopeField.HintRefused => new Message.HintRefused(reader.ReadKey(1)),
         _ => null,

@@ -168,7 +168,7 @@ internal static class ClusterGrammar
             fields.Define<Latency?>("background",
                 "Time that a node takes for each row that it receives through hinted handoff, read repair, "
                     + "anti-entropy or a transfer. The rows wait in the same queue as requests, where a batch takes "
-                    + "one place and is not interrupted. Queued rows are not resent. With `free`, the basic default, "
+                    + "one place and is not interrupted. With `free`, the basic default, "
                     + "rows bypass the queue and take no time.",
                 new RecoveryCostCodec(), service => service.Background,
                 (service, time) => service with { Background = time }) with

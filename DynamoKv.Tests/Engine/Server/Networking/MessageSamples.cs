@@ -76,6 +76,7 @@ internal static class MessageSamples
         new Message.Pong(),
         .. CreateAntiEntropyMessages(),
         new Message.HintDelivery(Key1, SampleSiblings),
+        new Message.HintDelivery(Key1, SampleSiblings) { Backlog = 70_000 },
         new Message.HintAcknowledged(Key1, ulong.MaxValue),
         new Message.HintRefused(Key2),
         new Message.Gossip(SampleMembership) { SentAt = new Instant(1_798_000_000_000_000) },
@@ -131,10 +132,11 @@ internal static class MessageSamples
         new Message.CompareHashes(Exchange, 1, SampleExchangeTerms, [new MerkleHashAt(UpperTreeAddress, 1), new MerkleHashAt(LeafAddress, ulong.MaxValue)]),
         new Message.HashesCompared(Exchange, 2, [new MerkleDifference(LeafAddress, 3, 4), new MerkleDifference(UpperTreeAddress, 0, 0)]),
         new Message.ListKeys(Exchange, 3, SampleExchangeTerms with { IsByHand = false }, [LeafAddress, UpperTreeAddress], Key2),
-        new Message.ListKeys(Exchange, 3, SampleExchangeTerms, [], null),
+        new Message.ListKeys(Exchange, 3, SampleExchangeTerms, [], null) { ByteLimit = 8_192 },
         new Message.KeysListed(Exchange, 4, [new KeyDigest(Key1, 5), new KeyDigest(Key2, 0)], 6, Key1),
         new Message.SwapVersions(Exchange, 5, SampleExchangeTerms, [new KeyVersions(Key1, SampleSiblings)], [Key2, Key1]),
-        new Message.VersionsSwapped(Exchange, 6, [new KeyVersions(Key2, SiblingSet.Empty)], 7) { Rejected = 8 },
+        new Message.SwapVersions(Exchange, 5, SampleExchangeTerms, [], [Key1]) { ByteLimit = 1 << 20 },
+        new Message.VersionsSwapped(Exchange, 6, [new KeyVersions(Key2, SiblingSet.Empty)], 7) { Rejected = 8, Served = 9 },
         .. Enum.GetValues<ExchangeRefusal>().Select(reason => new Message.ExchangeRefused(Exchange, 0, reason)),
     ];
 

@@ -9,7 +9,7 @@ public sealed class BackgroundServiceTests
 {
     private const int Keys = 40;
 
-    private static readonly NodeId A = new("A"), B = new("B"), C = new("C"), D = new("D");
+    private static readonly NodeId A = new("A"), C = new("C"), D = new("D");
 
     [Theory]
     [InlineData(1, 10 + 2)] // Each hint also waits for the previous acknowledgement to make a round trip.
@@ -61,7 +61,7 @@ public sealed class BackgroundServiceTests
     [InlineData("queue overflows")]
     public void Lost_hints_are_sent_again(string trouble)
     {
-        using var run = StartHandoff(window: 32, queue: trouble == "queue overflows" ? 8 : 1000);
+        using var run = StartHandoff(window: 32, queue: trouble == "queue overflows" ? 8 : 1000, replayEvery: "500ms");
         RunUntilSeen<TraceEvent.HintDelivered>(run);
         if (trouble == "receiver crashes")
         {
@@ -81,88 +81,29 @@ public sealed class BackgroundServiceTests
     }
 
     [Fact]
-    public void Lost_hints_do_not_wait_for_a_second_replay_interval()
+    public void Plain_protocol_sends_hints_again_although_they_wait_in_the_queue()
     {
-        using var run = Start("hints: { replay_every: 10s }, anti_entropy: off", nodes: 4);
-        WriteWhileCIsDown(run);
-        RunUntilSeen<TraceEvent.HintDelivered>(run);
-        run.RunFor(5);
-        run.Apply(new CrashAction(C, CrashLoss.Memory));
-        run.Apply(new RestartAction(C));
-        run.RunFor(30_000);
+        using var run = StartHandoff(window: 32, replayEvery: "100ms");
+        run.RunFor(10_000);
 
         Assert.Empty(run.Hints(D));
-
-        // The replay timer starts with the first hint. The resend follows it by one second.
-        var wait = GetTimes<TraceEvent.HintDelivered>(run)[1] - GetTimes<TraceEvent.HintKept>(run)[0];
-        Assert.Equal(1000 + 1 + 10 + 1, wait.TotalMilliseconds % 10_000);
-    }
-
-    [Fact]
-    public void Restarted_sender_does_not_resend_queued_hints()
-    {
-        using var run = StartHandoff(window: 32);
-        RunUntilSeen<TraceEvent.HintDelivered>(run);
-        run.Apply(new PauseAction(C));
-        run.Apply(new CrashAction(D, CrashLoss.Memory));
-        run.Apply(new RestartAction(D));
-        run.RunFor(500);
-        run.Apply(new ResumeAction(C));
-        run.RunFor(3000);
-
-        Assert.Empty(run.Hints(D));
-        Assert.Equal(Keys, CountRows<Message.HintDelivery>(run));
-    }
-
-    [Fact]
-    public void Transfer_that_outlasts_its_retry_interval_sends_each_row_once()
-    {
-        using var run = Start("hints: off, anti_entropy: off", rowTime: "500ms");
-        run.PutNumberedKeys(Keys);
-        run.Apply(new JoinAction(D, RingMember.DefaultTokens, null));
-        run.RunFor(30_000);
-
-        var moved = run.Rows(D).Count;
-        var firstBatch = run.Log.First(entry => entry.What is WorldEvent.MessageSent sent
-            && BackgroundRows.CountIn(sent.Message) > 0);
-        Assert.InRange(moved, Keys / 2, Keys);
-        Assert.Equal(moved, CountRows<Message.TransferBatch>(run));
-        Assert.Equal(Ms(1 + (moved * 500)), GetTimes<TraceEvent.TransferBatchStored>(run)[^1] - firstBatch.At);
+        Assert.True(CountRows<Message.HintDelivery>(run) > 2 * Keys);
     }
 
     [Theory]
     [InlineData("A", "C")]
     [InlineData("C", "A")]
-    public void Exchange_that_outlasts_its_timeout_sends_each_row_once(string initiator, string peer)
+    public void Real_exchange_finishes_although_its_rows_outlast_the_timeout(string initiator, string peer)
     {
-        using var run = Start("hints: off, anti_entropy: { every: 1000h }", rowTime: "200ms");
+        using var run = Start("profile: production, hints: off, anti_entropy: { every: 1000h }", rowTime: "200ms");
         WriteWhileCIsDown(run);
-        run.RunFor(2000);
-        var start = run.Now;
+        run.RunFor(200);
         run.Apply(new CommandAction(
             new NodeId(initiator), new NodeCommand.ExchangeWith(run.NextCommand, new NodeId(peer), false)));
-        RunUntilSeen<TraceEvent.ExchangeEnded>(run);
+        run.RunFor(60_000);
 
-        Assert.InRange(run.Now - start, Ms(Keys * 200), Ms((Keys * 200) + 100));
         Assert.Equal(Keys, run.Rows(C).Count);
-        Assert.Equal(Keys, CountRows<Message.OfAntiEntropy>(run));
-    }
-
-    [Fact]
-    public void Orphaned_rows_that_outlast_the_retry_interval_are_sent_once()
-    {
-        using var run = Start("hints: off, anti_entropy: off", rowTime: "1s");
-        WriteWhileCIsDown(run);
-        run.Apply(new JoinAction(D, RingMember.DefaultTokens, null));
-        run.RunFor(90_000);
-
-        var sent = run.GetEvents<WorldEvent.MessageSent>()
-            .SelectMany(one => ((one.Message as Message.StrayRows)?.Rows ?? [])
-                .Select(row => (one.Sender, one.Receiver, row.Key)))
-            .ToArray();
-        Assert.InRange(sent.Length, 10, 2 * Keys);
-        Assert.Distinct(sent);
-        Assert.All(run.Rows(B), row => Assert.Contains(B, run.Ring.PreferenceListOf(row.Key, 3)));
+        Assert.Equal(run.Rows(A), run.Rows(C));
     }
 
     [Fact]
@@ -194,9 +135,10 @@ public sealed class BackgroundServiceTests
             """).ToScenario());
 
     // Every key has the replicas A, B and C, so D stores all hints for C.
-    private static SimulationRun StartHandoff(int window, int queue = 1000)
+    private static SimulationRun StartHandoff(int window, int queue = 1000, string replayEvery = "3s")
     {
-        var run = Start($"hints: {{ window: {window}, replay_every: 100ms }}, anti_entropy: off", "10ms", queue, 4);
+        var hints = $"hints: {{ window: {window}, replay_every: {replayEvery} }}";
+        var run = Start($"{hints}, anti_entropy: off", "10ms", queue, 4);
         WriteWhileCIsDown(run);
         Assert.Equal(Keys, run.Hints(D).Count);
         return run;

@@ -9,9 +9,6 @@ internal sealed partial class SimulatedNode
 
     public ServiceQueue ServiceQueue => _serviceQueue ??= new ServiceQueue(world, this);
 
-    /// <summary>Null if background rows take no service time.</summary>
-    public BackgroundRows? BackgroundRows { get; } = world.Scenario.Service?.Background is null ? null : new();
-
     /// <summary>The work before each pause and resumption, which keeps a backlog out of the pause.</summary>
     public List<(long At, NodeWork Work)> WorkCheckpoints { get; } = [];
 
@@ -37,7 +34,6 @@ internal sealed partial class SimulatedNode
         var arrived = new QueuedNodeInput(input, cause);
         if (ServiceQueue.RequiresService(input.What))
         {
-            BackgroundRows?.Add(input);
             ServiceQueue.Enqueue(arrived);
         }
         else

@@ -77,9 +77,8 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         var environment = new NodeEnvironment(Profile, IsPeerDisconnected)
         {
             GetWireVersion = peer => GetWireVersion(peer),
-            GetLinkDelay = world.Links is { } links ? peer => links.GetDelay(position, peer) : null,
+            GetLinkDelay = peer => world.Links?.GetDelay(position, peer),
             GetWorkTimes = MeasuresWork ? ServiceQueue.MeasureWorkTimes : null,
-            QueuedRows = BackgroundRows is null ? null : BackgroundRows.Observe(world),
             IsWronglyPresumedLost = world.Scenario.WrongPresumptions.IsEmpty ? null : IsWronglyPresumedLost,
         };
         _node = new DynamoNode(id, world.Scenario.Node, world.GetInitialRings(id), _disk, nodeRandom, environment);
@@ -316,7 +315,6 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
 
     private void AddToBatch(in QueuedNodeInput queued, Instant now)
     {
-        BackgroundRows?.Remove(queued.Input);
         if (world.Scenario.AssumedInputTime > TimeSpan.Zero)
         {
             ServiceQueue.AssumeWork(queued.Input.What, world.Scenario.AssumedInputTime);
@@ -402,7 +400,6 @@ internal sealed partial class SimulatedNode(SimulationWorld world, int position,
         (_disk, _node) = (null, null);
         _inputQueue.Clear();
         _serviceQueue?.Clear();
-        BackgroundRows?.Clear();
         _batch.Clear();
         (_isCommitting, _isCommitDue, _hasSentBeforeCommit, IsPaused) = (false, false, false, false);
         world.ReplicaRequests?.OnStopped(position);

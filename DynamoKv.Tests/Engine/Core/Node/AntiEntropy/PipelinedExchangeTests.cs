@@ -98,6 +98,60 @@ public sealed class PipelinedExchangeTests
             response => Assert.InRange(response.Rows.Sum(row => row.Versions.TotalValueBytes), 0, 5 << 20));
     }
 
+    [Theory]
+    [InlineData(WireVersion.Current, 3 << 20)]
+    [InlineData(WireVersion.Oldest, 5 << 20)]
+    public void Keys_that_did_not_fit_in_a_response_are_requested_again(int wireVersion, int maxBytes)
+    {
+        // The small rows make the initiator ask for many keys at once.
+        var large = CreateVersions(new string('x', 1 << 20));
+        using var cluster = CreateCluster(onA: 0, onB: 0, fill: (key, number, write) =>
+            write(B, key, number % 8 == 3 ? large : CreateVersions("small")));
+        cluster.CommonWireVersion = wireVersion;
+        Exchange(cluster);
+
+        AssertEqualRows(cluster, 120);
+        var requests = cluster.GetSent<Message.SwapVersions>().ToList();
+        Assert.True(requests.Sum(request => request.Wanted.Length) > 120, "No response was cut.");
+        Assert.All(requests, request => Assert.Equal(wireVersion == WireVersion.Current, request.ByteLimit > 0));
+        Assert.All(
+            cluster.GetSent<Message.VersionsSwapped>(),
+            response => Assert.InRange(response.Rows.Sum(row => row.Versions.TotalValueBytes), 0, maxBytes));
+    }
+
+    [Theory]
+    [InlineData(WireVersion.Oldest, 9, 1)]
+    [InlineData(WireVersion.Oldest, 11, 0)]
+    [InlineData(WireVersion.Current, 11, 1)] // This peer confirms no reap until its response has arrived.
+    public void Rows_from_the_last_release_count_only_within_the_pause_of_reaping(int version, int seconds, int stored)
+    {
+        using var cluster = CreateCluster(onA: 0, onB: 1);
+        cluster.CommonWireVersion = version;
+        cluster.DeliveryDelays = message => [message is Message.VersionsSwapped ? TimeSpan.FromSeconds(seconds) : Latency];
+
+        cluster.SendCommand(A, new NodeCommand.ExchangeWith(1, B));
+
+        Assert.Equal(stored, cluster.RunFor(60).GetStoredKeys(A).Length);
+        Assert.Equal(stored == 1, Assert.Single(cluster.CommandResponses) is CommandAnswer.Compared);
+    }
+
+    [Fact]
+    public void After_a_timeout_one_request_is_in_flight_and_the_wait_doubles()
+    {
+        using var cluster = CreateCluster(onA: 0, onB: 1_000, batchKeys: 10);
+        cluster.SendCommand(A, new NodeCommand.ExchangeWith(1, B));
+        Assert.True(cluster.RunUntil(() => cluster.GetStoredKeys(A).Length > 200));
+        cluster.DeliveryDelays = _ => [];
+        cluster.RunFor(0.5).SentMessages.Clear();
+
+        var times = cluster.RunFor(10).SentMessages.Select(sent => sent.At).ToList();
+
+        Assert.Equal([2, 4], times.Zip(times.Skip(1), (first, second) => (second - first).TotalSeconds));
+        cluster.DeliveryDelays = null;
+        Assert.True(cluster.RunUntil(() => cluster.CommandResponses.Count > 0));
+        AssertEqualRows(cluster, 1_000);
+    }
+
     [Fact]
     public void Retry_does_not_send_a_row_that_has_been_removed_since()
     {
@@ -114,8 +168,8 @@ public sealed class PipelinedExchangeTests
     [Fact]
     public void Node_with_clients_requests_small_batches()
     {
-        using var idle = CreateCluster(onA: 0, onB: 1_500);
-        using var busy = CreateCluster(onA: 0, onB: 1_500);
+        using var idle = CreateCluster(onA: 0, onB: 9_000);
+        using var busy = CreateCluster(onA: 0, onB: 3_000);
         busy.AddLoad(A, share: 0.01);
         Exchange(idle);
         Exchange(busy);
@@ -152,7 +206,7 @@ public sealed class PipelinedExchangeTests
             ExplicitBatchKeys = batchKeys,
         };
         var cluster = new TransferTestCluster(
-            "AB", new NodeOptions { AntiEntropy = antiEntropy }, ScanThrottle.Production);
+            "AB", new NodeOptions { AntiEntropy = antiEntropy, Reaping = new() }, ScanThrottle.Production);
         foreach (var (node, count) in new[] { (A, onA), (B, onB) })
         {
             foreach (var key in Enumerable.Range(0, count).Select(CreateKey))

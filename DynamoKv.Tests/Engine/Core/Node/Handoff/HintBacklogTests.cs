@@ -62,20 +62,49 @@ public sealed class HintBacklogTests
     }
 
     [Theory]
-    [InlineData(0.1, 1)]
-    [InlineData(0.7, 2)]
-    [InlineData(7, 4)]
-    public void Hints_are_sent_again_with_backoff_until_a_recovered_target_responds(double lostSeconds, int lostCopies)
+    [InlineData(0.1, 0)]
+    [InlineData(1.5, 1)]
+    [InlineData(10, 3)]
+    public void One_hint_is_sent_again_with_backoff_until_the_target_responds(double lostSeconds, int lostProbes)
     {
-        using var cluster = CreateClusterWithHints(5, Target, production: new() { DeliverEvery = TimeSpan.FromHours(1) });
-        cluster.GetScope(HintHolder).PeerReachability.Missed(Target, cluster.Now);
+        using var cluster = CreatePipelinedCluster(hints: 5);
         cluster.DeliveryDelays = _ => [];
 
-        cluster.InjectMessage(Target, HintHolder, new Message.Pong());
+        ReportRecovery(cluster);
         cluster.RunFor(lostSeconds).DeliveryDelays = null;
         cluster.RunFor(60);
 
-        Assert.Equal((0, 5 * (lostCopies + 1)), (cluster.CountHints(HintHolder), CountDeliveries(cluster)));
+        Assert.Equal((0, 5 + lostProbes + 5), (cluster.CountHints(HintHolder), CountDeliveries(cluster)));
+    }
+
+    [Fact]
+    public void Hints_are_not_sent_again_while_the_link_still_holds_them()
+    {
+        using var cluster = CreatePipelinedCluster(hints: 5);
+        var (sentAt, transit) = (cluster.Now, TimeSpan.FromSeconds(30));
+        cluster.DeliveryDelays = message => [message is Message.HintDelivery ? transit : TimeSpan.Zero];
+        cluster.GetLinkDelay = (_, _) => cluster.Now - sentAt < transit ? cluster.Now - sentAt : TimeSpan.Zero;
+
+        ReportRecovery(cluster);
+        ReportRecovery(cluster.RunFor(12));
+        cluster.RunFor(60);
+
+        Assert.Equal((0, 5), (cluster.CountHints(HintHolder), CountDeliveries(cluster)));
+    }
+
+    [Theory]
+    [InlineData(WireVersion.Current, true)]
+    [InlineData(WireVersion.Oldest, false)]
+    public void Only_a_target_of_this_release_is_told_the_backlog(int wireVersion, bool isTold)
+    {
+        using var cluster = CreatePipelinedCluster(hints: 1_000);
+        cluster.CommonWireVersion = wireVersion;
+
+        ReportRecovery(cluster);
+        var firstWindow = CountDeliveries(cluster);
+        var backlogs = cluster.RunFor(1).GetSent<Message.HintDelivery>().Select(hint => hint.Backlog).ToList();
+
+        Assert.Equal((isTold ? 1_000 - firstWindow : 0, 0), (backlogs[0], backlogs[^1]));
     }
 
     [Fact]
@@ -91,9 +120,9 @@ public sealed class HintBacklogTests
     }
 
     [Theory]
-    [InlineData("A", null, 100)]
-    [InlineData("B", 50, 50)]
-    [InlineData(null, null, 600)]
+    [InlineData("A", null, 35)]
+    [InlineData("B", 20, 20)]
+    [InlineData(null, null, 35)]
     public void Delivery_slows_down_but_finishes_if_either_node_has_clients(string? busy, int? window, int first)
     {
         var options = new HandoffOptions { ExplicitWindow = window };
@@ -149,6 +178,20 @@ public sealed class HintBacklogTests
 
     private static int CountDeliveries(TransferTestCluster cluster) =>
         cluster.SentMessages.Count(sent => sent.Message is Message.HintDelivery);
+
+    private static void ReportRecovery(TransferTestCluster cluster)
+    {
+        cluster.GetScope(HintHolder).PeerReachability.Missed(Target, cluster.Now);
+        cluster.InjectMessage(Target, HintHolder, new Message.Pong());
+    }
+
+    private static TransferTestCluster CreatePipelinedCluster(int hints)
+    {
+        var cluster = CreateClusterWithHints(hints, Target, production: new() { DeliverEvery = TimeSpan.FromHours(1) });
+        cluster.Features |= ProtocolFeatures.PipelinedRecovery;
+        cluster.Restart(HintHolder);
+        return cluster;
+    }
 
     // With production options, the holder has the hint policy of real nodes.
     private static TransferTestCluster CreateClusterWithHints(

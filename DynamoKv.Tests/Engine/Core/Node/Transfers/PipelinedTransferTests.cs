@@ -86,16 +86,19 @@ public sealed class PipelinedTransferTests
     }
 
     [Fact]
-    public void Large_rows_in_flight_are_limited_by_their_size()
+    public void Source_starts_with_one_large_row_and_backs_off_while_it_is_lost()
     {
         var large = CreateVersions(new string('x', 1 << 20));
         using var cluster = new TransferTestCluster("A", new NodeOptions(), ScanThrottle.Production);
         cluster.Populate(20, _ => large).Upgrade("A");
         cluster.DeliveryDelays = message => message is Message.TransferBatch ? [] : [TimeSpan.FromMilliseconds(1)];
 
-        cluster.StartRingChange(ring => ring.Join(CreateMember('B'))).RunFor(0.5);
+        cluster.StartRingChange(ring => ring.Join(CreateMember('B'))).RunFor(40);
 
-        Assert.InRange(cluster.GetSent<Message.TransferBatch>().Sum(batch => batch.Rows.Length), 8, 12);
+        var batches = cluster.SentMessages.Where(sent => sent.Message is Message.TransferBatch).ToList();
+        Assert.All(batches, sent => Assert.Single(((Message.TransferBatch)sent.Message).Rows));
+        Assert.InRange(batches.Count, 4, 7);
+        Assert.InRange((batches[^1].At - batches[^2].At).TotalSeconds, 8, 20);
     }
 
     [Theory]

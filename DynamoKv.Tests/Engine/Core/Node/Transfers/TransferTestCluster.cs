@@ -43,6 +43,12 @@ internal sealed partial class TransferTestCluster : IDisposable
     /// <summary>Reports how long each node has worked.</summary>
     public Func<NodeId, WorkTimes> GetWorkTimes { get; set; } = _ => default;
 
+    /// <summary>The wire version that all nodes have in common.</summary>
+    public int CommonWireVersion { get; set; } = WireVersion.Current;
+
+    /// <summary>Reports how far the link from one node to another is behind. By default, links have no queues.</summary>
+    public Func<NodeId, NodeId, TimeSpan?> GetLinkDelay { get; set; } = (_, _) => null;
+
     public Placement Placement => _placement;
 
     public List<(Instant At, NodeId Node, TraceEvent What)> TraceEvents { get; } = [];
@@ -261,7 +267,13 @@ internal sealed partial class TransferTestCluster : IDisposable
             OnPageScanned = page => ScannedPages.Add((Now, node, page.Count, page.Sum(row => RowWeight.FromVersions(row.Key, row.Value).Bytes))),
         };
         var profile = new ProtocolProfile(Features | ProtocolFeatures.ScanThrottling) { ScanThrottle = _scanThrottle };
-        var environment = NodeEnvironment.Plain with { Profile = profile, GetWorkTimes = () => GetWorkTimes(node) };
+        var environment = NodeEnvironment.Plain with
+        {
+            Profile = profile,
+            GetWorkTimes = () => GetWorkTimes(node),
+            GetWireVersion = _ => CommonWireVersion,
+            GetLinkDelay = peer => GetLinkDelay(node, peer),
+        };
         _nodes[node] = new DynamoNode(
             node, _options, new RingFactory(null), _stores[node], new DeterministicRandom(1), environment);
         Step(node, NodeInput.Started);

@@ -26,10 +26,12 @@ internal sealed class SlowLinkRecovery
         (_run, _kind, _subject) = (run, kind, kind == RecoveryKind.Join ? new NodeId("X") : run.Nodes[^1]);
 
     /// <summary>Writes the keys, and runs the recovery until it has ended or the time is up.</summary>
-    public static Result Measure(RecoveryKind kind, int megabits, int valueBytes, int keyCount, TimeSpan limit)
+    public static Result Measure(
+        RecoveryKind kind, int megabits, int valueBytes, int keyCount, TimeSpan limit, int? nodeCount = null,
+        long? recoveryRate = null)
     {
         // A fourth node can hold hints, or can leave.
-        var names = kind is RecoveryKind.Hints or RecoveryKind.Leave ? "ABCD" : "ABC";
+        var names = "ABCDEFGHI"[..(nodeCount ?? (kind is RecoveryKind.Hints or RecoveryKind.Leave ? 4 : 3))];
         var scenario = new Scenario
         {
             Name = "slow link recovery",
@@ -41,6 +43,7 @@ internal sealed class SlowLinkRecovery
                 Gossip = new() { Seeds = [new NodeId("A")] },
                 Handoff = new(),
                 AntiEntropy = new(),
+                RecoveryBytesPerSecond = recoveryRate,
             },
         };
         using var run = new SimulationRun(scenario, new MemoryStoreFactory());

@@ -1,22 +1,23 @@
 namespace DynamoKv.Engine.Node.Background;
 
-/// <summary>Limits anti-entropy, transfers and hint delivery to the time that clients leave (docs/adr/0076).</summary>
+/// <summary>Recovers as fast as the clients and the rate limit allow, as real nodes do (docs/adr/0076).</summary>
 /// <remarks>
-/// Recovery work earns a rest in proportion to the clients' load. A role takes one rest before its next message, and
-/// then continues even if other work has earned a further rest, so no role can starve another.
+/// Recovery work earns a rest in proportion to the clients' load. Received recovery messages use up the rate
+/// limit, and the node then delays its next requests and acknowledgements.
 /// </remarks>
-internal sealed class RecoveryPacer(NodeScope scope)
+internal sealed class PipelinedRecoveryPolicy(NodeScope scope) : IRecoveryPolicy
 {
-    /// <summary>The longest rest. It is well below the timeouts of the peers that wait for this node.</summary>
-    public static readonly TimeSpan MaxRest = TimeSpan.FromMilliseconds(250);
-
     // Recovery always gets the remaining share, so it also finishes on a saturated node.
     private const double MaxLoad = 0.9;
 
     // Timers are not more precise. Shorter rests add up until they are taken.
     private static readonly TimeSpan MinRest = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan MaxRest = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SamplePeriod = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LoadMemory = TimeSpan.FromMilliseconds(500);
+
+    // Unused time counts for this long, so that round trips do not keep recovery below its rate limit.
+    private static readonly TimeSpan RateLimitMemory = TimeSpan.FromMilliseconds(250);
 
     private WorkTimes? _latest;
     private (Instant At, TimeSpan Clients) _sample;
@@ -24,33 +25,47 @@ internal sealed class RecoveryPacer(NodeScope scope)
     private double _load;
     private Instant _restUntil;
     private Instant _transferringUntil;
+    private Instant _withinRateLimitAt;
 
-    /// <summary>False in the plain profile, in which small messages are sent one at a time.</summary>
-    public bool IsEnabled { get; } = scope.Environment.Profile.Has(ProtocolFeatures.PipelinedRecovery);
+    public CopyLimits IdleLimits => scope.Environment.Profile.CopyLimits;
 
-    /// <summary>The limits that apply while the node has no clients.</summary>
-    public CopyLimits IdleLimits => IsEnabled ? scope.Environment.Profile.CopyLimits : CopyLimits.Plain;
-
-    /// <summary>The limits for the next message.</summary>
     public CopyLimits Limits => _lastClientAt is null ? IdleLimits : IdleLimits.UnderLoad(_load);
 
-    /// <summary>True while this node sends a transfer as fast as it can, so that other scans should yield.</summary>
-    public bool IsTransferring => IsEnabled && scope.Now < _transferringUntil;
+    public bool AdaptsToLinks => true;
+
+    public bool PullsBeforePushing => true;
+
+    public bool ContinuesAtOnce => true;
+
+    public long? MaxBytesPerSecond => scope.Options.RecoveryBytesPerSecond;
+
+    public TimeSpan RateLimitDelay => GetTimeUntil(_withinRateLimitAt);
+
+    public void RecordReceived(Message message)
+    {
+        if (MaxBytesPerSecond is { } rate && message is Message.OfAntiEntropy or Message.OfTransfer or Message.OfHandoff)
+        {
+            var earliest = scope.Now + -RateLimitMemory;
+            var start = _withinRateLimitAt > earliest ? _withinRateLimitAt : earliest;
+            _withinRateLimitAt = start + TimeSpan.FromSeconds((double)MessageSize.Of(message) / rate);
+        }
+    }
 
     public void RecordUnlimitedTransfer() => _transferringUntil = scope.Now + MaxRest;
 
-    /// <summary>Returns how long to wait before the next message, or zero to send it now.</summary>
-    /// <param name="max">The longest wait that the caller can afford.</param>
-    public TimeSpan GetRest(TimeSpan max)
-    {
-        var rest = _restUntil - scope.Now;
-        return rest < MinRest ? TimeSpan.Zero : rest < max ? rest : max;
-    }
+    public TimeSpan GetRest(TimeSpan timeout) => GetRestUpTo(timeout / 4);
 
-    /// <summary>Reads the host's measurements. Call before each step.</summary>
+    public TimeSpan GetExchangePause(int requestNumber, AntiEntropyOptions options) => RateLimitDelay;
+
+    // A restarted node cannot catch up without its trees. Later builds leave the time to the change's transfers.
+    public TimeSpan GetBuildPause(bool isFirstBuild, AntiEntropyOptions options) =>
+        isFirstBuild ? GetRestUpTo(options.BuildEvery)
+        : scope.Now < _transferringUntil ? MaxRest
+        : options.BuildEvery;
+
     public void Observe()
     {
-        if (!IsEnabled || scope.Environment.GetWorkTimes?.Invoke() is not { } times)
+        if (scope.Environment.GetWorkTimes?.Invoke() is not { } times)
         {
             return;
         }
@@ -70,6 +85,10 @@ internal sealed class RecoveryPacer(NodeScope scope)
 
         _latest = times;
     }
+
+    private TimeSpan GetTimeUntil(Instant end) => end - scope.Now is var time && time >= MinRest ? time : TimeSpan.Zero;
+
+    private TimeSpan GetRestUpTo(TimeSpan max) => GetTimeUntil(_restUntil) is var rest && rest < max ? rest : max;
 
     private void UpdateLoad(Instant now, TimeSpan clientTime)
     {
