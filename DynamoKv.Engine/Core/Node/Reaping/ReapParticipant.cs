@@ -13,13 +13,14 @@ internal sealed class ReapParticipant(NodeScope scope, LocalReplica local, ReapH
 
     public void OnStarted() => ReapedUntil = ReapWatermark.Read(local.Store);
 
-    public void HandleProposal(Message.ReapProposed proposed, NodeId sender)
+    /// <summary>Returns this node's vote on a peer's proposal.</summary>
+    public Message.ReapAnswered HandleProposal(Message.ReapProposed proposed, NodeId sender)
     {
         var agreed = proposed.Epoch == scope.RingEpoch && scope.Options.Reaping is not null
             ? Vote(proposed.Keys, proposed.Horizon)
             : [.. Enumerable.Repeat(false, proposed.Keys.Length)];
         _lastVoteByProposer[sender] = (proposed.Round, scope.Now);
-        scope.Outbox.Send(sender, new Message.ReapAnswered(proposed.Round, agreed));
+        return new Message.ReapAnswered(proposed.Round, agreed);
     }
 
     public ImmutableArray<bool> Vote(ImmutableArray<ReapedKey> keys, ReapHorizon? proposer = null)

@@ -19,6 +19,9 @@ internal sealed class ReapRound(long number, long epoch, ImmutableArray<ReapedKe
 
     public bool IsComplete => _pendingVoters.Count == 0;
 
+    /// <summary>True while the proposer's own vote waits for its links (<see cref="ReapVoteBarrier"/>).</summary>
+    public bool IsOwnVoteHeld { get; set; }
+
     /// <summary>The members that have not voted yet, sorted by ID.</summary>
     public ImmutableArray<NodeId> PendingVoters => [.. _pendingVoters];
 

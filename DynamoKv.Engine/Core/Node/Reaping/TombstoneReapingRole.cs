@@ -15,6 +15,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
     private const int MaxPausedRounds = 256;
 
     private readonly ReapParticipant _participant = new(scope, local, horizon);
+    private readonly ReapVoteBarrier _barrier = new(scope);
     private readonly TombstoneRetention _retention = new(scope, local);
     private readonly Queue<ReapRound> _pausedRounds = []; // The rounds between their two votes, oldest first.
     private ReapRound? _round; // The round whose vote is open.
@@ -29,6 +30,8 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
     public Instant? ReapedUntil => _participant.ReapedUntil;
 
     private TombstoneScanner Scanner => field ??= new(scope, local, _retention);
+
+    private ImmutableArray<NodeId> Voters => scope.Placement is { } placement ? GetVoters(placement) : [];
 
     public RetentionStatus? GetRetentionStatus() => scope.Options.Reaping is null
         ? null
@@ -50,7 +53,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         scope.Clocks.RecordPeerTime(sender, message.SenderWallTime);
         switch (message)
         {
-            case Message.ReapProposed proposed: _participant.HandleProposal(proposed, sender); break;
+            case Message.ReapProposed proposed: HandleProposal(proposed, sender); break;
             case Message.ReapAnswered answered: HandleVote(answered, sender); break;
             case Message.ReapAgreed agreed: _participant.HandleDecision(agreed, sender); break;
             default: throw new InvalidOperationException($"Node {scope.Self} cannot handle the message type {message.GetType().Name}.");
@@ -63,6 +66,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         {
             case NodeTimer.ReapAgainDue secondPhase: _lastSettledRound = Math.Max(_lastSettledRound, secondPhase.Round); break;
             case NodeTimer.SearchTombstones search: Scanner.Handle(search); break;
+            case NodeTimer.HeldVoteDue held: ReleaseIfLinksAreClear(held); break;
             default: HandleReapingDue(timer); break;
         }
 
@@ -159,8 +163,37 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
             scope.Outbox.Send(member, new Message.ReapProposed(_lastRoundNumber, scope.RingEpoch, keys) { Horizon = horizon.Current });
         }
 
-        _round.RecordVote(scope.Self, _participant.Vote(keys));
+        var vote = new Message.ReapAnswered(_round.Number, _participant.Vote(keys));
+        _round.RecordVote(scope.Self, vote.Agreed);
+        _round.IsOwnVoteHeld = _barrier.TryHold(scope.Self, vote, Voters);
         FinishVoteIfComplete();
+    }
+
+    private void HandleProposal(Message.ReapProposed proposed, NodeId proposer)
+    {
+        var vote = _participant.HandleProposal(proposed, proposer);
+        if (!_barrier.TryHold(proposer, vote, Voters))
+        {
+            scope.Outbox.Send(proposer, vote);
+        }
+    }
+
+    private void ReleaseIfLinksAreClear(NodeTimer.HeldVoteDue held)
+    {
+        if (!_barrier.TryRelease(held, Voters))
+        {
+            return;
+        }
+
+        if (held.Proposer != scope.Self)
+        {
+            scope.Outbox.Send(held.Proposer, held.Vote);
+        }
+        else if (_round is { } round && round.Number == held.Vote.Round)
+        {
+            round.IsOwnVoteHeld = false;
+            FinishVoteIfComplete();
+        }
     }
 
     // Admission control admits a round as a whole. If this phase needed its own slice, a busy node could spend every
@@ -195,7 +228,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
 
     private void FinishVoteIfComplete()
     {
-        if (_round is not { IsComplete: true } round)
+        if (_round is not { IsComplete: true, IsOwnVoteHeld: false } round)
         {
             return;
         }
@@ -219,7 +252,7 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
     private void Reap(long number, ImmutableArray<ReapedKey> keys)
     {
         _participant.Remove(keys);
-        foreach (var member in GetVoters(scope.Placement!))
+        foreach (var member in Voters)
         {
             scope.Outbox.Send(member, new Message.ReapAgreed(number, keys));
         }
@@ -233,8 +266,10 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
         {
             _round = null;
             _pausedRounds.Clear(); // Their second votes would wait for the same members. A later scan finds their keys.
-            UnresponsiveVoters = new ReapBlockers(round.PendingVoters, UnresponsiveVoters?.Since ?? scope.WallTime);
-            scope.Outbox.Trace(new TraceEvent.ReapingEnded(round.Number, 0, round.Keys.Length, round.PendingVoters, round.IsSecondPhase));
+            var behind = _barrier.FindPeersBehind(Voters, scope.Options.RequestTimeout);
+            ImmutableArray<NodeId> blockers = [.. round.PendingVoters.Union(behind).Order()];
+            UnresponsiveVoters = blockers.IsEmpty ? null : new(blockers, UnresponsiveVoters?.Since ?? scope.WallTime);
+            scope.Outbox.Trace(new TraceEvent.ReapingEnded(round.Number, 0, round.Keys.Length, blockers, round.IsSecondPhase));
         }
     }
 
