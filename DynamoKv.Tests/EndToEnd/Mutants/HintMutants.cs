@@ -13,8 +13,8 @@ internal static class HintMutants
     private static Mutant[] HintedHandoffMutants() =>
     [
         new("A hint is deleted before its delivery is acknowledged", "Core/Node/Handoff/HintedHandoffRole.cs",
-            "scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions));",
-            "scope.Outbox.Send(target, new Message.HintDelivery(hint.Key, hint.Versions)); hints.Remove(hint); scope.Outbox.Trace(new TraceEvent.HintDelivered(target, hint.Key));",
+            "batch.Add(hint);",
+            "batch.Add(hint); hints.Remove(hint); scope.Outbox.Trace(new TraceEvent.HintDelivered(target, hint.Key));",
             2),
         new("A stale acknowledgement deletes a hint that has since been updated", "Core/Node/Handoff/HintedHandoffRole.cs",
             "is { } hint && hint.Versions.Digest == message.Digest)", "is { } hint)", 2),
@@ -29,12 +29,12 @@ internal static class HintMutants
     private static Mutant[] ProductionDeliveryMutants() =>
     [
         new("A refill of the window deletes the hints that are still in flight", "Core/Node/Handoff/HintedHandoffRole.cs",
-            "var window = _inFlight.GetOrAddWindow(target);",
-            "var window = _inFlight.GetOrAddWindow(target); foreach (var sent in local.Store.HintsFor(target, window.Count)) "
+            "var batch = new List<Hint>();",
+            "var batch = new List<Hint>(); foreach (var sent in local.Store.HintsFor(target, inFlight.Count)) "
                 + "{ hints.Remove(sent); scope.Outbox.Trace(new TraceEvent.HintDelivered(target, sent.Key)); }",
             2),
-        new("A node takes a recovered target's silence for the delivery of its hints", "Core/Node/Handoff/HintedHandoffRole.cs",
-            "Redeliver(timer.Target, 2 * timer.Waited);",
+        new("A node takes a target's silence for the delivery of its hints", "Core/Node/Handoff/HintedHandoffRole.cs",
+            "Deliver(timer.Target);",
             "foreach (var hint in local.Store.HintsFor(timer.Target, hints.Policy.Window)) { hints.Remove(hint); scope.Outbox.Trace(new TraceEvent.HintDelivered(timer.Target, hint.Key)); }",
             8),
     ];

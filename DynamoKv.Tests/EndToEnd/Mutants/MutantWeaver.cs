@@ -27,7 +27,7 @@ internal static class MutantWeaver
                 On = number;
                 SwarmKind[] kinds =
                     [SwarmKind.Default, SwarmKind.BulkWrites, SwarmKind.Operators, SwarmKind.Presumptions,
-                        SwarmKind.Procedures, SwarmKind.Growth];
+                        SwarmKind.Procedures, SwarmKind.Growth, SwarmKind.SlowLinks];
                 var name = options.Replace("--profile production", "").Trim();
                 var profile = name == options ? SwarmProfile.Plain : SwarmProfile.Production;
                 try { return kinds.Single(kind => kind.CommandLineOptions == name).RunSeed(seed, profile).FailureReport; }
