@@ -6,7 +6,7 @@ internal static class WireVersion
     /// <summary>The version of the oldest release that this one works beside.</summary>
     public const int Oldest = 4;
 
-    /// <summary>The first version that states byte limits and backlogs, and holds its votes to reap.</summary>
+    /// <summary>The first version with byte limits, backlogs, acknowledged batches and held votes to reap.</summary>
     public const int FlowControl = 5;
 
     public const int Current = 5;

@@ -44,7 +44,8 @@ internal sealed class AntiEntropyExchange
     /// <param name="view">The trees of all ranges that the two nodes share, joined under one root.</param>
     public AntiEntropyExchange(
         NodeScope scope, LocalReplica local, AntiEntropyResponder responder, AntiEntropyOptions options,
-        MerkleView view, ExchangeParameters parameters, FutureReplicaFilter filter, ExchangeId id, RecoveryWindow window)
+        MerkleView view, ExchangeParameters parameters, FutureReplicaFilter filter, ExchangeId id,
+        RecoveryWindow window)
     {
         (_scope, _localReplica, _options, _view, _filter) = (scope, local, options, view, filter);
         (Id, Parameters, _window) = (id, parameters, window);

@@ -121,8 +121,9 @@ internal sealed class AntiEntropyRole
         var id = new ExchangeId(_scope.Self, _localReplica.DotGenerator.Incarnation, _exchangeCount);
         var sharedTrees = _trees.GetView(parameters.Peer)!;
         var filter = FutureReplicaFilter.Create(_scope, _diskRebuild, parameters);
+        var window = GetWindow(parameters.Peer);
         _currentExchange = new AntiEntropyExchange(
-            _scope, _localReplica, _responder, _options, sharedTrees, parameters, filter, id, GetWindow(parameters.Peer));
+            _scope, _localReplica, _responder, _options, sharedTrees, parameters, filter, id, window);
         _currentExchange.Start();
     }
 

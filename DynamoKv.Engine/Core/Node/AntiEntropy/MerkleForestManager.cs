@@ -41,7 +41,8 @@ internal sealed class MerkleForestManager(NodeScope scope, LocalReplica local, A
     public double GetShareOfUncovered(NodeId peer, IEnumerable<NodeId> coveredPeers)
     {
         var (ranges, indexesByPeer) = _sharedRanges;
-        var uncovered = Enumerable.Range(0, ranges.Length).Except(coveredPeers.SelectMany(one => indexesByPeer[one])).ToList();
+        var covered = coveredPeers.SelectMany(one => indexesByPeer[one]);
+        var uncovered = Enumerable.Range(0, ranges.Length).Except(covered).ToList();
         var shared = uncovered.Intersect(indexesByPeer.GetValueOrDefault(peer, [])).Sum(index => ranges[index].Length);
         return shared == 0 ? 0 : (double)shared / uncovered.Sum(index => ranges[index].Length);
     }

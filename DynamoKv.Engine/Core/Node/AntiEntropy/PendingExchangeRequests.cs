@@ -50,7 +50,7 @@ internal sealed class PendingExchangeRequests(
     /// <summary>Returns the request with a step number, or null if it awaits no response.</summary>
     public Message.OfExchange? FindRequest(int step) => Find(step)?.Request;
 
-    /// <summary>Returns true if a response may be old enough to bring back a value whose tombstone was reaped.</summary>
+    /// <summary>Returns true if a response may be old enough to bring back a reaped key.</summary>
     public bool IsTooLate(int step) => scope.RecoveryPolicy.AdaptsToLinks && IsPeerOfLastRelease
         && Find(step) is { Request: Message.SwapVersions } sent
         && scope.Now - sent.FirstSentAt > scope.Options.Reaping?.Settle;

@@ -96,7 +96,7 @@ internal sealed class VersionSwap(
     }
 
     /// <summary>Prepares a request for a retry, with only as many rows as now fit in a message.</summary>
-    /// <remarks>The rows are read again, because an old copy could bring back a value whose tombstone was reaped.</remarks>
+    /// <remarks>The rows are read again, because an old copy could bring back a reaped key.</remarks>
     public Message.SwapVersions Renew(Message.SwapVersions request)
     {
         var offered = ImmutableArray.CreateBuilder<KeyVersions>();

@@ -43,7 +43,8 @@ internal sealed class PipelinedRecoveryPolicy(NodeScope scope) : IRecoveryPolicy
 
     public void RecordReceived(Message message)
     {
-        if (MaxBytesPerSecond is { } rate && message is Message.OfAntiEntropy or Message.OfTransfer or Message.OfHandoff)
+        if (MaxBytesPerSecond is { } rate
+            && message is Message.OfAntiEntropy or Message.OfTransfer or Message.OfHandoff)
         {
             var earliest = scope.Now + -RateLimitMemory;
             var start = _withinRateLimitAt > earliest ? _withinRateLimitAt : earliest;

@@ -60,7 +60,7 @@ internal sealed class RecoveryWindow(NodeScope scope, NodeId peer, TimeSpan minT
 
     public TimeSpan Timeout => Max(minTimeout, 2 * _slowRoundTrip) * (1 << _doublings);
 
-    /// <summary>True if the messages in flight are presumably not lost, even if the peer has seemed to be down.</summary>
+    /// <summary>True if the messages in flight are presumably not lost, even if the peer seemed down.</summary>
     public bool IsDelivering => Policy.AdaptsToLinks && MessagesInFlight > 0
         && (IsHeldByLink || scope.Now - _lastResponseAt < minTimeout);
 
@@ -119,7 +119,7 @@ internal sealed class RecoveryWindow(NodeScope scope, NodeId peer, TimeSpan minT
         _isProbing = false;
     }
 
-    /// <summary>Records a response to a message that is no longer in flight. It shows that the link is moving.</summary>
+    /// <summary>Records a response to a message that is no longer in flight. The link is still moving.</summary>
     public void RecordLateResponse() => (_waitingSince, _lastResponseAt) = (scope.Now, scope.Now);
 
     /// <summary>Returns when to check the messages in flight again, or zero if they count as lost.</summary>
@@ -156,7 +156,7 @@ internal sealed class RecoveryWindow(NodeScope scope, NodeId peer, TimeSpan minT
         (_isProbing, IsResting, _hasRested) = (false, false, false);
     }
 
-    /// <summary>Returns true if the next message must wait for a timer, whose handler calls <see cref="EndRest"/>.</summary>
+    /// <summary>Returns true if the next message waits for a timer, which calls <see cref="EndRest"/>.</summary>
     /// <remarks>A message waits for only one rest, so other work cannot starve it by earning further ones.</remarks>
     public bool TryRest(NodeTimer timer, TimeSpan atLeast = default)
     {
@@ -221,7 +221,8 @@ internal sealed class RecoveryWindow(NodeScope scope, NodeId peer, TimeSpan minT
         {
             _idleRoundTrip = roundTrip;
         }
-        else if (isSmall && _bytes == MinBytes && roundTrip > TargetDelay && scope.RoundTrips.GetShortest(peer) is { } gossip)
+        else if (isSmall && _bytes == MinBytes && roundTrip > TargetDelay
+            && scope.RoundTrips.GetShortest(peer) is { } gossip)
         {
             _idleRoundTrip = Max(_idleRoundTrip.GetValueOrDefault(), Min(gossip, scope.Options.RequestTimeout / 4));
         }

@@ -29,7 +29,7 @@ public sealed record AntiEntropySnapshot(
     [JsonInclude]
     internal ImmutableArray<NodeId>? CatchingUpWith { get; init; }
 
-    /// <summary>The progress of a rebuild or a catch-up. Null if there is neither, or if the node runs 0.13.0.</summary>
+    /// <summary>The progress of a rebuild or a catch-up. Null without one, or if the node runs 0.13.0.</summary>
     [JsonInclude]
     internal RecoveryProgress? Recovery { get; init; }
 

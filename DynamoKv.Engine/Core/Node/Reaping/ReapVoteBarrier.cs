@@ -22,7 +22,7 @@ internal sealed class ReapVoteBarrier(NodeScope scope)
         return isHeld;
     }
 
-    /// <summary>Returns true if a vote may count now. Otherwise, checks again later, or drops an expired vote.</summary>
+    /// <summary>Returns true if a vote may count now. Otherwise, checks again later unless it has expired.</summary>
     public bool TryRelease(NodeTimer.HeldVoteDue held, ImmutableArray<NodeId> peers)
     {
         var sentBefore = held.SentBefore ?? scope.Now;

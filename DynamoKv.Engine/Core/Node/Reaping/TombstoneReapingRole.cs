@@ -269,7 +269,8 @@ internal sealed class TombstoneReapingRole(NodeScope scope, LocalReplica local, 
             var behind = _barrier.FindPeersBehind(Voters, scope.Options.RequestTimeout);
             ImmutableArray<NodeId> blockers = [.. round.PendingVoters.Union(behind).Order()];
             UnresponsiveVoters = blockers.IsEmpty ? null : new(blockers, UnresponsiveVoters?.Since ?? scope.WallTime);
-            scope.Outbox.Trace(new TraceEvent.ReapingEnded(round.Number, 0, round.Keys.Length, blockers, round.IsSecondPhase));
+            scope.Outbox.Trace(
+                new TraceEvent.ReapingEnded(round.Number, 0, round.Keys.Length, blockers, round.IsSecondPhase));
         }
     }
 

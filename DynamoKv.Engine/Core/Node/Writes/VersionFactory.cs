@@ -77,7 +77,8 @@ internal sealed class VersionFactory(
 
     // Such a hint ends on the disk of a replica whose own acknowledgement may count too.
     private bool IsHintForAnotherReplica(AskedReplicas previous, NodeId intended) =>
-        hints.Policy.CountsEachReplicaOnce && !previous.IsOwner(scope.Self) && previous.IntendedOf(scope.Self) != intended;
+        hints.Policy.CountsEachReplicaOnce && !previous.IsOwner(scope.Self)
+        && previous.IntendedOf(scope.Self) != intended;
 
     private CreatedVersion? ReadAndCreateVersion(ClientRequest request, CoordinatedOperation operation, WriteIntent write)
     {

@@ -11,7 +11,7 @@ namespace DynamoKv.Engine.Networking.Links;
 internal sealed class BatchAcknowledger(TimeProvider time, TimeSpan repeatAfter)
 {
     /// <summary>The oldest wire version that sends and expects acknowledgements.</summary>
-    public const int FirstWireVersion = 5;
+    public const int FirstWireVersion = WireVersion.FlowControl;
 
     private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(50);
 
