@@ -1,3 +1,4 @@
+using System.Buffers;
 using static System.FormattableString;
 
 namespace DynamoKv.Engine.Texts;
@@ -7,6 +8,8 @@ internal static class ByteRateText
 {
     private const long MinBytesPerSecond = 1_000;
     private const long MaxBytesPerSecond = 125_000_000_000;
+
+    private static readonly SearchValues<char> NumberCharacters = SearchValues.Create("0123456789.");
 
     /// <summary>A sentence that lists the accepted forms.</summary>
     public static string Advice =>
@@ -18,7 +21,7 @@ internal static class ByteRateText
     {
         bytesPerSecond = 0;
         var trimmed = text.AsSpan().Trim();
-        var unitStart = trimmed.IndexOfAnyExcept("0123456789.");
+        var unitStart = trimmed.IndexOfAnyExcept(NumberCharacters);
         if (unitStart <= 0
             || GetBytes(trimmed[unitStart..].TrimStart()) is not { } unit
             || !decimal.TryParse(

@@ -118,12 +118,8 @@ internal sealed class TransferSender(
     // All transfers to one target use the same link. Only in the plain protocol does each have its own batch in flight.
     private RecoveryWindow GetWindow(NodeId target)
     {
-        if (!scope.RecoveryPolicy.AdaptsToLinks || !_windowsByTarget.ContainsKey(target))
-        {
-            _windowsByTarget[target] = new RecoveryWindow(scope, target, Options.RetryAfter / 2);
-        }
-
-        return _windowsByTarget[target];
+        var shared = scope.RecoveryPolicy.AdaptsToLinks ? _windowsByTarget.GetValueOrDefault(target) : null;
+        return _windowsByTarget[target] = shared ?? new RecoveryWindow(scope, target, Options.RetryAfter / 2);
     }
 
     private void SendOffer(OutgoingTransfer outgoing)

@@ -21,7 +21,7 @@ internal static class PeerChannelFactory
         var isSecure = effectiveAddress.StartsWith(HttpsScheme, StringComparison.Ordinal);
         return GrpcChannel.ForAddress(effectiveAddress, new GrpcChannelOptions
         {
-            HttpHandler = CreateHttpHandler(options, socket, onCertificate),
+            HttpHandler = CreateHandler(options, socket, onCertificate),
             DisposeHttpClient = true,
             Credentials = isSecure ? ChannelCredentials.SecureSsl : ChannelCredentials.Insecure,
             MaxReceiveMessageSize = NodeGrpcService.MaxFrameBytes,
@@ -31,8 +31,7 @@ internal static class PeerChannelFactory
         });
     }
 
-    private static SocketsHttpHandler CreateHttpHandler(
-        TransportOptions options, MessageSocket? socket, Action? onCertificate) => new()
+    private static SocketsHttpHandler CreateHandler(TransportOptions options, MessageSocket? socket, Action? onCertificate) => new()
     {
         ConnectCallback = socket is null ? null : (to, token) => socket.ConnectAsync(to.DnsEndPoint, token),
         AllowAutoRedirect = false,
