@@ -1,5 +1,4 @@
 using DynamoKv.Engine.Scenarios;
-using DynamoKv.Engine.Simulation;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
 namespace DynamoKv.Tests.Simulation;

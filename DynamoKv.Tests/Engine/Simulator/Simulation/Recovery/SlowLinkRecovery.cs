@@ -1,4 +1,3 @@
-using DynamoKv.Engine.Simulation;
 using DynamoKv.Engine.Simulation.Swarm;
 using static DynamoKv.Tests.Simulation.SimulationTestHelpers;
 
