@@ -46,7 +46,7 @@ public interface IClusterMembers : IClusterState
     DiskUsage? GetDiskUsage(NodeId node) => null;
 
     /// <summary>Returns a real node's slow outgoing links, from the latest status that was polled or queried.</summary>
-    internal IReadOnlyList<SlowLink> GetSlowLinks(NodeId node) => [];
+    IReadOnlyList<SlowLink> GetSlowLinks(NodeId node) => [];
 
     /// <summary>Returns a warning if a planned member did not respond when this server last contacted it.</summary>
     string? GetJoinWarning(NodeId node) => null;

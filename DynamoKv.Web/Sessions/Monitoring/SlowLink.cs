@@ -1,7 +1,7 @@
 namespace DynamoKv.Web.Sessions.Monitoring;
 
 /// <summary>A working link whose oldest undelivered message is older than the sender's request timeout.</summary>
-internal sealed record SlowLink(NodeId Sender, NodeId Receiver, TimeSpan Delay)
+public sealed record SlowLink(NodeId Sender, NodeId Receiver, TimeSpan Delay)
 {
     private const int MaxNamed = 3;
 
