@@ -11,7 +11,7 @@ settle: 1s
 cluster:
   profile: plain
   nodes: 5
-  hints: { replay_every: 500ms }
+  hints: { replay_every: 5s }
   anti_entropy: off
   service: { time: 2ms, background: 2ms }
 network: { latency: 10ms }
