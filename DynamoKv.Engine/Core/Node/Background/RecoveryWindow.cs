@@ -1,3 +1,4 @@
+// The flow control that all kinds of recovery share.
 namespace DynamoKv.Engine.Node.Background;
 
 /// <summary>A message that a <see cref="RecoveryWindow"/> counts as in flight.</summary>

@@ -240,8 +240,8 @@ internal sealed class TransferSender(
         var maxKeys = Math.Clamp(request.Limit, 1, throttle.MaxBatchKeys);
         var scanBytes = Math.Min(scope.ScanThrottle.PageBytes, scope.RecoveryPolicy.Limits.Bytes);
         var page = FilteredRowPage.Read(
-            local, after, key => _plan!.CanSend(outgoing.Move, key), maxKeys, new ScanLimits(Options.ScanRows, scanBytes),
-            auditOwner: outgoing, outgoing.Batches.Window.MessageBytes);
+            local, after, key => _plan!.CanSend(outgoing.Move, key), maxKeys,
+            new ScanLimits(Options.ScanRows, scanBytes), auditOwner: outgoing, outgoing.Batches.Window.MessageBytes);
         if (local.Store.CorruptRowCount > 0)
         {
             SendPaused(outgoing, request, hasCorruptRows: true); // The page may have skipped a row.

@@ -24,7 +24,8 @@ public sealed class ScenarioDefaultsTests
     {
         ["cluster.nodes cluster.racks cluster.weights"] = "They describe one deployment.",
         ["cluster.service cluster.slow_nodes_queue"] = "Capacity depends on the machine. Every report states it.",
-        ["network.latency network.client network.legs network.links network.loss network.duplicate network.order"] =
+        ["network.latency network.client network.legs network.links network.loss network.duplicate network.order "
+            + "network.bandwidth"] =
             "They describe the network. Calibration measures its latencies, and those of the disk.",
         ["workload.clients workload.start workload.stop workload.rate workload.keys workload.mix workload.put "
             + "workload.request workload.script"] = "They describe the application.",
@@ -39,7 +40,7 @@ public sealed class ScenarioDefaultsTests
         "cluster.anti_entropy", "cluster.gossip", "cluster.failure_detector", "cluster.transfers", "cluster.reaping",
         "cluster.buffered_writes", "cluster.admission", "cluster.coordinator", "cluster.hedge_after", "cluster.timeout",
         "cluster.suspicion", "cluster.max_siblings", "cluster.profile", "cluster.features", "cluster.storage",
-        "cluster.disk", "workload.retry", "workload.retry.max", "workload.retry.timeout",
+        "cluster.disk", "cluster.recovery_rate", "workload.retry", "workload.retry.max", "workload.retry.timeout",
         "workload.retry.backoff", "workload.retry.longest_backoff", "workload.retry.budget", "workload.retry.policy",
     ];
 

@@ -95,7 +95,7 @@ public sealed class HintBacklogTests
     [Theory]
     [InlineData(WireVersion.Current, true)]
     [InlineData(WireVersion.Oldest, false)]
-    public void Only_a_target_of_this_release_is_told_the_backlog(int wireVersion, bool isTold)
+    public void Only_hints_for_a_target_of_this_release_state_the_backlog(int wireVersion, bool isStated)
     {
         using var cluster = CreatePipelinedCluster(hints: 1_000);
         cluster.CommonWireVersion = wireVersion;
@@ -104,7 +104,7 @@ public sealed class HintBacklogTests
         var firstWindow = CountDeliveries(cluster);
         var backlogs = cluster.RunFor(1).GetSent<Message.HintDelivery>().Select(hint => hint.Backlog).ToList();
 
-        Assert.Equal((isTold ? 1_000 - firstWindow : 0, 0), (backlogs[0], backlogs[^1]));
+        Assert.Equal((isStated ? 1_000 - firstWindow : 0, 0), (backlogs[0], backlogs[^1]));
     }
 
     [Fact]
