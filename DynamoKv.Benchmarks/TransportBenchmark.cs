@@ -43,7 +43,7 @@ internal static class TransportBenchmark
         report.WriteRow($"transport over loopback, {label}: messages", measured with { BytesEach = bytesPerMessage }, ">= 200,000/s");
     }
 
-    private static long Send(GrpcTransport from, CountingReceiver to, Message message)
+    private static long Send(PeerTransport from, CountingReceiver to, Message message)
     {
         var start = to.Count;
         for (var sent = 0; sent < MessageCount; sent++)
@@ -59,7 +59,7 @@ internal static class TransportBenchmark
         return MessageCount;
     }
 
-    private static long SendAndAcknowledge(GrpcTransport a, GrpcTransport b, CountingReceiver receiverA, CountingReceiver receiverB)
+    private static long SendAndAcknowledge(PeerTransport a, PeerTransport b, CountingReceiver receiverA, CountingReceiver receiverB)
     {
         var acknowledged = new Message.ReplicaPutAcknowledged(SampleOperationId);
         receiverB.OnReceived = () => b.Send(new NodeId("a"), acknowledged);
@@ -95,11 +95,11 @@ internal static class TransportBenchmark
     private static async Task<Node> StartAsync(string id, CountingReceiver receiver)
     {
         var options = new TransportOptions(new NodeId(id), "benchmark") { Secrets = ClusterSecrets.Of("a secret for benchmarks") };
-        var transport = new GrpcTransport(options, receiver, new UnsupportedPeerHandler());
+        var transport = new PeerTransport(options, receiver, new UnsupportedPeerHandler());
         return new Node(transport, await NodeListener.StartAsync(transport, new IPEndPoint(IPAddress.Loopback, 0)));
     }
 
-    private sealed record Node(GrpcTransport Transport, NodeListener Listener) : IAsyncDisposable
+    private sealed record Node(PeerTransport Transport, NodeListener Listener) : IAsyncDisposable
     {
         public async ValueTask DisposeAsync()
         {

@@ -3,7 +3,7 @@ using DynamoKv.Engine.Networking.Handshakes;
 
 namespace DynamoKv.Engine.Networking;
 
-/// <summary>The settings and services shared by the components of a <see cref="GrpcTransport"/>.</summary>
+/// <summary>The settings and services shared by the components of a <see cref="PeerTransport"/>.</summary>
 internal sealed record TransportContext(
     TransportOptions Options, TimeProvider Time, LocalNodeIdentity Identity, LinkFaults Faults)
 {

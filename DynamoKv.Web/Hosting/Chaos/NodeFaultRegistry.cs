@@ -13,7 +13,7 @@ namespace DynamoKv.Web.Hosting.Chaos;
 /// to the security log. Faults are held in memory, so a restart heals them all.
 /// </summary>
 internal sealed class NodeFaultRegistry(
-    NodeSettings settings, Lazy<GrpcTransport> transport, ChaosDisk disk, ChaosTimeProvider clock, TimeProvider time,
+    NodeSettings settings, Lazy<PeerTransport> transport, ChaosDisk disk, ChaosTimeProvider clock, TimeProvider time,
     KnownMembers members, ILoggerFactory logs, ScenarioLinks? scenarioLinks = null)
     : IFaultRegistry, INodeFaultInjector, IDisposable
 {

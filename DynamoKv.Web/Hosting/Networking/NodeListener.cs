@@ -38,7 +38,7 @@ internal sealed partial class NodeListener : IAsyncDisposable
     /// <param name="advertisedHost">The host name that peers use, or null to use the bound address.</param>
     /// <exception cref="IOException">The port is already in use.</exception>
     public static async Task<NodeListener> StartAsync(
-        GrpcTransport transport, IPEndPoint endpoint, string? advertisedHost = null, ILoggerFactory? logs = null)
+        PeerTransport transport, IPEndPoint endpoint, string? advertisedHost = null, ILoggerFactory? logs = null)
     {
         if (advertisedHost is null && (endpoint.Address.Equals(IPAddress.Any) || endpoint.Address.Equals(IPAddress.IPv6Any)))
         {
@@ -75,7 +75,7 @@ internal sealed partial class NodeListener : IAsyncDisposable
         await _app.DisposeAsync();
     }
 
-    private static void ConfigureServer(KestrelServerOptions server, IPEndPoint endpoint, GrpcTransport transport)
+    private static void ConfigureServer(KestrelServerOptions server, IPEndPoint endpoint, PeerTransport transport)
     {
         server.AddServerHeader = false;
         server.Limits.MaxConcurrentConnections = ConnectionLimits.ForProcess(new ServerLimits()).Peers;

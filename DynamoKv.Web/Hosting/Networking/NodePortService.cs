@@ -5,7 +5,7 @@ using DynamoKv.Web.Sessions.Hosting;
 namespace DynamoKv.Web.Hosting.Networking;
 
 /// <summary>Keeps the node-to-node port open, starting before any later hosted service.</summary>
-internal sealed class NodePortService(GrpcTransport transport, IPEndPoint endpoint, string? advertisedHost, ILoggerFactory logs)
+internal sealed class NodePortService(PeerTransport transport, IPEndPoint endpoint, string? advertisedHost, ILoggerFactory logs)
     : IHostedService, IPeerPortProvider
 {
     private NodeListener? _listener;

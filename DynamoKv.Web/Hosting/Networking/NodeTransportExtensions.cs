@@ -21,24 +21,24 @@ internal static class NodeTransportExtensions
         services.AddSingleton<NodePortFinder>();
         services.AddSecurityLogger();
         services.AddSingleton<TransportNoticeLogger>();
-        services.AddSingleton(provider => new GrpcTransport(
+        services.AddSingleton(provider => new PeerTransport(
             options with
             {
                 FindNodePort = options.FindNodePort ?? provider.GetRequiredService<NodePortFinder>().FindAsync,
                 Noticed = options.Noticed ?? provider.GetRequiredService<TransportNoticeLogger>().Write,
             },
             provider.GetRequiredService<IMessageReceiver>(), provider.GetRequiredService<IPeerRequestHandler>(), provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton<ITransport>(provider => provider.GetRequiredService<GrpcTransport>());
-        services.AddSingleton<IPeerRequestSender>(provider => provider.GetRequiredService<GrpcTransport>());
-        services.AddSingleton<ISeedRequestSender>(provider => provider.GetRequiredService<GrpcTransport>());
+        services.AddSingleton<ITransport>(provider => provider.GetRequiredService<PeerTransport>());
+        services.AddSingleton<IPeerRequestSender>(provider => provider.GetRequiredService<PeerTransport>());
+        services.AddSingleton<ISeedRequestSender>(provider => provider.GetRequiredService<PeerTransport>());
         services.AddSingleton(provider => new NodePortService(
-            provider.GetRequiredService<GrpcTransport>(), endpoint, advertisedHost, provider.GetRequiredService<ILoggerFactory>()));
+            provider.GetRequiredService<PeerTransport>(), endpoint, advertisedHost, provider.GetRequiredService<ILoggerFactory>()));
         services.AddHostedService(provider => provider.GetRequiredService<NodePortService>());
         return services;
     }
 
     /// <summary>Maps the transport's gRPC service. The application must listen with HTTP/2.</summary>
-    public static GrpcServiceEndpointConventionBuilder MapNodeTransport(this IEndpointRouteBuilder endpoints, GrpcTransport transport) =>
+    public static GrpcServiceEndpointConventionBuilder MapNodeTransport(this IEndpointRouteBuilder endpoints, PeerTransport transport) =>
         endpoints.MapGrpcService(transport.Service);
 
     public static IServiceCollection AddNodeGrpcServices(this IServiceCollection services)
@@ -46,8 +46,8 @@ internal static class NodeTransportExtensions
         services.AddRoutingCore();
         services.AddGrpc(grpc =>
         {
-            grpc.MaxReceiveMessageSize = GrpcTransport.MaxFrameBytes;
-            grpc.MaxSendMessageSize = GrpcTransport.MaxFrameBytes;
+            grpc.MaxReceiveMessageSize = PeerTransport.MaxFrameBytes;
+            grpc.MaxSendMessageSize = PeerTransport.MaxFrameBytes;
             grpc.EnableDetailedErrors = false;
         });
         return services;

@@ -34,13 +34,13 @@ internal static partial class NodeServices
         services.AddSingleton(provider => new JoinHandler(provider.GetRequiredService<INodeHost>())
         {
             // The transport is resolved lazily to break a circular dependency with JoinDesk.
-            CallBack = (node, address, cancellation) => provider.GetRequiredService<GrpcTransport>().CallBackAsync(node, address, cancellation),
+            CallBack = (node, address, cancellation) => provider.GetRequiredService<PeerTransport>().CallBackAsync(node, address, cancellation),
         });
         services.AddSingleton(CreateJoiner);
         services.AddSingleton<IReadinessCheck, NodeReadiness>();
         TransportMembershipUpdater.RegisterServices(services, settings);
         // The transport is resolved lazily, because its RPC handlers depend on the health and the fault registry.
-        services.AddSingleton(provider => new Lazy<GrpcTransport>(provider.GetRequiredService<GrpcTransport>));
+        services.AddSingleton(provider => new Lazy<PeerTransport>(provider.GetRequiredService<PeerTransport>));
         services.AddSingleton<PeerHealth>();
         services.AddSingleton<IPeerHealth>(provider => provider.GetRequiredService<PeerHealth>());
         services.AddSingleton<PeerFinder>();

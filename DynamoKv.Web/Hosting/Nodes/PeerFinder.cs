@@ -9,7 +9,7 @@ namespace DynamoKv.Web.Hosting.Nodes;
 /// exchanges the addresses that both sides know.
 /// </summary>
 internal sealed partial class PeerFinder(
-    GrpcTransport transport, ClusterGuard guard, KnownMembers members, NodeSettings settings, TimeProvider time,
+    PeerTransport transport, ClusterGuard guard, KnownMembers members, NodeSettings settings, TimeProvider time,
     ILogger<PeerFinder> log)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);

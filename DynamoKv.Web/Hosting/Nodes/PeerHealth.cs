@@ -7,7 +7,7 @@ namespace DynamoKv.Web.Hosting.Nodes;
 
 /// <summary>Finds broken links and conflicting settings, for status, health, the log and the metrics.</summary>
 internal sealed class PeerHealth(
-    Lazy<GrpcTransport> transport, ClusterGuard guard, KnownMembers members, NodeSettings settings) : IPeerHealth
+    Lazy<PeerTransport> transport, ClusterGuard guard, KnownMembers members, NodeSettings settings) : IPeerHealth
 {
     public IEnumerable<LinkStatus> Links => members.Members
         .Where(member => member.Id != settings.Id && member.Phase != MemberPhase.Removed)

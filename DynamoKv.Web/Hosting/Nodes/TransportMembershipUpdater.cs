@@ -12,9 +12,9 @@ namespace DynamoKv.Web.Hosting.Nodes;
 internal sealed class TransportMembershipUpdater : IDisposable
 {
     private readonly KnownMembers _members;
-    private readonly GrpcTransport _transport;
+    private readonly PeerTransport _transport;
 
-    public TransportMembershipUpdater(KnownMembers members, GrpcTransport transport)
+    public TransportMembershipUpdater(KnownMembers members, PeerTransport transport)
     {
         (_members, _transport) = (members, transport);
         _members.Changed += UpdateTransport;

@@ -104,7 +104,7 @@ internal static class ScenarioNodeApplication
         var hasReserve = settings.HostOptions.Profile.Has(ProtocolFeatures.DiskReserve);
         services.AddSingleton(_ => new ChaosDisk { Random = diskRandom, HasReserve = hasReserve });
         services.AddSingleton<ITransport>(provider => new ScenarioTransport(
-            provider.GetRequiredService<GrpcTransport>(), provider.GetRequiredService<ScenarioLinks>(),
+            provider.GetRequiredService<PeerTransport>(), provider.GetRequiredService<ScenarioLinks>(),
             provider.GetRequiredService<NodeTraceWriter>(), provider.GetRequiredService<ILogger<ScenarioTransport>>()));
         services.AddSingleton<IStoreFactory>(provider => new ChaosStoreFactory(
             new SqliteStoreFactory(node.DataFolder, settings.SqliteOptions),

@@ -6,10 +6,10 @@ namespace DynamoKv.Web.Hosting.Telemetry;
 /// <summary>Publishes metrics for the traffic and connections between this node and its peers.</summary>
 internal sealed class TransportMetrics
 {
-    private readonly GrpcTransport _transport;
+    private readonly PeerTransport _transport;
     private readonly Meter _meter;
 
-    public TransportMetrics(GrpcTransport transport, IMeterFactory meters)
+    public TransportMetrics(PeerTransport transport, IMeterFactory meters)
     {
         (_transport, _meter) = (transport, meters.Create(MetricConventions.MeterName));
         AddTrafficCounters();

@@ -186,10 +186,10 @@ public sealed class NodeCertificateRenewalTests : IAsyncDisposable
         peer.Start();
         var options = new TransportOptions(new NodeId("node-1"), "test")
         {
-            Certificates = _node.Get<GrpcTransport>().Certificates,
+            Certificates = _node.Get<PeerTransport>().Certificates,
             ConnectWithin = TimeSpan.FromSeconds(30),
         };
-        await using var transport = new GrpcTransport(
+        await using var transport = new PeerTransport(
             options, new RecordingMessageReceiver(), new FakePeerRpcHandler());
         var call = transport.AskAsync($"https://{peer.LocalEndpoint}", "account", default, Cancellation);
         using var socket = await WithTimeout(peer.AcceptTcpClientAsync(Cancellation).AsTask());

@@ -55,7 +55,7 @@ public sealed class NodeFaultTests
 
         await WaitUntilAsync(async () => (await node.SendAsync(HttpMethod.Get, "/api/v1/faults"))["faults"].GetArrayLength() == 0, "the fault has expired");
         await WaitUntilAsync(() => node.SecurityLog.Contains("Fault short expired"), "the expiration is logged");
-        Assert.Empty(node.Services.GetRequiredService<GrpcTransport>().Faults.Active);
+        Assert.Empty(node.Services.GetRequiredService<PeerTransport>().Faults.Active);
     }
 
     [Slow]
@@ -99,7 +99,7 @@ public sealed class NodeFaultTests
 
         Assert.Equal((201, 201), (misspelled.Status, correct.Status));
         Assert.StartsWith("Unknown node 'node2'.", misspelled["warning"].GetString(), StringComparison.Ordinal);
-        Assert.NotEmpty(node.Services.GetRequiredService<GrpcTransport>().Faults.Active);
+        Assert.NotEmpty(node.Services.GetRequiredService<PeerTransport>().Faults.Active);
         Assert.DoesNotContain("warning", correct.PropertyNames);
     }
 
@@ -150,7 +150,7 @@ public sealed class NodeFaultTests
         await using var node = await ChaosTestNode.StartAsync("--enable-chaos");
         Assert.Equal(201, (await node.InjectFaultAsync(fault)).Status);
 
-        var active = node.Services.GetRequiredService<GrpcTransport>().Faults.Active.Select(one => one.Fault);
+        var active = node.Services.GetRequiredService<PeerTransport>().Faults.Active.Select(one => one.Fault);
         Assert.Equal(links, string.Join(", ", active.Select(FormatLinkFault)));
     }
 

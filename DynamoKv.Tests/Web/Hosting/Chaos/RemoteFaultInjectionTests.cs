@@ -32,12 +32,12 @@ public sealed class RemoteFaultInjectionTests
         Assert.Matches("by tester, .* node-1 .*00:00:30", injected);
         Assert.Equal(
             [("slow-network", LinkDirections.Outgoing)],
-            second.Services.GetRequiredService<GrpcTransport>().Faults.Active.Select(
+            second.Services.GetRequiredService<PeerTransport>().Faults.Active.Select(
                 one => ("slow-network", one.Fault.Directions)));
 
         await WithTimeout(session.Faults!.HealAsync("slow-network", "tester", CancellationToken.None));
         await WithTimeout(session.Faults!.HealAsync("slow-disk", "tester", CancellationToken.None));
-        Assert.Empty(second.Services.GetRequiredService<GrpcTransport>().Faults.Active);
+        Assert.Empty(second.Services.GetRequiredService<PeerTransport>().Faults.Active);
         Assert.Empty(session.Current.Head.Faults);
 
         Task InjectAsync(FaultAction fault) => WithTimeout(session.Faults!.InjectAsync(fault, TimeSpan.FromSeconds(30), "tester", CancellationToken.None));

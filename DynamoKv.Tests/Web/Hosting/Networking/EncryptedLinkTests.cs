@@ -101,7 +101,7 @@ public sealed class EncryptedLinkTests : IDisposable
         using var log = new RecordingLoggerProvider();
         using var logs = LoggerFactory.Create(builder => builder.AddProvider(log).SetMinimumLevel(LogLevel.Warning));
         using var certificates = _authority.IssueAndLoad("node-1");
-        await using var transport = new GrpcTransport(
+        await using var transport = new PeerTransport(
             TransportTestNode.CreateOptions("node-1") with { Certificates = certificates },
             new RecordingMessageReceiver(), new FakePeerRpcHandler());
         await using var listener = await NodeListener.StartAsync(transport, new IPEndPoint(IPAddress.Loopback, 0), logs: logs);

@@ -18,14 +18,14 @@ public sealed class GrpcFlowControlTests : IAsyncLifetime
     private static readonly NodeId PeerId = new("b");
 
     private readonly RecordingMessageReceiver _inbox = new();
-    private readonly GrpcTransport _peerTransport;
+    private readonly PeerTransport _peerTransport;
     private readonly WebApplication _app;
     private TransportTestNode _caller = null!;
     private HttpResponse? _latestResponse;
 
     public GrpcFlowControlTests()
     {
-        _peerTransport = new GrpcTransport(TransportTestNode.CreateOptions(PeerId.Value), _inbox, new FakePeerRpcHandler());
+        _peerTransport = new PeerTransport(TransportTestNode.CreateOptions(PeerId.Value), _inbox, new FakePeerRpcHandler());
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(server =>
         {
@@ -65,7 +65,7 @@ public sealed class GrpcFlowControlTests : IAsyncLifetime
         _inbox.DeliveryGate.Reset();
         _caller.Transport.Send(PeerId, new Message.Ping());
         await TransportTestNode.WaitUntilAsync(() => _inbox.DeliveryAttempts == 1, "the receiver is blocked");
-        _caller.Transport.Send(PeerId, GrpcTransportTests.CreateReplicaPut(4 * FlowControlWindowBytes));
+        _caller.Transport.Send(PeerId, PeerTransportTests.CreateReplicaPut(4 * FlowControlWindowBytes));
         await TransportTestNode.WaitUntilAsync(() => GetUnreadByteCount() > FlowControlWindowBytes - 1_000, "the window is used up");
 
         _latestResponse!.AppendTrailer("grpc-status", $"{(int)StatusCode.Unavailable}");

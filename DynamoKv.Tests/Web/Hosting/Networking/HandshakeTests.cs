@@ -206,7 +206,7 @@ public sealed class HandshakeTests
     {
         var notices = new ConcurrentQueue<TransportNotice>();
         var options = TransportTestNode.CreateOptions(CalleeId.Value) with { Noticed = notices.Enqueue };
-        await using var callee = new GrpcTransport(options, new RecordingMessageReceiver(), new FakePeerRpcHandler());
+        await using var callee = new PeerTransport(options, new RecordingMessageReceiver(), new FakePeerRpcHandler());
         var hello = RawFrameClient.CreateIdentity("caller").CreateHello(ConnectionPurpose.Messages, CalleeId);
 
         // Stopping the listener waits until the callee has handled the disconnect.

@@ -12,7 +12,7 @@ public sealed class LinkDelayTests
 
     [Theory]
     [InlineData(10)]
-    [InlineData(GrpcTransport.MaxFrameBytes + 10)]
+    [InlineData(PeerTransport.MaxFrameBytes + 10)]
     public async Task Written_message_counts_until_the_peer_takes_it(int bytes)
     {
         await using var a = await StartAsync("a");
@@ -20,7 +20,7 @@ public sealed class LinkDelayTests
         ShareAddresses(a, b);
         b.Inbox.DeliveryGate.Reset();
 
-        a.Transport.Send(b.Id, GrpcTransportTests.CreateReplicaPut(bytes));
+        a.Transport.Send(b.Id, PeerTransportTests.CreateReplicaPut(bytes));
         await WaitUntilAsync(() => b.Inbox.DeliveryAttempts == 1, "the message has arrived");
         var before = a.Transport.GetLinkDelay(b.Id);
 

@@ -27,7 +27,7 @@ public sealed class MisbehavingPeerTests
         await TransportTestNode.WaitUntilAsync(
             () =>
             {
-                a.Transport.Send(stalled.Id, GrpcTransportTests.CreateReplicaPut(50_000));
+                a.Transport.Send(stalled.Id, PeerTransportTests.CreateReplicaPut(50_000));
                 return a.GetPeerMetrics(stalled.Id).Dropped.QueueFull > 0;
             },
             "the stalled peer's queue is full");
@@ -114,7 +114,7 @@ public sealed class MisbehavingPeerTests
         await broken.HandshakeAsync(self, self.CreateHello(ConnectionPurpose.Messages, b.Id));
         await broken.ReceiveAsync(FrameField.Welcome);
 
-        var sending = broken.SendAsync(FrameField.Envelopes, new byte[GrpcTransport.MaxFrameBytes]);
+        var sending = broken.SendAsync(FrameField.Envelopes, new byte[PeerTransport.MaxFrameBytes]);
 
         Assert.Equal(StatusCode.ResourceExhausted, (await broken.WaitForRejectionAsync()).StatusCode);
         // The write may either complete or be aborted.

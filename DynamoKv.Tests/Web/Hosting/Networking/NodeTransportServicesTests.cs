@@ -15,7 +15,7 @@ public sealed class NodeTransportServicesTests
     [Fact]
     public async Task Listening_on_all_interfaces_requires_an_advertised_host()
     {
-        await using var transport = new GrpcTransport(TransportTestNode.CreateOptions("a"), new RecordingMessageReceiver(), new FakePeerRpcHandler());
+        await using var transport = new PeerTransport(TransportTestNode.CreateOptions("a"), new RecordingMessageReceiver(), new FakePeerRpcHandler());
 
         await Assert.ThrowsAsync<ArgumentException>(() => NodeListener.StartAsync(transport, new IPEndPoint(IPAddress.Any, 0)));
         await using var listener = await NodeListener.StartAsync(transport, new IPEndPoint(IPAddress.Any, 0), "node-1.example");
@@ -36,7 +36,7 @@ public sealed class NodeTransportServicesTests
             TransportTestNode.CreateOptions("app") with { FindNodePort = (address, _) => Task.FromResult(address) }, new IPEndPoint(IPAddress.Loopback, 0));
         await using var app = builder.Build();
         await app.StartAsync(TestContext.Current.CancellationToken);
-        var transport = app.Services.GetRequiredService<GrpcTransport>();
+        var transport = app.Services.GetRequiredService<PeerTransport>();
 
         Assert.Equal(peer.Id, await transport.IntroduceAsync(peer.Address, CancellationToken.None));
         peer.Transport.SetMembers([(new("app"), app.Services.GetRequiredService<NodePortService>().Address!)]);

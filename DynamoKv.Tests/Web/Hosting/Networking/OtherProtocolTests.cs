@@ -24,7 +24,7 @@ public sealed class OtherProtocolTests
         using var authority = new TestCertificateAuthority();
         using var certificates = isEncrypted ? authority.IssueAndLoad("b") : null;
         var options = TransportTestNode.CreateOptions("b") with { Certificates = certificates };
-        await using var callee = new GrpcTransport(options, new RecordingMessageReceiver(), new FakePeerRpcHandler());
+        await using var callee = new PeerTransport(options, new RecordingMessageReceiver(), new FakePeerRpcHandler());
         var endpoint = new IPEndPoint(IPAddress.Loopback, 0);
         await using var listener = await NodeListener.StartAsync(callee, endpoint, logs: logs);
         using var caller = new TcpClient();

@@ -50,7 +50,7 @@ public sealed class PeerReconnectionTests
             "messages to a peer that is gone are dropped");
 
         var inbox = new RecordingMessageReceiver();
-        var transport = new GrpcTransport(TransportTestNode.CreateOptions("b"), inbox, new FakePeerRpcHandler());
+        var transport = new PeerTransport(TransportTestNode.CreateOptions("b"), inbox, new FakePeerRpcHandler());
         await using var listener = await NodeListener.StartAsync(transport, new IPEndPoint(IPAddress.Loopback, port));
         await TransportTestNode.WaitUntilAsync(
             () =>

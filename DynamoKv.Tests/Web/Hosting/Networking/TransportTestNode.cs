@@ -12,10 +12,10 @@ internal sealed class TransportTestNode : IAsyncDisposable
 {
     public const string Secret = "correct horse battery staple";
 
-    private TransportTestNode(GrpcTransport transport, NodeListener listener, RecordingMessageReceiver inbox, ConcurrentQueue<TransportNotice> notices) =>
+    private TransportTestNode(PeerTransport transport, NodeListener listener, RecordingMessageReceiver inbox, ConcurrentQueue<TransportNotice> notices) =>
         (Transport, Listener, Inbox, Notices) = (transport, listener, inbox, notices);
 
-    public GrpcTransport Transport { get; }
+    public PeerTransport Transport { get; }
 
     public NodeListener Listener { get; }
 
@@ -43,7 +43,7 @@ internal sealed class TransportTestNode : IAsyncDisposable
     {
         var received = inbox ?? new RecordingMessageReceiver();
         var notices = new ConcurrentQueue<TransportNotice>();
-        var transport = new GrpcTransport(options with { Noticed = notices.Enqueue }, received, rpcHandler ?? new FakePeerRpcHandler());
+        var transport = new PeerTransport(options with { Noticed = notices.Enqueue }, received, rpcHandler ?? new FakePeerRpcHandler());
         var listener = await NodeListener.StartAsync(transport, new IPEndPoint(IPAddress.Loopback, 0));
         return new TransportTestNode(transport, listener, received, notices) { Id = options.Self };
     }

@@ -50,7 +50,7 @@ public sealed class ClaimedNodeTests : IAsyncDisposable
         await _nodes.StartAsync(2, NewDisk, $"--seeds={_nodes.Url(1)}");
 
         var error = await Assert.ThrowsAsync<SeedSilentException>(
-            () => _nodes.Get<GrpcTransport>(1).IntroduceAsync(_nodes.Url(2), CancellationToken.None));
+            () => _nodes.Get<PeerTransport>(1).IntroduceAsync(_nodes.Url(2), CancellationToken.None));
         Assert.True(error.IsOtherCluster);
         Assert.Null(_nodes.Get<ClusterGuard>(2).Claim);
         await _nodes.SucceedAsync(2, "GET", "data/recent", "milk");

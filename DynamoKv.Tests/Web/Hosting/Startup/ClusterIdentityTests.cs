@@ -25,7 +25,7 @@ public sealed class ClusterIdentityTests : IAsyncDisposable
         await _nodes.StartAsync(1, "a/node-2", _nodes.Founders(0, 1));
 
         var error = await Assert.ThrowsAsync<SeedSilentException>(
-            () => _nodes.Get<GrpcTransport>(0).IntroduceAsync(_nodes.Url(1), CancellationToken.None));
+            () => _nodes.Get<PeerTransport>(0).IntroduceAsync(_nodes.Url(1), CancellationToken.None));
         Assert.True(error.IsOtherCluster);
         Assert.InRange((await _nodes.SendAsync(0, "GET", "data/cart")).Status, 503, 504);
     }

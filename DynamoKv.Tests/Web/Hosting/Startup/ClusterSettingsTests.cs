@@ -152,7 +152,7 @@ public sealed class ClusterSettingsTests : IAsyncDisposable
     {
         // node-2 runs at slot 1, but node-1 knows only addresses at which nothing listens.
         await _nodes.StartAsync(1, "a/node-2", _nodes.Founders(0, 2), $"--address={_nodes.Url(2)}");
-        _nodes.Get<GrpcTransport>(1).Advertise($"http://127.0.0.1:{_nodes.NodePort(2)}");
+        _nodes.Get<PeerTransport>(1).Advertise($"http://127.0.0.1:{_nodes.NodePort(2)}");
         await _nodes.StartAsync(0, "a/node-1", _nodes.Founders(0, 2));
 
         await _nodes.SucceedAsync(1, "GET", "status", $"its node-to-node port (127.0.0.1:{_nodes.NodePort(2)})");

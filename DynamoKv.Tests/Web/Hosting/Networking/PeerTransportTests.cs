@@ -5,7 +5,7 @@ using DynamoKv.Tests.Networking;
 
 namespace DynamoKv.Tests.Hosting.Networking;
 
-public sealed class GrpcTransportTests
+public sealed class PeerTransportTests
 {
     [Slow]
     [Fact]

@@ -21,7 +21,7 @@ namespace DynamoKv.Engine.Networking;
 /// Without TLS, frames after the handshake are neither encrypted nor signed.
 /// </para>
 /// </remarks>
-internal sealed class GrpcTransport : ITransport, IPeerRequestSender, ISeedRequestSender, IAsyncDisposable
+internal sealed class PeerTransport : ITransport, IPeerRequestSender, ISeedRequestSender, IAsyncDisposable
 {
     /// <summary>The maximum frame size. The web server must accept messages of this size.</summary>
     public const int MaxFrameBytes = NodeGrpcService.MaxFrameBytes;
@@ -33,7 +33,7 @@ internal sealed class GrpcTransport : ITransport, IPeerRequestSender, ISeedReque
     private readonly InboundConnections _inbound;
 
     /// <summary>Creates a transport that connects to peers on demand. Time defaults to the system clock.</summary>
-    public GrpcTransport(
+    public PeerTransport(
         TransportOptions options, IMessageReceiver receiver, IPeerRequestHandler answers, TimeProvider? time = null)
     {
         time ??= TimeProvider.System;
