@@ -9,6 +9,9 @@ internal static class WireVersion
     /// <summary>The first version with byte limits, backlogs, acknowledged batches and held votes to reap.</summary>
     public const int FlowControl = 5;
 
+    /// <summary>The first version that sends messages on plain sockets instead of gRPC streams.</summary>
+    public const int SocketLinks = 5;
+
     public const int Current = 5;
 
     /// <summary>Returns the oldest supported version that can read a message.</summary>

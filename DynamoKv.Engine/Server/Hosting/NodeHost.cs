@@ -10,8 +10,7 @@ using DynamoKv.Engine.Networking.Handshakes;
 namespace DynamoKv.Engine.Hosting;
 
 /// <summary>
-/// Runs one real node on a dedicated thread, and restarts it from disk after a failure (docs/adr/0016). Dispose the
-/// host only after <see cref="StopAsync"/> has completed.
+/// Runs one real node on a dedicated thread, and restarts it from disk after a failure (docs/adr/0016).
 /// </summary>
 internal sealed class NodeHost : INodeHost, IDisposable
 {
@@ -21,7 +20,6 @@ internal sealed class NodeHost : INodeHost, IDisposable
     private readonly TimeProvider _time;
     private readonly HostClock _clock;
     private readonly NodeInbox _inbox;
-    private readonly EventLoopAlarm _alarm;
     private readonly NodeTraceRecorder _traceRecorder;
     private readonly MembershipPublisher _membershipPublisher;
     private volatile NodeEventLoop? _loop; // Null until the host starts.
@@ -43,7 +41,6 @@ internal sealed class NodeHost : INodeHost, IDisposable
         (Id, _nodeOptions, _options, _storeFactory, _time) = (id, behaviour, options, stores, time ?? TimeProvider.System);
         _clock = new HostClock(_time);
         _inbox = new NodeInbox(id, options, _time);
-        _alarm = new EventLoopAlarm(_time, _clock, _inbox.Queue);
         _traceRecorder = new NodeTraceRecorder(options, _clock);
         _membershipPublisher = new MembershipPublisher(id, behaviour);
     }
@@ -161,14 +158,15 @@ internal sealed class NodeHost : INodeHost, IDisposable
     /// <inheritdoc/>
     public IDisposable Listen(Action<TracedStep> listener) => _traceRecorder.Subscribe(listener);
 
-    /// <inheritdoc/>
-    public void Dispose() => _alarm.Dispose();
+    /// <summary>Starts to stop the node if it is still running, without waiting for it.</summary>
+    public void Dispose() => _inbox.BeginStop();
 
     private NodeSupervisor CreateSupervisor(ITransport transport)
     {
         var context = new EventLoopContext(Id, _options, _time, _clock, _inbox, transport, Watch);
-        var loop = _loop = new NodeEventLoop(context, _alarm, _traceRecorder, _membershipPublisher);
-        return new NodeSupervisor(context, loop, _alarm, () => OpenIncarnation(transport)) { Failed = Failed, Recovered = Recovered };
+        var alarm = new EventLoopAlarm(_time, _clock, _inbox.Queue, transport.Links);
+        var loop = _loop = new NodeEventLoop(context, alarm, _traceRecorder, _membershipPublisher);
+        return new NodeSupervisor(context, loop, alarm, () => OpenIncarnation(transport)) { Failed = Failed, Recovered = Recovered };
     }
 
     private HostedIncarnation OpenIncarnation(ITransport transport) =>

@@ -1,4 +1,5 @@
 // The interfaces between a node and a real network.
+using DynamoKv.Engine.Networking.Sockets;
 
 namespace DynamoKv.Engine.Networking;
 
@@ -8,6 +9,9 @@ namespace DynamoKv.Engine.Networking;
 /// </summary>
 internal interface ITransport
 {
+    /// <summary>The sockets that the event loop polls, or null if messages arrive on other threads.</summary>
+    SocketSet? Links => null;
+
     /// <summary>Sends a message without blocking, and may drop it. Call only after the sender has committed.</summary>
     void Send(NodeId receiver, Message message);
 

@@ -1,12 +1,15 @@
+using System.Net.Sockets;
+using DynamoKv.Engine.Networking.GrpcLinks;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Networking.Links;
+using DynamoKv.Engine.Networking.Sockets;
 using DynamoKv.Engine.Networking.Wire;
 using Grpc.Core;
 
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>
-/// Serves incoming peer connections. After the handshake, a connection carries either a message stream or one RPC.
+/// Serves incoming peer connections. After the handshake, a connection carries either messages or one RPC.
 /// Thread-safe.
 /// </summary>
 internal sealed class InboundConnections(
@@ -15,9 +18,41 @@ internal sealed class InboundConnections(
 {
     private readonly TaskCompletionSource _stopping = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Sends a GoAway frame on every current and future message stream.</summary>
-    public void AnnounceStop() => _stopping.TrySetResult();
+    /// <summary>Sends a GoAway frame on every current and future message link.</summary>
+    public void AnnounceStop()
+    {
+        _stopping.TrySetResult();
+        context.Standby.Tick();
+    }
 
+    /// <inheritdoc cref="PeerTransport.TryServeAsync"/>
+    public async Task<bool> TryServeAsync(Socket accepted)
+    {
+        try
+        {
+            using var timeout = new LinkedTimeout(
+                context.Options.ConnectWithin, context.Time, context.Tasks.ShutdownToken);
+            await context.Standby.WaitAsync(accepted, SelectMode.SelectRead, timeout.Token).ConfigureAwait(false);
+            if (!context.OffersLinks || !StartsWithLinkPreface(accepted))
+            {
+                return false;
+            }
+
+            using var socket = new FrameSocket(accepted);
+            var stream = new LinkHandshakeStream(socket, context);
+            await stream.OpenAsync(own => TlsLayer.ForCallee(own.CreateServerOptions()), timeout.Token)
+                .ConfigureAwait(false);
+            await ServeLinkAsync(socket, stream).ConfigureAwait(false);
+        }
+        catch (Exception error) when (TransportErrors.IsNetworkFailure(error))
+        {
+            // The caller reports why its link failed.
+        }
+
+        return true;
+    }
+
+    /// <summary>Serves a gRPC call.</summary>
     public async Task ServeAsync(
         IAsyncStreamReader<WireFrame> input, IServerStreamWriter<WireFrame> output, CancellationToken cancellation)
     {
@@ -27,7 +62,8 @@ internal sealed class InboundConnections(
             var peer = await handshakes.AcceptAsync(input, output, linked.Token).ConfigureAwait(false);
             if (peer.ConnectionPurpose == ConnectionPurpose.Messages)
             {
-                await ReceiveMessagesAsync(peer, input, output, linked.Token).ConfigureAwait(false);
+                var stream = new GrpcMessageReceiver(input, output, _stopping.Task, linked.Token);
+                await ReceiveMessagesAsync(peer, stream.RunAsync, linked.Token).ConfigureAwait(false);
             }
             else if (peer.ConnectionPurpose == ConnectionPurpose.Question)
             {
@@ -41,33 +77,39 @@ internal sealed class InboundConnections(
         }
     }
 
-    private async Task ReceiveMessagesAsync(
-        Hello peer, IAsyncStreamReader<WireFrame> input, IServerStreamWriter<WireFrame> output,
-        CancellationToken cancellation)
+    private static bool StartsWithLinkPreface(Socket readable)
     {
-        using var session = sessions.StartSession(peer.Sender, peer.Process, cancellation);
-        using var writing = new SemaphoreSlim(1);
-        var write = SerializeWrites(output, writing, cancellation);
-        var acknowledger = new BatchAcknowledger(context.Time, context.Options.PingAfter / 4);
-        var intake = new IncomingStreamHandler(
-            peer.Sender, receiver, context.Monitor.GetCounters(peer.Sender), context.Faults,
-            context.Options.MaxMessageBytes, Schedule, () => context.Tasks.Track(Task.Run(session.Cancel)));
-        var version = Math.Min(peer.Versions.Newest, context.Options.Versions.Newest);
-        var replies = Task.WhenAll(
-            SendGoAwayOnStopAsync(write, session.Cancellation),
-            version >= BatchAcknowledger.FirstWireVersion
-                ? acknowledger.RunAsync(count => write(CreateAcknowledgement(count)), session.Cancellation)
-                : Task.CompletedTask);
+        Span<byte> first = [0];
+        return readable.Receive(first, SocketFlags.Peek) == 1 && first[0] == LinkHandshakeStream.FirstByte;
+    }
+
+    private async Task ServeLinkAsync(FrameSocket socket, LinkHandshakeStream stream)
+    {
         try
         {
-            while (await input.MoveNext(session.Cancellation).ConfigureAwait(false))
+            var peer = await handshakes.AcceptAsync(stream, stream, context.Tasks.ShutdownToken).ConfigureAwait(false);
+            if (peer.ConnectionPurpose == ConnectionPurpose.Messages)
             {
-                intake.Receive(input.Current);
-                if (!intake.IsReassembling)
-                {
-                    acknowledger.Record();
-                }
+                await ReceiveMessagesAsync(
+                    peer, (intake, session) => new IncomingLink(socket, context, intake, _stopping.Task).RunAsync(session),
+                    context.Tasks.ShutdownToken).ConfigureAwait(false);
             }
+        }
+        catch (RpcException rejection)
+        {
+            await stream.RejectAsync(rejection.Status).ConfigureAwait(false);
+        }
+    }
+
+    private async Task ReceiveMessagesAsync(
+        Hello peer, Func<IncomingStreamHandler, CancellationToken, Task> receive, CancellationToken cancellation)
+    {
+        using var session = sessions.StartSession(peer.Sender, peer.Process, cancellation);
+        var intake = new IncomingStreamHandler(
+            peer.Sender, receiver, context, delays, () => context.Tasks.Track(Task.Run(session.Cancel)));
+        try
+        {
+            await receive(intake, session.Cancellation).ConfigureAwait(false);
         }
         catch (Exception error) when ((error as WireException ?? intake.DecodeError) is { } malformed)
         {
@@ -79,42 +121,6 @@ internal sealed class InboundConnections(
         finally
         {
             context.Monitor.CountUnknownKindsAndFields(intake.UnknownMessages, intake.UnknownFields);
-            session.Cancel();
-            await replies.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-
-        void Schedule(NodeId sender, TimeSpan delay, Action deliver)
-        {
-            acknowledger.Postpone(delay);
-            delays.Schedule(sender, delay, deliver);
-        }
-    }
-
-    // The end of the session does not cancel a write, which would abort the call and lose its status.
-    private static Func<WireFrame, Task> SerializeWrites(
-        IServerStreamWriter<WireFrame> output, SemaphoreSlim writing, CancellationToken cancellation) => async frame =>
-    {
-        await writing.WaitAsync(cancellation).ConfigureAwait(false);
-        try
-        {
-            await output.WriteAsync(frame, cancellation).ConfigureAwait(false);
-        }
-        finally
-        {
-            writing.Release();
-        }
-    };
-
-    private static WireFrame CreateAcknowledgement(long count)
-    {
-        var writer = new WireWriter();
-        writer.WriteInt64(FrameField.DeliveredBatches, count);
-        return WireFrame.Create(writer.Written);
-    }
-
-    private async Task SendGoAwayOnStopAsync(Func<WireFrame, Task> write, CancellationToken cancellation)
-    {
-        await _stopping.Task.WaitAsync(cancellation).ConfigureAwait(false);
-        await write(WireFrame.Create(FrameField.GoAway, [])).ConfigureAwait(false);
     }
 }

@@ -12,9 +12,7 @@ internal sealed class OutboundLinks(
     IMessageReceiver loopback, DeterministicRandom jitter)
 {
     private readonly ConcurrentDictionary<NodeId, PeerLink> _links = new();
-    private readonly PeerLinkDependencies _linkDependencies = new(
-        context.Options, context.Time, dialer, peers.ResolveAsync, notice => context.Monitor.ReportOutbound(notice),
-        jitter);
+    private readonly PeerLinkDependencies _linkDependencies = new(context, dialer, peers.ResolveAsync, jitter);
 
     private HeldMessages? _held; // Created by the first injected fault.
     private volatile bool _isClosed;

@@ -1,23 +1,24 @@
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using DynamoKv.Engine.Networking.Faults;
 using DynamoKv.Engine.Networking.Handshakes;
 using DynamoKv.Engine.Networking.Links;
+using DynamoKv.Engine.Networking.Sockets;
 using Grpc.Core;
 
 namespace DynamoKv.Engine.Networking;
 
 /// <summary>
-/// Carries messages and RPCs between the nodes of a real cluster over gRPC. Each peer gets one stream
-/// of batched messages, which starts with a handshake in which both sides prove that they know the cluster secret.
-/// Thread-safe.
+/// Carries messages and RPCs between the nodes of a real cluster. Each peer gets one link of batched messages on a
+/// plain socket (docs/adr/0077), and each RPC is a gRPC call. Both start with a handshake in which the two sides prove
+/// that they know the cluster secret. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A web server must host <see cref="Service"/> at the address passed to <see cref="Advertise"/>. The transport
-/// connects only to members, to seeds that a caller specifies by address, and to nodes that are connected to this one.
+/// At the address passed to <see cref="Advertise"/>, a listener must offer each socket to <see cref="TryServeAsync"/>,
+/// and host <see cref="Service"/> on the others. The transport connects only to members, to seeds that a caller
+/// specifies by address, and to nodes that are connected to this one.
 /// <para>
-/// Batching matters more than the protocol: in a prototype, it gave 3.5 times the throughput of one call per message.
-/// Custom TCP frames gained less than 10% on a large durable store, and would need their own flow control, keep-alive
-/// and TLS. The encoding of wire.proto is handwritten, because generated classes would copy every key and value.
+/// The encoding of wire.proto is handwritten, because generated classes would copy every key and value.
 /// Without TLS, frames after the handshake are neither encrypted nor signed.
 /// </para>
 /// </remarks>
@@ -72,6 +73,20 @@ internal sealed class PeerTransport : ITransport, IPeerRequestSender, ISeedReque
 
     /// <summary>The gRPC service that a web server must host over HTTP/2.</summary>
     public ServerServiceDefinition Service { get; }
+
+    /// <inheritdoc/>
+    public SocketSet Links => _context.Standby.Links;
+
+    /// <summary>
+    /// Serves an accepted socket until it ends, and returns true. If its first byte shows another protocol, returns
+    /// false without consuming anything. The caller disposes the socket.
+    /// </summary>
+    public Task<bool> TryServeAsync(Socket accepted)
+    {
+        var serving = _inbound.TryServeAsync(accepted);
+        _context.Tasks.Track(serving);
+        return serving;
+    }
 
     /// <summary>Sets the address of <see cref="Service"/>, which peers learn in each handshake.</summary>
     /// <exception cref="ArgumentException">The address is invalid.</exception>
@@ -166,6 +181,7 @@ internal sealed class PeerTransport : ITransport, IPeerRequestSender, ISeedReque
         await _context.Tasks.CancelAsync().ConfigureAwait(false);
         _peers.Sessions.CancelAll();
         await _context.Tasks.WhenAll().ConfigureAwait(false);
+        await _context.Standby.DisposeAsync().ConfigureAwait(false);
     }
 
     /// <inheritdoc cref="DuplicateProcessTracker.GetWarnings"/>

@@ -1,5 +1,6 @@
 using DynamoKv.Engine.Networking.Faults;
 using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Engine.Networking.Sockets;
 
 namespace DynamoKv.Engine.Networking;
 
@@ -18,4 +19,9 @@ internal sealed record TransportContext(
         DuplicateProcessTracker.FormatAddress(Identity.Guard?.ClientAddress ?? "", Identity.Process);
 
     public TransportTaskGroup Tasks { get; } = new();
+
+    public StandbyPoller Standby { get; } = new(Identity.Self);
+
+    /// <summary>False only if a test makes this node imitate 0.13.0.</summary>
+    public bool OffersLinks => Options.Versions.Newest >= WireVersion.SocketLinks;
 }

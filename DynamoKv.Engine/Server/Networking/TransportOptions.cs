@@ -55,7 +55,8 @@ internal sealed record TransportOptions(NodeId Self, string Cluster)
 
     public TimeSpan LongestRest { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>The timeout for a keepalive ping, and the idle time before one. A message stream waits half.</summary>
+    /// <summary>The timeout for an RPC's keep-alive ping, and the idle time before one.</summary>
+    /// <remarks>The keep-alive interval and the allowed silence of a message link are multiples of this time.</remarks>
     public TimeSpan PingAfter { get; init; } = TimeSpan.FromSeconds(4);
 
     /// <summary>How long the transport may spend sending queued messages during shutdown.</summary>

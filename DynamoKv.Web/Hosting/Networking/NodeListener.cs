@@ -13,8 +13,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace DynamoKv.Web.Hosting.Networking;
 
 /// <summary>
-/// A dedicated web server for gRPC traffic between nodes. The UI and API cannot share this port, because a port without
-/// TLS cannot serve both HTTP/1.1 and HTTP/2.
+/// The node port, with a dedicated web server for the RPCs between nodes. The UI and API cannot share this port,
+/// because a port without TLS cannot serve both HTTP/1.1 and HTTP/2.
 /// </summary>
 internal sealed partial class NodeListener : IAsyncDisposable
 {
@@ -48,9 +48,10 @@ internal sealed partial class NodeListener : IAsyncDisposable
 
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration()
-            .UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true) // Safe because no handler blocks.
             .ConfigureKestrel(server => ConfigureServer(server, endpoint, transport));
-        builder.Services.AddSingleton<IMemoryPoolFactory<byte>, LargeBlockMemoryPool>();
+        var maxConnections = ConnectionLimits.ForProcess(new ServerLimits()).Peers;
+        builder.Services.AddSingleton<IConnectionListenerFactory>(services =>
+            new NodePortAcceptor(transport, maxConnections, services.GetRequiredService<ILogger<NodePortAcceptor>>()));
         builder.Services.AddNodeGrpcServices();
         if (logs is not null)
         {
@@ -78,7 +79,6 @@ internal sealed partial class NodeListener : IAsyncDisposable
     private static void ConfigureServer(KestrelServerOptions server, IPEndPoint endpoint, PeerTransport transport)
     {
         server.AddServerHeader = false;
-        server.Limits.MaxConcurrentConnections = ConnectionLimits.ForProcess(new ServerLimits()).Peers;
         server.Limits.MaxRequestBodySize = null; // Streams are unbounded; only frames have a size limit.
         server.Limits.MinRequestBodyDataRate = null; // A peer may be idle.
         server.Limits.MinResponseDataRate = null;

@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Sockets;
 
 namespace DynamoKv.Web.Hosting.ScenarioNodes;
 
@@ -28,6 +29,8 @@ internal sealed partial class ScenarioTransport : ITransport, IDisposable
         _thread = new Thread(Run) { IsBackground = true, Name = "Scenario network" };
         _thread.Start();
     }
+
+    public SocketSet? Links => _inner.Links;
 
     private Instant Now => Instant.After(TimeProvider.System.GetElapsedTime(_startTimestamp));
 

@@ -23,6 +23,8 @@ internal sealed class TimedMessageReceiver(IMessageReceiver inner, NodeTraceWrit
 
         public int Bytes => frame.Bytes;
 
+        public void LeaveQueue() => frame.LeaveQueue();
+
         public void Read(Action<Message> take) => frame.Read(message =>
         {
             trace.RecordMessage(sender, message, isSent: false);

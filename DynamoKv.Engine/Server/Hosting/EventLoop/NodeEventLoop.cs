@@ -8,7 +8,8 @@ namespace DynamoKv.Engine.Hosting.EventLoop;
 
 /// <summary>
 /// The event loop of a real node. The loop passes a batch of inputs to the node, commits once, and only then releases
-/// the outputs. It runs on the node's own thread.
+/// the outputs. It runs on the node's own thread. Between batches, it reads the links into the input queue, so no
+/// response is stepped between an early send and its commit.
 /// </summary>
 internal sealed class NodeEventLoop
 {
@@ -84,7 +85,11 @@ internal sealed class NodeEventLoop
             _context.Options.MoveFence?.Enforce(incarnation.Store);
             var hadInputs = TryProcessBatch(incarnation);
             MaintainStoreIfDue(incarnation.Store);
-            if (!hadInputs)
+            if (hadInputs && drain is not null)
+            {
+                _alarm.ServeLinks(); // The batch may have completed the drain.
+            }
+            else
             {
                 var (nextTimer, nextDrainCheck) = (incarnation.Timers.NextDueAt, drain?.NextCheckAt);
                 _alarm.SleepUntil(nextDrainCheck < nextTimer ? nextDrainCheck : nextTimer ?? nextDrainCheck);

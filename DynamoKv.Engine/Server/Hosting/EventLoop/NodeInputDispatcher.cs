@@ -23,6 +23,7 @@ internal sealed class NodeInputDispatcher
     private readonly List<IPendingInspection> _inspections = [];
     private readonly Action<Message> _stepFrameMessage; // Uses _currentFrame to avoid a closure per frame.
     private (HostedIncarnation Life, Outbox Outbox, NodeId Sender) _currentFrame;
+    private TimeSpan _batchAt;
 
     public NodeInputDispatcher(EventLoopContext context, OperationNumberAllocator numbers)
     {
@@ -130,15 +131,16 @@ internal sealed class NodeInputDispatcher
     }
 
     // A timer never fires ahead of an input that arrived before its due time, so a timely response counts no matter how
-    // long it was queued.
+    // long it was queued. A frame is dated when it is read, but may have waited in its socket since the last batch.
     private int StepTimers(HostedIncarnation incarnation, Outbox outbox)
     {
+        (var previousBatchAt, _batchAt) = (_batchAt, _clock.Elapsed);
         if (incarnation.Timers.NextDueAt is not { } next || next > _clock.Elapsed)
         {
             return 0;
         }
 
-        var until = OldestInputAt ?? _clock.Elapsed;
+        var until = OldestInputAt is not { } oldest ? _batchAt : oldest < previousBatchAt ? oldest : previousBatchAt;
         var count = 0;
         for (; count < (_batch.Length + 1) / 2 && incarnation.Timers.DequeueIfDue(until) is { } timer; count++)
         {

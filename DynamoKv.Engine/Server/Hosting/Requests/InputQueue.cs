@@ -1,4 +1,5 @@
 using DynamoKv.Engine.Networking;
+using DynamoKv.Engine.Networking.Sockets;
 
 namespace DynamoKv.Engine.Hosting.Requests;
 
@@ -9,11 +10,12 @@ namespace DynamoKv.Engine.Hosting.Requests;
 /// <param name="maxBytes">The limit on unread frame bytes. A single frame may exceed the limit.</param>
 internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, TimeProvider time)
 {
-    private readonly object _gate = new(); // System.Threading.Lock does not support Wait and Pulse.
+    private readonly Lock _gate = new();
     private QueuedInput[] _ringBuffer = new QueuedInput[Math.Min(1_024, maxWork + maxMessages)];
     private int _headIndex, _usedSlots, _messageCount, _workItemCount;
     private long _frameBytes;
     private bool _isOpen, _isWakeRequested;
+    private SocketPoller? _reader;
 
     public int Count => Volatile.Read(ref _messageCount) + Volatile.Read(ref _workItemCount);
 
@@ -68,16 +70,18 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
     /// <summary>Enqueues as many requests as fit and returns the number accepted.</summary>
     public int Add(ReadOnlySpan<DirectRequest> requests)
     {
+        var added = 0;
         lock (_gate)
         {
-            var (added, at) = (0, time.GetTimestamp());
+            var at = time.GetTimestamp();
             for (; added < requests.Length && _isOpen && _workItemCount < maxWork; added++)
             {
                 Add(new QueuedInput(default, null, null, requests[added]) { ArrivalTimestamp = at });
             }
-
-            return added;
         }
+
+        _reader?.Wake();
+        return added;
     }
 
     /// <summary>
@@ -99,28 +103,33 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         }
     }
 
-    /// <summary>Blocks the reader until the queue has input or <see cref="WakeReader"/> is called.</summary>
-    public void WaitForInput()
+    /// <summary>
+    /// Returns true if the reader may sleep in its poller, which the next input or <see cref="WakeReader"/> then wakes.
+    /// </summary>
+    public bool TryBeginSleep(SocketPoller reader)
     {
         lock (_gate)
         {
-            while (_usedSlots == 0 && !_isWakeRequested)
+            var isIdle = _usedSlots == 0 && !_isWakeRequested;
+            (_reader, _isWakeRequested) = (reader, false);
+            if (isIdle)
             {
-                Monitor.Wait(_gate);
+                reader.Arm();
             }
 
-            _isWakeRequested = false;
+            return isIdle;
         }
     }
 
-    /// <summary>Wakes the reader. If the reader is already awake, its next wait returns immediately.</summary>
+    /// <summary>Wakes the reader. If the reader is already awake, it skips its next sleep.</summary>
     public void WakeReader()
     {
         lock (_gate)
         {
             _isWakeRequested = true;
-            Monitor.Pulse(_gate);
         }
+
+        _reader?.Wake();
     }
 
     private bool TryAdd(in QueuedInput input)
@@ -133,8 +142,10 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
             }
 
             Add(input with { ArrivalTimestamp = time.GetTimestamp() });
-            return true;
         }
+
+        _reader?.Wake();
+        return true;
     }
 
     private bool HasCapacityFor(in QueuedInput input) => input.Work is not null ? _workItemCount < maxWork
@@ -153,10 +164,6 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         _messageCount += input.MessageCount;
         _frameBytes += input.Frame?.Bytes ?? 0;
         _workItemCount += input.Work is null ? 0 : 1;
-        if (_usedSlots == 1)
-        {
-            Monitor.Pulse(_gate); // The reader waits only while the queue is empty.
-        }
     }
 
     private QueuedInput DequeueOne()
@@ -168,6 +175,7 @@ internal sealed class InputQueue(int maxWork, int maxMessages, long maxBytes, Ti
         _messageCount -= first.MessageCount;
         _frameBytes -= first.Frame?.Bytes ?? 0;
         _workItemCount -= first.Work is null ? 0 : 1;
+        first.Frame?.LeaveQueue();
         return first;
     }
 

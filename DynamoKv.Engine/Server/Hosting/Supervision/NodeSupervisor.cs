@@ -6,6 +6,7 @@ namespace DynamoKv.Engine.Hosting.Supervision;
 /// Owns a real node's thread. When the node fails, the supervisor reopens the store and restarts the node with
 /// exponential backoff. A failure during the first start is fatal unless the disk is full.
 /// </summary>
+/// <param name="alarm">Disposed when the thread ends.</param>
 /// <param name="openNode">Opens the store and creates a node that uses it.</param>
 internal sealed class NodeSupervisor(
     EventLoopContext context, NodeEventLoop loop, EventLoopAlarm alarm, Func<HostedIncarnation> openNode)
@@ -124,6 +125,7 @@ internal sealed class NodeSupervisor(
 
     private void Finish(Exception? startFailure)
     {
+        alarm.Dispose();
         loop.Abort($"{context.Id} stopped while the request was in progress, so the outcome is unknown.");
         context.Inbox.UnavailableReason ??= $"{context.Id} has stopped.";
         if (startFailure is not null)

@@ -1,59 +1,47 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace DynamoKv.Engine.Networking.Links;
 
-/// <summary>Reports to a sender's <see cref="LinkBacklog"/> how many batches a connection has delivered.</summary>
-/// <param name="repeatAfter">
-/// How soon an unchanged count is repeated. A sender that receives nothing sends a keep-alive ping, which can wait
-/// behind its own data until it times out. Repeating the count makes the ping unnecessary while this node is alive.
-/// </param>
-[SuppressMessage("Design", "CA1001", Justification = "The semaphore never creates a wait handle.")]
-internal sealed class BatchAcknowledger(TimeProvider time, TimeSpan repeatAfter)
+/// <summary>
+/// Decides when a sender's <see cref="LinkBacklog"/> is told how many batches a connection has delivered. Not
+/// thread-safe.
+/// </summary>
+internal sealed class BatchAcknowledger(TimeProvider time)
 {
-    /// <summary>The oldest wire version that sends and expects acknowledgements.</summary>
-    public const int FirstWireVersion = WireVersion.FlowControl;
-
     private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(50);
 
-    private readonly SemaphoreSlim _changed = new(0);
     private readonly long _startedAt = time.GetTimestamp();
-    private long _count, _heldUntilTicks;
-    private bool _isSignaled;
+    private long _count, _reportedCount;
+    private TimeSpan _heldUntil, _nextReportAt;
+    private (long Count, TimeSpan DueAt)? _pending;
 
     private TimeSpan Now => time.GetElapsedTime(_startedAt);
 
     /// <summary>Counts a batch that was passed to the node or dropped.</summary>
-    public void Record()
+    public void Record() => _count++;
+
+    /// <summary>Postpones the acknowledgement of the current batch, because an injected fault delays it.</summary>
+    public void Postpone(TimeSpan delay)
     {
-        Interlocked.Increment(ref _count);
-        if (!Interlocked.Exchange(ref _isSignaled, true))
+        if (delay > TimeSpan.Zero && Now + delay + MinInterval is var until && until > _heldUntil)
         {
-            _changed.Release();
+            _heldUntil = until;
         }
     }
 
-    /// <summary>Postpones the acknowledgement of the current batch, because an injected fault delays it.</summary>
-    public void Postpone(TimeSpan delay) =>
-        Volatile.Write(ref _heldUntilTicks, Math.Max(_heldUntilTicks, (Now + delay).Ticks));
-
-    /// <summary>Sends the count until the operation is canceled.</summary>
-    public async Task RunAsync(Func<long, Task> send, CancellationToken cancellation)
+    /// <summary>Returns the count to report now, or null if none is due.</summary>
+    public long? TakeDueCount()
     {
-        while (true)
+        if (_count == _reportedCount || Now < _nextReportAt)
         {
-            if (await _changed.WaitAsync(repeatAfter, cancellation).ConfigureAwait(false))
-            {
-                Interlocked.Exchange(ref _isSignaled, false);
-            }
-
-            var count = Interlocked.Read(ref _count);
-            if (TimeSpan.FromTicks(Volatile.Read(ref _heldUntilTicks)) - Now is { Ticks: > 0 } held)
-            {
-                await Task.Delay(held + MinInterval, time, cancellation).ConfigureAwait(false);
-            }
-
-            await send(count).ConfigureAwait(false);
-            await Task.Delay(MinInterval, time, cancellation).ConfigureAwait(false);
+            return null;
         }
+
+        var (count, dueAt) = _pending ??= (_count, _heldUntil);
+        if (Now < dueAt)
+        {
+            return null;
+        }
+
+        (_pending, _reportedCount, _nextReportAt) = (null, count, Now + MinInterval);
+        return count;
     }
 }

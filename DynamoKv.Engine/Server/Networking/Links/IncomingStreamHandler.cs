@@ -6,6 +6,9 @@ namespace DynamoKv.Engine.Networking.Links;
 /// <summary>Passes the frames of one incoming stream to the node and updates the peer's counters.</summary>
 internal sealed class IncomingStreamHandler
 {
+    /// <summary>The work that one peer may have waiting in the node's queue, which is a few batches of the loop.</summary>
+    private const int MaxBacklogWeight = 8_192;
+
     private readonly NodeId _sender;
     private readonly IMessageReceiver _receiver;
     private readonly PeerCounters _counters;
@@ -13,20 +16,27 @@ internal sealed class IncomingStreamHandler
     private readonly MessageFrameReader _reader;
     // Updated by the node's thread, which decodes frames later.
     private readonly WireSkipCounters _deferredSkipCounters = new();
-    private readonly Action<NodeId, TimeSpan, Action> _scheduleDelivery;
+    private readonly DelayedMessageScheduler _delays;
     private readonly Action _closeStream;
     private volatile WireException? _decodeError;
-    private int _droppedCount;
+    private int _droppedCount, _backlogWeight;
     private int _pendingBytes; // Bytes decoded on this thread since the last complete message.
 
     /// <param name="closeStream">Closes the stream when the node finds a malformed message.</param>
     public IncomingStreamHandler(
-        NodeId sender, IMessageReceiver receiver, PeerCounters counters, LinkFaults faults, int maxMessageBytes,
-        Action<NodeId, TimeSpan, Action> scheduleDelivery, Action closeStream)
+        NodeId sender, IMessageReceiver receiver, TransportContext context, DelayedMessageScheduler delays,
+        Action closeStream)
     {
-        (_sender, _receiver, _counters, _faults, _scheduleDelivery, _closeStream) = (sender, receiver, counters, faults, scheduleDelivery, closeStream);
-        _reader = new MessageFrameReader(maxMessageBytes, Receive);
+        (_sender, _receiver, _delays, _closeStream) = (sender, receiver, delays, closeStream);
+        (_counters, _faults) = (context.Monitor.GetCounters(sender), context.Faults);
+        _reader = new MessageFrameReader(context.Options.MaxMessageBytes, Receive);
+        Acknowledger = new BatchAcknowledger(context.Time);
     }
+
+    public BatchAcknowledger Acknowledger { get; }
+
+    /// <summary>True if the node has yet to take so many of this stream's frames that no more should be read.</summary>
+    public bool IsBacklogged => Volatile.Read(ref _backlogWeight) >= MaxBacklogWeight;
 
     public long UnknownFields => _reader.SkipCounters.UnknownFields + _deferredSkipCounters.UnknownFields;
 
@@ -34,9 +44,6 @@ internal sealed class IncomingStreamHandler
 
     /// <summary>The error that the node found while decoding a frame, or null if there was none.</summary>
     public WireException? DecodeError => _decodeError;
-
-    /// <inheritdoc cref="MessageFrameReader.IsReassembling"/>
-    public bool IsReassembling => _reader.IsReassembling;
 
     /// <summary>Accepts a frame and disposes it after it has been decoded.</summary>
     /// <exception cref="WireException">The frame is malformed.</exception>
@@ -49,13 +56,41 @@ internal sealed class IncomingStreamHandler
             {
                 DecodeInline(frame);
             }
-
-            return;
+        }
+        else
+        {
+            Enqueue(new ReceivedFrame(frame, messages, this));
         }
 
-        _counters.Received.RecordFrame(messages, frame.Bytes.Length);
-        if (_receiver.Receive(_sender, new ReceivedFrame(frame, messages, _deferredSkipCounters, OnMalformed)) is var dropped and > 0)
+        if (!_reader.IsReassembling)
         {
+            Acknowledger.Record();
+        }
+    }
+
+    /// <summary>Decodes a queued frame on the node's thread. A malformed message closes the stream.</summary>
+    public void Decode(WireFrame frame, Action<Message> take)
+    {
+        try
+        {
+            MessageFrameReader.Read(frame.Bytes, _deferredSkipCounters, take);
+        }
+        catch (WireException error)
+        {
+            _decodeError = error;
+            _closeStream();
+        }
+    }
+
+    public void RemoveFromBacklog(IReceivedMessages frame) => Interlocked.Add(ref _backlogWeight, -frame.Weight);
+
+    private void Enqueue(IReceivedMessages frame)
+    {
+        _counters.Received.RecordFrame(frame.Count, frame.Bytes);
+        Interlocked.Add(ref _backlogWeight, frame.Weight);
+        if (_receiver.Receive(_sender, frame) is var dropped and > 0)
+        {
+            frame.LeaveQueue();
             _counters.RecordReceiverFullDrops(dropped);
         }
     }
@@ -69,12 +104,6 @@ internal sealed class IncomingStreamHandler
         {
             _counters.RecordReceiverFullDrops(_droppedCount);
         }
-    }
-
-    private void OnMalformed(WireException error)
-    {
-        _decodeError = error;
-        _closeStream();
     }
 
     private void Receive(Message message)
@@ -101,7 +130,8 @@ internal sealed class IncomingStreamHandler
 
         for (var copy = 0; copy < effect.Copies; copy++)
         {
-            _scheduleDelivery(_sender, effect.Delay, () =>
+            Acknowledger.Postpone(effect.Delay);
+            _delays.Schedule(_sender, effect.Delay, () =>
             {
                 if (!_receiver.TryReceive(_sender, message))
                 {

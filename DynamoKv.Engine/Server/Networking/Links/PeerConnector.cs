@@ -1,8 +1,8 @@
-// The connector that opens authenticated peer connections, and the connection type that it returns.
+// The connector that opens authenticated peer connections, and the types that it takes and returns.
 using System.Security.Authentication;
 using DynamoKv.Engine.Networking.Handshakes;
+using DynamoKv.Engine.Networking.Wire;
 using Grpc.Core;
-using Grpc.Net.Client;
 
 namespace DynamoKv.Engine.Networking.Links;
 
@@ -15,10 +15,17 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
     /// <exception cref="HandshakeException">The address is not allowed or the peer is not accepted.</exception>
     /// <exception cref="RpcException">The peer is unreachable or too old, or rejected this node.</exception>
     /// <exception cref="TimeoutException">The connect timeout expired.</exception>
-    public async Task<OutgoingPeerConnection> ConnectAsync(string address, ConnectionPurpose purpose, NodeId? receiver, CancellationToken cancellation)
+    public Task<OutgoingPeerConnection> ConnectAsync(
+        string address, ConnectionPurpose purpose, NodeId? receiver, CancellationToken cancellation) =>
+        ConnectAsync(new GrpcCall(context.Options), address, purpose, receiver, cancellation);
+
+    /// <summary>Like the other overload, but on the given kind of connection, of which it takes ownership.</summary>
+    public async Task<OutgoingPeerConnection> ConnectAsync(
+        IPeerCall peerCall, string address, ConnectionPurpose purpose, NodeId? receiver, CancellationToken cancellation)
     {
         if (!addressBook.TryNormalizeAllowed(address, out var normalized))
         {
+            peerCall.Dispose();
             throw new HandshakeException(
                 $"Cannot connect to {address}. Without a cluster secret, a node can connect only to nodes on the same machine.");
         }
@@ -28,12 +35,10 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
         // Disposing the timeout source stops its timer.
         var lifetime = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
         var hasSeenCertificate = false;
-        var socket = purpose == ConnectionPurpose.Messages ? new MessageSocket() : null;
-        var channel = PeerChannelFactory.CreateChannel(normalized, options, socket, () => hasSeenCertificate = true);
         try
         {
-            var call = channel.CreateCallInvoker().AsyncDuplexStreamingCall(
-                NodeGrpcService.ConverseMethod, null, new CallOptions(cancellationToken: lifetime.Token));
+            var call = await peerCall.OpenAsync(normalized, () => hasSeenCertificate = true, lifetime.Token)
+                .ConfigureAwait(false);
             var stream = await AuthenticatedPeerStream
                 .HandshakeAsync(call, self, purpose, receiver, () => addressBook.All, lifetime.Token).ConfigureAwait(false);
             if (purpose != ConnectionPurpose.Probe)
@@ -41,12 +46,11 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
                 RecordAddresses(stream, normalized);
             }
 
-            return new OutgoingPeerConnection(channel, socket, stream, lifetime);
+            return new OutgoingPeerConnection(peerCall, stream, lifetime);
         }
         catch (Exception error)
         {
-            channel.Dispose();
-            socket?.Dispose();
+            peerCall.Dispose();
             lifetime.Dispose();
             if (error is RpcException { StatusCode: StatusCode.AlreadyExists } duplicate)
             {
@@ -111,18 +115,25 @@ internal sealed class PeerConnector(TransportContext context, AddressBook addres
     }
 }
 
-/// <summary>Owns an authenticated peer stream, its gRPC channel and its cancellation source.</summary>
+/// <summary>A connection on which <see cref="PeerConnector"/> can perform the handshake.</summary>
+internal interface IPeerCall : IDisposable
+{
+    /// <summary>Connects to a node address, with the certificate that is current now.</summary>
+    /// <param name="onCertificate">Called when the peer has presented its certificate.</param>
+    Task<AsyncDuplexStreamingCall<WireFrame, WireFrame>> OpenAsync(
+        string address, Action onCertificate, CancellationToken cancellation);
+}
+
+/// <summary>Owns an authenticated peer stream, its connection and its cancellation source.</summary>
 internal sealed class OutgoingPeerConnection(
-    GrpcChannel channel, MessageSocket? socket, AuthenticatedPeerStream stream, CancellationTokenSource lifetime)
-    : IDisposable
+    IPeerCall call, AuthenticatedPeerStream stream, CancellationTokenSource lifetime) : IDisposable
 {
     public AuthenticatedPeerStream Stream => stream;
 
     public void Dispose()
     {
         stream.Dispose();
-        channel.Dispose();
-        socket?.Dispose(); // The channel may close its connection only later.
+        call.Dispose();
         lifetime.Dispose();
     }
 }

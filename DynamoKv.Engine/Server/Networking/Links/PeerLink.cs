@@ -1,5 +1,5 @@
-using DynamoKv.Engine.Networking.Handshakes;
-using DynamoKv.Engine.Networking.Wire;
+using DynamoKv.Engine.Networking.GrpcLinks;
+using DynamoKv.Engine.Networking.Sockets;
 
 namespace DynamoKv.Engine.Networking.Links;
 
@@ -14,14 +14,14 @@ internal sealed class PeerLink : IAsyncDisposable
     private readonly PeerLinkDependencies _dependencies;
     private readonly LinkBacklog _backlog;
     private readonly SendQueue _queue;
-    private readonly FrameSender _sender;
+    private readonly OutgoingBatches _batches;
     private readonly ReconnectBackoff _backoff;
-    private readonly CancellationTokenSource _lifetime = new();
+    private readonly CancellationTokenSource _lifetime = new(), _stopping = new();
     private readonly Task _connectionLoop;
-    private List<OutgoingFrame> _framesInFlight = [];
     private int _attemptCount;
     private long _latestPeerStartTime, _dialedPeerStartTime; // Process start times, used to detect that the peer has restarted.
-    private long _changedAt, _writtenCount;
+    private long _changedAt;
+    private volatile IMessageSender? _sender;
     private volatile string? _address, _rejection;
     private volatile TaskCompletionSource _retrySignal = new();
     private volatile LinkState _state;
@@ -35,7 +35,7 @@ internal sealed class PeerLink : IAsyncDisposable
         _backlog = new LinkBacklog(dependencies.Time);
         _queue = new SendQueue(
             options.MaxQueuedMessages, options.MaxQueuedBytes, options.BatchBytes, options.MaxMessageBytes, _backlog);
-        _sender = new FrameSender(counters, OnBatchWritten);
+        _batches = new OutgoingBatches(_queue, _backlog, counters, () => _isPeerAway = true);
         _backoff = new ReconnectBackoff(options.FirstRest, options.LongestRest, dependencies.JitterSource.Stream(peer.Value));
         _connectionLoop = Task.Run(RunAsync);
     }
@@ -87,7 +87,22 @@ internal sealed class PeerLink : IAsyncDisposable
     }
 
     /// <summary>Starts sending the queued messages without blocking.</summary>
-    public void Flush() => _queue.SignalConsumer();
+    public void Flush()
+    {
+        if (_queue.Count == 0)
+        {
+            return;
+        }
+
+        if (_sender is { } sender)
+        {
+            sender.Flush();
+        }
+        else
+        {
+            _queue.SignalConsumer();
+        }
+    }
 
     /// <summary>Ends the reconnect backoff because the peer made contact or changed its address.</summary>
     /// <param name="startedAt">The start time of the peer's process.</param>
@@ -104,6 +119,7 @@ internal sealed class PeerLink : IAsyncDisposable
     {
         _isStopping = true;
         _queue.Wake();
+        await _stopping.CancelAsync().ConfigureAwait(false);
         if (_state == LinkState.Connected)
         {
             _lifetime.CancelAfter(_dependencies.Options.StopWithin);
@@ -115,6 +131,7 @@ internal sealed class PeerLink : IAsyncDisposable
 
         await _connectionLoop.ConfigureAwait(false);
         _lifetime.Dispose();
+        _stopping.Dispose();
     }
 
     private async Task RunAsync()
@@ -157,20 +174,23 @@ internal sealed class PeerLink : IAsyncDisposable
 
         var address = await _dependencies.ResolveAddressAsync(_peer, _attemptCount++, _lifetime.Token).ConfigureAwait(false);
         _address = address;
-        using var call = await _dependencies.Connector.ConnectAsync(address, ConnectionPurpose.Messages, _peer, _lifetime.Token).ConfigureAwait(false);
+        using var sender = await ConnectAsync(address).ConfigureAwait(false);
         var connectedAt = _dependencies.Time.GetTimestamp();
         Interlocked.Exchange(ref _changedAt, connectedAt);
-        _wireVersion = Math.Min(call.Stream.ServerChallenge.Versions.Newest, _dependencies.Options.Versions.Newest);
+        _wireVersion = Math.Min(sender.PeerVersions.Newest, _dependencies.Options.Versions.Newest);
         (_state, _attemptCount, _isPeerAway, Counters.LastError) = (LinkState.Connected, 0, false, null);
-        (_rejection, _writtenCount) = (null, 0);
+        (_rejection, _sender) = (null, sender);
         Counters.RecordConnection();
-        _dependencies.OnNotice(new TransportNotice(TransportNoticeKind.Connected, _peer, $"Connected to {_peer} at {PeerChannelFactory.GetEffectiveAddress(address, _dependencies.Options)}."));
+        _dependencies.Context.Monitor.ReportOutbound(new TransportNotice(TransportNoticeKind.Connected, _peer, $"Connected to {_peer} at {GrpcCall.GetEffectiveAddress(address, _dependencies.Options)}."));
         try
         {
-            await RunSendLoopAsync(call.Stream).ConfigureAwait(false);
+            await sender.RunAsync(_stopping.Token, _lifetime.Token).ConfigureAwait(false);
         }
         finally
         {
+            _sender = null;
+            _batches.Abandon();
+
             // A peer that disconnects right after the handshake gets the same backoff as an unreachable peer.
             if (_dependencies.Time.GetElapsedTime(connectedAt) > _dependencies.Options.LongestRest)
             {
@@ -179,82 +199,24 @@ internal sealed class PeerLink : IAsyncDisposable
         }
     }
 
-    private async Task RunSendLoopAsync(AuthenticatedPeerStream stream)
-    {
-        using var writes = CancellationTokenSource.CreateLinkedTokenSource(_lifetime.Token);
-        var ended = ReadUntilClosedAsync(stream);
-        // Wake the send loop only after the read task completes, or the loop would go back to sleep.
-        _ = ended.ContinueWith(_ => _queue.Wake(), TaskScheduler.Default);
-        while (!ended.IsCompleted && !(_isStopping && _queue.Count == 0))
-        {
-            if (_queue.TryDequeueAll(ref _framesInFlight))
-            {
-                await SendAsync(stream, ended, writes).ConfigureAwait(false);
-            }
-            else
-            {
-                await _queue.WaitAsync().ConfigureAwait(false);
-            }
-        }
-
-        if (_isStopping && !ended.IsCompleted)
-        {
-            await stream.CompleteAsync().ConfigureAwait(false);
-        }
-
-        await ended.ConfigureAwait(false);
-        if (!_isStopping)
-        {
-            throw new HandshakeException($"{_peer} closed the connection.");
-        }
-    }
-
-    private async Task SendAsync(AuthenticatedPeerStream stream, Task ended, CancellationTokenSource writes)
+    // A peer can be rolled back at any time, so every connection chooses its kind.
+    private async Task<IMessageSender> ConnectAsync(string address)
     {
         try
         {
-            var sending = _sender.SendAsync(stream, _framesInFlight, writes.Token);
-            if (!sending.IsCompleted && await Task.WhenAny(sending, ended).ConfigureAwait(false) == ended)
+            if (_dependencies.Context.OffersLinks)
             {
-                // A gRPC write can block forever if the call has already ended.
-                await writes.CancelAsync().ConfigureAwait(false);
-            }
-
-            await sending.ConfigureAwait(false);
-        }
-        catch (Exception error) when (TransportErrors.IsNetworkFailure(error))
-        {
-            Counters.RecordInFlightDrops(_framesInFlight.Sum(frame => frame.MessageCount));
-            await ended.ConfigureAwait(false); // The read side reports a more specific error.
-            throw;
-        }
-        finally
-        {
-            _queue.Recycle(_framesInFlight);
-        }
-    }
-
-    private async Task ReadUntilClosedAsync(AuthenticatedPeerStream stream)
-    {
-        while (await stream.ReadNextAsync(_lifetime.Token).ConfigureAwait(false) is { } frame)
-        {
-            using (frame)
-            {
-                // Newer versions may send other fields.
-                var reader = new WireReader(frame.Bytes, new WireSkipCounters());
-                _isPeerAway |= reader.TrySeekField(FrameField.GoAway);
-                _backlog.Acknowledge(reader.ReadInt64(FrameField.DeliveredBatches));
+                return await OutgoingLink.ConnectAsync(_dependencies, address, _peer, _batches, _lifetime.Token)
+                    .ConfigureAwait(false);
             }
         }
-    }
-
-    // An older peer acknowledges nothing, so a finished write is the best evidence of delivery.
-    private void OnBatchWritten()
-    {
-        if (_wireVersion < BatchAcknowledger.FirstWireVersion)
+        catch (LinkNotOfferedException)
         {
-            _backlog.Acknowledge(++_writtenCount);
+            // The peer may run 0.13.0.
         }
+
+        return await GrpcMessageSender.ConnectAsync(_dependencies, address, _peer, _batches, _lifetime.Token)
+            .ConfigureAwait(false);
     }
 
     private async Task WaitForBackoffAsync()
@@ -285,7 +247,7 @@ internal sealed class PeerLink : IAsyncDisposable
         _rejection = TransportErrors.IsRejection(error) ? message : null;
         if (!_isStopping && message != Counters.LastError)
         {
-            _dependencies.OnNotice(new TransportNotice(TransportErrors.GetNoticeKind(error), _peer, message));
+            _dependencies.Context.Monitor.ReportOutbound(new TransportNotice(TransportErrors.GetNoticeKind(error), _peer, message));
         }
 
         if (Counters.LastError is null)

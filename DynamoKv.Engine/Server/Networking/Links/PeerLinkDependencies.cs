@@ -5,5 +5,10 @@ namespace DynamoKv.Engine.Networking.Links;
 /// Resolves a peer's address for the given attempt. Throws HandshakeException if connecting is not allowed.
 /// </param>
 internal sealed record PeerLinkDependencies(
-    TransportOptions Options, TimeProvider Time, PeerConnector Connector, Func<NodeId, int, CancellationToken, Task<string>> ResolveAddressAsync,
-    Action<TransportNotice> OnNotice, DeterministicRandom JitterSource);
+    TransportContext Context, PeerConnector Connector,
+    Func<NodeId, int, CancellationToken, Task<string>> ResolveAddressAsync, DeterministicRandom JitterSource)
+{
+    public TransportOptions Options => Context.Options;
+
+    public TimeProvider Time => Context.Time;
+}

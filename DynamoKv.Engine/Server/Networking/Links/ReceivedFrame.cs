@@ -3,25 +3,28 @@ using DynamoKv.Engine.Networking.Wire;
 namespace DynamoKv.Engine.Networking.Links;
 
 /// <summary>A received frame that the node decodes later. The frame is disposed after decoding.</summary>
-internal sealed class ReceivedFrame(WireFrame frame, int count, WireSkipCounters skipCounters, Action<WireException> onMalformed) : IReceivedMessages
+internal sealed class ReceivedFrame(WireFrame frame, int count, IncomingStreamHandler stream) : IReceivedMessages
 {
+    private bool _hasLeftQueue;
+
     public int Count => count;
 
     public int Bytes { get; } = frame.Bytes.Length;
 
     public void Read(Action<Message> take)
     {
-        try
+        LeaveQueue();
+        using (frame)
         {
-            MessageFrameReader.Read(frame.Bytes, skipCounters, take);
+            stream.Decode(frame, take);
         }
-        catch (WireException error)
+    }
+
+    public void LeaveQueue()
+    {
+        if (!Interlocked.Exchange(ref _hasLeftQueue, true))
         {
-            onMalformed(error);
-        }
-        finally
-        {
-            frame.Dispose();
+            stream.RemoveFromBacklog(this);
         }
     }
 }

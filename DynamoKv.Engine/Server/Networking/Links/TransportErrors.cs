@@ -10,7 +10,8 @@ internal static class TransportErrors
 {
     public static bool IsNetworkFailure(Exception error) =>
         error is RpcException or HandshakeException or FormatException or OperationCanceledException or TimeoutException
-            or IOException or SocketException or HttpRequestException or ObjectDisposedException or InvalidOperationException;
+            or IOException or SocketException or HttpRequestException or ObjectDisposedException or InvalidOperationException
+            or AuthenticationException;
 
     public static bool IsFromOtherCluster(Exception error) =>
         error is RpcException { StatusCode: StatusCode.PermissionDenied };
@@ -21,7 +22,7 @@ internal static class TransportErrors
 
     /// <summary>Returns true if a call failed without a status from the peer.</summary>
     public static bool IsConnectionLoss(Exception error) => error is OperationCanceledException or IOException
-        or InvalidOperationException or RpcException { Status.DebugException: not null }
+        or SocketException or InvalidOperationException or RpcException { Status.DebugException: not null }
         or RpcException { StatusCode: StatusCode.Cancelled };
 
     public static string Describe(string peer, Exception error) => error switch
@@ -29,7 +30,8 @@ internal static class TransportErrors
         _ when IsTlsMismatch(error) =>
             $"{peer} and this node do not have TLS certificates from the same certificate authority. "
                 + "Start all nodes with the same secrets (DYNAMOKV_SECRETS or DynamoKv:Security:NodeCertificate), or start them all without secrets.",
-        RpcException { StatusCode: StatusCode.Unavailable } => $"{peer} is unreachable.",
+        RpcException { StatusCode: StatusCode.Unavailable } or SocketException or EndOfStreamException =>
+            $"{peer} is unreachable.",
         RpcException refused when refused.Status.Detail.Length > 0 => refused.Status.Detail,
         OperationCanceledException => $"The connection to {peer} was closed.",
         _ => error.Message,

@@ -13,4 +13,5 @@ internal static class FrameField
     public const int Answer = 8;
     public const int GoAway = 9;
     public const int DeliveredBatches = 10;
+    public const int Rejection = 11;
 }

@@ -28,6 +28,14 @@ internal sealed class WireFrame : IDisposable
         return Create(writer.Written);
     }
 
+    /// <summary>Copies received bytes to a pooled buffer.</summary>
+    public static WireFrame Copy(ReadOnlySpan<byte> bytes)
+    {
+        var copy = ArrayPool<byte>.Shared.Rent(bytes.Length);
+        bytes.CopyTo(copy);
+        return new WireFrame(copy, 0, bytes.Length, isPooled: true);
+    }
+
     public static Marshaller<WireFrame> Marshaller { get; } = new(Serialize, Deserialize);
 
     /// <inheritdoc/>

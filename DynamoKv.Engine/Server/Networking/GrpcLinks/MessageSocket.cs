@@ -1,11 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace DynamoKv.Engine.Networking.Links;
+namespace DynamoKv.Engine.Networking.GrpcLinks;
 
 /// <summary>
-/// The socket of an outgoing message stream. When it is closed, or the process dies, the operating system discards the
-/// unsent bytes. Otherwise, a slow link could deliver them long after the sender has stopped counting them.
+/// The socket of a gRPC stream of messages. Like that of a message link, it discards its unsent bytes when it is closed.
 /// </summary>
 /// <remarks>A graceful stop loses nothing, because it waits for the peer to end the stream first.</remarks>
 internal sealed class MessageSocket : IDisposable
@@ -41,7 +40,7 @@ internal sealed class MessageSocket : IDisposable
         }
         catch (SocketException)
         {
-            // Some sandboxes lack the option. Only a peer that sends no acknowledgements depends on it.
+            // Some sandboxes lack the option.
         }
     }
 }

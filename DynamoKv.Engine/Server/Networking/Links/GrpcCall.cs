@@ -1,27 +1,43 @@
+using DynamoKv.Engine.Networking.GrpcLinks;
+using DynamoKv.Engine.Networking.Wire;
 using Grpc.Core;
 using Grpc.Net.Client;
 
 namespace DynamoKv.Engine.Networking.Links;
 
-/// <summary>Creates direct HTTP/2 gRPC channels to peers, without proxies, redirects or cookies.</summary>
-internal static class PeerChannelFactory
+/// <summary>A gRPC call to a peer on its own HTTP/2 connection, without proxies, redirects or cookies.</summary>
+/// <param name="socket">The socket of the connection, or null to use a default socket.</param>
+internal sealed class GrpcCall(TransportOptions options, MessageSocket? socket = null) : IPeerCall
 {
     private const string HttpsScheme = "https";
+
+    private GrpcChannel? _channel;
 
     /// <summary>Returns the address to connect to, forcing HTTPS if certificates are configured.</summary>
     public static string GetEffectiveAddress(string address, TransportOptions options) =>
         options.Certificates is null ? address : HttpsScheme + address[address.IndexOf(':', StringComparison.Ordinal)..];
 
-    /// <summary>Creates a channel that connects on first use, with the certificate that is current now.</summary>
-    /// <param name="socket">The socket of the channel's only connection, or null to use a default socket.</param>
-    public static GrpcChannel CreateChannel(
-        string address, TransportOptions options, MessageSocket? socket, Action? onCertificate = null)
+    public Task<AsyncDuplexStreamingCall<WireFrame, WireFrame>> OpenAsync(
+        string address, Action onCertificate, CancellationToken cancellation)
+    {
+        _channel = CreateChannel(address, onCertificate);
+        return Task.FromResult(_channel.CreateCallInvoker().AsyncDuplexStreamingCall(
+            NodeGrpcService.ConverseMethod, null, new CallOptions(cancellationToken: cancellation)));
+    }
+
+    public void Dispose()
+    {
+        _channel?.Dispose();
+        socket?.Dispose(); // The channel may close its connection only later.
+    }
+
+    private GrpcChannel CreateChannel(string address, Action onCertificate)
     {
         var effectiveAddress = GetEffectiveAddress(address, options);
         var isSecure = effectiveAddress.StartsWith(HttpsScheme, StringComparison.Ordinal);
         return GrpcChannel.ForAddress(effectiveAddress, new GrpcChannelOptions
         {
-            HttpHandler = CreateHandler(options, socket, onCertificate),
+            HttpHandler = CreateHandler(onCertificate),
             DisposeHttpClient = true,
             Credentials = isSecure ? ChannelCredentials.SecureSsl : ChannelCredentials.Insecure,
             MaxReceiveMessageSize = NodeGrpcService.MaxFrameBytes,
@@ -31,16 +47,14 @@ internal static class PeerChannelFactory
         });
     }
 
-    private static SocketsHttpHandler CreateHandler(TransportOptions options, MessageSocket? socket, Action? onCertificate) => new()
+    private SocketsHttpHandler CreateHandler(Action onCertificate) => new()
     {
         ConnectCallback = socket is null ? null : (to, token) => socket.ConnectAsync(to.DnsEndPoint, token),
         AllowAutoRedirect = false,
         UseProxy = false,
         UseCookies = false,
         ConnectTimeout = options.ConnectWithin,
-
-        // A live peer keeps acknowledging a message stream, so a shorter silence justifies a ping.
-        KeepAlivePingDelay = socket is null ? options.PingAfter : options.PingAfter / 2,
+        KeepAlivePingDelay = options.PingAfter,
         KeepAlivePingTimeout = options.PingAfter,
         KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
         PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
