@@ -27,6 +27,33 @@ public sealed class ProcessChaosTests(SharedClusterFixture shared, ITestOutputHe
     }
 
     [Fact]
+    public async Task Guarantees_hold_with_tls_through_a_renewal_a_pause_and_a_kill()
+    {
+        Requires.Signals();
+        using var folder = new TemporaryFolder();
+        var tls = new NodeTlsFiles(Path.Combine(folder.Path, "tls"));
+        using var cluster = await RealCluster.StartAsync(
+            3, folder.Path, [.. tls.Settings, "--Logging:LogLevel:DynamoKv.Web.Hosting.Certificates=Information"]);
+        using var load = new ClusterWorkload(cluster, "renewal", clientCount: 1, seed: 7);
+        await load.WaitForRequestsAsync(50);
+
+        tls.Renew();
+        await Eventually.AssertAsync(
+            () => Task.FromResult(cluster.Nodes.All(
+                node => node.RecentOutput.Contains("Loaded the renewed node certificate", StringComparison.Ordinal))),
+            "every node has loaded the renewed certificate");
+        var renewal = await load.StopAndVerifyAsync();
+
+        // Each restart makes the other nodes open new connections, which use the renewed certificate.
+        var runner = new ProcessChaosRunner(cluster, seed: 4, maxRequestsWhileDown: 45);
+        var faults = await runner.RunAsync(kills: 1, clientCount: 3);
+        output.WriteLine($"{renewal}\n{faults}");
+
+        Assert.True(renewal is { Problems.Count: 0, AcknowledgedWrites: > 0 }, renewal.ToString());
+        Assert.True(faults.Workload is { Problems.Count: 0, AcknowledgedWrites: > 0 }, faults.ToString());
+    }
+
+    [Fact]
     public async Task Rolling_restart_under_load_keeps_the_cluster_available()
     {
         Requires.Signals();

@@ -64,37 +64,12 @@ public sealed class UpgradeTests : IDisposable
     }
 
     [Fact]
-    public async Task A_cluster_loses_no_writes_while_it_is_upgraded_and_rolled_back_in_place()
-    {
-        Requires.Signals();
-        Requires.LastRelease(_oldProgramPath);
-        CreateNodes();
-        _nodes.ForEach(node => node.AssemblyPath = _oldProgramPath);
-        await _nodes[0].StartAsync();
-        await WriteKeysAsync("alone", "?w=1");
-        await StartAndWaitForJoinAsync(_nodes[1]);
-        await StartAndWaitForJoinAsync(_nodes[2]);
+    public Task A_cluster_loses_no_writes_while_it_is_upgraded_and_rolled_back_in_place() =>
+        AssertUpgradeAndRollbackLoseNoWriteAsync([]);
 
-        using var stop = new CancellationTokenSource();
-        var writing = WriteContinuouslyAsync(stop.Token);
-        foreach (var (name, program) in new[] { ("new", RealNode.DefaultAssemblyPath), ("old", _oldProgramPath) })
-        {
-            foreach (var node in _nodes)
-            {
-                Assert.Equal(0, await node.TerminateAsync());
-                node.AssemblyPath = program;
-                await node.StartAsync();
-                await WriteKeysAsync($"{name}-{node.Id}", "");
-                await AssertStatusReportsMixedVersionsAsync();
-            }
-        }
-
-        await stop.CancelAsync();
-        await writing;
-
-        await AssertNoWriteIsLostAsync();
-        Assert.All(_nodes, node => Assert.DoesNotContain("old copy", node.RecentOutput, StringComparison.Ordinal));
-    }
+    [Fact]
+    public Task A_cluster_with_tls_loses_no_writes_while_it_is_upgraded_and_rolled_back() =>
+        AssertUpgradeAndRollbackLoseNoWriteAsync(new NodeTlsFiles(Path.Combine(_folder.Path, "tls")).Settings);
 
     [Fact]
     public async Task An_old_and_a_new_node_continue_each_others_listing()
@@ -202,7 +177,7 @@ public sealed class UpgradeTests : IDisposable
         return (code, output.ToString());
     }
 
-    private void CreateNodes(bool areFounders = false)
+    private void CreateNodes(bool areFounders = false, IReadOnlyList<string>? settings = null)
     {
         var ports = FreePorts.FindConsecutive(6);
         string[] addresses = [.. ports[..3].Select(port => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}"))];
@@ -212,8 +187,41 @@ public sealed class UpgradeTests : IDisposable
                 : index == 0 ? []
                 : [$"--seeds={string.Join(',', addresses[..index])}"];
             _nodes.Add(new RealNode($"node-{index + 1}", ports[index], [
-                $"--node-port={ports[3 + index].ToString(CultureInfo.InvariantCulture)}", $"--data={_folder.Path}", "--Logging:LogLevel:Default=Information", .. seeds]));
+                $"--node-port={ports[3 + index].ToString(CultureInfo.InvariantCulture)}", $"--data={_folder.Path}", "--Logging:LogLevel:Default=Information", .. seeds,
+                .. settings ?? []]));
         }
+    }
+
+    private async Task AssertUpgradeAndRollbackLoseNoWriteAsync(IReadOnlyList<string> settings)
+    {
+        Requires.Signals();
+        Requires.LastRelease(_oldProgramPath);
+        CreateNodes(settings: settings);
+        _nodes.ForEach(node => node.AssemblyPath = _oldProgramPath);
+        await _nodes[0].StartAsync();
+        await WriteKeysAsync("alone", "?w=1");
+        await StartAndWaitForJoinAsync(_nodes[1]);
+        await StartAndWaitForJoinAsync(_nodes[2]);
+
+        using var stop = new CancellationTokenSource();
+        var writing = WriteContinuouslyAsync(stop.Token);
+        foreach (var (name, program) in new[] { ("new", RealNode.DefaultAssemblyPath), ("old", _oldProgramPath) })
+        {
+            foreach (var node in _nodes)
+            {
+                Assert.Equal(0, await node.TerminateAsync());
+                node.AssemblyPath = program;
+                await node.StartAsync();
+                await WriteKeysAsync($"{name}-{node.Id}", "");
+                await AssertStatusReportsMixedVersionsAsync();
+            }
+        }
+
+        await stop.CancelAsync();
+        await writing;
+
+        await AssertNoWriteIsLostAsync();
+        Assert.All(_nodes, node => Assert.DoesNotContain("old copy", node.RecentOutput, StringComparison.Ordinal));
     }
 
     private async Task AssertStatusReportsMixedVersionsAsync()
