@@ -38,6 +38,10 @@ public sealed class RealCluster : IDisposable
             folder);
     }
 
+    /// <summary>Groups the nodes of clusters in one parent folder, so that they are loaded together.</summary>
+    internal static RealCluster Combine(IReadOnlyList<RealCluster> clusters) =>
+        new([.. clusters.SelectMany(cluster => cluster.Nodes)], Path.GetDirectoryName(clusters[0].DataFolder)!);
+
     /// <summary>Starts all nodes. If any node does not become ready, all nodes are stopped.</summary>
     public async Task<RealCluster> StartAsync()
     {

@@ -1,8 +1,8 @@
 using DynamoKv.Benchmarks.Processes;
 using DynamoKv.Benchmarks.Serving.Bulk;
-using DynamoKv.Benchmarks.Serving.Cpu;
 using DynamoKv.Benchmarks.Serving.Overload;
 using DynamoKv.Benchmarks.Serving.Recovery;
+using DynamoKv.Benchmarks.Serving.Scaling;
 using DynamoKv.Benchmarks.Serving.Soak;
 using DynamoKv.Web.RealRuns.Processes;
 using static DynamoKv.Benchmarks.Serving.ServeBenchmarkHelpers;
@@ -92,7 +92,8 @@ internal static class ServeCommand
                     "trouble" => ReplicaFailureBenchmark.RunAsync(table, options, folder.FullName),
                     "latency" => LinkLatencyBenchmark.RunAsync(table, options, folder.FullName),
                     "overload" => new OverloadBenchmark(Console.Out, options, warmUp).RunAsync(table, folder.FullName),
-                    "cpu" => new CpuPerOperationBenchmark(Console.Out, options, warmUp).RunAsync(folder.FullName),
+                    ScalingBenchmark.Name =>
+                        new ScalingBenchmark(Console.Out, options, warmUp).RunAsync(folder.FullName),
                     "values" => LargeValueBenchmark.RunAsync(table, folder.FullName),
                     "forms" => RequestFormBenchmark.RunAsync(table, folder.FullName),
                     BulkBenchmark.Name => BulkBenchmark.RunAsync(table, options, folder.FullName),

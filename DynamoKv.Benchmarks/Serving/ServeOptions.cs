@@ -1,7 +1,7 @@
 using DynamoKv.Benchmarks.Serving.Bulk;
-using DynamoKv.Benchmarks.Serving.Cpu;
 using DynamoKv.Benchmarks.Serving.Overload;
 using DynamoKv.Benchmarks.Serving.Recovery;
+using DynamoKv.Benchmarks.Serving.Scaling;
 
 namespace DynamoKv.Benchmarks.Serving;
 
@@ -21,7 +21,7 @@ public sealed record ServeOptions
     private static readonly string[] PartNames =
     [
         "large", "memory", "durable", "batch", "trouble", "latency", "values", "size", "pinned", "tail",
-        "expiry", "overload", "cpu", "forms", BulkBenchmark.Name, RecoveryBenchmark.Name,
+        "expiry", "overload", ScalingBenchmark.Name, "forms", BulkBenchmark.Name, RecoveryBenchmark.Name,
     ];
 
     public static string Usage { get; } = $"""
@@ -41,19 +41,20 @@ public sealed record ServeOptions
                            {string.Join(", and then ", BulkDataSet.Defaults)}.
           --workloads A,B  Workloads (default: all). For large: puts, gets, batches.
                            For size, also {Workload.BatchedGets.Name}.
-                           For cpu: {string.Join(", ", GetWorkloadNames("cpu"))}
+                           For scaling: {string.Join(", ", GetWorkloadNames(ScalingBenchmark.Name))}
                            (client-puts and client-gets use the .NET client, with every node's address)
                            For overload: {string.Join(", ", OverloadBenchmark.WorkloadNames)}
                            For bulk: {string.Join(", ", GetWorkloadNames(BulkBenchmark.Name))}
           --against A,B    Baselines for large: valkey, etcd, none, or the path of another build of DynamoKv, which is
                            a .dll, an executable or a script that ends with exec (default: valkey and etcd, if they
-                           are on the PATH). Another build also applies to trouble, latency, overload, cpu and bulk.
+                           are on the PATH). Another build also applies to trouble, latency, overload, scaling and bulk.
           --cores A,B      Cores that the nodes share in overload: 1, 2 or both (default: 2,1)
           --connections N  Connections at 1x for overload (default: found by doubling)
-          --per-node A,B   Connections per node for cpu (default: {CpuWorkload.SinglePeakPerNode} for single requests
-                           or {CpuWorkload.BatchPeakPerNode} for batches, and then {CpuWorkload.ModeratePerNode})
+          --per-node N     Connections per node for scaling (default: depends on the workload, and is printed)
+          --tls            Uses TLS between the nodes for scaling. Clients still use plain HTTP.
           --chart FILE     Writes an SVG chart of overload, for the fewest cores measured
-          --nodes A,B      Cluster sizes for cpu, which all run at the same time (default: 3,5,9)
+          --nodes A,B      Cluster sizes for scaling, which all stay up (default: 3,9,3x3). 3x3 is three clusters of
+                           three nodes of this build, which are loaded at once and compared with one cluster of nine.
           --minutes N      Duration of soak, which checks that resources level off (default: {DefaultSoakMinutes})
         """;
 
@@ -86,12 +87,15 @@ public sealed record ServeOptions
     /// <summary>The number of connections for overload at 1x, or null to search for it.</summary>
     public int? Connections { get; private init; }
 
-    /// <summary>The numbers of connections per node for cpu, or null for each workload's defaults.</summary>
-    public IReadOnlyList<int>? ConnectionsPerNode { get; private init; }
+    /// <summary>The number of connections per node for scaling, or null for each workload's default.</summary>
+    public int? ConnectionsPerNode { get; private init; }
 
     public string? ChartPath { get; private init; }
 
-    public IReadOnlyList<int> ClusterSizes { get; private init; } = [3, 5, 9];
+    public IReadOnlyList<ScalingLayout> Layouts { get; private init; } = [new(1, 3), new(1, 9), new(3, 3)];
+
+    /// <summary>True if the nodes of scaling use TLS between them.</summary>
+    public bool UsesTls { get; private init; }
 
     public int SoakMinutes { get; private init; } = DefaultSoakMinutes;
 
@@ -130,16 +134,18 @@ public sealed record ServeOptions
 
         options = parts.Count == 0 ? options : options with { Parts = [.. parts.Distinct().OrderBy(IsNotLarge)] };
         options.RequirePart(
-            arguments, "--against", "large", "trouble", "latency", "overload", "cpu", BulkBenchmark.Name);
+            arguments, "--against", "large", "trouble", "latency", "overload", ScalingBenchmark.Name,
+            BulkBenchmark.Name);
         options.RequirePart(arguments, "--keys", "large", "size", "expiry", BulkBenchmark.Name, RecoveryBenchmark.Name);
         options.RequirePart(arguments, "--value-size", BulkBenchmark.Name, RecoveryBenchmark.Name);
         options.RequirePart(arguments, "--build", RecoveryBenchmark.Name);
         options.RequirePart(arguments, "--workloads", [.. PartNames.Where(part => GetWorkloadNames(part).Count > 0)]);
         options.RequirePart(arguments, "--connections", "overload");
-        options.RequirePart(arguments, "--per-node", "cpu");
+        options.RequirePart(arguments, "--per-node", ScalingBenchmark.Name);
         options.RequirePart(arguments, "--cores", "overload");
         options.RequirePart(arguments, "--chart", "overload");
-        options.RequirePart(arguments, "--nodes", "cpu");
+        options.RequirePart(arguments, "--nodes", ScalingBenchmark.Name);
+        options.RequirePart(arguments, "--tls", ScalingBenchmark.Name);
         options.RequirePart(arguments, "--minutes", SoakPart);
         if (parts.Contains(SoakPart)
             && arguments.Any(argument => argument is not (SoakPart or "--minutes") && !argument.All(char.IsDigit)))
@@ -182,10 +188,11 @@ public sealed record ServeOptions
             "--build" => this with { Build = TakeValue() },
             "--cores" => this with { Cores = [.. TakeList().SelectMany(ParseCores).Distinct()] },
             "--connections" => this with { Connections = TakeNumber(1, SaturationSearch.MaxConnections) },
-            "--per-node" => this with { ConnectionsPerNode = TakeNumbers(1, SaturationSearch.MaxConnections) },
+            "--per-node" => this with { ConnectionsPerNode = TakeNumber(1, SaturationSearch.MaxConnections) },
             "--minutes" => this with { SoakMinutes = TakeNumber(1, MaxSoakMinutes) },
             "--chart" => this with { ChartPath = TakeValue() },
-            "--nodes" => this with { ClusterSizes = TakeNumbers(MinNodes, MaxNodes) },
+            "--nodes" => this with { Layouts = [.. TakeList().Select(ParseLayout).Distinct()] },
+            "--tls" => this with { UsesTls = true },
             _ => throw new FormatException($"Unknown option '{option}'."),
         };
 
@@ -201,7 +208,9 @@ public sealed record ServeOptions
 
         int TakeNumber(int min, int max) => ParseNumber(TakeValue(), min, max);
 
-        int[] TakeNumbers(int min, int max) => [.. TakeList().Select(text => ParseNumber(text, min, max)).Distinct()];
+        ScalingLayout ParseLayout(string text) => text.Split('x') is [var count, var size]
+            ? new(ParseNumber(count, 1, MaxNodes / MinNodes), ParseNumber(size, MinNodes, MaxNodes))
+            : new(1, ParseNumber(text, MinNodes, MaxNodes));
 
         int ParseNumber(string text, int min, int max) =>
             int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -243,7 +252,7 @@ public sealed record ServeOptions
         "large" => [.. Workload.All.Select(workload => workload.Name)],
         "size" => [.. NodeFootprintBenchmark.Workloads.Select(workload => workload.Name)],
         "overload" => OverloadBenchmark.WorkloadNames,
-        "cpu" => [.. CpuWorkload.All.Select(workload => workload.Name)],
+        ScalingBenchmark.Name => [.. ScalingWorkload.All.Select(workload => workload.Name)],
         BulkBenchmark.Name => [.. BulkOperation.All.Select(operation => operation.Name)],
         RecoveryBenchmark.Name => [.. RecoveryRow.All.Select(row => row.Name)],
         _ => [],

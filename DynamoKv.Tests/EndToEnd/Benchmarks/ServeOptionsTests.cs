@@ -1,5 +1,6 @@
 using DynamoKv.Benchmarks.Serving;
 using DynamoKv.Benchmarks.Serving.Bulk;
+using DynamoKv.Benchmarks.Serving.Scaling;
 
 namespace DynamoKv.Tests.Benchmarks;
 
@@ -67,20 +68,23 @@ public sealed class ServeOptionsTests
     }
 
     [Fact]
-    public void Cluster_sizes_keep_their_order() => Assert.Equal([9, 3], Parse("cpu --nodes 9,3").ClusterSizes);
+    public void Cluster_sizes_keep_their_order() => Assert.Equal(
+        [new ScalingLayout(1, 9), new ScalingLayout(2, 4), new ScalingLayout(1, 3)],
+        Parse("scaling --nodes 9,2x4,3").Layouts);
 
     [Fact]
-    public void Cpu_accepts_several_loads_and_another_build()
+    public void Scaling_accepts_a_load_tls_and_another_build()
     {
-        var options = Parse("cpu --per-node 240,30 --against old/DynamoKv.Web.dll");
+        var options = Parse("scaling --per-node 240 --tls --against old/DynamoKv.Web.dll");
 
-        Assert.Equal([240, 30], options.ConnectionsPerNode);
+        Assert.Equal(240, options.ConnectionsPerNode);
+        Assert.True(options.UsesTls);
         Assert.Equal(["old/DynamoKv.Web.dll"], options.OtherBuilds);
     }
 
     [Fact]
     public void A_part_without_a_selected_workload_is_skipped() =>
-        Assert.Equal(["overload"], Parse("large overload cpu --workloads ledger").Parts);
+        Assert.Equal(["overload"], Parse("large overload scaling --workloads ledger").Parts);
 
     [Fact]
     public void Soak_runs_only_on_request()
@@ -106,15 +110,17 @@ public sealed class ServeOptionsTests
     [InlineData("size --against etcd", "--against applies only to large")]
     [InlineData("trouble --against etcd", "--against etcd applies only to large")]
     [InlineData("overload --workloads client-puts", "Unknown workload 'client-puts'")]
-    [InlineData("cpu --connections 90", "--connections applies only to overload")]
-    [InlineData("overload --per-node 240", "--per-node applies only to cpu")]
+    [InlineData("scaling --connections 90", "--connections applies only to overload")]
+    [InlineData("overload --per-node 240", "--per-node applies only to scaling")]
     [InlineData("large --value-size 100", "--value-size applies only to bulk")]
     [InlineData("bulk --rounds 3", "it has no rounds")]
     [InlineData("recovery --quick", "it has no rounds")]
     [InlineData("bulk --keys 999", "--keys requires at least 1000")]
     [InlineData("bulk --build old.dll", "--build applies only to recovery")]
-    [InlineData("cpu --nodes 2", "--nodes requires a whole number")]
-    [InlineData("cpu --chart load.svg", "--chart applies only to overload")]
+    [InlineData("scaling --nodes 2", "--nodes requires a whole number")]
+    [InlineData("scaling --nodes 3x2", "--nodes requires a whole number")]
+    [InlineData("large --tls", "--tls applies only to scaling")]
+    [InlineData("scaling --chart load.svg", "--chart applies only to overload")]
     [InlineData("overload --cores 3", "--cores requires a whole number")]
     [InlineData("overload --workloads ledger --chart load.svg", "do not apply to the ledger")]
     [InlineData("overload --against a.dll,b.dll --chart load.svg", "only one other build")]
