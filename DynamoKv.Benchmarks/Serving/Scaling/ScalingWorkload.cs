@@ -12,7 +12,7 @@ internal sealed record ScalingWorkload(string Name, ClusterLoad Load, int? PerNo
 {
     private const int MediumValueBytes = 100_000;
 
-    private static readonly KeySequence MediumReadKeys = new(200);
+    private static readonly KeySequence MediumReadKeys = new(50);
     private static readonly KeySequence MediumWrittenKeys = new(10_000);
 
     private static readonly ClusterLoad MediumPuts =
